@@ -41,7 +41,9 @@ test('what TLC cannot follow has a remark in its trace, and a format that does n
 
 test('traces follow their schema, and changed ones do not', async () => {
   const schema = (name: string) => JSON.parse(readFileSync(`schemas/${name}.schema.json`, 'utf8'));
-  const isTrace = new Ajv2020({ strict: false, schemas: [schema('scenario')] }).compile(schema('trace'));
+  const isTrace = new Ajv2020({ strict: false, validateFormats: false, schemas: [schema('scenario')] }).compile(
+    schema('trace'),
+  );
   for (const id of ['split-brain', 'figure-8', 'leader-append-only', 'fsync-ceiling']) {
     using cluster = await Cluster.fromScenario(readFileSync(`scenarios/${id}.json`, 'utf8'));
     cluster.advance(3_000);

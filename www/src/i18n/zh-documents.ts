@@ -143,6 +143,7 @@ export const DOCUMENTS: readonly Phrase[] = [
   [/^there are two variants (".*")$/, (id) => `有两个变体 ${id}`],
   [/^exactly one branch is needed here$/, () => '这里须恰好有一个分支'],
   [/^actions stand in the order of their steps$/, () => '动作须按步骤的顺序排列'],
+  [/^actions stand in the order of their steps, up to (\d+)$/, (last) => `动作须按步骤的顺序排列，到第 ${last} 步为止`],
   [/^every branch but the first leaves one that comes before it$/, () => '除第一个外，每个分支都须从它之前的分支分出'],
   [/^this branch has no event (\d+)$/, (id) => `这个分支没有事件 ${id}`],
   [
