@@ -112,9 +112,10 @@ impl<W: Course> Timeline<W> {
                 let message = format!("actions stand in the order of their steps, up to {}", recorded.head_step);
                 return Err(at(SimError::new(ErrorCode::InvalidScenario, message).at("step")));
             }
-            if !self.repeat_steps(next.step, left).map_err(at)? {
+            if !self.repeat_steps(next.step, left).map_err(at)? || *left == 0 {
                 return Ok(false);
             }
+            *left -= 1;
             self.shown = self.shown.max(next.time_ms);
             self.act(&next.action).map_err(at)?;
             place.actions += 1;

@@ -188,6 +188,19 @@ fn a_recording_replays_in_slices() {
     }
 }
 
+/// Goal: actions count as steps of a slice, so that many in a row do not make it long.
+#[test]
+fn actions_in_a_row_are_replayed_in_slices() {
+    let mut timeline = Timeline::of_cluster(ClusterConfig::of(1, 1)).unwrap();
+    for _ in 0..100 {
+        timeline.act(&Action::Note { text: "again".into() }).unwrap();
+    }
+    let mut replay = Replay::<World>::new(timeline.record()).unwrap();
+    assert!(!replay.advance(99).unwrap());
+    assert!(replay.advance(1).unwrap());
+    assert_eq!(replay.finish().unwrap().record(), timeline.record());
+}
+
 /// Goal: a branch that left where its parent stood still goes on from its own time when it is loaded again.
 #[test]
 fn a_recorded_branch_starts_at_its_own_time() {

@@ -1,5 +1,6 @@
 import { type OutputUnit, type Schema, Validator } from '@cfworker/json-schema';
 import schema from '../../../../schemas/scenario.schema.json';
+import { inSlices } from '../../engine/slices.js';
 import { RaftError } from '../../engine.js';
 import type { Problem, Wrong } from '../../views/author/problem.js';
 import { discriminating } from './discriminating.js';
@@ -10,9 +11,6 @@ import { type Path, Places, pathIn, pathText } from './locate.js';
 const MAX_CHECKED = 300_000;
 /** Whoever has made more mistakes corrects these first. */
 export const MAX_PROBLEMS = 30;
-
-/** So long the page does not answer. */
-const SLICE_MS = 8;
 
 const rules = discriminating(schema) as Schema;
 const ofScenario = new Validator(rules, '2020-12', false);
@@ -35,23 +33,20 @@ export async function mistakesIn(text: string): Promise<Problem[]> {
     return [{ ...place, path: '', line: places.lineOf(place), wrong: { kind: 'json' } }];
   }
   if (text.length > MAX_CHECKED) return [];
-  const found = await wrongs(document);
+  const found = await inSlices(wrongs(document));
   if (found.length === 0) return [];
   const places = new Places(text);
   return found.map(([path, wrong]) => at(places, path, wrong)).sort((a, b) => a.from - b.from);
 }
 
-async function wrongs(document: unknown): Promise<Found[]> {
+function* wrongs(document: unknown): Generator<void, Found[]> {
   const script = (document as { script?: unknown } | null)?.script;
   const isLong = Array.isArray(script);
   const found = collect(ofScenario, rules, isLong ? { ...(document as object), script: [] } : document, []);
-  let until = performance.now() + SLICE_MS;
   for (const [i, line] of (isLong ? script : []).entries()) {
     if (found.length >= MAX_PROBLEMS) break;
     found.push(...collect(ofLine, lineRules, line, ['script', String(i)]));
-    if (performance.now() < until) continue;
-    await new Promise((resolve) => setTimeout(resolve, 0));
-    until = performance.now() + SLICE_MS;
+    yield;
   }
   return found.slice(0, MAX_PROBLEMS);
 }

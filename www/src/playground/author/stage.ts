@@ -1,3 +1,4 @@
+import { pause } from '../../engine/pause.js';
 import { RaftError } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
@@ -123,12 +124,15 @@ export class Stage {
       this.#isOpen = false;
       throw error;
     }
+    // To read its code, to make it and to show it take their time each.
+    await pause();
     if (this.#editor) return;
     const { label, phrases } = { label: this.#words.editor, phrases: this.#words.phrases };
     this.#editor = new this.#tools.JsonEditor(this.#code, this.#text(), { label, phrases }, (text) =>
       this.#onInput(text),
     );
     if (this.#desk.text !== null) this.#onInput(this.#editor.text);
+    await pause();
     this.#hooks.onChange();
   }
 

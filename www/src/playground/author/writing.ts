@@ -1,3 +1,5 @@
+import { bisectLeft, rollup } from 'd3-array';
+import { inSlices } from '../../engine/slices.js';
 import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model.js';
 import { type Deed, deedsOf, inOrder, type Mark, marksOf, type Saved, type Take, timeOf } from './take.js';
@@ -35,7 +37,7 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
     const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };
     const { script: before = [] } = run.scenario;
     const isPlayedOut = cluster.scriptPosition() >= before.length;
-    const script = lines(cluster, before, inOrder(deedsOf(run), marksOf(run, marks)));
+    const script = await inSlices(lines(cluster, before, deedsOf(run), marksOf(run, marks)));
     // Whatever comes of the last thing that was done is worth waiting for.
     if (script.length > before.length && isPlayedOut) {
       const atMs = after(endTimeMs, headStep, cluster);
@@ -54,7 +56,17 @@ export function serversOf({ servers }: Frame): string {
     .join(', ');
 }
 
-function lines(cluster: Cluster, before: readonly ScriptStep[], happened: readonly (Deed | Mark)[]): ScriptStep[] {
+function* lines(
+  cluster: Cluster,
+  before: readonly ScriptStep[],
+  deeds: readonly Deed[],
+  marks: readonly Mark[],
+): Generator<void, ScriptStep[]> {
+  const stepsAt = rollup(
+    deeds,
+    (atOnce) => atOnce.map(({ step }) => step),
+    ({ timeMs }) => timeMs,
+  );
   const script: ScriptStep[] = [];
   let done = 0;
   let isInterrupted = false;
@@ -66,11 +78,13 @@ function lines(cluster: Cluster, before: readonly ScriptStep[], happened: readon
     }
   };
   let atMs = 0;
-  for (const one of happened) {
+  for (const one of inOrder(deeds, marks)) {
+    yield;
     cluster.seek(one.step);
     const what = told(one, cluster);
     follow(cluster.scriptPosition());
-    atMs = Math.max(atMs, momentOf(one, happened, cluster));
+    const timeMs = timeOf(one, deeds);
+    atMs = Math.max(atMs, momentOf(one, timeMs, stepsAt.get(timeMs) ?? [], cluster));
     script.push({ atMs, ...what });
     isInterrupted = true;
   }
@@ -121,14 +135,11 @@ function doneAt(cluster: Cluster, count: number): number {
 /**
  * The time of a line. A line comes before everything else that is due at its time. What was done at the very moment of
  * a step, as by somebody who goes step by step, is done an instant after it; if more was still to come at that moment, then
- * right before it.
+ * right before it. `atOnce` are the steps of all that was done at this time, in order.
  */
-function momentOf(one: Deed | Mark, happened: readonly (Deed | Mark)[], cluster: Cluster): number {
+function momentOf(one: Deed | Mark, timeMs: number, atOnce: readonly number[], cluster: Cluster): number {
   const { step } = one;
-  const deeds = happened.filter((other): other is Deed => 'do' in other);
-  const timeMs = timeOf(one, deeds);
-  const atOnce = deeds.filter((other) => other.timeMs === timeMs);
-  const before = atOnce.filter((other) => other.step < step).length;
+  const before = bisectLeft(atOnce, step);
   const isMoreToCome = 'do' in one && cluster.stepAt(timeMs) > step + atOnce.length - before;
   return isMoreToCome ? exact(timeMs) : after(timeMs, step - before, cluster);
 }
