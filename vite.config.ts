@@ -17,8 +17,11 @@ const plainImports: Plugin = {
 const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop']);
 const STABLE_ASSETS = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm']);
 
-/** Modules of a few lines that many others share. */
-const SMALL = /\/(i18n\/numbers|views\/invariants|views\/breakpoints\/when|playground\/modified)\.ts$/;
+/** The words that every page begins with; what they import goes with them. */
+const WORDS = /\/(i18n\/(index|en)|views\/invariants|views\/breakpoints\/when)\.ts$/;
+/** What both elements draw with. */
+const DRAWING =
+  /\/src\/(player|playground\/(caption|failure|styles)|views\/(ring\/geometry|scenario\/scenario|transport\/transport))\.ts$/;
 
 export default defineConfig({
   root: 'www',
@@ -61,9 +64,10 @@ export default defineConfig({
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
-            { name: 'small', test: SMALL },
             { name: 'pause', test: /\/engine\/pause\.ts$|preload-helper/ },
             { name: 'export', test: /\/engine\/(error|module|arguments|shapes|export)\.ts$/ },
+            { name: 'i18n', test: WORDS },
+            { name: 'drawing', test: DRAWING },
           ],
         },
       },

@@ -103,7 +103,7 @@ test('a message that flies is pointed at and chosen with a click', { tags: 'fire
     return element.locator('[data-message].selected').count();
   };
   await expect.poll(isChosen).toBe(1);
-  expect(await element.locator('.inspector [data-act="drop"]').count()).toBe(1);
+  await expect.poll(() => element.locator('.inspector [data-act="drop"]').count()).toBe(1);
   expect(problems).toEqual([]);
 });
 

@@ -1,5 +1,6 @@
 // The site for the tests of a file, and what goes wrong on its pages.
 
+import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll } from 'vitest';
 
@@ -27,6 +28,9 @@ export interface VisitOptions extends BrowserContextOptions {
   alone?: boolean;
 }
 
+/** For each page of the present test, what tells how it is. */
+const reports: (() => Promise<string>)[] = [];
+
 /** The site for all tests of a file; each begins with a browser that shows nothing. */
 export function useSite(): Site {
   const site = {} as Site;
@@ -34,7 +38,13 @@ export function useSite(): Site {
     Object.assign(site, await openSite());
   });
   // A page that plays on would slow the next test down.
-  afterEach(async ({ task }) => (await shared()).home.tidy(task.result?.state === 'fail'));
+  afterEach(async ({ task }) => {
+    const hasFailed = task.result?.state === 'fail';
+    const [error] = task.result?.errors ?? [];
+    // In the error itself, since of a long output only the end may be kept.
+    for (const report of reports.splice(0)) if (error) error.message += `\n${await report()}`;
+    await (await shared()).home.tidy(hasFailed);
+  });
   return site;
 }
 
@@ -50,9 +60,22 @@ async function openSite(): Promise<Site> {
           if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
         });
       const problems = watch(page, new URL(url).origin);
+      reports.push(reporter(page, problems));
       await page.goto(new URL(path, url).href);
       return { page, problems };
     },
+  };
+}
+
+/** What a failure alone does not tell: what went wrong on the page, what it still waits for, and what it says. */
+function reporter(page: Page, problems: string[]): () => Promise<string> {
+  const awaited = new Set<string>();
+  page.on('request', (request) => awaited.add(request.url()));
+  page.on('requestfinished', (request) => awaited.delete(request.url()));
+  return async () => {
+    const said = page.locator('.notice, .fatal:not([hidden])').allTextContents().catch(String);
+    const says = await Promise.race([said, setTimeout(5_000, 'it does not answer')]);
+    return JSON.stringify({ page: page.url().slice(0, 200), problems, awaited: [...awaited], says });
   };
 }
 

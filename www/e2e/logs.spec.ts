@@ -273,7 +273,7 @@ test('the table says how large it is and where each cell stands', async () => {
   expect(await grid.getAttribute('aria-rowcount')).toBe('6');
   const cell = element.locator(`[data-at="1:${last - 1}:${last - 1}"]`);
   expect(await cell.getAttribute('aria-colindex')).toBe(String(last));
-  expect(await cell.locator('.visually-hidden').textContent()).toContain('committed');
+  expect(await cell.ariaSnapshot()).toMatch(/gridcell "term 1, .*committed/);
   expect(await element.locator('.log-cell[tabindex="0"]').count()).toBe(1);
 });
 

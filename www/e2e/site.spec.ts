@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { filesOf, MAX_FIRST_LOAD } from '../../scripts/lib/first-load.mjs';
-import { holdBack, ready } from './element.js';
+import { arrived, holdBack } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -46,7 +46,7 @@ for (const [where, viewport] of [
 ] as const) {
   test(`nothing moves away from the reader while the page comes, ${where}`, async () => {
     const { page } = await site.visit('', { viewport, alone: true, reducedMotion: 'reduce' });
-    await ready(page, '#playground');
+    await arrived(page, '#playground');
     const shift = await page.evaluate(
       () =>
         new Promise<number>((resolve) => {
@@ -80,6 +80,6 @@ for (const [where, viewport] of [
     const next = await page.locator('.how').evaluate((element) => element.getBoundingClientRect().top);
     expect(next).toBeGreaterThanOrEqual(viewport.height);
     release();
-    await ready(page, '#playground');
+    await arrived(page, '#playground');
   });
 }

@@ -31,7 +31,7 @@ export type {
 } from './engine/happenings.js';
 export type { EngineSource } from './engine/instance.js';
 export type { WasmSource } from './engine/module.js';
-export { completeEngine } from './engine/parts.js';
+export { completeEngine, isEngineComplete } from './engine/parts.js';
 export { MESSAGE_KINDS } from './engine/shapes.js';
 export type {
   Action,

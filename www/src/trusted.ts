@@ -1,6 +1,7 @@
 // Trusted Types: under a policy that asks for them, a script's address must come from one checked place, which is here.
 
 import measure from './playground/measure-worker.ts?worker&url';
+import press from './views/figure/press-worker.ts?worker&url';
 import brush from './views/ring/brush-worker.ts?worker&url';
 import workshop from './workshop/worker.ts?worker&url';
 
@@ -8,7 +9,7 @@ import workshop from './workshop/worker.ts?worker&url';
 export const POLICY = 'raft-playground';
 
 /** The only scripts that are ever started by their address. */
-const WORKERS = { brush, measure, workshop } as const;
+const WORKERS = { brush, measure, press, workshop } as const;
 type Name = keyof typeof WORKERS;
 
 /** As much of the browser's interface as is used; where it is missing, an address is a string. */

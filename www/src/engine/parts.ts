@@ -42,6 +42,9 @@ export function completeEngine(): Promise<void> {
   return coming;
 }
 
+/** Whether no call has to wait for a download any more. */
+export const isEngineComplete = (): boolean => !IS_PAGE || rest !== undefined;
+
 /** The page stands still until the file is there: what asks for it is in the middle of a call. */
 function compileNow(url: URL): WebAssembly.Module {
   try {

@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine.js';
 import type { Marker, RuleView, Scenario, ViolationView } from '../model.js';
 import { Cache } from './cache.js';
-import { MarkerFeed } from './marker-feed.js';
+import { feedOf } from './marker-feed.js';
 import { ruleOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 
 /** What several views tell of a run, asked of its cluster once for all of them. */
@@ -15,20 +15,16 @@ export class Briefing {
   rulesOffOnBranch: readonly RuleView[] = [];
   violations: readonly ViolationView[] = [];
   markers: readonly Marker[] = [];
+  /** A long run has just been opened, and not all is known of it yet. */
+  isBehind = false;
   readonly #rules = new Cache<RuleView[]>();
   readonly #violations = new Cache<ViolationView[]>();
-  readonly #feed = new MarkerFeed();
   /** The few markers that switch a rule off. */
   #switches: readonly Marker[] = [];
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
     this.scenario = cluster.scenario();
-  }
-
-  /** A long run has just been opened, and not all is known of it yet. */
-  get isBehind(): boolean {
-    return this.#feed.isBehind;
   }
 
   update(playing: boolean): void {
@@ -40,7 +36,9 @@ export class Briefing {
     this.violations = this.#violations.get(`${branch} ${violations}`, !playing, () =>
       violations > 0 ? cluster.violations() : [],
     );
-    const markers = this.#feed.read(cluster);
+    const feed = feedOf(cluster);
+    const markers = feed.read(cluster);
+    this.isBehind = feed.isBehind;
     if (markers !== this.markers) this.#switches = markers.filter((marker) => ruleOff(marker) !== null);
     this.markers = markers;
     const known = { scenario: this.scenario, rules: this.rules, markers: this.#switches };

@@ -1,4 +1,4 @@
-import { RaftError } from '../engine.js';
+import { RaftError } from '../engine/error.js';
 import type { Strings } from '../i18n/index.js';
 import type { Failure } from '../model.js';
 

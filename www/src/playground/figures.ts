@@ -1,10 +1,12 @@
+import { pause } from '../engine/pause.js';
+import { inSlices } from '../engine/slices.js';
 import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import { captioned, type Picture } from '../views/figure/caption.js';
 import { download } from '../views/figure/download.js';
-import { pictured } from '../views/figure/portrait.js';
+import { picturing } from '../views/figure/portrait.js';
+import { press } from '../views/figure/press.js';
 import type { FigureWish } from '../views/figure/wish.js';
-import { toPng, toSvg } from '../views/figure/write.js';
 import { widthOf } from '../views/space-time/letters.js';
 import { readPalette } from '../views/space-time/palette.js';
 import { timelineFigure } from '../views/transport/figure.js';
@@ -36,24 +38,31 @@ export interface Studio {
   panel: Panel;
   show(panel: Panel): void;
   /** The element of a view, or its own drawing of itself; `null`: there is nothing to see yet, `undefined`: nothing will come. */
-  look(of: FigureWish['of']): Look;
+  look(of: FigureWish['of']): Promise<Look>;
+  /** Leaves all views as they are until a work is done. */
+  holdStill<T>(work: () => Promise<T>): Promise<T>;
 }
 
 /** Saves what a view shows, under a line that says of which run it is. Says under which name. */
 export async function saveFigure(studio: Studio, wish: FigureWish, cluster: Cluster, t: PanelStrings): Promise<string> {
   const { of, format } = wish;
-  const picture = await posed(studio, of, t);
+  const picture = await posed(studio, of, async () => {
+    // A run that plays goes on while the picture is taken.
+    const moment = { instead: shownRun(cluster, of, t), about: t.ms(cluster.frame().header.timeMs) };
+    const taken = await studio.holdStill(async () => pictureOf(await studio.look(of), t));
+    return taken && { ...moment, ...taken };
+  });
   if (!picture) throw new Error(t.share.noFigure(t.share.view[of]));
-  const { id, title, rulesOff: off } = picture.instead ?? shownRun(cluster, of, t);
-  const said = `${title} · ${picture.about ?? t.ms(cluster.frame().header.timeMs)}`;
+  const { id, title, rulesOff: off } = picture.instead;
+  const said = `${title} · ${picture.about}`;
   const modified = off > 0 ? t.modified(off) : '';
+  await pause();
   const playground = studio.root.querySelector('.playground') as HTMLElement;
   const look = { ...readPalette(playground), font: getComputedStyle(playground).fontFamily };
   const drawing = captioned(picture, { title: said, modified }, look, widthOf);
   const name = fileName(id, off > 0, `${of}.${format}`);
   const titled = modified === '' ? said : `${said} · ${modified}`;
-  const svg = () => new Blob([toSvg(drawing, titled)], { type: 'image/svg+xml' });
-  download(format === 'svg' ? svg() : await toPng(drawing), name);
+  download(await press({ drawing, title: titled, format }), name);
   return t.share.saved(name);
 }
 
@@ -64,19 +73,19 @@ function shownRun(cluster: Cluster, of: FigureWish['of'], t: PanelStrings): NonN
 }
 
 /** What a view looks like. If it is not to be seen, its tab is opened for as long as that takes. */
-async function posed(studio: Studio, of: FigureWish['of'], t: PanelStrings): Promise<Picture | null | undefined> {
+async function posed<T>(studio: Studio, of: FigureWish['of'], take: () => Promise<T | null>): Promise<T | null> {
   const { panel, root } = studio;
   const tab = IN_TABS[of];
-  if (!tab) return pictureOf(studio.look(of), t);
+  if (!tab) return take();
   const focused = root.activeElement;
   if (tab !== panel) studio.show(tab);
   try {
     for (let waited = 0; waited < PATIENCE_MS; waited += LOOK_EVERY_MS) {
       // With much to draw, a view that is shown again follows after the next picture.
       await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+      const picture = await take();
       // Somebody has gone somewhere else meanwhile.
       if (studio.panel !== tab) return null;
-      const picture = pictureOf(studio.look(of), t);
       if (picture !== null) return picture;
     }
     return null;
@@ -88,7 +97,7 @@ async function posed(studio: Studio, of: FigureWish['of'], t: PanelStrings): Pro
   }
 }
 
-function pictureOf(seen: Look, t: PanelStrings): Picture | null | undefined {
+async function pictureOf(seen: Look, t: PanelStrings): Promise<Picture | null | undefined> {
   if (!(seen instanceof Element)) return seen;
-  return seen.matches('.scrubber') ? timelineFigure(seen, t) : pictured(seen);
+  return seen.matches('.scrubber') ? timelineFigure(seen, t) : inSlices(picturing(seen));
 }

@@ -36,6 +36,11 @@ export class LogsPane {
     return this.#view.grow();
   }
 
+  /** The table for a figure. */
+  pose(): Generator<void, Element | null> {
+    return this.#view.pose();
+  }
+
   dispose(): void {
     this.#view.dispose();
   }

@@ -5,6 +5,24 @@ import type { Marker } from '../model.js';
 const PORTION = 250;
 const ENOUGH_MS = 8;
 
+const feeds = new WeakMap<Cluster, MarkerFeed>();
+
+/** The feed that all share who ask about this run. */
+export function feedOf(cluster: Cluster): MarkerFeed {
+  const feed = feeds.get(cluster) ?? new MarkerFeed();
+  feeds.set(cluster, feed);
+  return feed;
+}
+
+/** All markers of the shown branch, at once. Of a run that is shown, they are known already. */
+export function markersOf(cluster: Cluster): readonly Marker[] {
+  const feed = feedOf(cluster);
+  for (;;) {
+    const markers = feed.read(cluster);
+    if (!feed.isBehind) return markers;
+  }
+}
+
 /** The markers of the shown branch; only what is new is fetched. */
 export class MarkerFeed {
   #cluster: Cluster | null = null;

@@ -1,5 +1,6 @@
 import type { Cluster } from '../engine.js';
 import type { Marker, RuleView, Scenario } from '../model.js';
+import { markersOf } from './marker-feed.js';
 
 /** What a run is asked for to tell whether it is Raft. */
 interface Known {
@@ -41,5 +42,5 @@ export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]
 }
 
 function ask(cluster: Cluster): Known {
-  return { scenario: cluster.scenario(), rules: cluster.rules(), markers: cluster.markers({ commits: false }) };
+  return { scenario: cluster.scenario(), rules: cluster.rules(), markers: markersOf(cluster) };
 }

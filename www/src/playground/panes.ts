@@ -1,3 +1,4 @@
+import { inSlices } from '../engine/slices.js';
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Action, BranchView, EventView, Frame, OperationView, Scenario, Selection } from '../model.js';
@@ -29,7 +30,7 @@ import { StagePane } from './stage-pane.js';
 const EVENT_WINDOW = 400;
 
 /** Which part of a view is drawn in a figure of it. */
-const DRAWN = { timeline: '.scrubber', logs: 'table', branches: '.branch-figure' };
+const DRAWN = { timeline: '.scrubber', branches: '.branch-figure' };
 
 type Update = (cluster: Cluster, sight: Sight, known: Briefing) => void;
 
@@ -299,7 +300,8 @@ export class Panes {
   }
 
   /** What there is of a view to be drawn in a figure: its element, or its own drawing of itself. `undefined`: nothing will come. */
-  figure(of: FigureWish['of']): Element | Picture | null | undefined {
+  async figure(of: FigureWish['of']): Promise<Element | Picture | null | undefined> {
+    if (of === 'logs') return inSlices(this.#logs.pose());
     if (of === 'diagram') return this.#drawers.diagram.loaded?.figure() ?? null;
     if (of === 'metrics') return this.#drawers.metrics.loaded?.figure() ?? null;
     if (of === 'ring') return this.#stage.ring.pose();
@@ -307,8 +309,8 @@ export class Panes {
       const { loaded } = this.#drawers[of];
       return loaded ? loaded.figure() : null;
     }
-    const { transport: timeline, logs, panels } = this.#slots;
-    const root = { timeline, logs, branches: panels.branches }[of];
+    const { transport: timeline, panels } = this.#slots;
+    const root = { timeline, branches: panels.branches }[of];
     return root.querySelector(DRAWN[of]);
   }
 

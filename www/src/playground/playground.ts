@@ -1,5 +1,5 @@
 import { pause } from '../engine/pause.js';
-import { type Cluster, completeEngine, type PanicDetails, RaftError } from '../engine.js';
+import { type Cluster, type PanicDetails, RaftError } from '../engine.js';
 import { loadStrings, type Strings, withPanelWords } from '../i18n/index.js';
 import type { Action, Selection } from '../model.js';
 import { type Going, Player } from '../player.js';
@@ -10,14 +10,13 @@ import { Announcer } from './announcer.js';
 import type { Breakpoints } from './breakpoints.js';
 import { part, wordsOf } from './failure.js';
 import { FileDrop } from './file-drop.js';
-import { keepingFocus } from './focus.js';
-import { INTENTS } from './intents.js';
+import { Inputs } from './inputs.js';
 import { Journey } from './journey.js';
 import { type Controls, layOut, type Panel, type Slots } from './layout.js';
 import { Panes } from './panes.js';
 import { forkedNotice, takeRoute } from './routes.js';
 import { Run } from './run.js';
-import { linkOf, wishesFor } from './shortcuts.js';
+import { linkOf } from './shortcuts.js';
 import { Showing } from './showing.js';
 import { newSight, ofNewRun, type Sight } from './sight.js';
 import type { Source } from './source.js';
@@ -69,6 +68,7 @@ export class Playground {
   readonly #motion = matchMedia('(prefers-reduced-motion: reduce)');
   readonly #sight: Sight;
   readonly #showing: Showing;
+  readonly #inputs: Inputs;
   #cluster: Cluster | null = null;
   #player: Player | null = null;
   #watcher: Watcher | null = null;
@@ -122,7 +122,7 @@ export class Playground {
       },
       new Visits(this.#slots.visit, this.#t),
     );
-    this.#listen();
+    this.#inputs = this.#listen();
   }
 
   get #root(): ShadowRoot {
@@ -197,7 +197,7 @@ export class Playground {
 
   /** A key that was pressed while nothing had the focus. Those that scroll do. */
   press(event: KeyboardEvent): void {
-    if (!/^(Home|End|Arrow(Up|Down))$/.test(event.key)) this.#onKey(event);
+    if (!/^(Home|End|Arrow(Up|Down))$/.test(event.key)) this.#inputs.press(event);
   }
 
   /** Begins the tour for who is here for the first time. */
@@ -265,7 +265,7 @@ export class Playground {
     this.#slots.fatal.hidden = true;
     this.#slots.frame.classList.remove('broken', 'waiting');
     this.#say('');
-    this.#showing.begin();
+    this.#showing.drawRingLater();
     this.refresh();
     if (before) return;
     this.#options.notify('ready', {
@@ -276,6 +276,7 @@ export class Playground {
   }
 
   #close(keeps = false): void {
+    this.#inputs.forget();
     this.#player?.dispose();
     if (!keeps) this.#cluster?.dispose();
     this.#player = null;
@@ -328,23 +329,19 @@ export class Playground {
 
   // ---------------------------------------------------------------- what the reader asks for
 
-  #listen(): void {
-    const root = this.#slots.frame;
-    for (const name of INTENTS) {
-      root.addEventListener(`raft-${name}`, (event) => {
-        const wish = { name, detail: (event as CustomEvent).detail } as Wish;
-        keepingFocus(this.#root, () => this.#attempt(() => this.#fulfil(wish)));
-      });
-    }
+  #listen(): Inputs {
+    const { frame } = this.#slots;
     if (this.#options.controls === 'full')
-      new FileDrop(root, this.#t.dropHere, (files) => void this.#journey.openFile(files));
-    // Who comes near is about to do something, and what that needs of the engine may not be there yet.
-    for (const sign of ['pointerover', 'keydown'])
-      root.addEventListener(sign, () => void completeEngine().catch(() => {}), { once: true, passive: true });
-    root.addEventListener('keydown', (event) => this.#onKey(event));
-    root.addEventListener('pointerover', (event) => this.#onOver(event));
-    root.addEventListener('click', (event) => this.#attempt(() => this.#onClick(event)));
+      new FileDrop(frame, this.#t.dropHere, (files) => void this.#journey.openFile(files));
     this.#motion.addEventListener('change', this.#onMotion);
+    return new Inputs(frame, this.#tabs, {
+      situation: () => this.#cluster && { frame: this.#cluster.frame(), ...this.#sight },
+      fulfil: (wish) => this.#fulfil(wish),
+      showPanel: (panel) => this.#showPanel(panel),
+      expect: (drawer) => this.#cluster && void this.#panes.expect(drawer, this.#sight),
+      onWaiting: (isWaiting) => this.#say(isWaiting ? this.#t.waiting : ''),
+      fail: (error) => this.#fail(error),
+    });
   }
 
   readonly #onMotion = (): void => {
@@ -493,51 +490,15 @@ export class Playground {
       },
       show: (panel: Panel) => this.#showPanel(panel),
       look: (of: FigureWish['of']) => this.#panes.figure(of),
+      holdStill: <T>(work: () => Promise<T>) => this.#showing.holdStill(work),
     };
     return saveFigure(studio, wish, cluster, t);
-  }
-
-  /** What the pointer is over may be opened next. */
-  #onOver({ target }: PointerEvent): void {
-    const opener = target instanceof Element ? target.closest<HTMLElement>('[data-opens]') : null;
-    const drawer = opener?.dataset.opens as Panel | 'help' | 'deeds' | undefined;
-    if (this.#cluster && drawer && drawer !== 'inspect') void this.#panes.expect(drawer, this.#sight);
-  }
-
-  #onClick(event: MouseEvent): void {
-    const panel = this.#tabs.clicked(event);
-    if (panel) this.#showPanel(panel);
-    const target = event.target instanceof Element ? event.target : null;
-    if (target?.closest('.ask-why')) this.#fulfil({ name: 'why', detail: null });
-    const corner = target?.closest<HTMLElement>('.corner [data-do]')?.dataset.do as CornerButton | undefined;
-    if (corner) this.#fulfil({ name: corner, detail: corner === 'help' } as Wish);
   }
 
   #showPanel(panel: Panel): void {
     this.#sight.panel = panel;
     this.#tabs.choose(panel);
     this.refresh();
-  }
-
-  // ---------------------------------------------------------------- keyboard
-
-  #onKey(event: KeyboardEvent): void {
-    const tab = this.#tabs.beside(event);
-    if (tab) {
-      event.preventDefault();
-      this.#showPanel(tab);
-      this.#tabs.focus(tab);
-      return;
-    }
-    if (!this.#cluster || this.#slots.frame.querySelector('dialog:popover-open')) return;
-    const wishes = wishesFor(event, { frame: this.#cluster.frame(), ...this.#sight });
-    if (!wishes) return;
-    event.preventDefault();
-    keepingFocus(this.#root, () => {
-      this.#attempt(() => {
-        for (const wish of wishes) this.#fulfil(wish);
-      });
-    });
   }
 
   // ---------------------------------------------------------------- when something fails
@@ -590,5 +551,3 @@ export class Playground {
     this.#slots.notice.classList.toggle('problem', problem);
   }
 }
-
-type CornerButton = 'reset' | 'copyLink' | 'help';

@@ -5,6 +5,7 @@ import { nextMark } from '../views/transport/marks.js';
 import type { Wish } from '../views/view.js';
 import type { BranchBook } from './branches.js';
 import type { Breakpoints } from './breakpoints.js';
+import { markersOf } from './marker-feed.js';
 import type { Trail } from './trail.js';
 
 /** The playground, as far as it takes to go somewhere else in a run. */
@@ -52,14 +53,9 @@ export function takeRoute({ name, detail }: Wish, to: Traveller): void {
     case 'speed':
       player.speed = detail;
       return;
-    case 'mark': {
-      const next = (step: number, direction: 1 | -1) => nextMark(cluster.markers({ commits: false }), step, direction);
-      const mark = next(cluster.frame().header.step, detail);
-      if (mark) player.seek(mark.step);
-      // Which invariant it is that breaks is not known before that moment.
-      to.say(mark ? t.markName(next(mark.step - 1, 1) ?? mark) : t.noMark(detail));
+    case 'mark':
+      jump(to, detail);
       return;
-    }
     case 'runToNext':
       to.begin();
       if (sight.breakpoints.aim(detail)) search(to);
@@ -105,6 +101,21 @@ export function takeRoute({ name, detail }: Wish, to: Traveller): void {
       return;
   }
   to.refresh();
+}
+
+/** Goes to the next mark of the scrubber, or to the one before, and says which it is. */
+function jump({ cluster, player, t, say }: Traveller, direction: 1 | -1): void {
+  const markers = markersOf(cluster);
+  const mark = nextMark(markers, cluster.frame().header.step, direction);
+  if (!mark) {
+    say(t.noMark(direction));
+    return;
+  }
+  player.seek(mark.step);
+  // Which invariant it is that breaks is not known before that moment.
+  const there = markers.filter(({ step }) => step === mark.step);
+  const told = cluster.markers({ since: there[0]?.id ?? 0, limit: there.length });
+  say(t.markName(nextMark(told, mark.step - 1, 1) ?? mark));
 }
 
 /** Runs to the next breakpoint. If there is none on the way, the reader is back where they were. */

@@ -13,20 +13,36 @@ export interface Situation {
   compact: boolean;
 }
 
+/** A key that was pressed for the playground. */
+export interface Press {
+  /** In lower case. */
+  key: string;
+  isShifted: boolean;
+  /** With Ctrl or ⌘. */
+  isCommand: boolean;
+  /** The server that had the focus; 0: none. */
+  focused: number;
+}
+
+/** `null`: the key is for the browser, or for the control that has the focus. */
+export function pressOf(event: KeyboardEvent): Press | null {
+  if (event.defaultPrevented || event.altKey) return null;
+  const target = event.composedPath()[0];
+  const key = event.key.toLowerCase();
+  if (target instanceof HTMLElement && needsForItself(target, key)) return null;
+  const focused = target instanceof SVGElement ? Number(target.dataset.server ?? 0) : 0;
+  return { key, isShifted: event.shiftKey, isCommand: event.ctrlKey || event.metaKey, focused };
+}
+
 /**
  * What a key press asks for, in the order in which it is to be done; `null` leaves the key to the browser.
  *
  * An empty list is a key of the playground that means nothing at the moment.
  */
-export function wishesFor(event: KeyboardEvent, situation: Situation): Wish[] | null {
-  if (event.defaultPrevented || event.altKey) return null;
-  const target = event.composedPath()[0];
-  const key = event.key.toLowerCase();
-  if (target instanceof HTMLElement && needsForItself(target, key)) return null;
-  if (event.ctrlKey || event.metaKey) return situation.compact ? null : command(key, event.shiftKey);
-  const played = playback(key, event.shiftKey ? 10 : 1, situation);
+export function wishesFor({ key, isShifted, isCommand, focused }: Press, situation: Situation): Wish[] | null {
+  if (isCommand) return situation.compact ? null : command(key, isShifted);
+  const played = playback(key, isShifted ? 10 : 1, situation);
   if (played || situation.compact) return played;
-  const focused = target instanceof SVGElement ? Number(target.dataset.server ?? 0) : 0;
   return action(key, situation, focused);
 }
 

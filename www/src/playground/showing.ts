@@ -6,10 +6,13 @@ import type { Sight } from './sight.js';
 
 /** What is read rather than watched follows a playing cluster at a distance: one view after the other, so far apart. */
 const NEXT_VIEW_MS = 14;
+/** A frame that comes late brings more views up to date, but no more than these, or the next one would come later still. */
+const MOST_VIEWS = 2;
 /** A view that took so long to draw leaves no time for more. */
 const LONG_MS = 5;
-/** With so many messages it takes longer to show everything than a button may take to answer. */
+/** With so many messages or servers it takes longer to show everything than a button may take to answer. */
 const CROWDED_MESSAGES = 100;
+const CROWDED_SERVERS = 10;
 
 /** The run that is shown, and who has to know how far the views are. */
 export interface Shown {
@@ -33,6 +36,9 @@ export class Showing {
   #isBehind = false;
   /** Only the ring shows an earlier moment. */
   #isUndrawn = false;
+  /** How many want the views to stay as they are, and whether there was something else to show meanwhile. */
+  #holders = 0;
+  #isOwed = false;
 
   constructor(panes: Panes, sight: Sight, shown: Shown) {
     this.#panes = panes;
@@ -58,8 +64,8 @@ export class Showing {
     }
   }
 
-  /** Another run is there. The ring needs the layout of the page, which takes its time: everything else is seen first. */
-  begin(): void {
+  /** Lets everything else be seen first: the ring of a new or crowded run takes its time. */
+  drawRingLater(): void {
     if (this.#isUndrawn) return;
     this.#isUndrawn = true;
     this.#afterPaint(() => {
@@ -82,9 +88,10 @@ export class Showing {
     const cluster = this.#shown.cluster();
     if (!cluster) return;
     if (!this.#shown.player()?.playing) this.refresh();
-    else if (!this.#isBehind) {
+    else if (!this.#isBehind && this.#holders === 0) {
       if (!this.#isUndrawn) this.#panes.draw(cluster, this.#sight);
-      this.#follow(cluster);
+      // Not in the same breath as the ring and the picture.
+      void pause().then(() => this.#shown.attempt(() => this.#follow()));
     }
   }
 
@@ -107,29 +114,44 @@ export class Showing {
   /** Shows the present moment everywhere. */
   refresh(): void {
     const cluster = this.#shown.cluster();
-    if (cluster && cluster.frame().header.messages >= CROWDED_MESSAGES) this.answer();
+    if (cluster && isCrowded(cluster)) this.answer();
     else this.#showAll();
+  }
+
+  /** Leaves the views as they are until a work is done that looks at them. */
+  async holdStill<T>(work: () => Promise<T>): Promise<T> {
+    this.#holders++;
+    try {
+      return await work();
+    } finally {
+      this.#holders--;
+      if (this.#isOwed) this.#afterPaint(() => this.#showAll());
+    }
   }
 
   #showAll(): void {
     const cluster = this.#shown.cluster();
-    if (!cluster) return;
+    this.#isOwed = this.#holders > 0;
+    if (!cluster || this.#isOwed) return;
     this.#isBehind = false;
     this.#lookAtPace();
     const isAll = this.#panes.refresh(cluster, this.#sight);
     if (!isAll) this.#afterPaint(() => !this.#shown.player()?.playing && this.#showAll());
-    if (!this.#isUndrawn) this.#panes.draw(cluster, this.#sight);
+    if (isCrowded(cluster)) this.drawRingLater();
+    else if (!this.#isUndrawn) this.#panes.draw(cluster, this.#sight);
     this.#shown.onShown(cluster);
   }
 
-  /** Frames that come late bring several views up to date. */
-  #follow(cluster: Cluster): void {
+  #follow(): void {
+    const cluster = this.#shown.cluster();
+    if (!cluster || !this.#shown.player()?.playing || this.#holders > 0) return;
     const now = performance.now();
-    const due = Math.floor((now - this.#followedAt) / NEXT_VIEW_MS);
+    const due = Math.min(MOST_VIEWS, Math.floor((now - this.#followedAt) / NEXT_VIEW_MS));
     if (due === 0) return;
     this.#followedAt = now;
     this.#lookAtPace();
     if (this.#panes.follow(cluster, this.#sight, due)) this.#shown.onShown(cluster);
+    this.#panes.settle();
   }
 
   #lookAtPace(): void {
@@ -140,4 +162,9 @@ export class Showing {
     // The next picture is painted between the two.
     requestAnimationFrame(() => setTimeout(() => this.#shown.attempt(act)));
   }
+}
+
+function isCrowded(cluster: Cluster): boolean {
+  const { messages, servers } = cluster.frame().header;
+  return messages >= CROWDED_MESSAGES || servers >= CROWDED_SERVERS;
 }

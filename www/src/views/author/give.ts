@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
+import { fieldFor } from '../share/field.js';
 import { lengthOf } from '../share/length.js';
 import type { AuthorWish, Embedding } from './wish.js';
 
@@ -26,6 +27,7 @@ export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, 
   const { words, id, wish } = host;
   const isUnready = link === null;
   const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
+  const field = fieldFor(embed);
   return html`
     <section aria-labelledby="${id}-give">
       <h3 id="${id}-give">${words.give}</h3>
@@ -40,7 +42,7 @@ export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, 
           ${choice(words.embedIn, 'from', embedding.from, { link: words.embedInLink, file: words.embedInFile }, host)}
           ${choice(words.embedAs, 'controls', embedding.controls, { full: words.embedFull, mini: words.embedMini }, host)}
         </div>
-        <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${embed ?? ''} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
+        <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
         <div class="buttons">
           <button type="button" data-do="copy-scenario-embed" ?disabled=${embed === null} @click=${() => wish({ do: 'embed' })}>${words.copyEmbed}</button>
           ${embedding.from === 'file' ? html`<span class="quiet">${words.embedFileHint(file)}</span>` : nothing}

@@ -42,7 +42,7 @@ export class EventListView extends PanelView {
       html`
         <label class="check"><input type="checkbox" name="details" .checked=${this.#details} /> ${t.showDetails}</label>
         ${shown.length === 0 ? html`<p class="quiet">${t.noEvents}</p>` : nothing}
-        <ol class="rows events" reversed aria-label=${t.eventsLabel}>
+        <ol class="rows long events" reversed aria-label=${t.eventsLabel}>
           ${repeat(
             shown,
             ({ id }) => id,

@@ -1,10 +1,13 @@
 import type { Picture } from './caption.js';
 import { box, type Mark, type Matrix, path, type Rectangle, type TextMark, text } from './marks.js';
 
-interface Place {
-  /** Where the figure begins on the page. */
+/** Where a figure begins in the window. */
+interface Origin {
   left: number;
   top: number;
+}
+
+interface Place extends Origin {
   opacity: number;
   clip: Rectangle | null;
 }
@@ -13,20 +16,43 @@ interface Place {
  * What an element and all in it look like just now: SVG and HTML, with the colours of the theme. Places are counted from
  * `origin`, a point of the window.
  */
-export function portrait(root: Element, origin: { left: number; top: number } = root.getBoundingClientRect()): Mark[] {
-  const { left, top } = origin;
+export function portrait(root: Element, { left, top }: Origin): Mark[] {
   const marks: Mark[] = [];
-  visit(root, { left, top, opacity: 1, clip: null }, marks);
+  atOnce(visit(root, { opacity: 1, clip: null }, () => ({ left, top }), marks));
   return marks;
 }
 
 /** An element as a picture; `null` if it is not to be seen. */
-export function pictured(element: Element): Picture | null {
+export const pictured = (element: Element): Picture | null => atOnce(picturing(element));
+
+/** The same, element by element. In between the page may scroll, but the element has to stay as it is. */
+export function* picturing(element: Element): Generator<void, Picture | null> {
   const { width, height } = element.getBoundingClientRect();
-  return width > 0 && height > 0 ? { width, height, marks: portrait(element) } : null;
+  if (width === 0 || height === 0) return null;
+  const origin = () => {
+    const { left, top } = element.getBoundingClientRect();
+    return { left, top };
+  };
+  const marks: Mark[] = [];
+  yield* visit(element, { opacity: 1, clip: null }, origin, marks);
+  return { width, height, marks };
 }
 
-function visit(element: Element, place: Place, marks: Mark[]): void {
+function atOnce<T>(work: Iterator<void, T>): T {
+  for (;;) {
+    const next = work.next();
+    if (next.done) return next.value;
+  }
+}
+
+function* visit(
+  element: Element,
+  around: Omit<Place, keyof Origin>,
+  origin: () => Origin,
+  marks: Mark[],
+): Generator<void> {
+  yield;
+  const place = { ...around, ...origin() };
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || element.classList.contains('visually-hidden'))
     return;
@@ -38,11 +64,10 @@ function visit(element: Element, place: Place, marks: Mark[]): void {
   if (element instanceof SVGGeometryElement) return void shape(element, style, here, marks);
   if (element instanceof HTMLElement) plate(element.getBoundingClientRect(), style, here, marks);
   for (const node of element.childNodes) {
-    if (node instanceof Element) visit(node, here, marks);
-    else if (node instanceof Text && element instanceof HTMLElement) words(node, style, here, marks);
+    if (node instanceof Element) yield* visit(node, here, origin, marks);
+    else if (node instanceof Text && element instanceof HTMLElement)
+      words(node, style, { ...here, ...origin() }, marks);
   }
-  if (element instanceof HTMLElement)
-    for (const side of ['::before', '::after'] as const) added(element, side, here, marks);
 }
 
 // ---------------------------------------------------------------- SVG
@@ -153,7 +178,7 @@ function common(a: Rectangle, b: Rectangle | null): Rectangle {
 
 // ---------------------------------------------------------------- HTML
 
-/** Background and border of a box. Borders are of one look all around, or a triangle where the box has no size. */
+/** Background and border of a box. Borders are of one look all around. */
 function plate(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
   const [x, y] = [at.x - place.left, at.y - place.top];
   const fill = colour(style.backgroundColor);
@@ -187,11 +212,12 @@ function words(node: Text, style: CSSStyleDeclaration, place: Place, marks: Mark
 
 /** What stands beside each other, and where that begins. */
 function lines(node: Text): { said: string; at: DOMRect }[] {
+  if (node.data.trim() === '') return [];
   const range = document.createRange();
   range.selectNodeContents(node);
   const whole = range.getClientRects();
   const [first] = whole;
-  if (!first || node.data.trim() === '') return [];
+  if (!first) return [];
   if (whole.length === 1) return [{ said: node.data.replaceAll(/\s+/g, ' ').trim(), at: first }];
   const found: { said: string; at: DOMRect }[] = [];
   // Between some letters a line may end without a blank.
@@ -205,43 +231,6 @@ function lines(node: Text): { said: string; at: DOMRect }[] {
     else found.push({ said: word, at });
   }
   return found;
-}
-
-/** What a style sheet adds to an element: a word behind its own, or a small mark at a place of its own. */
-function added(element: HTMLElement, side: '::before' | '::after', place: Place, marks: Mark[]): void {
-  const style = getComputedStyle(element, side);
-  const content = /^"(.*)"$/.exec(style.content)?.[1];
-  if (content === undefined || style.display === 'none') return;
-  const outer = element.getBoundingClientRect();
-  if (content.trim() !== '') {
-    const range = document.createRange();
-    range.selectNodeContents(element);
-    const own = range.getBoundingClientRect();
-    const size = Number.parseFloat(style.fontSize);
-    marks.push(
-      text(content.trim(), own.right - place.left + size / 4, own.y - place.top + own.height / 2, {
-        ...{ fill: colour(style.color), opacity: place.opacity, clip: place.clip, ...fontOf(style) },
-        baseline: 'central',
-      }),
-    );
-    return;
-  }
-  if (style.position !== 'absolute') return;
-  const px = (value: string) => Number.parseFloat(value) || 0;
-  const [left, bottom] = [outer.left + px(style.left), outer.bottom - px(style.bottom)];
-  const sides = [style.borderLeftWidth, style.borderRightWidth, style.borderTopWidth, style.borderBottomWidth].map(px);
-  const [l = 0, r = 0, t = 0, b = 0] = sides;
-  // With `border-box` the size has the borders in it; a triangle is nothing but borders.
-  const width = Math.max(px(style.width), l + r);
-  const height = Math.max(px(style.height), t + b);
-  const tip = colour(style.borderBottomColor);
-  if (t === 0 && b > 0 && tip !== null) {
-    const [x, y] = [left - place.left, bottom - place.top];
-    const d = `M${x} ${y}h${width}l${-width / 2} ${-height}Z`;
-    marks.push(path(d, { fill: tip, opacity: place.opacity, clip: place.clip }));
-  } else {
-    plate(new DOMRect(left, bottom - height, width, height), style, place, marks);
-  }
 }
 
 // ---------------------------------------------------------------- looks

@@ -1,8 +1,20 @@
 import { type Drawing, type Mark, n, type Rectangle } from './marks.js';
 import { paint } from './paint.js';
+import type { FigureWish } from './wish.js';
 
 /** Dots of a picture for each unit. */
 export const PICTURE_SCALE = 2;
+
+/** A figure that is to become a file. */
+export interface Order {
+  drawing: Drawing;
+  title: string;
+  format: FigureWish['format'];
+}
+
+export async function toFile({ drawing, title, format }: Order): Promise<Blob> {
+  return format === 'png' ? toPng(drawing) : new Blob([toSvg(drawing, title)], { type: 'image/svg+xml' });
+}
 
 /** The figure as a document of its own, with a title for who cannot see it. */
 export function toSvg({ width, height, background, marks }: Drawing, title: string): string {
@@ -21,7 +33,7 @@ ${drawn}
 }
 
 /** The figure in dots. */
-export async function toPng({ width, height, background, marks }: Drawing): Promise<Blob> {
+async function toPng({ width, height, background, marks }: Drawing): Promise<Blob> {
   const canvas = new OffscreenCanvas(Math.ceil(width * PICTURE_SCALE), Math.ceil(height * PICTURE_SCALE));
   const pen = canvas.getContext('2d');
   if (!pen) throw new Error('this browser paints no pictures');

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { termTint } from '../../model.js';
 import { type Axis, lengthOf } from './axis.js';
-import { type Cell, type EntryCell, LETTER, type LogRow, type LogState, type Mark, type SnapshotCell } from './rows.js';
+import { type Cell, LETTER, type LogRow, type LogState, type Mark } from './rows.js';
 
 /** A cell, by its server and one of its indexes. */
 export interface Place {
@@ -23,6 +23,8 @@ export interface Grid {
   stop: Place;
   /** The index that the reader looks at. */
   current: number | null;
+  /** Of a server that is out of sight there are only its name, and cells that say what they hold. */
+  isInSight(row: LogRow): boolean;
 }
 
 /** The part of the logs that is seen, as a table that knows how large the whole is. */
@@ -93,8 +95,23 @@ function indexHead({ axis, current }: Grid, index: number, scope: 'row' | 'col')
   return html`<th scope=${scope} class="index${index === current ? ' current' : ''}" aria-colindex=${column}>${index}</th>`;
 }
 
-function serverHead({ t, state }: Grid, row: LogRow, scope: 'row' | 'col', column: number): TemplateResult {
-  const { id, look, progress, firstConflict } = row;
+function serverHead(grid: Grid, row: LogRow, scope: 'row' | 'col', column: number): TemplateResult {
+  const { t, state } = grid;
+  const { id, look } = row;
+  return html`
+    <th scope=${scope} class="who ${rowClass(row, state)}" aria-colindex=${column}>
+      <div class="who-box">
+        <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}>
+          <span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> S${id}
+        </button>
+        ${grid.isInSight(row) ? numbers(grid, row) : nothing}
+      </div>
+    </th>
+  `;
+}
+
+function numbers({ t, state }: Grid, row: LogRow): TemplateResult {
+  const { progress, firstConflict } = row;
   const facts: [Mark, number][] = [
     ['commit', row.commitIndex],
     ['applied', row.lastApplied],
@@ -107,20 +124,13 @@ function serverHead({ t, state }: Grid, row: LogRow, scope: 'row' | 'col', colum
       : []),
   ];
   return html`
-    <th scope=${scope} class="who ${rowClass(row, state)}" aria-colindex=${column}>
-      <div class="who-box">
-        <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}>
-          <span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> S${id}
-        </button>
-        <div class="numbers">
-          ${facts.map(
-            ([mark, index]) =>
-              html`<span title=${t.logs.mark[mark]}><b class="log-mark ${mark}">${LETTER[mark]}</b>${index}</span>`,
-          )}
-          ${firstConflict === null ? nothing : html`<span class="differs" title=${t.logs.conflictFrom(firstConflict, state.reference)}>≠${firstConflict}</span>`}
-        </div>
-      </div>
-    </th>
+    <div class="numbers">
+      ${facts.map(
+        ([mark, index]) =>
+          html`<span title=${t.logs.mark[mark]}><b class="log-mark ${mark}">${LETTER[mark]}</b>${index}</span>`,
+      )}
+      ${firstConflict === null ? nothing : html`<span class="differs" title=${t.logs.conflictFrom(firstConflict, state.reference)}>≠${firstConflict}</span>`}
+    </div>
   `;
 }
 
@@ -134,6 +144,7 @@ function cellOf(grid: Grid, row: LogRow, cell: Cell): TemplateResult {
   const isStop = stop.server === row.id && cell.first <= stop.index && stop.index <= cell.last;
   const column = upright ? state.rows.indexOf(row) + 2 : cell.first - axis.first + 2;
   const told = t.logs.cell(cell, state.reference);
+  const isInSight = grid.isInSight(row);
   return html`
     <td
       class="log-cell"
@@ -141,25 +152,23 @@ function cellOf(grid: Grid, row: LogRow, cell: Cell): TemplateResult {
       colspan=${upright || span === 1 ? nothing : span}
       rowspan=${upright && span > 1 ? span : nothing}
       aria-colindex=${column}
+      aria-label=${isInSight ? nothing : told}
       data-at="${row.id}:${cell.first}:${cell.last}"
-    >${cell.kind === 'empty' ? html`<span class="entry blank">${told}</span>` : filled(t, cell, told)}${cell.marks.length > 0 ? letters(cell.marks) : nothing}</td>
+    >${isInSight ? entryOf(t, cell, told) : nothing}${isInSight && cell.marks.length > 0 ? letters(cell.marks) : nothing}</td>
   `;
 }
 
 const letters = (marks: readonly Mark[]): TemplateResult =>
   html`<span class="marks" aria-hidden="true">${marks.map((mark) => html`<b class="log-mark ${mark}">${LETTER[mark]}</b>`)}</span>`;
 
-/** What is told is for those who do not see the rest. */
-function filled(t: Strings, cell: EntryCell | SnapshotCell, told: string): TemplateResult {
-  return html`<span class="visually-hidden">${told}</span>${entryOf(t, cell)}`;
-}
-
-function entryOf(t: Strings, cell: EntryCell | SnapshotCell): TemplateResult {
+/** What is `told` is for those who do not see it. As a name, since a hidden text would be laid out all the same. */
+function entryOf(t: Strings, cell: Cell, told: string): TemplateResult {
+  if (cell.kind === 'empty') return html`<span class="entry blank" role="img" aria-label=${told}></span>`;
   if (cell.kind === 'snapshot') {
     const { lastIncludedIndex, lastIncludedTerm } = cell;
     const word = cell.last > cell.first ? `${t.logs.snapshot} ` : '';
     return html`
-      <span class="entry compacted ${termTint(lastIncludedTerm)}" aria-hidden="true">
+      <span class="entry compacted ${termTint(lastIncludedTerm)}" role="img" aria-label=${told}>
         <span class="entry-term">${lastIncludedTerm}</span><span class="entry-text">${word}≤ ${lastIncludedIndex}</span>
       </span>
     `;
@@ -168,7 +177,7 @@ function entryOf(t: Strings, cell: EntryCell | SnapshotCell): TemplateResult {
   const look = `${committed ? 'committed' : 'pending'}${applied ? ' applied' : ''}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}`;
   const text = label(t, entry);
   return html`
-    <span class="entry ${termTint(entry.term)} ${look}" aria-hidden="true">
+    <span class="entry ${termTint(entry.term)} ${look}" role="img" aria-label=${told}>
       <span class="entry-term">${entry.term}${conflict ? html`<span class="conflict-word"> ${text}</span>` : nothing}</span>
       <span class="entry-text">${conflict ? t.logs.conflict[conflict.kind] : text}</span>
     </span>

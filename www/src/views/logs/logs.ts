@@ -11,6 +11,8 @@ const HEAD_PX = 150;
 const CELL_WIDTH_PX = 47;
 const CELL_HEIGHT_PX = 49;
 const UPRIGHT_VISIBLE = 6;
+/** No more servers than these are in the window, not even in part. */
+const SERVERS_IN_SIGHT = 12;
 /** The first time, the logs come in so many parts. */
 const PARTS = 3;
 
@@ -33,6 +35,10 @@ export class LogsView extends View {
   #wantsFocus = false;
   #width = 0;
   #scroll = 0;
+  /** The part of the table that has been scrolled by, from server to server: 0 to 1. */
+  #across = 0;
+  /** So many servers are drawn for a figure, whether in sight or not. */
+  #posed = 0;
   #scrollFrame = 0;
   #remark = '';
   /** How many parts are there; with the last one comes what stands around the logs. */
@@ -73,6 +79,7 @@ export class LogsView extends View {
 
   update(state: LogState): void {
     this.#state = state;
+    this.#posed = 0;
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {
@@ -89,6 +96,18 @@ export class LogsView extends View {
     return true;
   }
 
+  /** The table with all servers in it, drawn one by one; to be looked at before the next update. */
+  *pose(): Generator<void, Element | null> {
+    const servers = this.#state?.rows.length ?? 0;
+    for (let posed = 1; posed <= servers; posed++) {
+      this.#posed = posed;
+      this.#draw();
+      this.root.getBoundingClientRect();
+      yield;
+    }
+    return this.root.querySelector('table');
+  }
+
   dispose(): void {
     this.#resize.disconnect();
     cancelAnimationFrame(this.#scrollFrame);
@@ -100,6 +119,12 @@ export class LogsView extends View {
 
   get #upright(): boolean {
     return this.#width < UPRIGHT_BELOW_PX;
+  }
+
+  /** How many servers lie before the window. */
+  get #serversPassed(): number {
+    const servers = this.#state?.rows.length ?? 0;
+    return Math.max(0, Math.min(Math.floor(this.#across * servers), servers - SERVERS_IN_SIGHT));
   }
 
   get #cellPx(): number {
@@ -117,6 +142,8 @@ export class LogsView extends View {
     const cells = state.rows.map((row) => cellsOf(row, state.reference, window));
     const seen = this.#hover ?? this.#focus;
     const travel = travelOf(this.#axis, this.#cellPx);
+    const passed = this.#serversPassed;
+    const isInSight = ({ id }: LogRow) => id <= this.#posed || (id > passed && id <= passed + SERVERS_IN_SIGHT);
     render(
       html`
         ${this.#isWhole ? this.#jumps(state) : nothing}
@@ -124,7 +151,7 @@ export class LogsView extends View {
           <div class="log-extent">
             ${this.#spacer(travel)}
             <div class="log-stage" @pointermove=${this.#onPointer} @pointerleave=${this.#onPointer} @focusin=${this.#onFocus} @keydown=${this.#onKey} @click=${this.#onClick}>
-              ${gridOf({ t, state, cells, axis: this.#axis, first: this.#first, upright: this.#upright, stop: this.#stop(state), current: seen?.index ?? null })}
+              ${gridOf({ t, state, cells, axis: this.#axis, first: this.#first, upright: this.#upright, stop: this.#stop(state), current: seen?.index ?? null, isInSight })}
             </div>
           </div>
         </div>
@@ -194,7 +221,10 @@ export class LogsView extends View {
   // ---------------------------------------------------------------- moving
 
   readonly #onScroll = (event: Event): void => {
-    const { scrollLeft, scrollTop } = event.currentTarget as HTMLElement;
+    const { scrollLeft, scrollTop, scrollWidth, scrollHeight } = event.currentTarget as HTMLElement;
+    const passed = this.#serversPassed;
+    this.#across = (this.#upright ? scrollLeft / scrollWidth : scrollTop / scrollHeight) || 0;
+    if (passed !== this.#serversPassed) this.#draw();
     const to = this.#upright ? scrollTop : scrollLeft;
     // Not the reader has moved it, but this view, and it may be about to do so again.
     if (Math.abs(to - this.#scroll) < 1) return;

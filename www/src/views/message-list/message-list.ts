@@ -26,7 +26,7 @@ export class MessageListView extends PanelView {
     render(
       html`
         ${messages.length === 0 ? html`<p class="quiet">${t.noMessages}</p>` : nothing}
-        <ul class="rows" aria-label=${t.messagesLabel}>
+        <ul class="rows long" aria-label=${t.messagesLabel}>
           ${repeat(
             messages.slice(0, MAX_ROWS),
             ({ id }) => id,

@@ -40,8 +40,8 @@ export interface MetricsState {
 
 const TWO_COLUMNS = 520;
 const GAP = 18;
-/** Plots that are added at once when they are first shown: together they would hold up the page. */
-const NEXT_PLOTS = 2;
+/** Charts that are added at once when they are first shown: together they would hold up the page. */
+const NEXT_CHARTS = 2;
 const COLOURS = ['follower', 'candidate', 'leader', 'paused', 'danger', 'precandidate', 'muted', 'ink'];
 
 /** What was measured over time, as small multiples or as tables. */
@@ -54,7 +54,8 @@ export class MetricsView extends WideView {
   /** Whether numbers are shown instead of plots. */
   asTable = false;
   #detail = '';
-  /** How many plots have been shown. */
+  #page = 0;
+  /** How many charts have been shown. */
   #shown = 0;
 
   constructor(host: PanelHost) {
@@ -119,19 +120,21 @@ export class MetricsView extends WideView {
     const note = overlay
       ? html`<p class="quiet overlay-note">${words.thisRun} · ${words.otherRun(overlay.name)}</p>`
       : nothing;
+    const isWhole = this.#shown >= this.#charts.length;
+    if (!isWhole) {
+      this.#shown += NEXT_CHARTS;
+      this.redraw();
+    }
+    const shown = this.#charts.slice(0, this.#shown);
     if (this.asTable) {
       const detail = this.#charts.find(({ id }) => id === this.#detail) ?? this.#charts[0];
       return html`
-        ${table(this.#charts, report, overlay?.report ?? null, at, this.t)}
+        ${table(shown, report, overlay?.report ?? null, at, this.t)}
         <label class="windows-of">${words.windowsOf} <select name="detail" @change=${(event: Event) => this.#choose(chosen(event))}>
           ${this.#charts.map(({ id, title }) => html`<option value=${id} .selected=${id === detail?.id}>${title}</option>`)}
         </select></label>
-        ${detail ? windows(detail, report, this.t) : nothing}
+        ${detail && isWhole ? windows(detail, report, { page: this.#page, turnTo: (page) => this.#choose(detail.id, page) }, this.t) : nothing}
         ${idle}`;
-    }
-    if (this.#shown < this.#charts.length) {
-      this.#shown += NEXT_PLOTS;
-      this.redraw();
     }
     const columns = this.width >= TWO_COLUMNS ? 2 : 1;
     const grid = {
@@ -142,7 +145,7 @@ export class MetricsView extends WideView {
       timeMs: state.timeMs,
       isChosen: this.#crosshair !== null,
     };
-    return html`${note}<div class="plots ${columns === 2 ? 'two' : ''}">${this.#charts.slice(0, this.#shown).map((chart) => plot(chart, grid, this.t))}</div>${idle}`;
+    return html`${note}<div class="plots ${columns === 2 ? 'two' : ''}">${shown.map((chart) => plot(chart, grid, this.t))}</div>${idle}`;
   }
 
   #endMs(report: MetricsReport): number {
@@ -155,11 +158,13 @@ export class MetricsView extends WideView {
   }
 
   #show(asTable: boolean): void {
+    if (asTable !== this.asTable) this.#shown = 0;
     this.asTable = asTable;
     this.redraw();
   }
 
-  #choose(id: string): void {
+  #choose(id: string, page = 0): void {
+    this.#page = page;
     this.#detail = id;
     this.redraw();
   }

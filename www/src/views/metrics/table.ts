@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { MetricsReport } from '../../model.js';
@@ -33,10 +34,26 @@ export function table(
     </div>`;
 }
 
-/** All windows of one chart, a column for each line. */
-export function windows(chart: Chart, report: MetricsReport, t: PanelStrings): TemplateResult {
-  const times = [...new Set(chart.lines.flatMap(({ points }) => points.map(([time]) => time)))].sort((a, b) => a - b);
+/** A chart may have a thousand windows for each of twenty-five servers: so many numbers are on one page of its table. */
+const CELLS = 300;
+
+export interface Paging {
+  /** Counted from 0; beyond the last one, the last one. */
+  page: number;
+  turnTo(page: number): void;
+}
+
+/** All windows of one chart, a column for each line, page by page. */
+export function windows(chart: Chart, report: MetricsReport, paging: Paging, t: PanelStrings): TemplateResult {
+  const all = [...new Set(chart.lines.flatMap(({ points }) => points.map(([time]) => time)))].sort((a, b) => a - b);
+  const rows = Math.ceil(CELLS / (chart.lines.length + 1));
+  const pages = range(0, all.length, rows).map((first) => all.slice(first, first + rows));
+  const times = pages[paging.page] ?? pages.at(-1) ?? [];
+  const turn = ({ target }: Event) => paging.turnTo((target as HTMLSelectElement).selectedIndex);
   return html`
+    <label class="windows-of" ?hidden=${pages.length < 2}>${t.metrics.time} <select name="page" @change=${turn}>
+      ${pages.map((page) => html`<option .selected=${page === times}>${t.metrics.short(page[0] ?? 0)} – ${t.metrics.short(page.at(-1) ?? 0)}</option>`)}
+    </select></label>
     <div class="table-scroller" tabindex="0" role="region" aria-label="${chart.title}, ${chart.unit}">
       <table class="metrics-table">
         <caption>${chart.title} (${chart.unit}) · ${t.metrics.windowNow(report.windowMs)}</caption>

@@ -1,7 +1,7 @@
 import type { Strings } from '../../i18n/index.js';
 import { type FrameMessage, KIND_NAMES } from '../../model.js';
 import { type Lane, lane, type RingGeometry } from './geometry.js';
-import { Attributes, svg, Text, translation } from './svg.js';
+import { Attributes, keep, svg, Text, translation } from './svg.js';
 
 /**
  * One message on its way: votes are diamonds, appends are boxes, other requests are boxes with a sign, replies are hollow
@@ -48,7 +48,7 @@ export class MessageMark {
 
   constructor() {
     this.#label.setAttribute('aria-hidden', 'true');
-    this.middle.append(this.tail, this.#target, this.#shape, this.#sign, this.#label);
+    this.middle.append(this.tail, this.#target, this.#shape);
     this.#middleAt.set('display', 'none');
     this.element.append(this.middle);
   }
@@ -134,8 +134,12 @@ export class MessageMark {
     const look = lookOf(this.#kind);
     this.#at.set('class', `message ${look.family} ${look.shape}${this.#state}`);
     this.#shapeAt.set('d', bodyPath(look.shape, size));
-    this.#signAt.set('d', signPath(look, this.#kind, size));
-    this.#labelText.set(look.shape === 'box' && entries > 0 ? `+${entries}` : '');
+    const sign = signPath(look, this.#kind, size);
+    const label = look.shape === 'box' && entries > 0 ? `+${entries}` : '';
+    keep(this.#sign, this.middle, sign !== '');
+    keep(this.#label, this.middle, label !== '');
+    this.#signAt.set('d', sign);
+    this.#labelText.set(label);
     this.#labelAt.set('font-size', Math.min(11, size * 1.35).toFixed(1));
     this.#targetAt.set('r', String(size < 7 ? 12 : 16));
   }

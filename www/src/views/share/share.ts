@@ -4,6 +4,7 @@ import { figureButtons } from '../figure/buttons.js';
 import { FIGURES } from '../figure/wish.js';
 import { adopt } from '../sheet.js';
 import { type PanelHost, PanelView } from '../view.js';
+import { fieldFor } from './field.js';
 import { lengthOf } from './length.js';
 import css from './share.css?inline';
 
@@ -75,11 +76,12 @@ export class ShareView extends PanelView {
   #link({ link, longLink, maxLink }: ShareState): TemplateResult {
     const words = this.t.share;
     const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
+    const field = fieldFor(isTooLong ? null : link);
     return html`
       <section aria-labelledby="${this.id}-link">
         <h3 id="${this.id}-link">${words.link}</h3>
         <div class="share-row">
-          <input type="text" readonly spellcheck="false" aria-label=${words.linkField} aria-describedby="${this.id}-length" .value=${isTooLong ? '' : (link ?? '')} @focus=${select} />
+          <input type="text" readonly spellcheck="false" aria-label=${words.linkField} aria-describedby="${this.id}-length" .value=${field.value} placeholder=${field.placeholder} @focus=${select} />
           <button type="button" class=${isLong ? '' : 'primary'} data-do="copy-link" ?disabled=${link === null || isTooLong} @click=${() => this.emit('share', { do: 'link' })}>${words.copy}</button>
           ${isLong ? html`<button type="button" class="primary" data-do="save-instead" @click=${() => this.emit('share', { do: 'recording' })}>${words.save(words.recording)}</button>` : nothing}
         </div>
@@ -117,11 +119,12 @@ export class ShareView extends PanelView {
 
   #embed({ embed, link, maxLink }: ShareState): TemplateResult | typeof nothing {
     if (link !== null && link.length > maxLink) return nothing;
+    const field = fieldFor(embed);
     const words = this.t.share;
     return html`
       <section aria-labelledby="${this.id}-embed">
         <h3 id="${this.id}-embed">${words.embed}</h3>
-        <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${embed ?? ''} @focus=${select}></textarea>
+        <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${select}></textarea>
         <div class="share-row">
           <button type="button" data-do="copy-embed" ?disabled=${embed === null} @click=${() => this.emit('share', { do: 'embed' })}>${words.copyEmbed}</button>
         </div>
