@@ -1,15 +1,22 @@
 // The built site in headless Chromium: what a frame costs with much to show, how soon a button answers, what the first load weighs.
 
-import { loadavg } from 'node:os';
-import { chromium } from 'playwright-core';
-import { ensureBrowser, findBrowser } from './lib/browsers.mjs';
 import { filesOf } from './lib/first-load.mjs';
-import { buildSite, serveSite } from './lib/site.mjs';
-import { main } from './lib/step.mjs';
+import {
+  arrive,
+  CROWD,
+  HEAD,
+  holding,
+  mainThreads,
+  measure,
+  ms,
+  opened,
+  quantile,
+  rowOf,
+  SETTLED_MS,
+  watched,
+} from './lib/page-timing.mjs';
 
 const LOADS = 7;
-/** By then everything has come that a page gets by itself. */
-const SETTLED_MS = 3_000;
 const PLAYED_MS = 6_000;
 const FRAME_MS = 1000 / 60;
 const CLICKS = 5;
@@ -17,14 +24,6 @@ const CLICKS = 5;
 const LOOP_MS = 25;
 const LOOPS = 100;
 
-/** Nine servers, ten thousand entries in each log, and so long a way between them that some three hundred messages are on it. */
-const CROWD = {
-  servers: 9,
-  seed: 1,
-  options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 },
-  network: { latencyMs: [370, 390] },
-};
-const ENTRIES = 10_000;
 /** As many as anybody does by hand, and far more. */
 const ACTIONS = 10_000;
 
@@ -40,103 +39,22 @@ const BUTTONS = [
 ];
 
 /** What a trace calls the work of the main thread, and the part of it that is script. */
-const TASK = new Set(['RunTask', 'ThreadControllerImpl::RunTask']);
+const TASK = new Set(['RunTask', 'ThreadControllerImpl::RunTask', 'BlinkScheduler_PerformMicrotaskCheckpoint']);
 const SCRIPT = new Set(['FireAnimationFrame', 'TimerFire', 'FunctionCall', 'EventDispatch', 'RunMicrotasks']);
 
-const quantile = (values, q) =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * q))];
-const ms = (value) => value.toFixed(1);
-
-main(async () => {
-  await buildSite();
-  await ensureBrowser('chromium');
-  const site = await serveSite({ port: 0 });
-  const browser = await chromium.launch({
-    executablePath: findBrowser('chromium'),
-    args: ['--no-sandbox', '--disable-gpu'],
-  });
-  console.log(`\nChromium ${browser.version()}, headless; load of the machine ${loadavg()[0].toFixed(1)}\n`);
-  try {
-    await firstLoad(browser, site.url);
-    await reopening(browser, site.url);
-    await openings(browser, site.url);
-    await empty(browser, site.url);
-    await alone(browser);
-    const page = await crowded(browser, site.url);
-    await frames(browser, page);
-    await answers(page);
-  } finally {
-    await browser.close();
-    await site.close();
-  }
+measure(async (browser, url) => {
+  await firstLoad(browser, url);
+  await reopening(browser, url);
+  await openings(browser, url);
+  await empty(browser, url);
+  await alone(browser);
+  const { page, servers, messages, events } = await opened(browser, url, CROWD);
+  console.log(
+    `${servers} servers, ${messages} messages in flight, ${CROWD.entries} entries in each log, ${events} events so far\n`,
+  );
+  await frames(browser, page);
+  await answers(page);
 });
-
-/** A page that notes when it could be used, shifts of its layout, and how long after an input the next picture came. */
-async function watched(browser) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
-  const page = await context.newPage();
-  await page.addInitScript(() => {
-    if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
-    const noted = { readyMs: 0, shift: 0, shifted: [], answers: [], blocked: [] };
-    Object.assign(globalThis, { noted });
-    addEventListener('ready', () => {
-      noted.readyMs ||= performance.now();
-      console.debug('ready');
-    });
-    const observe = (type, onEntry, options = {}) =>
-      new PerformanceObserver((list) => list.getEntries().forEach(onEntry)).observe({
-        type,
-        buffered: true,
-        ...options,
-      });
-    observe('layout-shift', ({ startTime, value, sources }) => {
-      // What plays is to move.
-      if (noted.readyMs > 0 && startTime > noted.readyMs + 500) return;
-      noted.shift += value;
-      for (const { node } of sources) {
-        const { localName, className } = node ?? {};
-        noted.shifted.push(`${localName ?? 'text'}.${className?.baseVal ?? className ?? ''}`);
-      }
-    });
-    observe('longtask', ({ duration }) => noted.blocked.push(duration));
-    observe('event', ({ name, duration }) => name === 'click' && noted.answers.push(duration), {
-      durationThreshold: 16,
-    });
-  });
-  return page;
-}
-
-/**
- * Goes somewhere and waits until there is a cluster. Whatever else a driver asks of a page brings half a megabyte of its own scripts,
- * and that would be measured, too.
- */
-async function arrive(page, go) {
-  const ready = page.waitForEvent('console', { predicate: (message) => message.text() === 'ready' });
-  await go();
-  await ready;
-  await page.waitForTimeout(SETTLED_MS);
-}
-
-/**
- * Does something and returns what held the page up: how long the longest task took the main thread a processor, and the tasks that were
- * longer than 50 ms by the clock, which also runs while other programs have the processor.
- */
-async function holding(browser, page, act) {
-  await browser.startTracing(page, { categories: ['toplevel'] });
-  await act();
-  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
-  const isMain = mainThreads(traceEvents);
-  const cpu = traceEvents.filter((event) => TASK.has(event.name) && isMain(event)).map(({ tdur = 0 }) => tdur / 1000);
-  return { cpu: Math.max(0, ...cpu), long: await page.evaluate(() => globalThis.noted.blocked.splice(0)) };
-}
-
-/** Tells whether an event of a trace is one of a main thread. */
-function mainThreads(traceEvents) {
-  const keyOf = ({ pid, tid }) => `${pid} ${tid}`;
-  const named = traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain');
-  const keys = new Set(named.map(keyOf));
-  return (event) => keys.has(keyOf(event));
-}
 
 async function firstLoad(browser, url) {
   const readyMs = [];
@@ -163,17 +81,8 @@ async function firstLoad(browser, url) {
   console.log(`\nInteractive after ${Math.round(quantile(readyMs, 0.5))} ms (median of ${LOADS}, the worst`);
   console.log(`${Math.round(Math.max(...readyMs))} ms); cumulative layout shift ${shift.toFixed(4)}.`);
   if (shifted.size > 0) console.log(`Shifted: ${[...shifted].join(', ')}`);
-  console.log(
-    '\n| longest task | CPU, median, ms | CPU, worst | over 50 ms by the clock | at worst |\n|---|---|---|---|---|',
-  );
+  console.log(HEAD);
   console.log(rowOf('opening the page', held));
-}
-
-function rowOf(what, held) {
-  const cpu = held.map((one) => one.cpu);
-  const times = held.filter(({ long }) => long.length > 0).length;
-  const worst = times > 0 ? `${Math.round(Math.max(...held.flatMap(({ long }) => long)))} ms` : '';
-  return `| ${what} | ${ms(quantile(cpu, 0.5))} | ${ms(Math.max(...cpu))} | ${times} of ${held.length} | ${worst} |`;
 }
 
 /** A run to which much was done is kept by the page, which repeats it when it is opened again. */
@@ -276,39 +185,6 @@ async function alone(browser) {
   }
   await page.context().close();
   console.log(`${rowOf(`for comparison: a loop of ${LOOP_MS} ms in an empty page`, held)}\n`);
-}
-
-async function crowded(browser, url) {
-  const page = await watched(browser);
-  await page.goto(`${url}#servers=3`);
-  await page.waitForFunction(() => document.querySelector('raft-playground').cluster);
-  const crowd = await page.evaluate(
-    async ({ cluster, entries }) => {
-      const element = document.querySelector('raft-playground');
-      element.pause();
-      const words = { en: 'crowd', zh: 'crowd' };
-      const opened = new Promise((resolve) => element.addEventListener('ready', resolve, { once: true }));
-      element.load({ version: 1, id: 'crowd', title: words, question: words, cluster, script: [] });
-      await opened;
-      const run = element.cluster;
-      run.act({ type: 'timeout', server: 1 });
-      run.runUntil({ type: 'leader' });
-      for (let i = 0; i < entries; i++) run.act({ type: 'propose', server: 1, command: `x=${i}` });
-      while (run.frame().servers.some(({ commitIndex }) => commitIndex < entries)) run.advance(500);
-      run.advance(3_000);
-      element.refresh();
-      const { servers, messages, events } = run.frame().header;
-      return { servers, messages, events };
-    },
-    { cluster: CROWD, entries: ENTRIES },
-  );
-  // What it has to tell comes in portions; then it is as somebody sees it who goes on.
-  await page.waitForTimeout(3_000);
-  const { servers, messages, events } = crowd;
-  console.log(
-    `${servers} servers, ${messages} messages in flight, ${ENTRIES} entries in each log, ${events} events so far\n`,
-  );
-  return page;
 }
 
 /** Plays, and adds up from a trace of the browser what its main thread did for each frame. */
