@@ -148,6 +148,15 @@ test('a trace comes back as the same run, and the first thing that differs is na
   expect(newer).toMatchObject({ code: 'unsupportedVersion', details: { path: 'version' } });
 });
 
+test('a trace leaves and comes back as a file, and one that cannot be read is refused', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 1 });
+  cluster.advance(500);
+  const file = await workshop.exportFile(cluster, 'trace-json');
+  expect(await workshop.replay(file)).toMatchObject({ divergence: null, events: cluster.frame().header.events });
+  const gone = Object.assign(new Blob(), { text: () => Promise.reject(new Error('gone')) });
+  expect(await error(() => workshop.replay(gone))).toMatchObject({ code: 'loadFailed' });
+});
+
 test('searches find what they find natively, and their way is a scenario for a cluster', async () => {
   for (const { config, steps, invariants, ...expected } of PINNED.explorations) {
     const seen: number[] = [];

@@ -162,13 +162,18 @@ export class Workshop {
    * format cannot tell is refused.
    */
   async export(recording: Recorded, format: ExportFormat, options: Hooks = {}): Promise<string> {
+    return (await this.exportFile(recording, format, options)).text();
+  }
+
+  /** The same as a file. Its text, which may have a hundred megabytes, does not pass through the page. */
+  async exportFile(recording: Recorded, format: ExportFormat, options: Hooks = {}): Promise<Blob> {
     const hooks = only(options);
     return this.#run('export', { recording: saved(recording), format: shapes.format(format, 'format') }, hooks);
   }
 
-  /** Runs an exported `trace-json` again and compares everything that happens. */
-  async replay(trace: string, options: Hooks = {}): Promise<ReplayReport> {
-    return this.#run('replay', { trace: shapes.text(trace, 'trace') }, only(options));
+  /** Runs an exported `trace-json`, as text or as a file, again and compares everything that happens. */
+  async replay(trace: string | Blob, options: Hooks = {}): Promise<ReplayReport> {
+    return this.#run('replay', { trace: trace instanceof Blob ? trace : shapes.text(trace, 'trace') }, only(options));
   }
 
   /** Plays any scenario to the end of its script, whatever design its servers follow. */

@@ -11,6 +11,7 @@ const MAX_RUN = 16 << 20;
 const TRACE_FORMAT = 'raft-playground-trace';
 /** How a trace begins that was exported here. It can be long, and whoever runs it again reads it in a worker. */
 const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
+const START_BYTES = 1_024;
 
 /** A run that was read from a file. */
 export interface FromFile {
@@ -28,16 +29,18 @@ export async function openFile(file: File, t: PanelStrings): Promise<FromFile> {
   const words = t.share;
   const { name, size } = file;
   if (size > MAX_FILE) throw new Error(words.tooLarge(name, size, MAX_FILE));
-  const text = await file.text().catch(() => {
-    throw new Error(words.unreadable(name));
-  });
-  const isTrace = TRACE_START.test(text);
+  const read = (part: Blob) =>
+    part.text().catch(() => {
+      throw new Error(words.unreadable(name));
+    });
+  const isTrace = TRACE_START.test(await read(file.slice(0, START_BYTES)));
   if (!isTrace && size > MAX_RUN) throw new Error(words.tooLarge(name, size, MAX_RUN));
+  const text = isTrace ? '' : await read(file);
   const document = isTrace ? null : parse(text, name, t);
   const kind = isTrace ? 'trace' : kindOf(document);
   if (kind === null) throw new Error(words.foreign(name));
   try {
-    if (kind === 'trace') return await openTrace(text, name, t);
+    if (kind === 'trace') return await openTrace(file, name, t);
     // A source without a script would be taken for a recording.
     const bare = kind === 'scenario' && !('script' in (document as object));
     const source = { text: bare ? JSON.stringify({ ...(document as object), script: [] }) : text };
@@ -67,7 +70,7 @@ function parse(text: string, name: string, t: PanelStrings): unknown {
 }
 
 /** A trace is run again, and compared with what happens. */
-async function openTrace(trace: string, name: string, t: PanelStrings): Promise<FromFile> {
+async function openTrace(trace: Blob, name: string, t: PanelStrings): Promise<FromFile> {
   const { Workshop } = await import('../workshop.js');
   const { divergence, events, recording } = await Workshop.shared().replay(trace);
   const source = { text: recording };

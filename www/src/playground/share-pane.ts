@@ -6,13 +6,11 @@ import type { PanelHost } from '../views/view.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from './addresses.js';
 import type { BranchBook } from './branches.js';
 import { embedOf } from './embedding.js';
-import { wordsOf } from './failure.js';
+import { part, wordsOf } from './failure.js';
 import { fileName } from './file-name.js';
 import type { PaneHooks } from './lab-pane.js';
 import { rulesEverOffOnBranch } from './modified.js';
 import { Throttle } from './pace.js';
-
-const JSON_TYPE = 'application/json';
 
 /** What is shared. */
 export interface Shared {
@@ -76,14 +74,10 @@ export class SharePane {
           remark(t.share.embedCopied);
           return;
         case 'recording':
-          this.#save(shared.branches.save(shared.cluster), recordingName(shared), JSON_TYPE);
+          this.#save(recordingOf(shared), recordingName(shared));
           return;
         case 'drag':
-          dragOut(
-            wish.data,
-            new Blob([shared.branches.save(shared.cluster)], { type: JSON_TYPE }),
-            recordingName(shared),
-          );
+          dragOut(wish.data, recordingOf(shared), recordingName(shared));
           return;
         case 'export':
           await this.#export(shared, wish.format);
@@ -104,15 +98,17 @@ export class SharePane {
     this.#draw();
     this.#hooks.remark(this.#host.t.share.making(format));
     try {
-      this.#save(await shared.cluster.export(format), name, 'text/plain');
+      const recording = shared.cluster.save();
+      const { Workshop } = await part(import('../workshop.js'));
+      this.#save(await Workshop.shared().exportFile(recording, format), name);
     } finally {
       this.#making = null;
       this.#draw();
     }
   }
 
-  #save(text: string, name: string, type: string): void {
-    download(new Blob([text], { type }), name);
+  #save(file: Blob, name: string): void {
+    download(file, name);
     this.#hooks.remark(this.#host.t.share.saved(name));
   }
 
@@ -146,6 +142,9 @@ export class SharePane {
     });
   }
 }
+
+const recordingOf = ({ branches, cluster }: Shared): Blob =>
+  new Blob([branches.save(cluster)], { type: 'application/json' });
 
 /** A recording also has what comes after the present. */
 const recordingName = (shared: Shared): string =>

@@ -15,12 +15,12 @@ import type {
   SweepResult,
 } from '../generated/workshop-glue.js';
 
-/** Every kind of work: what it needs, what it tells on the way, what comes of it. Documents travel as text. */
+/** Every kind of work: what it needs, what it tells on the way, what comes of it. Documents travel as text, the longest as files. */
 export interface Tasks {
   check: { args: { text: string } & Depth; progress: JudgeProgress; result: HistoryReport };
   judge: { args: { recording: string } & Depth; progress: JudgeProgress; result: HistoryReport };
-  export: { args: { recording: string; format: string }; progress: never; result: string };
-  replay: { args: { trace: string }; progress: never; result: ReplayReport };
+  export: { args: { recording: string; format: string }; progress: never; result: Blob };
+  replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };
   runs: { args: { scenario: string }; progress: never; result: Run[] };
   sweep: {

@@ -2,7 +2,7 @@
 // it ends.
 
 import { createGlue, type Glue, type Judging, type SweepResult } from '../generated/workshop-glue.js';
-import type { SweepSummary, TaskName, Tasks } from './protocol.js';
+import type { Failure, SweepSummary, TaskName, Tasks } from './protocol.js';
 
 /** Ends a slice after each `yield`, telling how far it is if there is something to tell. */
 type Work<T extends TaskName> = Generator<Tasks[T]['progress'] | undefined, Tasks[T]['result']>;
@@ -38,12 +38,11 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
 
   // biome-ignore lint/correctness/useYield: it cannot be paused.
   *export(glue, { recording, format }) {
-    return glue.exportRecording(recording, format);
+    return new Blob([glue.exportRecording(recording, format)], { type: 'text/plain' });
   },
 
-  // biome-ignore lint/correctness/useYield: it cannot be paused.
   *replay(glue, { trace }) {
-    return glue.replayTrace(trace);
+    return glue.replayTrace(typeof trace === 'string' ? trace : yield* textOf(trace));
   },
 
   *play(glue, { scenario, maxSteps }, hasTime) {
@@ -104,6 +103,17 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return shrinking.best();
   },
 };
+
+/** Leaves its turns to others until a file has been read. */
+function* textOf(file: Blob): Generator<undefined, string> {
+  let read: PromiseSettledResult<string> | undefined;
+  void Promise.allSettled([file.text()]).then(([result]) => {
+    read = result;
+  });
+  while (!read) yield;
+  if (read.status === 'fulfilled') return read.value;
+  throw { code: 'loadFailed', message: `trace could not be loaded: ${read.reason}`, details: null } satisfies Failure;
+}
 
 /** A level is one slice: the search for an order cannot be paused. */
 function* judged(judging: Judging): Work<'check'> {

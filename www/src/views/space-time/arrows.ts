@@ -6,8 +6,6 @@ import { Batch, type Colour, type Lines, type Shape } from './shapes.js';
 
 /** Beyond this many arrows in view, heads and dashes would be a grey mass. */
 const MOST_HEADS = 900;
-/** In such a mass, arrows of other lanes fill the gaps: for so many lanes, like ones may stand one more pixel apart. */
-const LANES_PER_PIXEL = 8;
 /** Beyond this many, letters would. */
 const MOST_LABELS = 70;
 const LABEL_LENGTH = 56;
@@ -34,14 +32,13 @@ export function arrowShapes(picture: Picture): Shape[] {
   const labels: Shape[] = [];
   const boxes: Point[] = [];
   const crowd = visible.length;
-  const grain = crowd > MOST_HEADS ? Math.ceil(picture.history.lanes.length / LANES_PER_PIXEL) : 1;
   const loud = visible.reduce((count, { quiet }) => count + (quiet ? 0 : 1), 0);
   for (const arrow of visible) {
     const { start, end } = geometry.ends(arrow, presentU, progress);
     const its = light ? arrowLight(arrow, light) : LIGHT.none;
     // Arrows that would cover each other are drawn once.
     const kind = lookNumber(arrow, its);
-    const key = placeNumber(arrow, start.x / grain, end.x / grain) * LOOKS + kind;
+    const key = placeNumber(arrow, start.x, end.x) * LOOKS + kind;
     if (seen.has(key)) continue;
     seen.add(key);
     const look = looks.get(kind) ?? lookOf(arrow, its, light !== null, crowd);
