@@ -458,7 +458,9 @@ test('the space-time diagram shows the same part of the run', async () => {
     await element.locator('.diagram-stage[aria-busy="false"]').waitFor();
     await page.evaluate(() => document.fonts.ready.then(() => undefined));
     await drawn(page);
-    return element.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+    return element
+      .locator('.diagram-canvas[aria-busy="false"]')
+      .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
   };
   const following = await painted();
   await element.locator('[data-do="fit"]').click();

@@ -49,7 +49,9 @@ async function open(path: string, ms: number, options = {}): Promise<Opened> {
 /** What is painted once all that was asked for is, to tell whether it has changed. */
 async function painted(stage: Locator): Promise<string> {
   await drawn(stage.page());
-  return stage.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  return stage
+    .locator('.diagram-canvas[aria-busy="false"]')
+    .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
 }
 
 function eventsOf(element: Locator): Promise<EventView[]> {
@@ -351,4 +353,36 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
     () => document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('[style]').length,
   );
   expect(styled).toBe(0);
+});
+
+test('a full diagram and its figure are painted by workers, and look the same where there are none', async () => {
+  const seen = [];
+  for (const hasWorkers of [true, false]) {
+    const { page, element, stage } = await open('#servers=9&seed=11', 0);
+    const asked = new Set<string>();
+    await page.route(/(painter|press)-worker/, (route) => {
+      asked.add(route.request().url());
+      return hasWorkers ? route.continue() : route.abort();
+    });
+    await element.evaluate((node: Playground) => {
+      for (let i = 0; i < 30; i++) {
+        node.cluster?.advance(50);
+        node.cluster?.client(`c${i % 3}`).put('x', String(i));
+      }
+      node.refresh();
+    });
+    await element.locator('.diagram-stage[aria-busy="false"]').waitFor();
+    await element.locator('[data-do="fit"]').click();
+    const { bytes } = await saved(element.locator('[data-figure="diagram.svg"]'));
+    await painted(stage);
+    const inked = await stage.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => {
+      const dots = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
+      return dots.filter((value) => value < 200).length / dots.length;
+    });
+    expect(asked.size).toBe(2);
+    seen.push({ inked, figure: bytes.toString() });
+  }
+  const [one, other] = seen;
+  expect(one?.inked).toBeCloseTo(other?.inked ?? 0, 2);
+  expect(one?.figure).toBe(other?.figure);
 });

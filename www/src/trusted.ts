@@ -3,13 +3,14 @@
 import measure from './playground/measure-worker.ts?worker&url';
 import press from './views/figure/press-worker.ts?worker&url';
 import brush from './views/ring/brush-worker.ts?worker&url';
+import painter from './views/space-time/painter-worker.ts?worker&url';
 import workshop from './workshop/worker.ts?worker&url';
 
 /** What a Content-Security-Policy calls it. */
 export const POLICY = 'raft-playground';
 
 /** The only scripts that are ever started by their address. */
-const WORKERS = { brush, measure, press, workshop } as const;
+const WORKERS = { brush, measure, painter, press, workshop } as const;
 type Name = keyof typeof WORKERS;
 
 /** As much of the browser's interface as is used; where it is missing, an address is a string. */

@@ -3,14 +3,22 @@ import type { Label, Palette, Scene, Shape } from './shapes.js';
 /** Lines in one path. */
 const PATH_LINES = 64;
 
-/** Paints a picture. One unit is a CSS pixel; `ratio` is how many the canvas has for each. */
-export function paint(
-  context: CanvasRenderingContext2D,
-  scene: Scene,
-  palette: Palette,
-  font: string,
-  ratio: number,
-): void {
+type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
+
+/** A scene and how it looks. One unit is a CSS pixel; `ratio` is how many dots the canvas has for each. */
+export interface Painting {
+  scene: Scene;
+  palette: Palette;
+  font: string;
+  ratio: number;
+}
+
+/** In dots. */
+export function sizeOf({ scene, ratio }: Painting): [width: number, height: number] {
+  return [Math.round(scene.width * ratio), Math.round(scene.height * ratio)];
+}
+
+export function paint(context: Pen, { scene, palette, font, ratio }: Painting): void {
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.globalAlpha = 1;
   context.fillStyle = palette.surface;
@@ -24,7 +32,7 @@ export function paint(
   for (const shape of scene.frame) paintShape(context, shape, palette, font);
 }
 
-function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Palette, font: string): void {
+function paintShape(context: Pen, shape: Shape, palette: Palette, font: string): void {
   context.globalAlpha = shape.alpha ?? 1;
   if (shape.kind === 'label') {
     paintLabel(context, shape, palette, font);
@@ -76,7 +84,7 @@ function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Pa
   }
 }
 
-function paintLabel(context: CanvasRenderingContext2D, shape: Label, palette: Palette, font: string): void {
+function paintLabel(context: Pen, shape: Label, palette: Palette, font: string): void {
   context.setLineDash([]);
   context.font = `${shape.bold ? 600 : 400} ${shape.size}px ${font}`;
   context.textAlign = shape.anchor === 'middle' ? 'center' : (shape.anchor ?? 'start');

@@ -7,7 +7,7 @@ import { Gestures } from './gestures.js';
 import type { History } from './history.js';
 import { eventAt, foldAtPoint } from './hits.js';
 import { Overview } from './overview.js';
-import { paint } from './paint.js';
+import { Painter } from './painter.js';
 import { readPalette } from './palette.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
@@ -70,6 +70,8 @@ export class Stage {
   readonly #handlers: StageHandlers;
   readonly #resize: ResizeObserver;
   readonly #strip = new Overview();
+  readonly #painter = new Painter(this.canvas);
+  readonly #stripPainter = new Painter(this.overview);
   readonly #open = new Set<number>();
   #state = EMPTY;
   #axis: Axis | null = null;
@@ -283,6 +285,8 @@ export class Stage {
 
   dispose(): void {
     this.#resize.disconnect();
+    this.#painter.dispose();
+    this.#stripPainter.dispose();
     if (this.#frame !== undefined) cancelAnimationFrame(this.#frame);
   }
 
@@ -315,10 +319,10 @@ export class Stage {
     };
     const scene = sceneOf(this.#picture);
     if (this.#isFirst(1)) return;
-    paintOn(this.canvas, scene, this.#colours(), this.#font());
+    this.#painter.show(scene, this.#colours(), this.#font());
     if (this.#isFirst(2)) return;
     const strip = { history, axis, view: this.#view, presentU, width, brush: this.#brush };
-    paintOn(this.overview, this.#strip.scene(strip), this.#colours(), this.#font());
+    this.#stripPainter.show(this.#strip.scene(strip), this.#colours(), this.#font());
   }
 
   /** Everything takes longest the first time. The first picture is thus made in steps, with a frame for each. */
@@ -477,15 +481,6 @@ export class Stage {
     const { left, width } = this.overview.getBoundingClientRect();
     return ((event.clientX - left) / Math.max(1, width)) * (this.#axis?.endU ?? 0);
   }
-}
-
-function paintOn(canvas: HTMLCanvasElement, scene: Scene, palette: Palette, font: string): void {
-  const ratio = Math.min(3, globalThis.devicePixelRatio || 1);
-  const [width, height] = [Math.round(scene.width * ratio), Math.round(scene.height * ratio)];
-  if (canvas.width !== width) canvas.width = width;
-  if (canvas.height !== height) canvas.height = height;
-  const context = canvas.getContext('2d');
-  if (context) paint(context, scene, palette, font, ratio);
 }
 
 function lastTime({ events }: History): number {

@@ -1,0 +1,91 @@
+import { startWorker } from '../../trusted.js';
+import { type Painting, paint, sizeOf } from './paint.js';
+import type { Palette, Scene, Shape } from './shapes.js';
+
+/** A scene with more lines and figures than these is left to a worker. */
+const MOST_STROKES = 500;
+/** More dots than that for each pixel nobody can see. */
+const MAX_RATIO = 3;
+
+/** Paints scenes on a canvas: a plain one at once, a full one as soon as a worker has made its picture. */
+export class Painter {
+  readonly #canvas: HTMLCanvasElement;
+  /** `null`: the page may not have one, as on another origin. */
+  #worker: Worker | null | undefined;
+  /** What the worker is at. */
+  #ordered: Painting | null = null;
+  /** What is to be seen and is not yet. Scenes that come faster than they can be painted are left out. */
+  #wanted: Painting | null = null;
+
+  constructor(canvas: HTMLCanvasElement) {
+    this.#canvas = canvas;
+  }
+
+  show(scene: Scene, palette: Palette, font: string): void {
+    const painting = { scene, palette, font, ratio: Math.min(MAX_RATIO, globalThis.devicePixelRatio || 1) };
+    const [width, height] = sizeOf(painting);
+    if (this.#canvas.width !== width) this.#canvas.width = width;
+    if (this.#canvas.height !== height) this.#canvas.height = height;
+    this.#want(painting);
+    this.#goOn();
+  }
+
+  dispose(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+  }
+
+  #want(painting: Painting | null): void {
+    this.#wanted = painting;
+    this.#canvas.ariaBusy = String(painting !== null);
+  }
+
+  #goOn(): void {
+    const painting = this.#wanted;
+    if (!painting) return;
+    const strokes = painting.scene.plot.reduce((sum, shape) => sum + strokesOf(shape), 0);
+    const worker = strokes > MOST_STROKES ? this.#hire() : null;
+    if (!worker) {
+      this.#want(null);
+      const pen = this.#canvas.getContext('2d');
+      if (pen) paint(pen, painting);
+    } else if (!this.#ordered) {
+      this.#ordered = painting;
+      worker.postMessage(painting);
+    }
+  }
+
+  #hire(): Worker | null {
+    if (this.#worker !== undefined) return this.#worker;
+    try {
+      this.#worker = startWorker('painter');
+      this.#worker.onmessage = ({ data }) => this.#onPainted(data);
+      this.#worker.onerror = (event) => {
+        event.preventDefault();
+        this.dispose();
+        this.#goOn();
+      };
+    } catch {
+      this.#worker = null;
+    }
+    return this.#worker;
+  }
+
+  #onPainted(image: ImageBitmap): void {
+    const pen = this.#canvas.getContext('2d');
+    // A later scene may have been painted here meanwhile.
+    if (pen && this.#wanted) {
+      pen.reset();
+      pen.drawImage(image, 0, 0);
+    }
+    image.close();
+    if (this.#wanted === this.#ordered) this.#want(null);
+    this.#ordered = null;
+    this.#goOn();
+  }
+}
+
+function strokesOf(shape: Shape): number {
+  if (shape.kind === 'lines') return shape.points.length / 4;
+  return shape.kind === 'polygons' ? shape.figures.length : 1;
+}
