@@ -30,8 +30,11 @@ test('with R + W > N a read sees the latest write; with smaller quorums it does 
   expect(await tally(element, 'staleReads')).toBe('0');
   expect(await element.locator('.overlap').textContent()).toContain('R + W = 4 > N = 3');
   // What the servers had at a moment is told where the pointer is, and they stay where they are.
-  await element.locator('.history .chart').hover({ position: { x: 200, y: 20 } });
-  await expect.poll(() => element.locator('.history .held').textContent()).toContain('x = ');
+  const told = async () => {
+    await element.locator('.history .chart').hover({ position: { x: 200, y: 20 } });
+    return (await element.locator('.history .held').allTextContents()).join();
+  };
+  await expect.poll(told).toContain('x = ');
   expect(await element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().timeMs)).toBe(
     400,
   );

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
 import { position, ready } from './element.js';
 import { useSite } from './harness.js';
+import { saved } from './saving.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -319,3 +320,32 @@ test('it speaks Chinese, too', async () => {
   await jump('end').click();
   await expect.poll(detail).toMatch(/^S\d，索引 \d+：/);
 });
+
+for (const width of [360, 1280])
+  test(`of 25 servers those in view are drawn wherever one scrolls, and all of them in a figure, ${width} px`, async () => {
+    await open('#servers=25&seed=1', { viewport: { width, height: 800 } });
+    await element.evaluate((node: Element) => {
+      node.cluster?.advance(1_000);
+      node.refresh();
+    });
+    await expect.poll(() => element.locator('.entry.committed').count()).toBe(12);
+    const scroller = element.locator('.log-scroller');
+    const bareInView = () =>
+      scroller.evaluate((node) => {
+        const view = node.getBoundingClientRect();
+        return [...node.querySelectorAll('.log-cell:not(:has(.entry))')]
+          .map((cell) => cell.getBoundingClientRect())
+          .filter(
+            (at) =>
+              at.bottom > view.top + 24 && at.top < view.bottom && at.right > view.left + 45 && at.left < view.right,
+          ).length;
+      });
+    for (const far of [45, 330, 580, 2_000]) {
+      await scroller.evaluate((node, far) => node.scrollTo(node.matches('.level') ? { top: far } : { left: far }), far);
+      await expect.poll(bareInView, { message: `at ${far}` }).toBe(0);
+    }
+    expect(await element.locator('[data-at="1:1:1"]').getAttribute('aria-label')).toContain('committed');
+    await element.locator('[data-panel="share"]').click();
+    const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
+    expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
+  });

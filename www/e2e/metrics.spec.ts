@@ -192,3 +192,20 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   }
   expect(problems).toEqual([]);
 });
+
+test('a long table of windows has pages, which together have each window once', async () => {
+  await open();
+  await element.locator('[name="window"]').selectOption('10');
+  await element.locator('[data-do="as-table"]').click();
+  const pages = element.locator('[name="page"]');
+  await pages.waitFor();
+  const times = element.locator('.metrics-table').nth(1).locator('tbody th');
+  const all: string[] = [];
+  for (const [index, name] of (await pages.locator('option').allTextContents()).entries()) {
+    await pages.selectOption({ index });
+    await expect.poll(() => times.first().textContent()).toBe(name.split(' – ')[0]);
+    all.push(...(await times.allTextContents()));
+  }
+  expect(all.length).toBeGreaterThanOrEqual(300);
+  expect(new Set(all).size).toBe(all.length);
+});

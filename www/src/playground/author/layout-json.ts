@@ -3,16 +3,16 @@ const WIDTH = 100;
 
 /** JSON for people: what fits on a line stands on one. */
 export function layOut(value: unknown, indent = ''): string {
-  const short = inLine(value);
+  if (typeof value !== 'object' || value === null) return inLine(value);
   // The document itself and the lines of its script stand one below the other.
   const isTall = indent === '' || (indent === '  ' && Array.isArray(value) && typeof value[0] === 'object');
-  if (!isTall && indent.length + short.length <= WIDTH) return short;
-  if (typeof value !== 'object' || value === null) return short;
+  const short = isTall ? null : inLine(value);
+  if (short !== null && indent.length + short.length <= WIDTH) return short;
   const deeper = `${indent}  `;
   const parts = Array.isArray(value)
     ? value.map((item) => layOut(item, deeper))
     : entries(value).map(([key, part]) => `${JSON.stringify(key)}: ${layOut(part, deeper)}`);
-  if (parts.length === 0) return short;
+  if (parts.length === 0) return inLine(value);
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   return `${open}\n${parts.map((part) => deeper + part).join(',\n')}\n${indent}${close}`;
 }

@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { Condition, Scenario, Words } from '../../model.js';
+import { Portions } from '../portions.js';
 import { adopt } from '../sheet.js';
 import { type PanelHost, PanelView } from '../view.js';
 import css from './author.css?inline';
@@ -49,11 +50,15 @@ export type Trial =
       isOtherwise: boolean;
     };
 
+/** Lines of a script that are added at a time. */
+const NEXT_ROWS = 70;
+
 /** Makes a scenario of a run: recorded, put into words, previewed and given away. */
 export class AuthorView extends PanelView {
   /** Where the editor is, once it has been opened. */
   readonly code = document.createElement('div');
   readonly #words: AuthorWords;
+  readonly #portions = new Portions(NEXT_ROWS, () => this.#state && this.update(this.#state));
   #state: AuthorState | null = null;
   /** A step whose caption is to be written next. */
   #writing: number | null = null;
@@ -263,7 +268,15 @@ export class AuthorView extends PanelView {
   readonly #wish = (wish: AuthorWish): void => this.emit('author', wish);
 
   get #host() {
-    return { t: this.t, words: this.#words, id: this.id, wish: this.#wish, remove: this.#remove, move: this.#move };
+    return {
+      t: this.t,
+      words: this.#words,
+      id: this.id,
+      portions: this.#portions,
+      wish: this.#wish,
+      remove: this.#remove,
+      move: this.#move,
+    };
   }
 
   /** The focus goes on to the next step, or to what adds one. */

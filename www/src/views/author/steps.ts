@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Condition, ScriptStep, Words } from '../../model.js';
+import type { Portions } from '../portions.js';
 import type { AuthorWish } from './wish.js';
 
 /** A line of the script, and when it is done. */
@@ -23,6 +24,7 @@ export interface StepsHost {
   t: PanelStrings;
   words: AuthorWords;
   id: string;
+  portions: Portions;
   wish: (wish: AuthorWish) => void;
   /** Removes a row and leaves the focus near it. */
   remove: (at: number) => void;
@@ -37,7 +39,7 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
   return html`
     ${more > 0 ? html`<p class="quiet">${words.earlier(more)}</p>` : nothing}
     <ol class="author-steps" start=${Math.max(1, more + 1)}>
-      ${rows.slice(-MAX_ROWS).map((row, i, shown) => one(row, i === shown.length - 1, host))}
+      ${host.portions.take(rows.slice(-MAX_ROWS), ({ at }) => at).map((row) => one(row, row === rows.at(-1), host))}
     </ol>`;
 }
 

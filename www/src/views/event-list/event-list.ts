@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { EventView } from '../../model.js';
+import { Portions } from '../portions.js';
 import { adopt } from '../sheet.js';
 import { type PanelHost, PanelView } from '../view.js';
 import css from './event-list.css?inline';
@@ -18,7 +19,7 @@ export interface EventListState {
 /** What happened and why, newest first; a click on an event asks why. */
 export class EventListView extends PanelView {
   #details = false;
-  #rows = NEXT_ROWS;
+  readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
   #state: EventListState = { events: [] };
 
   constructor(host: PanelHost) {
@@ -36,7 +37,7 @@ export class EventListView extends PanelView {
     const { t } = this;
     const shown = state.events
       .filter(({ level }) => this.#details || level !== 'detail')
-      .slice(-this.#rows)
+      .slice(-MAX_ROWS)
       .reverse();
     render(
       html`
@@ -44,7 +45,7 @@ export class EventListView extends PanelView {
         ${shown.length === 0 ? html`<p class="quiet">${t.noEvents}</p>` : nothing}
         <ol class="rows long events" reversed aria-label=${t.eventsLabel}>
           ${repeat(
-            shown,
+            this.#portions.take(shown, ({ id }) => id),
             ({ id }) => id,
             (event) =>
               html`<li class="row event ${event.level}">${this.#event(event, () => this.emit('explain', event.id))}</li>`,
@@ -53,9 +54,6 @@ export class EventListView extends PanelView {
       `,
       this.root,
     );
-    if (this.#rows === MAX_ROWS) return;
-    this.#rows = Math.min(this.#rows + NEXT_ROWS, MAX_ROWS);
-    requestAnimationFrame(() => setTimeout(() => this.update(this.#state)));
   }
 
   #event(event: EventView, onClick: () => void): TemplateResult {

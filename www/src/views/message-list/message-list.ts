@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { MessageView, Selection } from '../../model.js';
+import { Portions } from '../portions.js';
 import { adopt } from '../sheet.js';
 import { type PanelHost, PanelView } from '../view.js';
 import { messageActions } from './actions.js';
@@ -8,6 +9,8 @@ import css from './message-list.css?inline';
 
 /** Longer lists show their oldest messages. */
 const MAX_ROWS = 60;
+/** Drawn at a time: more than are in view. The others follow. */
+const NEXT_ROWS = 12;
 
 export interface MessageListState {
   messages: readonly MessageView[];
@@ -16,19 +19,24 @@ export interface MessageListState {
 
 /** All messages in flight, each under the reader's hand. */
 export class MessageListView extends PanelView {
+  readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
+  #state: MessageListState = { messages: [], selection: null };
+
   constructor(host: PanelHost) {
     super(host);
     adopt(this.root, css);
   }
 
-  update({ messages, selection }: MessageListState): void {
+  update(state: MessageListState): void {
+    this.#state = state;
+    const { messages, selection } = state;
     const { t } = this;
     render(
       html`
         ${messages.length === 0 ? html`<p class="quiet">${t.noMessages}</p>` : nothing}
         <ul class="rows long" aria-label=${t.messagesLabel}>
           ${repeat(
-            messages.slice(0, MAX_ROWS),
+            this.#portions.take(messages.slice(0, MAX_ROWS), ({ id }) => id),
             ({ id }) => id,
             (message) => this.#row(message, selection?.kind === 'message' && selection.id === message.id),
           )}

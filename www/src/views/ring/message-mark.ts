@@ -120,6 +120,8 @@ export class MessageMark {
     this.#geometry = geometry;
     this.lane = lane(geometry, message.from, message.to);
     this.#state = 'new';
+    // What was not seen here has nothing to hand over to a painter.
+    this.#stays = Math.min(this.#stays, 1);
     this.#drawnTrail = -1;
     this.#at.set('data-message', String(id));
     this.#at.set('aria-hidden', null);

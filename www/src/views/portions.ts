@@ -1,0 +1,33 @@
+/** Lets the rows of a long list come some at a time, the first ones first. Those that are there stay. */
+export class Portions {
+  readonly #size: number;
+  readonly #again: () => void;
+  #shown = new Set<number>();
+  #isAsked = false;
+
+  /** `again` draws the list once more: it is called after the next picture while rows are missing. */
+  constructor(size: number, again: () => void) {
+    this.#size = size;
+    this.#again = again;
+  }
+
+  /** Which of the rows are drawn now. */
+  take<T>(rows: readonly T[], keyOf: (row: T) => number): T[] {
+    let left = this.#size;
+    const taken = rows.filter((row) => this.#shown.has(keyOf(row)) || left-- > 0);
+    this.#shown = new Set(taken.map(keyOf));
+    if (taken.length < rows.length) this.#ask();
+    return taken;
+  }
+
+  #ask(): void {
+    if (this.#isAsked) return;
+    this.#isAsked = true;
+    requestAnimationFrame(() =>
+      setTimeout(() => {
+        this.#isAsked = false;
+        this.#again();
+      }),
+    );
+  }
+}
