@@ -187,6 +187,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   for (const way of ['as-plots', 'as-table']) {
     await element.locator(`[data-do="${way}"]`).click();
     await element.locator(`[data-do="${way}"][aria-pressed="true"]`).waitFor();
+    if (way === 'as-table') await element.locator('.metrics-table').nth(1).waitFor();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
     expect(await faultsIn(shownPanel(element))).toEqual([]);
   }

@@ -62,7 +62,8 @@ test('keys that come before the rest wait for it in their order, and the page go
   const element = await arrived(page);
   for (const key of ['2', 'c', '4', 'c']) await page.keyboard.press(key);
   const played = () => element.evaluate((node: Element) => node.cluster?.frame().header.timeMs ?? 0);
-  await expect.poll(played).toBeGreaterThan(await played());
+  const since = await played();
+  await expect.poll(played).toBeGreaterThan(since);
   expect(await element.locator('.notice').textContent()).not.toBe('');
   await page.keyboard.press('k');
   expect(await element.evaluate((node: Element) => node.playing)).toBe(false);

@@ -46,6 +46,8 @@ export class AuthorPane {
   readonly #stage: Stage;
   #cluster: Cluster | null = null;
   #rules: readonly RuleView[] = [];
+  /** A long run takes a while to become a draft; what is asked for meanwhile is about that draft. */
+  #writing: Promise<void> | null = null;
   #isPlaying = false;
   #undone: Moment | null = null;
   /** What was changed last: typing on in the same field is one change. */
@@ -79,6 +81,7 @@ export class AuthorPane {
 
   async fulfil(wish: AuthorWish): Promise<void> {
     try {
+      if (this.#writing) await this.#writing;
       await this.#do(wish);
     } catch (error) {
       this.#hooks.remark(wordsOf(error, this.#host.t), true);
@@ -190,7 +193,14 @@ export class AuthorPane {
   }
 
   /** The run as it is now becomes the draft. */
-  async #stop(): Promise<void> {
+  #stop(): Promise<void> {
+    this.#writing = this.#write().finally(() => {
+      this.#writing = null;
+    });
+    return this.#writing;
+  }
+
+  async #write(): Promise<void> {
     if (!this.#cluster) return;
     const { scenario, ending } = await write(this.#recorder.take(this.#cluster, this.#undone));
     this.#desk.isRecording = false;

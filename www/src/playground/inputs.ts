@@ -9,7 +9,7 @@ import type { Tabs } from './tabs.js';
 /** Who does what the reader asks for. */
 export interface Receiver {
   /** `null`: there is no run. */
-  situation(): Situation | null;
+  situation(): (Situation & { playing: boolean }) | null;
   fulfil(wish: Wish): void;
   showPanel(panel: Panel): void;
   /** What the pointer is over may be opened next. */
@@ -22,8 +22,7 @@ export interface Receiver {
 type Opened = Panel | 'help' | 'deeds';
 
 /** What the first part of the engine is enough for. */
-const MODEST = new Set<Wish['name']>(['togglePlay', 'speed', 'help', 'tour', 'reset']);
-const isModest = ({ name }: Wish) => MODEST.has(name);
+const MODEST = new Set<Wish['name']>(['togglePlay', 'speed', 'help', 'tour', 'reset', 'select', 'pick']);
 
 /**
  * Makes wishes of keys, clicks and what views ask for.
@@ -73,7 +72,7 @@ export class Inputs {
     };
     const wishes = meant();
     if (wishes) event.preventDefault();
-    if (wishes?.length && wishes.every(isModest)) this.#now(fulfil);
+    if (wishes?.length && wishes.every((wish) => this.#goesAtOnce(wish))) this.#now(fulfil);
     else if (wishes || this.#waiting.length > 0) this.#inTurn(fulfil);
   }
 
@@ -99,8 +98,14 @@ export class Inputs {
 
   #ask(wish: Wish): void {
     const fulfil = () => this.#to.fulfil(wish);
-    if (isModest(wish)) this.#now(fulfil);
+    if (this.#goesAtOnce(wish)) this.#now(fulfil);
     else this.#inTurn(fulfil);
+  }
+
+  /** Nothing overtakes what waits, but to stop or to start over. */
+  #goesAtOnce({ name }: Wish): boolean {
+    if (this.#waiting.length === 0) return MODEST.has(name);
+    return name === 'reset' || (name === 'togglePlay' && this.#to.situation()?.playing === true);
   }
 
   #inTurn(work: () => void): void {

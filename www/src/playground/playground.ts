@@ -354,7 +354,11 @@ export class Playground {
     const { player } = this;
     const cluster = this.#cluster;
     // Keys ask for it wherever the reader is.
-    if (wish.name === 'author' && this.#sight.panel !== 'author') this.#showPanel('author');
+    if (wish.name === 'author' && this.#sight.panel !== 'author') {
+      this.#showPanel('author');
+      // Also in a crowded run it has to know now which run that is.
+      this.#showing.arrive();
+    }
     if (this.#journey.fulfil(wish) || this.#panes.fulfil(wish, cluster)) return;
     const { name, detail } = wish;
     switch (name) {

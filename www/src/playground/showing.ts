@@ -10,9 +10,8 @@ const NEXT_VIEW_MS = 14;
 const MOST_VIEWS = 2;
 /** A view that took so long to draw leaves no time for more. */
 const LONG_MS = 5;
-/** With so many messages or servers it takes longer to show everything than a button may take to answer. */
+/** With so many messages it takes longer to show everything than a button may take to answer. */
 const CROWDED_MESSAGES = 100;
-const CROWDED_SERVERS = 10;
 
 /** The run that is shown, and who has to know how far the views are. */
 export interface Shown {
@@ -71,7 +70,8 @@ export class Showing {
     this.#afterPaint(() => {
       this.#isUndrawn = false;
       const cluster = this.#shown.cluster();
-      if (cluster) this.#panes.draw(cluster, this.#sight);
+      if (this.#holders > 0) this.#isOwed = true;
+      else if (cluster) this.#panes.draw(cluster, this.#sight);
     });
   }
 
@@ -164,7 +164,4 @@ export class Showing {
   }
 }
 
-function isCrowded(cluster: Cluster): boolean {
-  const { messages, servers } = cluster.frame().header;
-  return messages >= CROWDED_MESSAGES || servers >= CROWDED_SERVERS;
-}
+const isCrowded = (cluster: Cluster): boolean => cluster.frame().header.messages >= CROWDED_MESSAGES;

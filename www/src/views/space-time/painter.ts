@@ -16,6 +16,8 @@ export class Painter {
   #ordered: Painting | null = null;
   /** What is to be seen and is not yet. Scenes that come faster than they can be painted are left out. */
   #wanted: Painting | null = null;
+  /** The worker's picture that is seen. A canvas of another size is blank: it gets this one until the next is there. */
+  #image: ImageBitmap | null = null;
 
   constructor(canvas: HTMLCanvasElement) {
     this.#canvas = canvas;
@@ -24,8 +26,10 @@ export class Painter {
   show(scene: Scene, palette: Palette, font: string): void {
     const painting = { scene, palette, font, ratio: Math.min(MAX_RATIO, globalThis.devicePixelRatio || 1) };
     const [width, height] = sizeOf(painting);
-    if (this.#canvas.width !== width) this.#canvas.width = width;
-    if (this.#canvas.height !== height) this.#canvas.height = height;
+    if (this.#canvas.width !== width || this.#canvas.height !== height) {
+      Object.assign(this.#canvas, { width, height });
+      this.#hang();
+    }
     this.#want(painting);
     this.#goOn();
   }
@@ -47,6 +51,7 @@ export class Painter {
     const worker = strokes > MOST_STROKES ? this.#hire() : null;
     if (!worker) {
       this.#want(null);
+      this.#image = null;
       const pen = this.#canvas.getContext('2d');
       if (pen) paint(pen, painting);
     } else if (!this.#ordered) {
@@ -71,14 +76,18 @@ export class Painter {
     return this.#worker;
   }
 
-  #onPainted(image: ImageBitmap): void {
+  #hang(): void {
     const pen = this.#canvas.getContext('2d');
+    if (!pen || !this.#image) return;
+    pen.reset();
+    pen.drawImage(this.#image, 0, 0);
+  }
+
+  #onPainted(image: ImageBitmap): void {
+    this.#image?.close();
     // A later scene may have been painted here meanwhile.
-    if (pen && this.#wanted) {
-      pen.reset();
-      pen.drawImage(image, 0, 0);
-    }
-    image.close();
+    this.#image = this.#wanted && image;
+    this.#hang();
     if (this.#wanted === this.#ordered) this.#want(null);
     this.#ordered = null;
     this.#goOn();
