@@ -60,7 +60,7 @@ test('keys that come before the rest wait for it in their order, and the page go
   const { page, problems } = await site.visit('#servers=5&seed=3');
   const release = await holdBack(page, '**/raft_wasm_rest*');
   const element = await arrived(page);
-  for (const key of ['2', 'c', '4', 'c']) await page.keyboard.press(key);
+  for (const key of ['2', 'c', '4', 'c', '5']) await page.keyboard.press(key);
   const played = () => element.evaluate((node: Element) => node.cluster?.frame().header.timeMs ?? 0);
   const since = await played();
   await expect.poll(played).toBeGreaterThan(since);
