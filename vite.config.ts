@@ -64,7 +64,7 @@ export default defineConfig({
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
-            { name: 'pause', test: /\/engine\/pause\.ts$|preload-helper/ },
+            { name: 'pause', test: /\/engine\/pause\.ts$|after-picture|preload-helper/ },
             { name: 'export', test: /\/engine\/(error|module|arguments|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },
             { name: 'drawing', test: DRAWING },

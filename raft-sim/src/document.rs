@@ -3,12 +3,13 @@
 //! Written by hand rather than derived: the derived readers of tagged enums lose the path inside them, and weigh more in
 //! the wasm module than the rest of the simulator.
 
-use std::collections::BTreeMap;
+pub(crate) mod reading;
+mod skim;
+
 use std::fmt::{self, Formatter};
 
 use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 
 use crate::error::{ErrorCode, SimError};
@@ -37,42 +38,6 @@ pub(crate) fn check_size(json: &str, limit: usize) -> Result<(), SimError> {
         return Err(SimError::new(ErrorCode::TooLarge, message));
     }
     Ok(())
-}
-
-/// The fields of an object, as text.
-pub(crate) type Fields<'a> = BTreeMap<String, &'a RawValue>;
-
-/// Takes an object apart without reading what is in it. `None`: it is no object, or says something twice.
-pub(crate) fn fields(json: &str) -> Option<Fields<'_>> {
-    let Pairs(pairs) = serde_json::from_str(json).ok()?;
-    let many = pairs.len();
-    Some(Fields::from_iter(pairs)).filter(|fields| fields.len() == many)
-}
-
-struct Pairs<'a>(Vec<(String, &'a RawValue)>);
-
-impl<'de> Deserialize<'de> for Pairs<'de> {
-    fn deserialize<D: Deserializer<'de>>(source: D) -> Result<Self, D::Error> {
-        struct Reader;
-
-        impl<'de> Visitor<'de> for Reader {
-            type Value = Pairs<'de>;
-
-            fn expecting(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
-                formatter.write_str("an object")
-            }
-
-            fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Pairs<'de>, A::Error> {
-                let mut pairs = Vec::new();
-                while let Some(pair) = fields.next_entry()? {
-                    pairs.push(pair);
-                }
-                Ok(Pairs(pairs))
-            }
-        }
-
-        source.deserialize_map(Reader)
-    }
 }
 
 /// Reads JSON in which no object has two fields of one name.

@@ -67,6 +67,7 @@ pub use condition::{Condition, OutcomeName, RoleName, StatusName};
 pub use config::{ClusterConfig, DiskConfig, NetworkConfig, OptionsConfig};
 pub use contrast::{ContrastWorld, Design};
 pub use course::{Course, Landmark, Packed};
+pub use document::reading::Reading;
 pub use error::{ErrorCode, SimError};
 pub use event::{Deed, Envelope, Event, EventId, EventKind, Level, Loss, MessageId, OperationId, Outcome, Refusal};
 pub use explorer::{Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening, Verdict};

@@ -3,12 +3,11 @@
 //! A run is kept as its actions, a stream of events and a few checkpoints. A past moment is the nearest checkpoint before it,
 //! run forward. Acting in the past opens a branch; the old one stays as it was.
 
-mod reading;
 mod recording;
 mod replay;
 mod trace;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use serde_json::value::RawValue;
 
@@ -36,6 +35,8 @@ const MAX_CHECKPOINTS: usize = 128;
 /// A run with all its branches, and the moment of it that is looked at.
 pub struct Timeline<W: Course = World> {
     scenario: Arc<Scenario>,
+    /// The same as text, once it was asked for.
+    written: OnceLock<Box<RawValue>>,
     branches: Vec<Branch<W>>,
     current: BranchId,
     world: W,
@@ -114,7 +115,15 @@ impl<W: Course> Timeline<W> {
             end_time: Time(0),
         };
         let branches = vec![trunk];
-        Ok(Self { scenario, branches, current: BranchId(0), world, shown: Time(0), scratch: Vec::new() })
+        Ok(Self {
+            scenario,
+            written: OnceLock::new(),
+            branches,
+            current: BranchId(0),
+            world,
+            shown: Time(0),
+            scratch: Vec::new(),
+        })
     }
 
     /// What is run.

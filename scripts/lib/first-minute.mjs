@@ -88,10 +88,9 @@ function play(servers, seed, untilMs, frameMs) {
 
 /** What the panels show at first, and what is kept for a reload. */
 function look(simulation, events) {
-  for (const panel of ['messages', 'violations', 'expectations', 'runs', 'problems', 'scenario', 'rules', 'branches']) {
+  for (const panel of ['messages', 'violations', 'expectations', 'scenario', 'rules', 'branches']) {
     simulation[panel]();
   }
-  simulation.mayNotBreak();
   simulation.linesCarriedOut();
   simulation.markers(0, false, 1_000);
   simulation.events(Math.max(0, events - 100), 100);

@@ -1,5 +1,7 @@
+import { pause } from '../src/engine/pause.js';
 import type { Language } from '../src/i18n/index.js';
 import { nextPicture } from './next-picture.js';
+import { restyle } from './restyle.js';
 
 /** The language of the site: the browser's at first, then the reader's choice, kept in this browser and in no link. */
 const KEY = 'raft-playground-language';
@@ -91,9 +93,6 @@ function read(): string | null {
   }
 }
 
-/** Texts that change at once. A browser takes its time for letters that are new to it. */
-const NEXT_TEXTS = 5;
-
 /** Every element with `data-t`, and what it said in English. */
 class Page {
   readonly #root: HTMLElement;
@@ -118,19 +117,20 @@ class Page {
   turnTo(tag: string): void {
     if (tag === this.#root.lang) return;
     for (const [element] of this.#texts) element.setAttribute('lang', element.getAttribute('lang') ?? this.#root.lang);
-    this.#root.lang = tag;
-    this.#root.getBoundingClientRect();
+    void restyle(() => this.#root.setAttribute('lang', tag));
   }
 
   async say(words: SiteWords | null, tag: string): Promise<void> {
     if (words === this.#words) return;
     this.#words = words;
-    for (const [i, [element, english]] of this.#texts.entries()) {
-      if (i % NEXT_TEXTS === NEXT_TEXTS - 1) await nextPicture();
+    for (const [element, english] of this.#texts) {
+      await pause();
       // The reader may have chosen another one meanwhile.
       if (words !== this.#words) return;
       write(element, words?.[element.getAttribute('data-t') ?? ''] ?? english);
       element.setAttribute('lang', tag);
+      // It looks for the letters now, and not together with the picture.
+      element.getBoundingClientRect();
     }
     for (const [element, english] of this.#labels)
       element.setAttribute('aria-label', words?.[element.getAttribute('data-t-label') ?? ''] ?? english);

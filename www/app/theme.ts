@@ -1,3 +1,5 @@
+import { restyle } from './restyle.js';
+
 /** The reader's choice of theme, kept in this browser. */
 const KEY = 'raft-playground-theme';
 
@@ -11,7 +13,7 @@ export function followTheme(select: HTMLSelectElement | null): void {
   if (!select) return;
   select.value = stored;
   select.addEventListener('change', () => {
-    apply(select.value);
+    void restyle(() => apply(select.value));
     try {
       localStorage.setItem(KEY, select.value);
     } catch {

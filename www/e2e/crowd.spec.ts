@@ -188,3 +188,18 @@ test('the button answers before hundreds of messages are drawn again, and they a
   await expect.poll(() => hidden().count()).toBe(0);
   expect(problems).toEqual([]);
 });
+
+test('servers that are picked in quick succession are all picked, and a button that goes leaves the focus beside it', async () => {
+  await open({ reducedMotion: 'reduce' });
+  await expect.poll(() => element.locator('[data-message]').count()).toBeGreaterThan(200);
+  await element.locator('[data-server="1"]').press('p');
+  await element.locator('.ring.picking').waitFor();
+  await element.locator('[data-server]').evaluateAll((servers) => {
+    for (const server of servers.slice(1, 4)) server.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  });
+  await page.keyboard.press('Enter');
+  await expect.poll(() => element.locator('.link.cut').count()).toBe(3 * 6);
+  await element.locator('.faults [data-act="heal"]').press('Enter');
+  await expect.poll(() => element.locator('.link.cut').count()).toBe(0);
+  await expect.poll(() => element.locator('.faults :focus:enabled').count()).toBe(1);
+});

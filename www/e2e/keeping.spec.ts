@@ -596,3 +596,40 @@ test('an article keeps nothing', async () => {
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
 });
+
+test.each(['takes', 'refuses'])(
+  'a large file survives a reload with what was done since, if the database %s files',
+  async (does) => {
+    await open();
+    if (does === 'refuses')
+      await page.evaluate(() => {
+        const { put } = IDBObjectStore.prototype;
+        IDBObjectStore.prototype.put = function (value) {
+          if (value.runs.at(-1).recording instanceof Blob) throw new DOMException('no files', 'DataCloneError');
+          return put.call(this, value);
+        };
+      });
+    const actions = () => element.evaluate((node: Element) => node.cluster?.branches()[0]?.actions);
+    const recording = await element.evaluate(({ cluster }: Element) => {
+      for (let i = 0; i < 2_500; i++) cluster?.act({ type: 'note', text: '很长'.repeat(20) });
+      return cluster?.save() ?? '';
+    });
+    await element.locator('[data-panel="share"]').click();
+    const give = (text: string) =>
+      element
+        .locator('.panel.share input[type="file"]')
+        .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+    await give(recording.slice(0, -1));
+    await expect.poll(() => text('.notice')).toContain('not JSON');
+    await give(recording);
+    await element.locator('.visit').waitFor();
+    await element.locator('.faults [data-act="crash"]').click();
+    await element.locator('[data-panel="rules"]').click();
+    await expect.poll(async () => (await stored(page))[0]?.panel).toBe('rules');
+    await reload();
+    expect(await actions()).toBe(2_501);
+    await element.locator('[data-do="reset"]').first().click();
+    await expect.poll(actions).toBe(2_500);
+    expect(problems).toEqual([]);
+  },
+);

@@ -10,7 +10,7 @@ export async function keeps(of: Page): Promise<void> {
 }
 
 /** What is stored in this browser. */
-export function stored(of: Page): Promise<{ key: string; at: number }[]> {
+export function stored(of: Page): Promise<{ key: string; at: number; panel: string }[]> {
   return of.evaluate(
     () =>
       new Promise((resolve) => {

@@ -2,7 +2,7 @@
 
 export { MAX_SERVERS } from './engine/arguments.js';
 export { Client, type Consistency } from './engine/client.js';
-export { Cluster, type ClusterView } from './engine/cluster.js';
+export { Cluster, type ClusterView, type EventQuery } from './engine/cluster.js';
 export { type PanicDetails, RaftError, type RecordedCall } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
 export type { Fact } from './engine/facts.js';

@@ -52,7 +52,7 @@ export const FULL_SPEED = Number.POSITIVE_INFINITY;
 
 /** Script time that one frame may take. */
 const BUDGET_MS = 8;
-const BATCH = 256;
+const BATCH = 32;
 /** Simulated time that one batch may cross at full speed. */
 const FULL_STRIDE_MS = 1_000;
 /** Slow motion is for watching messages: a quiet stretch at least this long passes that much faster. */

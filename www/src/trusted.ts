@@ -1,5 +1,6 @@
 // Trusted Types: under a policy that asks for them, a script's address must come from one checked place, which is here.
 
+import kind from './playground/file-kind-worker.ts?worker&url';
 import measure from './playground/measure-worker.ts?worker&url';
 import press from './views/figure/press-worker.ts?worker&url';
 import brush from './views/ring/brush-worker.ts?worker&url';
@@ -10,7 +11,7 @@ import workshop from './workshop/worker.ts?worker&url';
 export const POLICY = 'raft-playground';
 
 /** The only scripts that are ever started by their address. */
-const WORKERS = { brush, measure, painter, press, workshop } as const;
+const WORKERS = { brush, kind, measure, painter, press, workshop } as const;
 type Name = keyof typeof WORKERS;
 
 /** As much of the browser's interface as is used; where it is missing, an address is a string. */

@@ -101,8 +101,8 @@ export interface FailedTrial {
   guided?: boolean;
 }
 
-/** A run: what `cluster.save()` returned, or the cluster itself. */
-export type Recorded = string | { save(): string };
+/** A run: what `cluster.save()` or `cluster.pack()` returned, or the cluster itself. */
+export type Recorded = string | Blob | { save(): string };
 
 export interface WorkshopOptions extends WasmSource {
   /** `false`: in the page itself, in slices. Otherwise in a worker, if the page can have one. */
@@ -339,7 +339,8 @@ function disposed(): RaftError {
   return new RaftError('disposed', 'this workshop has been disposed of');
 }
 
-function saved(recording: Recorded): string {
+function saved(recording: Recorded): string | Blob {
+  if (recording instanceof Blob) return recording;
   return shapes.text(typeof recording === 'object' ? recording?.save?.() : recording, 'recording');
 }
 

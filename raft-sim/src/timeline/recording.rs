@@ -2,12 +2,12 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use serde_json::value::to_raw_value;
+use serde_json::value::{RawValue, to_raw_value};
 
-use super::reading::Reading;
-use super::{Intervention, Timeline};
+use super::{Branch, Intervention, Timeline};
 use crate::action::Action;
 use crate::course::Course;
+use crate::document::reading::{Item, List, Reading, push};
 use crate::document::{FromJson, Object};
 use crate::error::{ErrorCode, SimError};
 use crate::scenario::{Scenario, check_version};
@@ -16,12 +16,12 @@ use crate::time::Time;
 /// The version of recordings that this build writes and reads.
 const VERSION: u32 = 1;
 
-/// A run with all its branches, as data. `A`: how its actions are held.
+/// A run with all its branches, as data. `A`, `S`: how its actions and its scenario are held.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Recording<A = RecordedAction> {
+pub struct Recording<A = RecordedAction, S = Scenario> {
     version: u32,
-    pub(super) scenario: Scenario,
+    pub(super) scenario: S,
     pub(super) branches: Vec<RecordedBranch<A>>,
     pub(super) current: usize,
     pub(super) step: u32,
@@ -54,26 +54,36 @@ pub struct RecordedAction {
 impl<W: Course> Timeline<W> {
     /// The run as data.
     pub fn record(&self) -> Recording {
-        self.record_as(RecordedAction::of)
+        self.record_as((*self.scenario).clone(), |own| own.iter().map(RecordedAction::of).collect())
     }
 
-    /// The run as a document, to be written. Its actions are text already.
+    /// The run as a document, to be written. Its scenario and its actions are text already.
     pub fn document(&self) -> impl Serialize {
-        self.record_as(|intervention| &*intervention.written)
+        self.record_as(self.written_scenario(), |own| own.iter().map(|intervention| &*intervention.written).collect())
     }
 
-    fn record_as<'a, A>(&'a self, action: fn(&'a Intervention) -> A) -> Recording<A> {
+    /// The same without what may be long: its scenario is null, and its branches lack their actions.
+    pub fn outline(&self) -> impl Serialize {
+        self.record_as(RawValue::NULL, |_| Vec::<&RawValue>::new())
+    }
+
+    /// What is run, as JSON text.
+    pub fn written_scenario(&self) -> &RawValue {
+        self.written.get_or_init(|| written(&*self.scenario))
+    }
+
+    fn record_as<'a, A, S>(&'a self, scenario: S, actions: fn(&'a [Intervention]) -> Vec<A>) -> Recording<A, S> {
         let branches = self.branches.iter().map(|branch| RecordedBranch {
             name: branch.name.clone(),
             parent: branch.origin.map(|(parent, _)| parent.0),
             fork_step: branch.fork_step(),
             head_step: branch.head_step,
             end_ms: branch.end_time,
-            actions: branch.own_interventions().iter().map(action).collect(),
+            actions: actions(branch.own_interventions()),
         });
         Recording {
             version: VERSION,
-            scenario: (*self.scenario).clone(),
+            scenario,
             branches: branches.collect(),
             current: self.current.0,
             step: self.world.steps(),
@@ -98,6 +108,13 @@ impl<W: Course> Timeline<W> {
     }
 }
 
+impl<W: Course> Branch<W> {
+    /// What was done by hand on this branch since it left, each as the JSON text that a recording has. They are only ever added to.
+    pub fn written_actions(&self) -> impl Iterator<Item = &RawValue> {
+        self.own_interventions().iter().map(|intervention| &*intervention.written)
+    }
+}
+
 impl Recording {
     /// Refuses a recording that another version has written.
     pub(super) fn check_version(&self) -> Result<(), SimError> {
@@ -111,7 +128,16 @@ impl Recording {
 
     /// Reads a recording; errors name the JSON path.
     pub fn parse(json: &str) -> Result<Self, SimError> {
-        Reading::new(json)?.finish()
+        Reading::recording(json.into())?.finish()
+    }
+
+    /// Reads the next item of one of its lists.
+    pub(crate) fn add(&mut self, list: List, item: Item) -> Result<(), SimError> {
+        match list {
+            List::Script => push(&mut self.scenario.script, item).map_err(|error| error.at("scenario.script")),
+            List::Actions(branch) => push(&mut self.branches[branch].actions, item)
+                .map_err(|error| error.at(format!("branches[{branch}].actions"))),
+        }
     }
 
     /// What is run, the actions from outside with the number of steps before each and its time, and the number of steps:
@@ -147,7 +173,7 @@ pub(crate) struct Route<'a> {
 impl Intervention {
     pub(super) fn new(step: u32, time: Time, action: Action) -> Self {
         let recorded = RecordedAction { step, time_ms: time, action };
-        let written = to_raw_value(&recorded).expect("an action has no maps with odd keys").into();
+        let written = written(&recorded).into();
         Self { step, time, action: recorded.action, written }
     }
 }
@@ -156,6 +182,10 @@ impl RecordedAction {
     fn of(Intervention { step, time, action, .. }: &Intervention) -> Self {
         Self { step: *step, time_ms: *time, action: action.clone() }
     }
+}
+
+fn written(value: &impl Serialize) -> Box<RawValue> {
+    to_raw_value(value).expect("actions and scenarios have no maps with odd keys")
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "the shape that serde asks for")]

@@ -1,6 +1,5 @@
 //! Running a recording again: at once, or a slice at a time for whoever has other things to do meanwhile.
 
-use super::reading::Reading;
 use super::recording::{RecordedBranch, Recording};
 use super::{BranchId, Timeline};
 use crate::course::Course;
@@ -10,7 +9,7 @@ use crate::world::World;
 
 /// A recording that is being run again, branch by branch.
 pub struct Replay<W: Course = World> {
-    reading: Reading,
+    recording: Recording,
     timeline: Timeline<W>,
     place: Place,
 }
@@ -35,16 +34,6 @@ impl Timeline {
 impl<W: Course> Replay<W> {
     /// The beginning of a recording.
     pub fn new(recording: Recording) -> Result<Self, SimError> {
-        Self::begin(recording.into())
-    }
-
-    /// The beginning of a recording as JSON text, of which the actions are read as it goes on; errors name the JSON path.
-    pub fn parse(json: &str) -> Result<Self, SimError> {
-        Self::begin(Reading::new(json)?)
-    }
-
-    fn begin(reading: Reading) -> Result<Self, SimError> {
-        let recording = reading.recording();
         recording.check_version()?;
         if recording.branches.len() > MAX_BRANCHES {
             let message = format!("a run has at most {MAX_BRANCHES} branches");
@@ -57,16 +46,12 @@ impl<W: Course> Replay<W> {
             return Err(SimError::new(ErrorCode::OutOfRange, message).at("branches"));
         }
         let timeline = Timeline::begin(recording.scenario.clone()).map_err(|error| error.at("scenario"))?;
-        Ok(Self { reading, timeline, place: Place::default() })
+        Ok(Self { recording, timeline, place: Place::default() })
     }
 
-    /// Reads at most so many actions or executes at most so many steps. Whether the recording is over.
+    /// Executes at most so many steps. Whether the recording is over.
     pub fn advance(&mut self, mut steps: usize) -> Result<bool, SimError> {
-        let Self { reading, timeline, place } = self;
-        if !reading.advance(steps)? {
-            return Ok(false);
-        }
-        let recording = reading.recording();
+        let Self { recording, timeline, place } = self;
         while let Some(recorded) = recording.branches.get(place.branch) {
             let is_over = timeline.repeat_branch(recorded, place, &mut steps);
             if !is_over.map_err(|error| error.at(format!("branches[{}]", place.branch)))? {
@@ -80,8 +65,7 @@ impl<W: Course> Replay<W> {
     /// Runs what is left of it, and looks at the moment at which it was made.
     pub fn finish(mut self) -> Result<Timeline<W>, SimError> {
         self.advance(usize::MAX)?;
-        let Self { reading, mut timeline, .. } = self;
-        let recording = reading.recording();
+        let Self { recording, mut timeline, .. } = self;
         let present = timeline.switch_branch(BranchId(recording.current), Some(recording.step));
         present.map_err(|error| error.at("current"))?;
         Ok(timeline)

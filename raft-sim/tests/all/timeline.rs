@@ -176,7 +176,7 @@ fn a_recording_replays_in_slices() {
     timeline.advance_to(Time::of_ticks(1_000), usize::MAX);
     let json = serde_json::to_string(&timeline.document()).unwrap();
     for steps in [1, 7, 100_000] {
-        let mut replay = Replay::<World>::parse(&json).unwrap();
+        let mut replay = Replay::<World>::new(Recording::parse(&json).unwrap()).unwrap();
         let mut slices = 1;
         while !replay.advance(steps).unwrap() {
             slices += 1;

@@ -1,6 +1,8 @@
 //! Looking at a cluster.
 
-use raft_sim::{EventId, Metrics};
+use std::collections::VecDeque;
+
+use raft_sim::{Event, EventId, Metrics};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use super::{Simulation, frame, views, vocabulary};
@@ -44,6 +46,39 @@ impl Simulation {
         let events = self.timeline.events(EventId(first_id), limit as usize);
         let events: Vec<_> = events.map(|(id, event)| views::event(self.timeline.world(), id, &event)).collect();
         to_js(&events)
+    }
+
+    /// Of the events from `since` to before `until`, the latest `limit` that fit: at this `server`, about this `message`, about one
+    /// between the servers `a` and `b`, of one of the `kinds` (with spaces between them). What is 0 or empty is not asked for.
+    #[wasm_bindgen(js_name = lastEvents, unchecked_return_type = "EventRecord[]")]
+    #[allow(clippy::too_many_arguments, reason = "numbers cross the boundary as they are; the wrapper names them")]
+    pub fn last_events(
+        &self,
+        since: u32,
+        until: u32,
+        limit: u32,
+        server: u32,
+        message: u32,
+        a: u32,
+        b: u32,
+        kinds: &str,
+    ) -> JsResult<JsValue> {
+        let (a, b) = (u64::from(a), u64::from(b));
+        let kinds: Vec<_> = kinds.split_ascii_whitespace().collect();
+        let fits = |event: &Event| {
+            let envelope = event.envelope();
+            (server == 0 || event.server().is_some_and(|at| at.0 == u64::from(server)))
+                && (message == 0 || envelope.is_some_and(|it| it.message.0 == message))
+                && (a == 0 || envelope.is_some_and(|it| [(a, b), (b, a)].contains(&(it.from.0, it.to.0))))
+                && (kinds.is_empty() || kinds.contains(&event.name()))
+        };
+        let events = self.timeline.events(EventId(since), until.saturating_sub(since) as usize);
+        let mut latest = VecDeque::new();
+        for found in events.filter(|(_, event)| fits(event)) {
+            latest.push_front(found);
+            latest.truncate(limit as usize);
+        }
+        to_js(&latest.iter().map(|(id, event)| views::event(self.timeline.world(), *id, event)).collect::<Vec<_>>())
     }
 
     /// The chain of causes of an event, the first cause first.
@@ -96,7 +131,7 @@ impl Simulation {
     /// What is run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> JsResult<JsValue> {
-        to_js(self.timeline.scenario())
+        js_sys::JSON::parse(self.timeline.written_scenario().get())
     }
 
     /// How many lines of the script are done.

@@ -43,6 +43,17 @@ impl Simulation {
     pub fn save(&self) -> JsResult<String> {
         json_text(&self.timeline.document())
     }
+
+    /// The same without its scenario and its actions.
+    pub fn outline(&self) -> JsResult<String> {
+        json_text(&self.timeline.outline())
+    }
+
+    /// At most `limit` actions of a branch from one on, as the JSON text of a list. An unknown branch has none.
+    pub fn actions(&self, branch: usize, since: usize, limit: usize) -> JsResult<String> {
+        let all = self.timeline.branches().get(branch).into_iter().flat_map(raft_sim::Branch::written_actions);
+        json_text(&all.skip(since).take(limit).collect::<Vec<_>>())
+    }
 }
 
 /// Time.

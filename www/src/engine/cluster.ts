@@ -24,12 +24,15 @@ import { decodeLink, encodeLink } from './link.js';
 import { arriving } from './module.js';
 import { replay } from './replay.js';
 import * as shapes from './shapes.js';
+import { inSlices } from './slices.js';
+import { textOf } from './streams.js';
 import { tellEvent, tellMarker, tellMessage, tellServer, tellViolation } from './telling.js';
+import { type Outline, type Packed, type RecordedAction, Transcript } from './transcript.js';
 
 const MAX_STEPS = 10_000_000;
 const DEFAULT_STEPS = 1_000_000;
 /** More than any run has. */
-const MOST_MARKERS = 0xffff_ffff;
+const MOST = 0xffff_ffff;
 
 /**
  * One Raft cluster with its own engine, in a page, a worker or Node.
@@ -40,10 +43,12 @@ const MOST_MARKERS = 0xffff_ffff;
  */
 export class Cluster extends Acting {
   readonly #instance: Instance;
+  readonly #transcript: Transcript;
 
   private constructor(instance: Instance) {
     super();
     this.#instance = instance;
+    this.#transcript = new Transcript(instance);
   }
 
   /** A fresh cluster: `Cluster.create({ servers: 5, seed: 42, rules: { preVote: false } })`. */
@@ -62,16 +67,19 @@ export class Cluster extends Acting {
     const json = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
     is.longText(is.MAX_JSON)(json, 'scenario');
     return new Cluster(
-      await Instance.make(source, ['fromScenario', json], ({ Simulation }) => Simulation.fromScenario(json)),
+      await Instance.make(source, ['fromScenario', json], ({ Replaying }) => replay(Replaying.create(true), json)),
     );
   }
 
-  /** What `save()` returned. A long run is repeated in slices, so that a page stays responsive meanwhile. */
-  static async load(recording: string, source: EngineSource = {}): Promise<Cluster> {
-    is.longText(is.MAX_JSON)(recording, 'recording');
-    return new Cluster(
-      await Instance.make(source, ['load', recording], ({ Replaying }) => replay(Replaying.create(recording))),
+  /** What `save()` or `pack()` returned. A long run is repeated in slices, so that a page stays responsive meanwhile. */
+  static async load(recording: Packed, source: EngineSource = {}): Promise<Cluster> {
+    const text = recording instanceof Blob ? await textOf(recording.slice(0, is.MAX_JSON)) : recording;
+    is.longText(is.MAX_JSON)(text, 'recording');
+    const cluster = new Cluster(
+      await Instance.make(source, ['load', text], ({ Replaying }) => replay(Replaying.create(false), text)),
     );
+    await inSlices(cluster.#transcript.catchUp());
+    return cluster;
   }
 
   /** What `link()` returned, with or without the `#`. */
@@ -218,6 +226,24 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.events(since, limit).map(tellEvent));
   }
 
+  /** The latest events that fit, the newest first. Many times faster than to look through `events()`. */
+  lastEvents(query: EventQuery = {}): EventView[] {
+    const {
+      since = 0,
+      until = MOST,
+      limit = 1,
+      server = 0,
+      message = 0,
+      a = 0,
+      b = 0,
+      kinds = [],
+    } = eventQuery(query, 'query');
+    if (a || b) shapes.server(a ? query.b : query.a, a ? 'query.b' : 'query.a');
+    return this.#instance.look((s) =>
+      s.lastEvents(since, until, limit, server, message, a, b, kinds.join(' ')).map(tellEvent),
+    );
+  }
+
   /** What clients asked for and were answered, in the order of their calls, from operation `since`. */
   history(options: { since?: number; limit?: number } = {}): OperationView[] {
     const { since = 0, limit = 1_000 } = is.object({ since: is.count(), limit: is.integer(0, 1_000_000) })(
@@ -253,7 +279,7 @@ export class Cluster extends Acting {
    */
   markers(options: { since?: number; commits?: boolean; limit?: number } = {}): Marker[] {
     const shape = { since: is.count(), commits: is.boolean, limit: is.count(1) };
-    const { since = 0, commits = true, limit = MOST_MARKERS } = is.object(shape)(options, 'options');
+    const { since = 0, commits = true, limit = MOST } = is.object(shape)(options, 'options');
     return this.#instance.look((s) => s.markers(since, commits, limit).map(tellMarker));
   }
 
@@ -288,6 +314,12 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.linesCarriedOut());
   }
 
+  /** What is run. Always the same object, which is only to be read: a script may have ten thousand lines. */
+  get experiment(): Readonly<Scenario> {
+    return this.#instance.scenario;
+  }
+
+  /** A copy of that, to be changed at will. */
   scenario(): Scenario {
     return this.#instance.look((s) => s.scenario());
   }
@@ -323,18 +355,33 @@ export class Cluster extends Acting {
   }
 
   /**
+   * The same in a time that hardly grows with the run: a long one comes as a file, most of which was written before. `revise` may
+   * rename branches and leave some out.
+   */
+  pack(revise?: (outline: Outline) => Outline): Packed {
+    if (this.#transcript.isLong) return this.#transcript.file(revise ?? ((outline) => outline));
+    return revise ? JSON.stringify(revise(JSON.parse(this.save()))) : this.save();
+  }
+
+  /** What was done by hand on a branch since it left: at most `limit` actions, after the first `since`. */
+  actions(branch: number, since = 0, limit = MOST): RecordedAction[] {
+    const [id, first, most] = [shapes.id(branch, 'branch'), is.count()(since, 'since'), is.count()(limit, 'limit')];
+    return JSON.parse(this.#instance.look((s) => s.actions(id, first, most)));
+  }
+
+  /**
    * The present branch, from its start to the present moment, in the format of another tool. A run that the format cannot
    * tell is refused. The page's shared workshop does it, which the first export loads.
    */
   async export(format: ExportFormat): Promise<string> {
-    const recording = this.save();
+    const recording = this.pack();
     const { Workshop } = await arriving(import('../workshop.js'));
     return Workshop.shared().export(recording, format);
   }
 
   /** The run as the hash of a URL. */
   async link(): Promise<string> {
-    return encodeLink(this.save());
+    return encodeLink(this.pack());
   }
 
   /** Frees the engine's memory. Every later call throws `RaftError` with code `disposed`. */
@@ -355,6 +402,32 @@ export interface ClusterView {
   servers: ServerView[];
   messages: MessageView[];
 }
+
+/** Which events are looked for. */
+export interface EventQuery {
+  /** From this id on, and before that one. */
+  since?: number;
+  until?: number;
+  /** How many; 1 unless it is given. */
+  limit?: number;
+  server?: number;
+  message?: number;
+  /** Both: about a message between these two servers, either way. */
+  a?: number;
+  b?: number;
+  kinds?: readonly EventView['kind'][];
+}
+
+const eventQuery = is.object({
+  since: is.count(),
+  until: is.count(),
+  limit: is.count(),
+  server: shapes.server,
+  message: is.count(1),
+  a: shapes.server,
+  b: shapes.server,
+  kinds: is.list(is.text, 100),
+});
 
 function maxSteps(limit: { maxSteps?: number }): number {
   return is.object({ maxSteps: is.integer(0, MAX_STEPS) })(limit, 'options').maxSteps ?? DEFAULT_STEPS;

@@ -1,9 +1,10 @@
-import type { Glue, Simulation, Vocabularies } from '../generated/glue.js';
+import type { Glue, Scenario, Simulation, Vocabularies } from '../generated/glue.js';
 import { createGlue } from '../generated/glue.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { Frame } from './frame.js';
 import { arriving, engineModule, type WasmSource, workshopModule } from './module.js';
 import { completeEngine, engineParts, IS_PAGE } from './parts.js';
+import { pause } from './pause.js';
 import { CallRecorder } from './recording.js';
 
 /** Where the engine of a cluster comes from. */
@@ -25,6 +26,9 @@ export interface EngineSource extends WasmSource {
 /** Makes a simulation with the classes of a module, whichever it is. */
 type Make = (glue: Glue) => Simulation | Promise<Simulation>;
 
+/** Before and after a text of so many characters is read, a page has its turn. */
+const LONG_TEXT = 100_000;
+
 /** A fresh instance of the engine. */
 async function engine(source: EngineSource): Promise<Glue> {
   if (!IS_PAGE || source.wasm !== undefined) return createGlue(await engineModule(source));
@@ -42,7 +46,7 @@ export class Instance {
   /** Brings the rest of an engine of which only the first part is there. */
   #complete: (() => void) | null;
   readonly #calls: CallRecorder;
-  readonly #seed: number | null;
+  readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
 
   private constructor({ Simulation, complete }: Glue, simulation: Simulation, calls: CallRecorder) {
@@ -51,14 +55,18 @@ export class Instance {
     this.#calls = calls;
     this.#frame = new Frame(Simulation.frameLayout());
     this.vocabularies = Simulation.vocabularies();
-    this.#seed = simulation.scenario().cluster.seed ?? null;
+    this.scenario = simulation.scenario();
   }
 
   static async #of(glue: Glue, made: RecordedCall, make: Make): Promise<Instance> {
     const calls = new CallRecorder();
     calls.add(made);
+    const between = () => String(made[1]).length > LONG_TEXT && pause();
     try {
-      return new Instance(glue, await make(glue), calls);
+      await between();
+      const instance = new Instance(glue, await make(glue), calls);
+      await between();
+      return instance;
     } catch (error) {
       throw translate(error, calls, null);
     }
@@ -80,7 +88,7 @@ export class Instance {
 
   /** The seed that makes this run; `null` only when the engine died before it could say. */
   get seed(): number | null {
-    return this.#seed;
+    return this.scenario.cluster.seed ?? null;
   }
 
   /** What is drawn every frame. */
@@ -121,19 +129,16 @@ export class Instance {
     }
   }
 
+  /** Its memory goes as a whole. To free a long run piece by piece before that would only take time. */
   dispose(): void {
-    const simulation = this.#simulation;
+    // This tells the glue not to do that later, either.
+    (this.#simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();
     this.#simulation = undefined;
-    if (this.#dead || !simulation) return;
-    try {
-      simulation.free();
-    } catch {
-      // The instance is given up either way.
-    }
+    this.#complete = null;
   }
 
   #translate(error: unknown): RaftError {
-    const known = translate(error, this.#calls, this.#seed);
+    const known = translate(error, this.#calls, this.seed);
     // What the engine needed to go on could not be loaded, or it is broken: either way it stopped in the middle of a call.
     if (known.code === 'loadFailed' || known.code === 'panic') this.#dead = known;
     return known;

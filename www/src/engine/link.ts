@@ -1,5 +1,7 @@
 import { MAX_JSON } from './arguments.js';
 import { RaftError } from './error.js';
+import { piecesOf } from './streams.js';
+import type { Packed } from './transcript.js';
 
 /**
  * A run in the hash of a URL: `#v1:` and the deflated recording in base64url, which has the moment in it. It never leaves the browser.
@@ -9,10 +11,17 @@ const PREFIX = '#v1:';
 /** Longest hash that is opened. */
 export const MAX_HASH = 1_000_000;
 
-export async function encodeLink(recording: string): Promise<string> {
-  const packed = await through(new TextEncoder().encode(recording), new CompressionStream('deflate-raw'));
+/** What is unpacked at once. */
+const PACKED_BYTES = 16 << 10;
+
+export async function encodeLink(recording: Packed): Promise<string> {
   let binary = '';
-  for (let i = 0; i < packed.length; i += 0x8000) binary += String.fromCharCode(...packed.subarray(i, i + 0x8000));
+  const write = (packed: Uint8Array) => {
+    for (let i = 0; i < packed.length; i += 0x8000) binary += String.fromCharCode(...packed.subarray(i, i + 0x8000));
+  };
+  await piecesOf(new Blob([recording]))
+    .pipeThrough(new CompressionStream('deflate-raw'))
+    .pipeTo(new WritableStream({ write }));
   return PREFIX + btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
@@ -25,36 +34,25 @@ export async function decodeLink(hash: string): Promise<string> {
   if (body.length > MAX_HASH) throw new RaftError('badLink', 'this link is too long');
   try {
     const binary = atob(run.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-    const packed = Uint8Array.from(binary, (char) => char.charCodeAt(0));
-    return new TextDecoder('utf-8', { fatal: true }).decode(
-      await through(packed, new DecompressionStream('deflate-raw')),
-    );
+    const packed = new Uint8Array(binary.length);
+    for (let i = 0; i < packed.length; i++) packed[i] = binary.charCodeAt(i);
+    return await unpack(new Blob([packed]));
   } catch (cause) {
     if (cause instanceof RaftError) throw cause;
     throw new RaftError('badLink', 'this link is damaged: it may have been cut off when it was copied');
   }
 }
 
-async function through(bytes: Uint8Array, transform: GenericTransformStream): Promise<Uint8Array> {
-  const source = new Blob([bytes as Uint8Array<ArrayBuffer>])
-    .stream()
-    .pipeThrough(transform as ReadableWritablePair<Uint8Array, Uint8Array>);
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  const reader = source.getReader();
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) break;
-    size += value.length;
+async function unpack(packed: Blob): Promise<string> {
+  let text = '';
+  const write = (part: string) => {
+    text += part;
     // A few bytes can inflate to gigabytes; a link is never worth that.
-    if (size > MAX_JSON) throw new RaftError('badLink', 'this link unpacks to too much');
-    chunks.push(value);
-  }
-  const all = new Uint8Array(size);
-  let offset = 0;
-  for (const chunk of chunks) {
-    all.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return all;
+    if (text.length > MAX_JSON) throw new RaftError('badLink', 'this link unpacks to too much');
+  };
+  await piecesOf(packed, PACKED_BYTES)
+    .pipeThrough(new DecompressionStream('deflate-raw'))
+    .pipeThrough(new TextDecoderStream('utf-8', { fatal: true }))
+    .pipeTo(new WritableStream({ write }));
+  return text;
 }

@@ -50,6 +50,8 @@ export const author = {
   steps: 'Steps',
   noSteps: 'Nothing was done by hand so far. Act on the cluster, or add a caption at a moment of the run.',
   ofScript: (lines: number): string => `The script of this experiment has ${plural(lines, 'line')}; they stay.`,
+  tooLong: (most: number): string =>
+    `More was done by hand in this run than a script holds (${plural(most, 'step')}). It can be shared as a recording.`,
   earlier: (count: number): string => `${plural(count, 'earlier step')}`,
   ends: 'It ends here.',
   waits: (what: string): string => `wait until ${what}`,

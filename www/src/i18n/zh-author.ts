@@ -49,6 +49,7 @@ export const author: AuthorWords = {
   steps: '步骤',
   noSteps: '到目前为止还没有手动操作。请操作集群，或在运行的某一时刻加上说明。',
   ofScript: (lines) => `这个实验的脚本有 ${n(lines)} 行，会保留。`,
+  tooLong: (most) => `这次运行中的手动操作超出了脚本的上限（${n(most)} 步）。可以把它作为录制来分享。`,
   earlier: (count) => `更早的 ${n(count)} 步`,
   ends: '到此结束。',
   waits: (what) => `等到${what}`,

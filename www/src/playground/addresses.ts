@@ -3,6 +3,7 @@ import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { Selection } from '../model.js';
 import type { BranchBook } from './branches.js';
+import { fetchMarkers } from './marker-feed.js';
 import { rulesEverOff } from './modified.js';
 import { selectionText } from './selection.js';
 
@@ -20,6 +21,7 @@ export async function addressOf(
   { branches, selection }: { branches: BranchBook; selection: Selection | null },
 ): Promise<string> {
   const link = await branches.link(cluster);
+  await fetchMarkers(cluster);
   const selected = selection ? `&select=${selectionText(selection)}` : '';
   return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0);
 }

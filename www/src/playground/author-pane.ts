@@ -2,7 +2,7 @@ import type { Cluster } from '../engine.js';
 import type { AuthorWords } from '../i18n/en-author.js';
 import type { Condition, RuleView, Scenario, Words } from '../model.js';
 import { AuthorView, type Draft } from '../views/author/author.js';
-import type { Row } from '../views/author/steps.js';
+import { MAX_ROWS, type Row } from '../views/author/steps.js';
 import type { AuthorWish } from '../views/author/wish.js';
 import { download } from '../views/figure/download.js';
 import type { PanelHost } from '../views/view.js';
@@ -24,6 +24,7 @@ import {
 import { layOut } from './author/layout-json.js';
 import { Recorder } from './author/recorder.js';
 import { Stage } from './author/stage.js';
+import { isTooLong, MAX_LINES } from './author/take.js';
 import { after, type Ending, write } from './author/writing.js';
 import { embedOf } from './embedding.js';
 import { wordsOf } from './failure.js';
@@ -60,7 +61,7 @@ export class AuthorPane {
     this.#desk = desk;
     this.#view = new AuthorView(host, words);
     this.#recorder = new Recorder(desk);
-    this.#stage = new Stage(desk, this.#view.code, words, {
+    this.#stage = new Stage(desk, this.#view, words, {
       onChange: hooks.onChange,
       onDraft: (draft) => this.#keep(draft, 'text'),
       onFail: (error) => hooks.remark(wordsOf(error, host.t), true),
@@ -130,7 +131,7 @@ export class AuthorPane {
   /** Without the rule that the experiment is about other things are true. */
   #claim(claim: Condition): Said {
     const { draft, isRecording } = this.#desk;
-    const { rule } = (isRecording ? null : draft) ?? this.#cluster?.scenario() ?? {};
+    const { rule } = (isRecording ? null : draft) ?? this.#cluster?.experiment ?? {};
     const isOff = this.#rules.some(({ name, on }) => name === rule && !on);
     return isOff ? { expectOff: claim } : { expect: claim };
   }
@@ -168,7 +169,7 @@ export class AuthorPane {
       }
       case 'save': {
         const name = this.#fileOf(draft);
-        download(new Blob([`${layOut(finished(draft))}\n`], { type: 'application/json' }), name);
+        download(new Blob([`${await layOut(finished(draft))}\n`], { type: 'application/json' }), name);
         return remark(t.share.saved(name));
       }
       case 'link':
@@ -202,6 +203,10 @@ export class AuthorPane {
 
   async #write(): Promise<void> {
     if (!this.#cluster) return;
+    if (isTooLong(this.#cluster)) {
+      this.#desk.isRecording = false;
+      throw new Error(this.#words.tooLong(MAX_LINES));
+    }
     const { scenario, ending } = await write(this.#recorder.take(this.#cluster, this.#undone));
     this.#desk.isRecording = false;
     const draft = named(scenario, this.#words.firstTitle);
@@ -237,6 +242,11 @@ export class AuthorPane {
     const { t } = this.#host;
     if (!file) return;
     const text = await this.#stage.read(file, t.share);
+    // The editor needs a draft to stand in.
+    if (!this.#desk.draft && this.#cluster && isTooLong(this.#cluster)) {
+      this.#desk.isRecording = false;
+      this.#change(this.#cluster.experiment, '');
+    }
     if (!this.#desk.draft) await this.#stop();
     await this.#stage.open(true);
     // Each file is a change of its own.
@@ -284,10 +294,7 @@ export class AuthorPane {
     this.#view.update({
       nowMs: header.timeMs,
       isRecording,
-      recorded:
-        isRecording || !draft
-          ? this.#recorder.look(cluster, this.#isPlaying, this.#undone)
-          : { rows: [], scriptLines: 0 },
+      recorded: isRecording || !draft ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
       draft: draft && this.#drawn(draft),
       claims: (isRecording || draft) && !this.#isPlaying ? claimsNow(cluster) : [],
       canUndo: past.length > 0 || this.#stage.isAhead,
@@ -297,7 +304,8 @@ export class AuthorPane {
   #drawn(draft: Scenario): Draft {
     const { times, trial, editor } = this.#stage;
     const rows = draft.script.map((step, at): Row => {
-      const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
+      const moves =
+        at < draft.script.length - MAX_ROWS ? [] : ([-1, 1] as const).filter((by) => canMove(draft, at, by));
       return { at, step, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
     });
     return { scenario: draft, rows, trial, gift: this.#gift(draft), editor };

@@ -1,3 +1,4 @@
+import type { Packed } from '../engine/transcript.js';
 import { type BranchView, type Cluster, RaftError } from '../engine.js';
 import { part } from './failure.js';
 
@@ -15,12 +16,6 @@ interface Notes {
 export interface BranchNotes {
   names: [branch: number, name: string][];
   deletions: number[][];
-}
-
-/** What a recording says of its branches, as far as it is changed here. */
-interface Recording {
-  branches: { name: string; parent?: number }[];
-  current: number;
 }
 
 /**
@@ -82,19 +77,19 @@ export class BranchBook {
   }
 
   /** The run as JSON with these names, and without what was deleted. */
-  save(cluster: Cluster): string {
+  save(cluster: Cluster): Packed {
     const kept = this.list(cluster);
-    const recording = cluster.save();
     const { names, deletions } = this.#of(cluster);
-    if (names.size === 0 && deletions.length === 0) return recording;
-    const document = JSON.parse(recording) as Recording;
+    if (names.size === 0 && deletions.length === 0) return cluster.pack();
     const place = new Map(kept.map(({ id }, at) => [id, at]));
-    const branches = kept.flatMap(({ id, name }) => {
-      const branch = document.branches[id];
-      if (!branch) return [];
-      return { ...branch, name, ...(branch.parent === undefined ? {} : { parent: place.get(branch.parent) ?? 0 }) };
+    return cluster.pack((document) => {
+      const branches = kept.flatMap(({ id, name }) => {
+        const branch = document.branches[id];
+        if (!branch) return [];
+        return { ...branch, name, ...(branch.parent === undefined ? {} : { parent: place.get(branch.parent) ?? 0 }) };
+      });
+      return { ...document, branches, current: place.get(document.current) ?? 0 };
     });
-    return JSON.stringify({ ...document, branches, current: place.get(document.current) ?? 0 });
   }
 
   /** What the reader has done to the branches of a run, for `recall`. */

@@ -8,6 +8,8 @@ import { ruleOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 export class Briefing {
   readonly cluster: Cluster;
   readonly scenario: Scenario;
+  /** Those that the script names, in the order of their first actions. */
+  readonly clients: readonly string[];
   rules: readonly RuleView[] = [];
   /** What makes it another protocol than Raft. */
   rulesOff: readonly RuleView[] = [];
@@ -19,17 +21,28 @@ export class Briefing {
   isBehind = false;
   readonly #rules = new Cache<RuleView[]>();
   readonly #violations = new Cache<ViolationView[]>();
+  #branch = -1;
   /** The few markers that switch a rule off. */
   #switches: readonly Marker[] = [];
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
-    this.scenario = cluster.scenario();
+    this.scenario = cluster.experiment;
+    const { script = [] } = this.scenario;
+    this.clients = [
+      ...new Set(script.flatMap(({ do: action }) => (action && 'client' in action ? [action.client] : []))),
+    ];
+  }
+
+  /** Whether what it tells is about the branch that is shown. */
+  get isOfBranch(): boolean {
+    return this.#branch === this.cluster.frame().header.branch;
   }
 
   update(playing: boolean): void {
     const { cluster } = this;
     const { branch, step, violations, rulesOff } = cluster.frame().header;
+    this.#branch = branch;
     // What follows is asked for in the present, so a paused run is always shown as it is.
     const ruled = playing ? `${branch} ${rulesOff}` : `${branch} ${rulesOff} ${step}`;
     this.rules = this.#rules.get(ruled, true, () => cluster.rules());

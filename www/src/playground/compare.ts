@@ -73,6 +73,8 @@ export class Comparer {
  * the copy before it, and a search by halves would run the same steps many times.
  */
 function parting(cluster: Cluster, a: number, b: number, from: number, end: number): Parting {
+  // Mostly a branch begins with a deed.
+  if (from < end && hashAt(cluster, a, from + 1) !== hashAt(cluster, b, from + 1)) return { steps: from, parted: true };
   const at = (place: number) => Math.min(end, Math.max(from, place * COPY_EVERY));
   const isSame = (place: number) => hashAt(cluster, a, at(place)) === hashAt(cluster, b, at(place));
   const { steps: place, parted } = lastSame(Math.floor(from / COPY_EVERY), Math.ceil(end / COPY_EVERY), isSame);

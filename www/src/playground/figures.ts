@@ -12,6 +12,7 @@ import { readPalette } from '../views/space-time/palette.js';
 import { timelineFigure } from '../views/transport/figure.js';
 import { fileName } from './file-name.js';
 import type { Panel } from './layout.js';
+import { fetchMarkers } from './marker-feed.js';
 import { rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 
 /** Views in a tab of their own, which draw nothing while another one is open. */
@@ -46,12 +47,15 @@ export interface Studio {
 /** Saves what a view shows, under a line that says of which run it is. Says under which name. */
 export async function saveFigure(studio: Studio, wish: FigureWish, cluster: Cluster, t: PanelStrings): Promise<string> {
   const { of, format } = wish;
-  const picture = await posed(studio, of, async () => {
-    // A run that plays goes on while the picture is taken.
-    const moment = { instead: shownRun(cluster, of, t), about: t.ms(cluster.frame().header.timeMs) };
-    const taken = await studio.holdStill(async () => pictureOf(await studio.look(of), t));
-    return taken && { ...moment, ...taken };
-  });
+  await fetchMarkers(cluster);
+  const picture = await posed(studio, of, () =>
+    studio.holdStill(async () => {
+      // A run that plays goes on while the picture is taken.
+      const moment = { instead: shownRun(cluster, of, t), about: t.ms(cluster.frame().header.timeMs) };
+      const taken = await pictureOf(await studio.look(of), t);
+      return taken && { ...moment, ...taken };
+    }),
+  );
   if (!picture) throw new Error(t.share.noFigure(t.share.view[of]));
   const { id, title, rulesOff: off } = picture.instead;
   const said = `${title} · ${picture.about}`;
@@ -67,7 +71,7 @@ export async function saveFigure(studio: Studio, wish: FigureWish, cluster: Clus
 }
 
 function shownRun(cluster: Cluster, of: FigureWish['of'], t: PanelStrings): NonNullable<Picture['instead']> {
-  const { id, title } = cluster.scenario();
+  const { id, title } = cluster.experiment;
   const off = WHOLE.has(of) ? rulesEverOffOnBranch(cluster) : rulesEverOff(cluster);
   return { id, title: t.words(title), rulesOff: off.length };
 }

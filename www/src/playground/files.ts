@@ -1,14 +1,18 @@
 import { MAX_JSON } from '../engine/arguments.js';
+import { piecesOf } from '../engine/streams.js';
 import type { Cluster } from '../engine.js';
+import { errand } from '../errand.js';
 import type { PanelStrings } from '../i18n/index.js';
 import { wordsOf } from './failure.js';
+import { examine, TRACE_FORMAT } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
 /** Largest file that is opened, in bytes: a trace. */
 export const MAX_FILE = MAX_JSON;
 /** Largest scenario or recording that the engine takes, in bytes. */
 const MAX_RUN = 16 << 20;
-const TRACE_FORMAT = 'raft-playground-trace';
+/** Larger files are examined by a worker. */
+const SMALL = 256 << 10;
 /** How a trace begins that was exported here. It can be long, and whoever runs it again reads it in a worker. */
 const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
 const START_BYTES = 1_024;
@@ -22,8 +26,6 @@ export interface FromFile {
   isProblem: boolean;
 }
 
-export type FileKind = 'recording' | 'scenario' | 'trace';
-
 /** Opens a recording, a scenario or a trace. Whatever is wrong with it is thrown in words for the reader. */
 export async function openFile(file: File, t: PanelStrings): Promise<FromFile> {
   const words = t.share;
@@ -35,37 +37,19 @@ export async function openFile(file: File, t: PanelStrings): Promise<FromFile> {
     });
   const isTrace = TRACE_START.test(await read(file.slice(0, START_BYTES)));
   if (!isTrace && size > MAX_RUN) throw new Error(words.tooLarge(name, size, MAX_RUN));
-  const text = isTrace ? '' : await read(file);
-  const document = isTrace ? null : parse(text, name, t);
-  const kind = isTrace ? 'trace' : kindOf(document);
-  if (kind === null) throw new Error(words.foreign(name));
+  const found = isTrace
+    ? ({ is: 'trace' } as const)
+    : await (size > SMALL ? errand('kind', file, examine) : examine(file));
+  if (found.is === 'notJson') throw new Error(words.notJson(name, found.why));
+  if (found.is === 'foreign' || found.is === 'emptyFile' || found.is === 'unreadable')
+    throw new Error(words[found.is](name));
   try {
-    if (kind === 'trace') return await openTrace(file, name, t);
-    // A source without a script would be taken for a recording.
-    const bare = kind === 'scenario' && !('script' in (document as object));
-    const source = { text: bare ? JSON.stringify({ ...(document as object), script: [] }) : text };
+    if (found.is === 'trace') return await openTrace(file, name, t);
+    // A copy: the file may be changed or deleted while the session lasts.
+    const source = size > SMALL ? { file: await new Response(piecesOf(file)).blob() } : { text: await read(file) };
     return { cluster: await openSource(source), source, remark: words.opened(name), isProblem: false };
   } catch (error) {
     throw new Error(words.refused(name, wordsOf(error, t)));
-  }
-}
-
-/** What a JSON document is, by what each of them cannot do without; `null`: something else. */
-export function kindOf(document: unknown): FileKind | null {
-  if (typeof document !== 'object' || document === null) return null;
-  const { format, branches, scenario, script, cluster, title } = document as Record<string, unknown>;
-  if (format === TRACE_FORMAT) return 'trace';
-  if (Array.isArray(branches) && typeof scenario === 'object') return 'recording';
-  if (Array.isArray(script) || (typeof cluster === 'object' && typeof title === 'object')) return 'scenario';
-  return null;
-}
-
-function parse(text: string, name: string, t: PanelStrings): unknown {
-  if (text.trim() === '') throw new Error(t.share.emptyFile(name));
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    throw new Error(t.share.notJson(name, wordsOf(error, t)));
   }
 }
 
@@ -73,7 +57,7 @@ function parse(text: string, name: string, t: PanelStrings): unknown {
 async function openTrace(trace: Blob, name: string, t: PanelStrings): Promise<FromFile> {
   const { Workshop } = await import('../workshop.js');
   const { divergence, events, recording } = await Workshop.shared().replay(trace);
-  const source = { text: recording };
+  const source = recording.length > SMALL ? { file: new Blob([recording]) } : { text: recording };
   const remark = divergence
     ? t.share.diverged(name, divergence.event, divergence.expected, divergence.got)
     : t.share.replayed(name, events);

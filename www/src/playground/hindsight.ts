@@ -55,7 +55,7 @@ export class Hindsight {
     this.#isBusy = true;
     try {
       const isPlayed = isSameRun(this.#played, moment) && step <= (this.#played?.step ?? 0);
-      const recording = isPlayed ? null : cluster.save();
+      const recording = isPlayed ? null : cluster.pack();
       if (!isPlayed) this.#played = { ...moment, step: cluster.frame().header.headStep };
       const answer = await this.#look({ recording, step });
       if (answer) this.#known = { ...moment, holdings: answer };

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
+import { lay } from '../views/history/lanes.js';
 import { HistoryFeed } from './history-feed.js';
 
 let wasm: WebAssembly.Module;
@@ -92,4 +93,20 @@ test('a write of long ago that is sent once more gets its answer', async () => {
   cluster.client('old').retry();
   cluster.advance(1_000);
   expect(readAll(feed, cluster).operations[operation]?.outcome).toBe('ok');
+});
+
+test('lanes that are laid on from earlier ones are those that are laid anew, also on another branch', async () => {
+  const cluster = await Cluster.create({ servers: 3, seed: 5, load: { requestsPerSecond: 200 } });
+  const feed = new HistoryFeed();
+  let [before, lanes] = [feed.read(cluster).operations, lay([])];
+  for (let round = 1; round < 60; round++) {
+    if (round % 25 === 0) {
+      cluster.seekTime(20);
+      cluster.fork();
+    }
+    cluster.advance(25);
+    const { operations } = feed.read(cluster);
+    [before, lanes] = [operations, lay(operations, lanes, before)];
+    expect(lanes).toEqual(lay(cluster.history()));
+  }
 });

@@ -4,7 +4,7 @@ import type { Tick } from '../views/history/bars.js';
 import { keepingPlace } from './keeping-place.js';
 
 /** Operations fetched at once: each costs about ten microseconds. */
-const CHUNK = 1_500;
+const CHUNK = 1_000;
 /** Events looked at in one refresh; each costs somewhat more. */
 const EVENTS_CHUNK = 400;
 /** The latest operations are always looked at again: a client may send its last write once more. */
@@ -20,6 +20,9 @@ export class HistoryFeed {
   #branch = -1;
   #headStep = -1;
   #operations: OperationView[] = [];
+  /** The ids of those that have no answer yet, and the last write of each client. */
+  readonly #waiting = new Set<number>();
+  readonly #lastWrites = new Map<string, OperationView>();
   #ticks = new Map<string, Tick[]>();
   #nextEvent = 0;
   #isComplete = true;
@@ -44,6 +47,8 @@ export class HistoryFeed {
   #forget(): void {
     this.#headStep = -1;
     this.#operations = [];
+    this.#waiting.clear();
+    this.#lastWrites.clear();
     this.#ticks = new Map();
     this.#nextEvent = 0;
   }
@@ -53,16 +58,25 @@ export class HistoryFeed {
     const since = Math.max(0, known.length - MAX_RESENT);
     const fresh = cluster.history({ since, limit: CHUNK });
     this.#isComplete = fresh.length < CHUNK;
-    const waiting = known.slice(0, since).filter(({ outcome }) => outcome === null);
-    const open = [...waiting.slice(0, MAX_WAITING), ...resendable(known).filter(({ id }) => id < since)];
-    const answered = open.flatMap(({ id }) => cluster.history({ since: id, limit: 1 }));
+    // A last write of which nobody knows what became of it may be sent once more, however long ago it was.
+    const resendable = [...this.#lastWrites.values()].filter(({ outcome }) => outcome === 'unknown');
+    const open = [...[...this.#waiting].slice(0, MAX_WAITING), ...resendable.map(({ id }) => id)];
+    const answered = open.flatMap((id) => (id < since ? cluster.history({ since: id, limit: 1 }) : []));
     const changed = [...answered, ...fresh].filter((op) => !isSame(known[op.id], op));
     if (changed.length > 0) {
-      const operations = [...known];
-      for (const op of changed) operations[op.id] = op;
-      this.#operations = operations;
+      this.#operations = known.concat(changed.filter(({ id }) => id >= known.length));
+      for (const op of changed) this.#note(op);
     }
     this.#fetchTicks(cluster);
+  }
+
+  #note(op: OperationView): void {
+    const { id, client, kind, outcome } = op;
+    this.#operations[id] = op;
+    if (outcome === null) this.#waiting.add(id);
+    else this.#waiting.delete(id);
+    if (kind !== 'get' && kind !== 'sync' && id >= (this.#lastWrites.get(client)?.id ?? 0))
+      this.#lastWrites.set(client, op);
   }
 
   #fetchTicks(cluster: Cluster): void {
@@ -82,14 +96,6 @@ export class HistoryFeed {
     }
     this.#ticks = ticks;
   }
-}
-
-/** The last write of each client, where nobody knows what became of it: it may be sent once more, however long ago it was. */
-function resendable(operations: readonly OperationView[]): OperationView[] {
-  const last = new Map<string, OperationView>();
-  for (const operation of operations)
-    if (operation.kind !== 'get' && operation.kind !== 'sync') last.set(operation.client, operation);
-  return [...last.values()].filter(({ outcome }) => outcome === 'unknown');
 }
 
 function isSame(known: OperationView | undefined, fresh: OperationView): boolean {

@@ -1,6 +1,6 @@
 import { completeEngine, isEngineComplete } from '../engine.js';
 import type { Wish } from '../views/view.js';
-import { keepingFocus } from './focus.js';
+import { holdFocus } from './focus.js';
 import { INTENTS } from './intents.js';
 import type { Panel } from './layout.js';
 import { pressOf, type Situation, wishesFor } from './shortcuts.js';
@@ -125,12 +125,12 @@ export class Inputs {
   }
 
   #now(work: () => void): void {
-    keepingFocus(this.#frame.getRootNode() as ShadowRoot, () => {
-      try {
-        work();
-      } catch (error) {
-        this.#to.fail(error);
-      }
-    });
+    const keepFocus = holdFocus(this.#frame.getRootNode() as ShadowRoot);
+    try {
+      work();
+    } catch (error) {
+      this.#to.fail(error);
+    }
+    keepFocus();
   }
 }

@@ -1,3 +1,4 @@
+import type { Packed } from '../engine/transcript.js';
 import type { HistoryReport, JudgeProgress } from '../workshop.js';
 
 /**
@@ -5,7 +6,7 @@ import type { HistoryReport, JudgeProgress } from '../workshop.js';
  * for it.
  */
 export async function judge(
-  recording: string,
+  recording: Packed,
   hooks: { signal: AbortSignal; onProgress: (progress: JudgeProgress) => void },
 ): Promise<HistoryReport> {
   const { Workshop } = await import('../workshop.js');

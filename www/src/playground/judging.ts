@@ -1,3 +1,4 @@
+import type { Packed } from '../engine/transcript.js';
 import type { Cluster } from '../engine.js';
 import type { Judgement } from '../views/history/history.js';
 import { failureOf } from './failure.js';
@@ -35,7 +36,7 @@ export class Judging {
     const { branch, endTimeMs } = cluster.frame().header;
     this.#branch = branch;
     this.#set({ status: 'judging', decided: 0 });
-    const recording = atHead(cluster, () => cluster.save());
+    const recording = atHead(cluster, () => cluster.pack());
     this.#judge(recording, endTimeMs, abort.signal).then(
       (judgement) => this.#abort === abort && this.#end(judgement),
       (error: unknown) => this.#abort === abort && this.#end({ status: 'failed', failure: failureOf(error) }),
@@ -48,7 +49,7 @@ export class Judging {
     this.#end(this.#before);
   }
 
-  async #judge(recording: string, untilMs: number, signal: AbortSignal): Promise<Judgement> {
+  async #judge(recording: Packed, untilMs: number, signal: AbortSignal): Promise<Judgement> {
     const onProgress = ({ decided }: { decided: number }) => this.#set({ status: 'judging', decided });
     return { status: 'judged', untilMs, report: await judge(recording, { signal, onProgress }) };
   }

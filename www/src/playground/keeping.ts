@@ -20,6 +20,8 @@ const PATIENCE_MS = 4_000;
 const HANDOVER_MS = 400;
 
 interface Stored extends Session {
+  /** That of the author, as JSON: a browser takes its time to copy the objects of a long script. */
+  draft?: string;
   key: string;
   at: number;
 }
@@ -44,6 +46,8 @@ export class Keeper {
   #dueAt = 0;
   #restsUntil = 0;
   #isDirty = false;
+  /** What was to be written last. */
+  #latest: Session | null = null;
 
   private constructor(key: string, cameFrom: string, read: () => Session | null) {
     this.#key = key;
@@ -74,7 +78,9 @@ export class Keeper {
   async take(): Promise<Session | null> {
     try {
       const own = await this.#db?.get('sessions', this.#key);
-      return own ?? (await this.#db?.get('sessions', this.#cameFrom)) ?? null;
+      const stored = own ?? (await this.#db?.get('sessions', this.#cameFrom));
+      if (stored?.author && stored.draft) stored.author.draft = JSON.parse(stored.draft);
+      return stored ?? null;
     } catch {
       return null;
     }
@@ -91,6 +97,7 @@ export class Keeper {
   }
 
   async forget(): Promise<void> {
+    this.#latest = null;
     this.#settle();
     await this.#db?.delete('sessions', this.#key).catch(() => {});
   }
@@ -153,17 +160,35 @@ export class Keeper {
     const start = performance.now();
     try {
       const session = this.#read();
-      if (!session) return;
-      const change = this.#db.transaction('sessions', 'readwrite');
-      const put = change.store.put({ ...session, key: this.#key, at: Date.now() });
-      change.commit();
-      Promise.all([put, change.done]).catch(() => {});
+      this.#latest = session;
+      if (session)
+        this.#put(session)
+          .catch(() => this.#putAsText(session))
+          .catch(() => {});
     } catch {
       // A run that has failed is not worth keeping, and what cannot be kept is lost quietly.
     } finally {
       const end = performance.now();
       this.#restsUntil = end + Math.min(LONGEST_REST_MS, (end - start) * REST);
     }
+  }
+
+  async #put(session: Session): Promise<void> {
+    if (!this.#db || session !== this.#latest) return;
+    const change = this.#db.transaction('sessions', 'readwrite');
+    const put = change.store.put({ ...session, ...withWrittenDraft(session), key: this.#key, at: Date.now() });
+    change.commit();
+    await Promise.all([put, change.done]);
+  }
+
+  /** A database that lives in memory, as in a private window, may take no files. */
+  async #putAsText(session: Session): Promise<void> {
+    for (const run of session.runs) {
+      const { file, ...source } = run.source;
+      if (file) run.source = { ...source, text: await file.text() };
+      if (run.recording instanceof Blob) run.recording = await run.recording.text();
+    }
+    await this.#put(session);
   }
 
   async #dropOld(): Promise<void> {
@@ -181,6 +206,15 @@ export class Keeper {
     }
     await change.done;
   }
+}
+
+const written = new WeakMap<object, string>();
+
+function withWrittenDraft({ author }: Session): Partial<Stored> {
+  if (!author?.draft) return {};
+  const draft = written.get(author.draft) ?? JSON.stringify(author.draft);
+  written.set(author.draft, draft);
+  return { author: { ...author, draft: null }, draft };
 }
 
 let shared: Promise<{ own: string; cameFrom: string }> | undefined;

@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../model.js';
-import { newestEvents } from './look-back.js';
+import { recently } from './look-back.js';
 
 type Link = Extract<Selection, { kind: 'link' }>;
 type Deed = Marker & { event: 'acted' };
@@ -8,7 +8,11 @@ type Deed = Marker & { event: 'acted' };
 /** Messages that are told of. */
 const MAX_MESSAGES = 4;
 /** Over a link between followers hardly anything goes: older events than these are not searched for it. */
-const MAX_EVENTS = 4_000;
+const SEARCHED = 4_000;
+/** So many events of a link are about more messages than that. */
+const MAX_EVENTS = 64;
+/** Events that are searched at a time for changes of links. */
+const STRETCH = 1_000;
 
 /** What decides whether a link is cut, and what whether it keeps its messages. */
 const CUTTING: ReadonlySet<Action['type']> = new Set(['cut', 'mend', 'partition', 'flap', 'heal']);
@@ -21,25 +25,26 @@ export function deedBehind(cluster: Cluster, link: Link, markers: readonly Marke
   const deed = decisive(cluster.frame(), link, markers);
   if (deed?.data.type !== 'flap') return deed?.id ?? null;
   // What is done once goes on by itself.
-  for (const event of newestEvents(cluster)) {
-    if (event.id <= deed.id) break;
-    const { kind, server, data } = event;
-    if ((kind === 'linkBroke' || kind === 'linkRecovered') && joins(link, server, data.to)) return event.id;
+  const since = Math.max(deed.id, recently(cluster));
+  for (let until = cluster.frame().header.events; until > since; until -= STRETCH) {
+    const flaps = cluster.lastEvents({
+      since: Math.max(since, until - STRETCH),
+      until,
+      kinds: ['linkBroke', 'linkRecovered'],
+      limit: STRETCH,
+    });
+    const found = flaps.find(({ server, data }) => 'to' in data && joins(link, server, Number(data.to)));
+    if (found) return found.id;
   }
   return deed.id;
 }
 
 /** The last thing known of each of the last messages over a link, the newest first. */
-export function lastMessages(cluster: Cluster, link: Link): EventView[] {
-  const oldest = cluster.frame().header.events - MAX_EVENTS;
-  const found = new Map<number, EventView>();
-  for (const event of newestEvents(cluster)) {
-    if (event.id < oldest || found.size === MAX_MESSAGES) break;
-    const { message, data } = event;
-    if (message !== null && !found.has(message) && 'from' in data && 'to' in data && joins(link, data.from, data.to))
-      found.set(message, event);
-  }
-  return [...found.values()];
+export function lastMessages(cluster: Cluster, { a, b }: Link): EventView[] {
+  const found = new Map<number | null, EventView>();
+  for (const event of cluster.lastEvents({ since: recently(cluster, SEARCHED), a, b, limit: MAX_EVENTS }))
+    if (!found.has(event.message)) found.set(event.message, event);
+  return [...found.values()].slice(0, MAX_MESSAGES);
 }
 
 function joins({ a, b }: Link, from: number | null, to: number): boolean {

@@ -37,3 +37,16 @@ test('a server that stands still has been frozen', async () => {
   cluster.resume(2);
   expect(cluster.events({ since: asked(), limit: 1 })[0]?.kind).toMatch(/^become/);
 });
+
+test('the engine finds the same events as a look through all of them', async () => {
+  const cluster = await Cluster.create({ servers: 3, seed: 3 });
+  cluster.advance(600);
+  const all = cluster.events({ limit: 100_000 }).reverse();
+  expect(cluster.lastEvents()).toEqual(all.slice(0, 1));
+  expect(cluster.lastEvents({ since: 5, until: 8, limit: 9 }).map(({ id }) => id)).toEqual([7, 6, 5]);
+  expect(cluster.lastEvents({ message: 4, limit: 9 })).toEqual(all.filter(({ message }) => message === 4));
+  expect(cluster.lastEvents({ server: 2, kinds: ['sent'], limit: 3 })).toEqual(
+    all.filter(({ server, kind }) => server === 2 && kind === 'sent').slice(0, 3),
+  );
+  expect(() => cluster.lastEvents({ limit: -1 })).toThrow(/query.limit/);
+});

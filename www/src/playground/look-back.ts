@@ -1,22 +1,22 @@
 import type { Cluster } from '../engine.js';
 import type { EventView, Marker, Selection } from '../model.js';
 
-/** Events are fetched in pieces of this size, the latest first, and not without end. */
+/** Events that are looked at after one marker, and before the present moment. */
 const PIECE = 2_000;
-const MAX_PIECES = 25;
+const RECENT = 50_000;
 
 /** Events near markers that are looked at. */
 const MOST_NEAR = 10_000;
 
 /** What makes a server what it is. */
-const TURNS = new Set([
+const TURNS: readonly EventView['kind'][] = [
   'becomeFollower',
   'becomePreCandidate',
   'becomeCandidate',
   'becomeLeader',
   'crashed',
   'restarted',
-]);
+];
 
 /** The event that made something what it is now: the last change of a server, the sending of a message. */
 export function eventBehind(cluster: Cluster, selection: Selection, markers: readonly Marker[]): number | null {
@@ -27,7 +27,8 @@ export function eventBehind(cluster: Cluster, selection: Selection, markers: rea
       return (
         cluster.messages().find(({ id }) => id === selection.id)?.sentEvent ??
         // It is no longer in flight: how it ended says more.
-        lastEvent(cluster, ({ message }) => message === selection.id)
+        cluster.lastEvents({ since: recently(cluster), message: selection.id })[0]?.id ??
+        null
       );
     case 'link':
       // Its panel looks that up, together with what became of the last messages.
@@ -52,9 +53,7 @@ function lastTurn(cluster: Cluster, id: number, markers: readonly Marker[]): num
   /** Looks at the events from there on that have not been looked at. */
   const since = (first: number): number | null => {
     const limit = Math.min(PIECE, end - first);
-    const found = cluster
-      .events({ since: first, limit })
-      .findLast(({ server, kind }) => server === id && TURNS.has(kind));
+    const [found] = cluster.lastEvents({ since: first, until: first + limit, server: id, kinds: TURNS });
     room -= limit;
     end = first;
     return found?.id ?? null;
@@ -67,7 +66,7 @@ function lastTurn(cluster: Cluster, id: number, markers: readonly Marker[]): num
     const found = since(marker.id);
     if (found !== null) return found;
   }
-  const isLast = ({ server, event, step: at }: Marker) => server === id && at <= step && TURNS.has(event);
+  const isLast = ({ server, event, step: at }: Marker) => server === id && at <= step && TURNS.includes(event);
   return markers.findLast(isLast)?.id ?? null;
 }
 
@@ -76,17 +75,6 @@ function mayTurn(marker: Marker): boolean {
   return marker.event === 'acted' ? !/^(client|propose|note)/.test(marker.data.type) : marker.kind !== 'commit';
 }
 
-function lastEvent(cluster: Cluster, fits: (event: EventView) => boolean): number | null {
-  for (const event of newestEvents(cluster)) if (fits(event)) return event.id;
-  return null;
-}
-
-/** The events before the present moment, the newest first; of a long run not all. */
-export function* newestEvents(cluster: Cluster): Generator<EventView> {
-  let end = cluster.frame().header.events;
-  for (let piece = 0; piece < MAX_PIECES && end > 0; piece++) {
-    const since = Math.max(0, end - PIECE);
-    yield* cluster.events({ since, limit: end - since }).reverse();
-    end = since;
-  }
-}
+/** The first event that is searched: of a long run not all are. */
+export const recently = (cluster: Cluster, events = RECENT): number =>
+  Math.max(0, cluster.frame().header.events - events);

@@ -1,3 +1,4 @@
+import { pause } from '../engine/pause.js';
 import type { Cluster } from '../engine.js';
 import type { Marker } from '../model.js';
 
@@ -21,6 +22,12 @@ export function markersOf(cluster: Cluster): readonly Marker[] {
     const markers = feed.read(cluster);
     if (!feed.isBehind) return markers;
   }
+}
+
+/** Fetches what is missing of them a portion at a time, so that `markersOf` need not. */
+export async function fetchMarkers(cluster: Cluster): Promise<void> {
+  const feed = feedOf(cluster);
+  for (feed.read(cluster); feed.isBehind; feed.read(cluster)) await pause();
 }
 
 /** The markers of the shown branch; only what is new is fetched. */
@@ -53,11 +60,12 @@ export class MarkerFeed {
     return this.#markers;
   }
 
-  /** Who acts in the past leaves the branch there; what was before that is known already. */
+  /** What a branch has in common with the one that it has left is known already, whichever of the two was shown. */
   #before(cluster: Cluster, branch: number): readonly Marker[] {
-    const left = cluster === this.#cluster ? cluster.branches().find(({ id }) => id === branch) : undefined;
-    if (!left || left.parent !== this.#branch) return [];
-    return this.#markers.slice(0, this.#settled).filter(({ step }) => step < left.forkStep);
+    const pair: (number | null)[] = [branch, this.#branch];
+    const branches = cluster === this.#cluster ? cluster.branches() : [];
+    const child = branches.find(({ id, parent }) => pair.includes(id) && pair.includes(parent));
+    return child ? this.#markers.slice(0, this.#settled).filter(({ step }) => step < child.forkStep) : [];
   }
 
   #fetch(cluster: Cluster, first: number): Marker[] {

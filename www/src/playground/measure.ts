@@ -1,9 +1,10 @@
+import type { Packed } from '../engine/transcript.js';
 import { Cluster } from '../engine.js';
 import type { MetricsReport } from '../model.js';
 
 /** Which run is measured, and how finely. */
 export interface MeasureRequest {
-  recording: string;
+  recording: Packed;
   /** The branch; null: the one that the recording shows. */
   branch: number | null;
   windowMs: number;

@@ -57,7 +57,7 @@ export class Measurer implements Resumable {
     const wanted = `${branch} ${headStep} ${windowMs}`;
     if (wanted !== this.#wanted && this.#mayAsk()) {
       this.#wanted = wanted;
-      this.#ask({ recording: cluster.save(), branch: null, windowMs }, (report) => {
+      this.#ask({ recording: cluster.pack(), branch: null, windowMs }, (report) => {
         if (wanted === this.#wanted) this.#report = report;
       });
     }
@@ -156,7 +156,7 @@ export class Measurer implements Resumable {
     const wanted = `${branch.id} ${branch.headStep} ${windowMs}`;
     if (wanted !== this.#otherWanted) {
       this.#otherWanted = wanted;
-      this.#ask({ recording: cluster.save(), branch: branch.id, windowMs }, (report) => {
+      this.#ask({ recording: cluster.pack(), branch: branch.id, windowMs }, (report) => {
         if (wanted === this.#otherWanted) this.#other = report;
       });
     }

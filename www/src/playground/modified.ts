@@ -42,5 +42,5 @@ export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]
 }
 
 function ask(cluster: Cluster): Known {
-  return { scenario: cluster.scenario(), rules: cluster.rules(), markers: markersOf(cluster) };
+  return { scenario: cluster.experiment, rules: cluster.rules(), markers: markersOf(cluster) };
 }

@@ -1,7 +1,7 @@
 import { inSlices } from '../engine/slices.js';
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
-import type { Action, BranchView, EventView, Frame, OperationView, Scenario, Selection } from '../model.js';
+import type { Action, BranchView, EventView, Frame, OperationView, Selection } from '../model.js';
 import type { AuthorWish } from '../views/author/wish.js';
 import { ClientView } from '../views/client/client.js';
 import { FatalView } from '../views/fatal/fatal.js';
@@ -109,11 +109,25 @@ export class Panes {
     this.#transport.update({ ...cluster.frame().header, playing, speed, hurrying, markers, branches, compact });
   }
 
-  /** Everything but the ring, as it is now. Returns whether it is all: what a long run has to tell comes in portions. */
-  refresh(cluster: Cluster, sight: Sight): boolean {
+  /** Everything but the ring, as it is now. */
+  refresh(cluster: Cluster, sight: Sight): void {
     for (const update of this.#views) update(cluster, sight, this.#briefingOn(cluster));
     while (this.#logs.grow());
     this.#next = 0;
+  }
+
+  /** The same in parts, between which anything may happen to the run. */
+  parts(sight: Sight): ((cluster: Cluster) => void)[] {
+    return this.#views.map((update, i) => (cluster) => {
+      const known = this.#briefingOn(cluster);
+      if (i > 0 && !known.isOfBranch) known.update(sight.playing);
+      update(cluster, sight, known);
+      while (this.#logs.grow());
+    });
+  }
+
+  /** What a long run has to tell comes in portions. Whether the views have had the last one. */
+  knowsAll(cluster: Cluster): boolean {
     return !this.#briefingOn(cluster).isBehind && !this.#stage.isBehind;
   }
 
@@ -171,8 +185,8 @@ export class Panes {
       this.#faults.update({ frame: cluster.frame(), selection, picked });
       this.#refreshLink(cluster, selection);
     },
-    (cluster, { compact }, { scenario }) => {
-      if (!compact) this.client.update({ frame: cluster.frame(), ...this.#clients(cluster, scenario) });
+    (cluster, { compact }, { clients }) => {
+      if (!compact) this.client.update({ frame: cluster.frame(), known: clients, last: this.#lastAsked(cluster) });
     },
     (cluster, sight, known) => {
       if (!sight.compact) this.#refreshPanel(cluster, sight, known);
@@ -234,7 +248,7 @@ export class Panes {
         this.#drawers.metrics.loaded?.measurer.window(detail);
         return true;
       case 'pin': {
-        const said = cluster && this.#drawers.metrics.loaded?.pin(this.#t.words(cluster.scenario().title));
+        const said = cluster && this.#drawers.metrics.loaded?.pin(this.#t.words(cluster.experiment.title));
         if (said) this.#hooks.remark(said);
         return true;
       }
@@ -334,12 +348,12 @@ export class Panes {
     this.client.asked(action, operation);
   }
 
-  /** Who may ask, and what became of what was asked last. */
-  #clients(cluster: Cluster, scenario: Scenario): { known: readonly string[]; last: OperationView | null } {
+  /** What became of what a client was asked last. */
+  #lastAsked(cluster: Cluster): OperationView | null {
     const { sent } = this.client;
     const last =
       sent === null || cluster !== this.#askedOf ? undefined : cluster.history({ since: sent.operation, limit: 1 })[0];
-    return { known: clientsOf(scenario), last: last?.client === sent?.client ? (last ?? null) : null };
+    return last?.client === sent?.client ? (last ?? null) : null;
   }
 
   #refreshSheets({ violations, scenario }: Briefing): void {
@@ -427,10 +441,4 @@ export class Panes {
 
 function recentEvents(cluster: Cluster, frame: Frame): EventView[] {
   return cluster.events({ since: Math.max(0, frame.header.events - EVENT_WINDOW), limit: EVENT_WINDOW });
-}
-
-/** The clients that a scenario names, in the order of their first actions. */
-function clientsOf({ script = [] }: Scenario): string[] {
-  const names = script.flatMap(({ do: action }) => (action && 'client' in action ? [action.client] : []));
-  return [...new Set(names)];
 }

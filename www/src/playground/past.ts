@@ -1,9 +1,10 @@
+import type { Packed } from '../engine/transcript.js';
 import { Cluster } from '../engine.js';
 import type { Holding, Holdings } from '../views/history/values.js';
 
 /** Which moment is asked about, and of which run if it is another one than before. */
 export interface PastRequest {
-  recording: string | null;
+  recording: Packed | null;
   step: number;
 }
 

@@ -10,6 +10,7 @@ import { Announcer } from './announcer.js';
 import type { Breakpoints } from './breakpoints.js';
 import { part, wordsOf } from './failure.js';
 import { FileDrop } from './file-drop.js';
+import { holdFocus } from './focus.js';
 import { Inputs } from './inputs.js';
 import { Journey } from './journey.js';
 import { type Controls, layOut, type Panel, type Slots } from './layout.js';
@@ -103,6 +104,7 @@ export class Playground {
       player: () => this.#player,
       onAnswer: () => this.#journey.remember(),
       onShown: (cluster) => this.#report(cluster),
+      holdFocus: () => holdFocus(this.#root),
       attempt: (work) => this.#attempt(work),
     });
     this.#journey = new Journey(
@@ -265,13 +267,13 @@ export class Playground {
     this.#slots.fatal.hidden = true;
     this.#slots.frame.classList.remove('broken', 'waiting');
     this.#say('');
-    this.#showing.drawRingLater();
+    this.#showing.begin();
     this.refresh();
     if (before) return;
     this.#options.notify('ready', {
       servers: cluster.frame().header.servers,
       seed: cluster.seed,
-      scenario: cluster.scenario().id,
+      scenario: cluster.experiment.id,
     });
   }
 
@@ -407,7 +409,10 @@ export class Playground {
           player,
           sight: this.#sight,
           t: this.#t,
-          compare: (other) => this.#panes.compare(other),
+          compare: (other) => {
+            this.#panes.compare(other);
+            this.#showing.expectMuch();
+          },
           say: (text) => this.#say(text),
           begin: () => this.#begun(),
           play: () => {

@@ -53,13 +53,15 @@ export class QuorumFinder {
       this.#election.forget();
       this.#commit.forget();
     }
+    // Mostly some have been added to those that are known.
+    const known = markers[this.#markers.length - 1] === this.#markers.at(-1) ? this.#markers.length : 0;
+    if (known === 0) [this.#elections, this.#commits] = [[], []];
     this.#source = source;
     this.#markers = markers;
-    this.#elections = markers.filter(({ kind }) => kind === 'leader');
-    this.#commits = [];
     // Followers hear of a commit later: whoever is first with an index has decided it.
-    let highest = 0;
-    for (const marker of markers) {
+    let highest = this.#commits.at(-1)?.index ?? 0;
+    for (const marker of markers.slice(known)) {
+      if (marker.kind === 'leader') this.#elections.push(marker);
       const index = marker.event === 'commitAdvanced' ? marker.data.to : 0;
       if (index <= highest) continue;
       highest = index;

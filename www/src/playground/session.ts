@@ -1,3 +1,4 @@
+import { type Packed, sizeOf } from '../engine/transcript.js';
 import type { Cluster } from '../engine.js';
 import type { Selection } from '../model.js';
 import type { BreakWhen } from '../views/breakpoints/when.js';
@@ -14,7 +15,7 @@ import type { Stay } from './visits.js';
 /** A run as it is kept: the recording has the actions, the branches and the moment. */
 export interface KeptRun {
   /** `null`: it is too long, and begins anew. */
-  recording: string | null;
+  recording: Packed | null;
   source: Source;
   notes: BranchNotes;
   /** What was said about its moments while it was recorded. */
@@ -44,7 +45,7 @@ export interface Session {
   panels?: Record<string, Notes>;
 }
 
-/** Recordings that are kept are together no longer than this, in characters. */
+/** Recordings that are kept are together no longer than this, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
 
 /** What a playground is at. */
@@ -63,11 +64,11 @@ export function sessionOf({ origin, shown, stays, panels }: Present): { session:
   let room = MAX_SESSION;
   const kept = (run: Omit<Stay, 'leftFor'>, leftFor: Stay['leftFor'] | null): KeptRun[] => {
     const its = keptRun(run, leftFor, sight);
-    if (its.recording.length > room) {
+    if (sizeOf(its.recording) > room) {
       tooLong.push(run.cluster);
       return [];
     }
-    room -= its.recording.length;
+    room -= sizeOf(its.recording);
     return [its];
   };
   const [last = beginning(shown.source, origin)] = kept(shown, null);
@@ -102,10 +103,10 @@ function keptRun(
   { cluster, source, sight }: Omit<Stay, 'leftFor'>,
   leftFor: Stay['leftFor'] | null,
   { branches, author }: Sight,
-): KeptRun & { recording: string } {
+): KeptRun & { recording: Packed } {
   const { selection, explained, subject, trail } = sight;
   return {
-    recording: cluster.save(),
+    recording: cluster.pack(),
     source,
     notes: branches.notes(cluster),
     marks: author.marksOf(cluster),

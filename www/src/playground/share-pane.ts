@@ -98,7 +98,7 @@ export class SharePane {
     this.#draw();
     this.#hooks.remark(this.#host.t.share.making(format));
     try {
-      const recording = shared.cluster.save();
+      const recording = shared.cluster.pack();
       const { Workshop } = await part(import('../workshop.js'));
       this.#save(await Workshop.shared().exportFile(recording, format), name);
     } finally {
@@ -152,7 +152,7 @@ const recordingName = (shared: Shared): string =>
 
 /** The name of a file tells when the run is not Raft as published. */
 function nameOf({ cluster, rulesOff }: Shared, ending: string): string {
-  return fileName(cluster.scenario().id, rulesOff.length > 0, ending);
+  return fileName(cluster.experiment.id, rulesOff.length > 0, ending);
 }
 
 function hashOf(address: string): string {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '../engine/link.js';
 import type { Selection } from '../model.js';
+import { kindOf } from './file-kind.js';
 import { fileName } from './file-name.js';
-import { kindOf } from './files.js';
 import { selectionIn, selectionText } from './selection.js';
 import { originOf } from './session.js';
 

@@ -1,3 +1,4 @@
+import { textOf } from '../engine/streams.js';
 import { Cluster, RaftError, type Scenario } from '../engine.js';
 import { part } from './failure.js';
 
@@ -5,6 +6,8 @@ import { part } from './failure.js';
 export interface Source {
   /** JSON of a scenario or a recording, or a link (`#v1:…`). */
   text?: string | undefined;
+  /** Such a text that is too long to be copied whenever the session is kept. */
+  file?: Blob | undefined;
   /** URL of such a text, or a link (`#v1:…`). */
   src?: string | undefined;
   /** Name of a built-in scenario. */
@@ -21,9 +24,12 @@ export interface Source {
 }
 
 const DEFAULT_SERVERS = 5;
+/** How the engine begins a recording. It may be too long to be parsed at once, only to see what it is. */
+const SAVED = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 
 export async function openSource(source: Source): Promise<Cluster> {
   if (source.text !== undefined) return openText(source.text, source);
+  if (source.file) return openText(await textOf(source.file), source);
   if (source.src?.startsWith('#')) return openText(source.src, source);
   if (source.src !== undefined) return openText(await download(source.src), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
@@ -43,6 +49,7 @@ async function openText(text: string, source: Source): Promise<Cluster> {
     const { recordingIn } = await part(import('./words-of-links.js'));
     return openRecording(await recordingIn(text), source);
   }
+  if (SAVED.test(text)) return openRecording(text, source);
   const parsed = parse(text);
   const isScenario = typeof parsed === 'object' && parsed !== null && ('script' in parsed || 'cluster' in parsed);
   return isScenario ? openScenario(text, source) : openRecording(text, source);
@@ -51,7 +58,7 @@ async function openText(text: string, source: Source): Promise<Cluster> {
 /** A run was recorded with its rule on or off: with the rule changed, its scenario begins again. */
 async function openRecording(recording: string, source: Source): Promise<Cluster> {
   const cluster = await Cluster.load(recording);
-  const scenario = cluster.scenario();
+  const scenario = cluster.experiment;
   const isOn = switched(source.rule);
   const rule = cluster.rules().find(({ name }) => name === scenario.rule);
   if (isOn === undefined || rule === undefined || rule.on === isOn) return cluster;
@@ -72,7 +79,7 @@ async function openScenario(json: string, { seed, rule, variant }: Source): Prom
 }
 
 async function openVariant(base: Cluster, variant: string, source: Source): Promise<Cluster> {
-  const { id, variants = [] } = base.scenario();
+  const { id, variants = [] } = base.experiment;
   const run = base.runs().find(({ name }) => name === `${id}/${variant}/with-rule`);
   base.dispose();
   if (run) return openScenario(JSON.stringify(run.scenario), source);

@@ -98,7 +98,7 @@ export class Watcher {
 
   /** Of an experiment that breaks a named invariant, that one is the point. */
   #stopAtViolation(): boolean {
-    const breaks = this.#cluster.scenario().breaks ?? this.#breaks;
+    const breaks = this.#cluster.experiment.breaks ?? this.#breaks;
     const violations = this.#cluster.violations().slice(this.#violations);
     const found = violations.find(({ invariant }) => !breaks?.startsWith('I') || invariant === breaks);
     if (!found) return false;

@@ -1,4 +1,5 @@
 import { decodeLink, encodeLink } from '../engine/link.js';
+import type { Packed } from '../engine/transcript.js';
 import type { Scenario, ScriptStep } from '../model.js';
 import { scenarioJson, scenarioNames } from './scenarios.js';
 
@@ -15,7 +16,9 @@ interface Recording {
 }
 
 /** The link to a run as it was recorded. */
-export async function linkToRun(recording: string): Promise<string> {
+export async function linkToRun(recording: Packed): Promise<string> {
+  // Of a long run the words are the least part.
+  if (typeof recording !== 'string') return encodeLink(recording);
   const { scenario, ...run } = JSON.parse(recording) as Recording;
   const original = await builtIn(scenario.id);
   if (!original || !saysTheSame(scenario, original)) return encodeLink(recording);

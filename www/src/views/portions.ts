@@ -1,3 +1,5 @@
+import { afterPicture } from './after-picture.js';
+
 /** Lets the rows of a long list come some at a time, the first ones first. Those that are there stay. */
 export class Portions {
   readonly #size: number;
@@ -23,11 +25,9 @@ export class Portions {
   #ask(): void {
     if (this.#isAsked) return;
     this.#isAsked = true;
-    requestAnimationFrame(() =>
-      setTimeout(() => {
-        this.#isAsked = false;
-        this.#again();
-      }),
-    );
+    afterPicture(() => {
+      this.#isAsked = false;
+      this.#again();
+    });
   }
 }

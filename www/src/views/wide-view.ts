@@ -1,9 +1,10 @@
+import { afterPicture } from './after-picture.js';
 import { type PanelHost, PanelView } from './view.js';
 
-/** A view that draws to measure: anew, in the next frame, when its width or something in it has changed. */
+/** A view that draws to measure: anew, after the next picture, when its width or something in it has changed. */
 export abstract class WideView extends PanelView {
   protected width = 0;
-  #frame = 0;
+  #isDue = false;
   readonly #resize: ResizeObserver;
 
   constructor(host: PanelHost) {
@@ -19,12 +20,17 @@ export abstract class WideView extends PanelView {
 
   dispose(): void {
     this.#resize.disconnect();
-    cancelAnimationFrame(this.#frame);
+    this.#isDue = false;
   }
 
   protected redraw(): void {
-    cancelAnimationFrame(this.#frame);
-    this.#frame = requestAnimationFrame(() => this.draw());
+    if (this.#isDue) return;
+    this.#isDue = true;
+    afterPicture(() => {
+      if (!this.#isDue) return;
+      this.#isDue = false;
+      this.draw();
+    });
   }
 
   /** Shows what the view was last told. */

@@ -18,8 +18,8 @@ import type {
 /** Every kind of work: what it needs, what it tells on the way, what comes of it. Documents travel as text, the longest as files. */
 export interface Tasks {
   check: { args: { text: string } & Depth; progress: JudgeProgress; result: HistoryReport };
-  judge: { args: { recording: string } & Depth; progress: JudgeProgress; result: HistoryReport };
-  export: { args: { recording: string; format: string }; progress: never; result: Blob };
+  judge: { args: { recording: string | Blob } & Depth; progress: JudgeProgress; result: HistoryReport };
+  export: { args: { recording: string | Blob; format: string }; progress: never; result: Blob };
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };
   runs: { args: { scenario: string }; progress: never; result: Run[] };

@@ -33,16 +33,15 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 
   *judge(glue, { recording, level, budget }) {
-    return yield* judged(glue.Judging.ofRecording(recording, level, budget));
+    return yield* judged(glue.Judging.ofRecording(yield* textOf(recording, 'recording'), level, budget));
   },
 
-  // biome-ignore lint/correctness/useYield: it cannot be paused.
   *export(glue, { recording, format }) {
-    return new Blob([glue.exportRecording(recording, format)], { type: 'text/plain' });
+    return new Blob([glue.exportRecording(yield* textOf(recording, 'recording'), format)], { type: 'text/plain' });
   },
 
   *replay(glue, { trace }) {
-    return glue.replayTrace(typeof trace === 'string' ? trace : yield* textOf(trace));
+    return glue.replayTrace(yield* textOf(trace, 'trace'));
   },
 
   *play(glue, { scenario, maxSteps }, hasTime) {
@@ -105,14 +104,15 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
 };
 
 /** Leaves its turns to others until a file has been read. */
-function* textOf(file: Blob): Generator<undefined, string> {
+function* textOf(file: string | Blob, name: string): Generator<undefined, string> {
+  if (typeof file === 'string') return file;
   let read: PromiseSettledResult<string> | undefined;
   void Promise.allSettled([file.text()]).then(([result]) => {
     read = result;
   });
   while (!read) yield;
   if (read.status === 'fulfilled') return read.value;
-  throw { code: 'loadFailed', message: `trace could not be loaded: ${read.reason}`, details: null } satisfies Failure;
+  throw { code: 'loadFailed', message: `${name} could not be loaded: ${read.reason}`, details: null } satisfies Failure;
 }
 
 /** A level is one slice: the search for an order cannot be paused. */

@@ -76,7 +76,8 @@ pub(crate) fn branches(timeline: &Timeline) -> Vec<BranchView> {
 pub(crate) fn expectations(world: &World) -> Vec<ExpectationView> {
     let results = world.script().results();
     let lines = world.script().lines().iter().enumerate().filter_map(|(number, line)| {
-        let result = results.iter().find(|result| result.line == number);
+        let result =
+            results.get(results.partition_point(|result| result.line < number)).filter(|result| result.line == number);
         let expected = world.script().claim(line, result, world.rules());
         let (text, condition) = match (expected, result.and_then(|result| result.problem.as_ref())) {
             (_, Some(problem)) => (problem.clone(), None),

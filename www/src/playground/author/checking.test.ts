@@ -36,7 +36,7 @@ test('each mistake is told once, where it is, and of the alternative that was me
       { do: { type: 'changeMembership' } },
     ],
   };
-  expect(await told(layOut(bad))).toEqual([
+  expect(await told(await layOut(bad))).toEqual([
     '2 version oneOf 1',
     '4 title.fr unknown fr',
     '6 cluster.servers type integer string',
@@ -91,7 +91,7 @@ test('of very many mistakes the first ones are told, and a text that is too long
 });
 
 test('what only the engine knows is told at the path that it names', async () => {
-  const text = layOut({
+  const text = await layOut({
     version: 1,
     id: 'x',
     title: { en: 'X' },
@@ -103,7 +103,7 @@ test('what only the engine knows is told at the path that it names', async () =>
   });
   expect(await told(text)).toEqual([]);
   const error = await Cluster.fromScenario(text).catch((error: unknown) => error);
-  const { path, line, from, to, wrong } = mistakeOf(error, text);
+  const { path, line, from, to, wrong } = await mistakeOf(error, text);
   expect([path, line, text.slice(from, to)]).toEqual(['script[1].do.server', 8, '"server"']);
   expect(wrong).toEqual({ kind: 'engine', message: 'there is no server 9; they are 1 to 3' });
 });

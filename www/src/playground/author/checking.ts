@@ -12,11 +12,16 @@ const MAX_CHECKED = 300_000;
 /** Whoever has made more mistakes corrects these first. */
 export const MAX_PROBLEMS = 30;
 
-const rules = discriminating(schema) as Schema;
-const ofScenario = new Validator(rules, '2020-12', false);
-/** A script may be long, so it is checked line by line. */
-const lineRules: Schema = { $defs: (discriminating(schema) as Schema).$defs, $ref: '#/$defs/ScriptStep' };
-const ofLine = new Validator(lineRules, '2020-12', false);
+type Check = (document: unknown, prefix: Path) => Found[];
+
+/** They take a while to be made. A script may be long, so it is checked line by line. */
+let ofScenario: Check | undefined;
+let ofLine: Check | undefined;
+
+function checkOf(rules: Schema): Check {
+  const validator = new Validator(rules, '2020-12', false);
+  return (document, prefix) => collect(validator, rules, document, prefix);
+}
 
 /** What is wrong with the text of a scenario, before the engine is asked. */
 export async function mistakesIn(text: string): Promise<Problem[]> {
@@ -28,24 +33,28 @@ export async function mistakesIn(text: string): Promise<Problem[]> {
   try {
     document = JSON.parse(text);
   } catch {
-    const places = new Places(text);
+    const places = await Places.in(text);
     const place = places.error ?? { from: 0, to: 0 };
     return [{ ...place, path: '', line: places.lineOf(place), wrong: { kind: 'json' } }];
   }
   if (text.length > MAX_CHECKED) return [];
   const found = await inSlices(wrongs(document));
   if (found.length === 0) return [];
-  const places = new Places(text);
+  const places = await Places.in(text);
   return found.map(([path, wrong]) => at(places, path, wrong)).sort((a, b) => a.from - b.from);
 }
 
 function* wrongs(document: unknown): Generator<void, Found[]> {
+  ofScenario ??= checkOf(discriminating(schema) as Schema);
+  yield;
+  ofLine ??= checkOf({ $defs: (discriminating(schema) as Schema).$defs, $ref: '#/$defs/ScriptStep' });
+  yield;
   const script = (document as { script?: unknown } | null)?.script;
   const isLong = Array.isArray(script);
-  const found = collect(ofScenario, rules, isLong ? { ...(document as object), script: [] } : document, []);
+  const found = ofScenario(isLong ? { ...(document as object), script: [] } : document, []);
   for (const [i, line] of (isLong ? script : []).entries()) {
     if (found.length >= MAX_PROBLEMS) break;
-    found.push(...collect(ofLine, lineRules, line, ['script', String(i)]));
+    found.push(...ofLine(line, ['script', String(i)]));
     yield;
   }
   return found.slice(0, MAX_PROBLEMS);
@@ -75,11 +84,11 @@ function isTold(path: Path, found: readonly Found[]): boolean {
 }
 
 /** What the engine says, which has the last word. */
-export function mistakeOf(error: unknown, text: string): Problem {
+export async function mistakeOf(error: unknown, text: string): Promise<Problem> {
   const message = error instanceof Error ? error.message : String(error);
   const { path = '' } = (error instanceof RaftError ? (error.details ?? {}) : {}) as { path?: string };
   const rest = path !== '' && message.startsWith(path) ? message.slice(path.length).replace(/^:?\s+/, '') : message;
-  return at(new Places(text), pathIn(path), { kind: 'engine', message: rest });
+  return at(await Places.in(text), pathIn(path), { kind: 'engine', message: rest });
 }
 
 function at(places: Places, path: Path, wrong: Wrong): Problem {

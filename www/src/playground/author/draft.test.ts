@@ -92,9 +92,9 @@ test('given away, a line that only waits stays if the next one waits from there 
   expect(lines({ atMs: 1_000 }, { atMs: 1_100, ...crash })).toHaveLength(1);
 });
 
-test('the text of a scenario has a line for each step, and says the same', () => {
-  const text = layOut(scenario);
+test('the text of a scenario has a line for each step, and says the same', async () => {
+  const text = await layOut(scenario);
   expect(JSON.parse(text)).toEqual(scenario);
   expect(text.split('\n')).toContain('    { "atMs": 10, "do": { "type": "timeout", "server": 1 } },');
-  expect(layOut({ a: [], b: {}, c: [1, [2]] })).toBe('{\n  "a": [],\n  "b": {},\n  "c": [1, [2]]\n}');
+  expect(await layOut({ a: [], b: {}, c: [1, [2]] })).toBe('{\n  "a": [],\n  "b": {},\n  "c": [1, [2]]\n}');
 });

@@ -1,20 +1,27 @@
+import { inSlices } from '../../engine/slices.js';
+
 /** Longest line of a document. */
 const WIDTH = 100;
 
 /** JSON for people: what fits on a line stands on one. */
-export function layOut(value: unknown, indent = ''): string {
+export const layOut = (value: unknown): Promise<string> => inSlices(lines(value, ''));
+
+function* lines(value: unknown, indent: string): Generator<void, string> {
   if (typeof value !== 'object' || value === null) return inLine(value);
   // The document itself and the lines of its script stand one below the other.
   const isTall = indent === '' || (indent === '  ' && Array.isArray(value) && typeof value[0] === 'object');
   const short = isTall ? null : inLine(value);
   if (short !== null && indent.length + short.length <= WIDTH) return short;
   const deeper = `${indent}  `;
-  const parts = Array.isArray(value)
-    ? value.map((item) => layOut(item, deeper))
-    : entries(value).map(([key, part]) => `${JSON.stringify(key)}: ${layOut(part, deeper)}`);
+  const parts: string[] = [];
+  for (const [key, part] of Array.isArray(value) ? value.entries() : entries(value)) {
+    const name = typeof key === 'string' ? `${JSON.stringify(key)}: ` : '';
+    parts.push(deeper + name + (yield* lines(part, deeper)));
+    yield;
+  }
   if (parts.length === 0) return inLine(value);
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
-  return `${open}\n${parts.map((part) => deeper + part).join(',\n')}\n${indent}${close}`;
+  return `${open}\n${parts.join(',\n')}\n${indent}${close}`;
 }
 
 function inLine(value: unknown): string {

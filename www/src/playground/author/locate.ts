@@ -1,5 +1,6 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@lezer/json';
+import { inSlices } from '../../engine/slices.js';
 
 /** Keys and indices, from the outermost one on. */
 export type Path = readonly string[];
@@ -13,11 +14,18 @@ export interface Place {
 export class Places {
   readonly #text: string;
   readonly #root: SyntaxNode;
-  #error: Place | null | undefined;
+  /** The first thing that JSON does not allow. */
+  readonly error: Place | null;
 
-  constructor(text: string) {
+  static async in(text: string): Promise<Places> {
+    const root = await inSlices(parsing(text));
+    return new Places(text, root, await inSlices(firstError(root, text)));
+  }
+
+  private constructor(text: string, root: SyntaxNode, error: Place | null) {
     this.#text = text;
-    this.#root = parser.parse(text).topNode;
+    this.#root = root;
+    this.error = error;
   }
 
   /** What a path leads to: a field by its name, an item by its beginning; the last part that is there. */
@@ -31,23 +39,6 @@ export class Places {
       at = found.name === 'Property' ? found.lastChild : found;
     }
     return place;
-  }
-
-  /** The first thing that JSON does not allow. */
-  get error(): Place | null {
-    if (this.#error === undefined) {
-      this.#error = null;
-      const cursor = this.#root.cursor();
-      do {
-        if (cursor.type.isError) {
-          // Where something is missing, the text goes on with what is too much.
-          const from = Math.min(cursor.from, Math.max(0, this.#text.length - 1));
-          this.#error = { from, to: Math.min(this.#text.length, Math.max(cursor.to, from + 1)) };
-          break;
-        }
-      } while (cursor.next());
-    }
-    return this.#error;
   }
 
   /** From 1. */
@@ -71,6 +62,26 @@ export class Places {
       return null;
     }
   }
+}
+
+function* parsing(text: string): Generator<void, SyntaxNode> {
+  const parse = parser.startParse(text);
+  for (;;) {
+    const tree = parse.advance();
+    if (tree) return tree.topNode;
+    yield;
+  }
+}
+
+function* firstError(root: SyntaxNode, { length }: string): Generator<void, Place | null> {
+  const cursor = root.cursor();
+  while (!cursor.type.isError) {
+    if (!cursor.next()) return null;
+    yield;
+  }
+  // Where something is missing, the text goes on with what is too much.
+  const from = Math.min(cursor.from, Math.max(0, length - 1));
+  return { from, to: Math.min(length, Math.max(cursor.to, from + 1)) };
 }
 
 /** As the engine writes it: `script[3].do.server`. */

@@ -1,16 +1,15 @@
 import type { Cluster } from '../../engine.js';
 import type { ScriptStep, Words } from '../../model.js';
 import type { Row } from '../../views/author/steps.js';
-import { Cache } from '../cache.js';
 import type { Moment } from '../trail.js';
 import type { Desk } from './desk.js';
 import type { Said } from './draft.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, type Saved, type Take } from './take.js';
+import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Saved, type Take } from './take.js';
 
 /** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
 export class Recorder {
   readonly #desk: Desk;
-  readonly #saved = new Cache<Saved>();
+  #saved: Saved | undefined;
   #of: Cluster | null = null;
 
   constructor(desk: Desk) {
@@ -19,16 +18,16 @@ export class Recorder {
 
   /** What follows from `end` was taken back. */
   take(cluster: Cluster, end: Moment | null = null): Take {
-    return { saved: cluster.save(), marks: this.#desk.marksOf(cluster), end };
+    return { saved: cluster.pack(), marks: this.#desk.marksOf(cluster), end };
   }
 
-  look(cluster: Cluster, isPlaying = false, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
+  look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
     const isLeft = (one: Deed | Mark) => end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
-    const happened = this.#happened(cluster, isPlaying).filter((one) => !isLeft(one));
+    const happened = this.#happened(cluster).filter((one) => !isLeft(one));
     const rows = happened.map(
       (one, at): Row => ({ at, step: told(one), timeMs: one.timeMs, isFixed: 'do' in one, moves: [] }),
     );
-    return { rows, scriptLines: (this.#read(cluster, isPlaying).scenario.script ?? []).length };
+    return { rows, scriptLines: cluster.experiment.script.length };
   }
 
   /** Says something about the moment that is shown; returns in which row. */
@@ -36,12 +35,12 @@ export class Recorder {
     const { branch, step, timeMs } = cluster.frame().header;
     const mark: Mark = { branch, step, timeMs, ...what };
     this.#desk.setMarks(cluster, [...this.#desk.marksOf(cluster), mark]);
-    return this.#happened(cluster, false).indexOf(mark);
+    return this.#happened(cluster).indexOf(mark);
   }
 
   /** Changes what was said in a row, or takes it away. */
   change(cluster: Cluster, at: number, what: { caption: Words | null } | { do: 'remove' }): void {
-    const row = this.#happened(cluster, false)[at];
+    const row = this.#happened(cluster)[at];
     if (!row || 'do' in row) return;
     const marks = this.#desk.marksOf(cluster).flatMap((mark) => {
       if (mark !== row) return [mark];
@@ -50,16 +49,15 @@ export class Recorder {
     this.#desk.setMarks(cluster, marks);
   }
 
-  #happened(cluster: Cluster, isPlaying: boolean): (Deed | Mark)[] {
-    const saved = this.#read(cluster, isPlaying);
+  #happened(cluster: Cluster): (Deed | Mark)[] {
+    const saved = this.#read(cluster);
     return inOrder(deedsOf(saved), marksOf(saved, this.#desk.marksOf(cluster)));
   }
 
-  #read(cluster: Cluster, isPlaying: boolean): Saved {
-    if (cluster !== this.#of) this.#saved.clear();
+  #read(cluster: Cluster): Saved {
+    this.#saved = read(cluster, cluster === this.#of ? this.#saved : undefined);
     this.#of = cluster;
-    const { branch, headStep } = cluster.frame().header;
-    return this.#saved.get(`${branch} ${headStep}`, !isPlaying, () => JSON.parse(cluster.save()) as Saved);
+    return this.#saved;
   }
 }
 

@@ -1,3 +1,5 @@
+import { pause } from '../../engine/pause.js';
+import { inSlices } from '../../engine/slices.js';
 import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model.js';
 import type { Trouble } from '../../views/author/author.js';
@@ -6,8 +8,6 @@ import { serversOf } from './writing.js';
 
 /** A script that is not over by then is left alone. */
 export const MAX_STEPS = 200_000;
-/** The page answers in between. */
-const SLICE_MS = 8;
 
 /** What comes of a scenario when it is run. */
 export interface Rehearsal {
@@ -28,28 +28,16 @@ export interface Rehearsal {
 export async function rehearse(scenario: string | Scenario, isWanted: () => boolean): Promise<Rehearsal | null> {
   const cluster = await Cluster.fromScenario(scenario);
   try {
-    const read = cluster.scenario();
+    const read = cluster.experiment;
     const { script = [] } = read;
-    const times: (number | null)[] = script.map(() => null);
-    let done = cluster.scriptPosition();
-    for (let steps = 0; done < script.length && steps < MAX_STEPS; ) {
-      const until = performance.now() + SLICE_MS;
-      while (done < script.length && steps < MAX_STEPS && performance.now() < until) {
-        if (!cluster.step()) steps = MAX_STEPS;
-        steps++;
-        const position = cluster.scriptPosition();
-        // A script that has failed is over all at once.
-        if (position === done + 1) times[done] = cluster.frame().header.timeMs;
-        done = position;
-      }
-      await pause();
-      if (!isWanted()) return null;
-    }
+    const times = await inSlices(play(cluster, script.length, isWanted));
+    await pause();
+    if (!isWanted()) return null;
     const expectations = cluster.expectations();
     return {
       scenario: { ...read, script },
       times,
-      endMs: done === script.length ? cluster.frame().header.timeMs : null,
+      endMs: cluster.scriptPosition() === script.length ? cluster.frame().header.timeMs : null,
       claims: {
         held: expectations.filter(({ result }) => result === 'held').length,
         all: expectations.length,
@@ -60,6 +48,20 @@ export async function rehearse(scenario: string | Scenario, isWanted: () => bool
   } finally {
     cluster.dispose();
   }
+}
+
+/** Runs a script of so many lines, and tells when each was done. */
+function* play(cluster: Cluster, lines: number, isWanted: () => boolean): Generator<void, Times> {
+  const times = new Array<number | null>(lines).fill(null);
+  let done = cluster.scriptPosition();
+  for (let steps = 0; done < lines && steps < MAX_STEPS && isWanted() && cluster.step(); steps++) {
+    const position = cluster.scriptPosition();
+    // A script that has failed is over all at once.
+    if (position === done + 1) times[done] = cluster.frame().header.timeMs;
+    done = position;
+    yield;
+  }
+  return times;
 }
 
 /** The problems of a run, each with what it is about. */
@@ -76,10 +78,6 @@ function troubles(cluster: Cluster): Trouble[] {
 }
 
 const LINE = /^line \d+: /;
-
-function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 0));
-}
 
 /** A link to the start of a scenario, as the hash of an address. */
 export async function linkTo(scenario: Scenario): Promise<string> {

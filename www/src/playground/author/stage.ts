@@ -1,4 +1,5 @@
 import { pause } from '../../engine/pause.js';
+import { inSlices } from '../../engine/slices.js';
 import { RaftError } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
@@ -33,10 +34,12 @@ export class Stage {
   times: Times = [];
   readonly #desk: Desk;
   readonly #code: HTMLElement;
+  readonly #root: ShadowRoot;
   readonly #words: AuthorWords;
   readonly #hooks: StageHooks;
   #isOpen = false;
-  #editing: Promise<Editing> | null = null;
+  #isOver = false;
+  #editing: Promise<void> | null = null;
   #tools: Editing | null = null;
   #editor: JsonEditor | null = null;
   #problems: readonly Problem[] = [];
@@ -49,9 +52,15 @@ export class Stage {
   /** What the editor says is no draft, or not yet. */
   #isAhead = false;
 
-  constructor(desk: Desk, code: HTMLElement, words: AuthorWords, hooks: StageHooks) {
+  constructor(
+    desk: Desk,
+    { code, root }: { code: HTMLElement; root: HTMLElement },
+    words: AuthorWords,
+    hooks: StageHooks,
+  ) {
     this.#desk = desk;
     this.#code = code;
+    this.#root = root.getRootNode() as ShadowRoot;
     this.#words = words;
     this.#hooks = hooks;
     code.addEventListener('go-to', (event) => this.#editor?.goTo((event as CustomEvent<number>).detail));
@@ -75,12 +84,17 @@ export class Stage {
     this.#desk.text = null;
     this.#isTyped = this.#isAhead = false;
     this.#problems = [];
-    if (this.#editor && draft) {
-      this.#editor.text = layOut(draft);
-      this.#editor.mark([]);
-    }
     if (draft) this.rehearse(draft, ending);
     else this.#turn++;
+    if (this.#editor && draft) void this.#put(draft, this.#editor);
+  }
+
+  async #put(draft: Scenario, editor: JsonEditor): Promise<void> {
+    const turn = this.#turn;
+    const text = await layOut(draft);
+    if (turn !== this.#turn) return;
+    editor.text = text;
+    editor.mark([]);
   }
 
   /** Runs a draft when nobody has changed it for a moment. */
@@ -115,23 +129,29 @@ export class Stage {
     this.#isOpen = isOpen;
     this.#hooks.onChange();
     if (!isOpen || this.#editor) return;
-    this.#editing ??= import('./editing.js');
+    this.#editing ??= this.#makeEditor();
     try {
-      this.#tools = await this.#editing;
+      await this.#editing;
     } catch (error) {
       // A failed download may work the next time.
       this.#editing = null;
       this.#isOpen = false;
       throw error;
     }
-    // To read its code, to make it and to show it take their time each.
+  }
+
+  /** To read its code, to make it, to fill it and to show it take their time each. */
+  async #makeEditor(): Promise<void> {
+    this.#tools = await import('./editing.js');
     await pause();
-    if (this.#editor) return;
-    const { label, phrases } = { label: this.#words.editor, phrases: this.#words.phrases };
-    this.#editor = new this.#tools.JsonEditor(this.#code, this.#text(), { label, phrases }, (text) =>
-      this.#onInput(text),
-    );
-    if (this.#desk.text !== null) this.#onInput(this.#editor.text);
+    const words = { label: this.#words.editor, phrases: this.#words.phrases };
+    const editor = new this.#tools.JsonEditor(this.#code, this.#root, words, (text) => this.#onInput(text));
+    await pause();
+    await this.#fill(editor);
+    if (this.#isOver) return editor.dispose();
+    editor.show();
+    this.#editor = editor;
+    if (this.#desk.text !== null) this.#onInput(editor.text);
     await pause();
     this.#hooks.onChange();
   }
@@ -154,13 +174,16 @@ export class Stage {
   }
 
   dispose(): void {
+    this.#isOver = true;
     this.#turn++;
     clearTimeout(this.#timer);
     this.#editor?.dispose();
   }
 
-  #text(): string {
-    return this.#desk.text ?? (this.#desk.draft ? layOut(this.#desk.draft) : '');
+  async #fill(editor: JsonEditor): Promise<void> {
+    const { text, draft } = this.#desk;
+    await inSlices(editor.begin(text ?? (draft ? await layOut(draft) : '')));
+    if (draft !== this.#desk.draft || text !== this.#desk.text) await this.#fill(editor);
   }
 
   #onInput(text: string): void {
@@ -193,8 +216,8 @@ export class Stage {
         Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, isOtherwise: false } });
       }
     } catch (error) {
+      problems = [await tools.mistakeOf(error, text)];
       if (!isWanted()) return;
-      problems = [tools.mistakeOf(error, text)];
     }
     if (problems.length !== this.#problems.length) this.#hooks.say(this.#words.saysMistakes(problems.length));
     this.#problems = problems;

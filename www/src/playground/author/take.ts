@@ -1,19 +1,21 @@
-import type { Action, Condition, Scenario, Words } from '../../model.js';
+import type { Packed, RecordedAction } from '../../engine/transcript.js';
+import type { Cluster } from '../../engine.js';
+import type { Condition, Scenario, Words } from '../../model.js';
 import type { Moment } from '../trail.js';
 
-/** A run as `Cluster.save` tells it, as far as it is read here. */
+interface Fork {
+  parent: number | null;
+  forkStep: number;
+}
+
+/** A run, as far as it is read here. */
 export interface Saved {
   scenario: Scenario;
-  branches: { parent?: number; forkStep?: number; actions?: Deed[] }[];
+  branches: (Fork & { actions: Deed[] })[];
   current: number;
 }
 
-/** Something that was done by hand, the number of steps before it, and when. */
-export interface Deed {
-  step: number;
-  timeMs: number;
-  do: Action;
-}
+export type Deed = RecordedAction;
 
 /** What the author says about a moment of a run. */
 export interface Mark {
@@ -28,10 +30,31 @@ export interface Mark {
 
 /** A run that is recorded: what the engine knows of it, and what the author has said meanwhile. */
 export interface Take {
-  saved: string;
+  saved: Packed;
   marks: readonly Mark[];
   /** What follows from there was taken back, if anything was. */
   end?: Moment | null;
+}
+
+/** The longest script that the engine takes. */
+export const MAX_LINES = 10_000;
+
+/** Whether more was done by hand on one of the branches that lead here than a script can tell. */
+export function isTooLong(cluster: Cluster): boolean {
+  const branches = cluster.branches();
+  return wayTo(branches, cluster.frame().header.branch).some(({ branch, upTo }) => {
+    const [beyond] = cluster.actions(branch, MAX_LINES, 1);
+    return beyond !== undefined && beyond.step < upTo;
+  });
+}
+
+/** A run as far as a script can tell it. What is `known` of the same run is not fetched again. */
+export function read(cluster: Cluster, known?: Saved): Saved {
+  const branches = cluster.branches().map(({ id, parent, forkStep }) => {
+    const before = known?.branches[id]?.actions ?? [];
+    return { parent, forkStep, actions: before.concat(cluster.actions(id, before.length, MAX_LINES - before.length)) };
+  });
+  return { scenario: cluster.experiment, branches, current: cluster.frame().header.branch };
 }
 
 /** What was done by hand on the way to the end of the branch that is shown, in order. */
@@ -61,12 +84,12 @@ export function timeOf(one: Deed | Mark, deeds: readonly Deed[]): number {
 }
 
 /** The branches that lead there, the first one first, and the step at which each was left. */
-function wayTo(branches: Saved['branches'], current: number): { branch: number; upTo: number }[] {
+function wayTo(branches: readonly Fork[], current: number): { branch: number; upTo: number }[] {
   const way: { branch: number; upTo: number }[] = [];
   let upTo = Number.POSITIVE_INFINITY;
-  for (let at: number | undefined = current; at !== undefined; ) {
+  for (let at: number | null = current; at !== null; ) {
     way.unshift({ branch: at, upTo });
-    const { parent, forkStep = 0 }: Saved['branches'][number] = branches[at] ?? {};
+    const { parent = null, forkStep = 0 }: Partial<Fork> = branches[at] ?? {};
     upTo = Math.min(upTo, forkStep);
     at = parent;
   }

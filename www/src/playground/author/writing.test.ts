@@ -9,6 +9,7 @@ import { Desk } from './desk.js';
 import { Recorder } from './recorder.js';
 import { linkTo, rehearse } from './rehearsal.js';
 import type { Mark } from './take.js';
+import { isTooLong, MAX_LINES } from './take.js';
 import { write } from './writing.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */
@@ -144,7 +145,7 @@ test('a deed that was taken back is not part of it', async () => {
   trail.undo(run);
   const end = trail.undoneIn(run);
   const recorder = new Recorder(new Desk());
-  expect(recorder.look(run, false, end).rows).toHaveLength(1);
+  expect(recorder.look(run, end).rows).toHaveLength(1);
   const { scenario, ending } = await write(recorder.take(run, end));
   expect(scenario.script.flatMap(({ do: action }) => action ?? [])).toEqual([{ type: 'crash', server: 1 }]);
   expect(ending.timeMs).toBe(run.frame().header.timeMs);
@@ -199,4 +200,13 @@ test('a rehearsal says when each line is done and what goes wrong, and can be le
   await expect(rehearse({ ...scenario, cluster: { servers: 99 } }, () => true)).rejects.toMatchObject({
     details: { path: 'cluster.servers' },
   });
+});
+
+test('a run is too long for a script by what leads to the shown branch, and not by what was left', async () => {
+  const cluster = await Cluster.create({ servers: 1, seed: 1 });
+  for (let i = 0; i <= MAX_LINES; i++) cluster.act({ type: 'note', text: 'again' });
+  expect(isTooLong(cluster)).toBe(true);
+  cluster.stepBack();
+  cluster.fork();
+  expect(isTooLong(cluster)).toBe(false);
 });

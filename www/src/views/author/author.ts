@@ -51,7 +51,7 @@ export type Trial =
     };
 
 /** Lines of a script that are added at a time. */
-const NEXT_ROWS = 70;
+const NEXT_ROWS = 35;
 
 /** Makes a scenario of a run: recorded, put into words, previewed and given away. */
 export class AuthorView extends PanelView {

@@ -2,7 +2,7 @@ import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { jsonLanguage } from '@codemirror/lang-json';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import { Annotation, EditorState } from '@codemirror/state';
+import { Annotation, Compartment, EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
@@ -15,40 +15,61 @@ export interface EditorWords {
 /** Tells what the page has put in from what somebody has typed. */
 const fromPage = Annotation.define<boolean>();
 
+/** An editor that is out of view draws every line that is put in: with more characters than these it is drawn anew. */
+const LONG = 20_000;
+
+/** Longer texts are plain: the editor would parse ahead in them for a tenth of a second at a time. */
+const MAX_COLOURED = 60_000;
+const PLAIN: Extension = [];
+const language = new Compartment();
+const languageOf = ({ length }: { length: number }): Extension => (length > MAX_COLOURED ? PLAIN : jsonLanguage);
+const colourIfShort = EditorState.transactionExtender.of(({ startState, newDoc }) =>
+  languageOf(newDoc) === language.get(startState) ? null : { effects: language.reconfigure(languageOf(newDoc)) },
+);
+
 /** A text field for JSON. It knows nothing about what the text says: mistakes are found elsewhere and shown here. */
 export class JsonEditor {
+  readonly #parent: HTMLElement;
+  readonly #extensions: Extension;
   readonly #view: EditorView;
 
-  constructor(parent: HTMLElement, text: string, words: EditorWords, onInput: (text: string) => void) {
-    this.#view = new EditorView({
-      parent,
-      root: parent.getRootNode() as ShadowRoot,
-      state: EditorState.create({
-        doc: text,
-        extensions: [
-          lineNumbers(),
-          history(),
-          jsonLanguage,
-          indentOnInput(),
-          bracketMatching(),
-          highlightActiveLine(),
-          syntaxHighlighting(COLOURS),
-          LOOK,
-          EditorView.lineWrapping,
-          keymap.of([...standardKeymap, ...historyKeymap, ...lintKeymap]),
-          EditorState.phrases.of(words.phrases),
-          EditorView.contentAttributes.of({ 'aria-label': words.label }),
-          EditorView.domEventHandlers({
-            beforeinput: insert,
-            // A file that is dropped is opened by the playground.
-            drop: ({ dataTransfer }) => dataTransfer?.types.includes('Files') ?? false,
-          }),
-          EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-            if (docChanged && !transactions.some((one) => one.annotation(fromPage))) onInput(state.doc.toString());
-          }),
-        ],
+  /** It is empty and nowhere until it is shown. */
+  constructor(parent: HTMLElement, root: ShadowRoot, words: EditorWords, onInput: (text: string) => void) {
+    this.#parent = parent;
+    this.#extensions = [
+      lineNumbers(),
+      history(),
+      colourIfShort,
+      indentOnInput(),
+      bracketMatching(),
+      highlightActiveLine(),
+      syntaxHighlighting(COLOURS),
+      LOOK,
+      EditorView.lineWrapping,
+      keymap.of([...standardKeymap, ...historyKeymap, ...lintKeymap]),
+      EditorState.phrases.of(words.phrases),
+      EditorView.contentAttributes.of({ 'aria-label': words.label }),
+      EditorView.domEventHandlers({
+        beforeinput: insert,
+        // A file that is dropped is opened by the playground.
+        drop: ({ dataTransfer }) => dataTransfer?.types.includes('Files') ?? false,
       }),
-    });
+      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+        if (docChanged && !transactions.some((one) => one.annotation(fromPage))) onInput(state.doc.toString());
+      }),
+    ];
+    this.#view = new EditorView({ root });
+  }
+
+  /** Begins with a text, in steps that take their time each. */
+  *begin(text: string): Generator<void, void> {
+    const state = EditorState.create({ doc: text, extensions: [this.#extensions, language.of(languageOf(text))] });
+    yield;
+    this.#view.setState(state);
+  }
+
+  show(): void {
+    this.#parent.append(this.#view.dom);
   }
 
   get text(): string {
@@ -56,12 +77,18 @@ export class JsonEditor {
   }
 
   /** Replaces the text, as a change that can be undone. */
-  set text(text: string) {
-    if (text === this.text) return;
-    this.#view.dispatch({
-      changes: { from: 0, to: this.#view.state.doc.length, insert: text },
-      annotations: fromPage.of(true),
-    });
+  set text(given: string) {
+    const text = given.replaceAll(/\r\n?/g, '\n');
+    const before = this.text;
+    if (text === before) return;
+    const most = Math.min(text.length, before.length);
+    let [from, kept] = [0, 0];
+    while (from < most && text[from] === before[from]) from++;
+    while (from + kept < most && text[text.length - 1 - kept] === before[before.length - 1 - kept]) kept++;
+    const changes = { from, to: before.length - kept, insert: text.slice(from, text.length - kept) };
+    const change = this.#view.state.update({ changes, annotations: fromPage.of(true) });
+    if (changes.insert.length > LONG) this.#view.setState(change.state);
+    else this.#view.dispatch(change);
   }
 
   /** Underlines mistakes of the present text. */

@@ -18,7 +18,7 @@ export interface Row {
 }
 
 /** More rows than these are read as JSON. */
-const MAX_ROWS = 300;
+export const MAX_ROWS = 300;
 
 export interface StepsHost {
   t: PanelStrings;
@@ -39,7 +39,7 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
   return html`
     ${more > 0 ? html`<p class="quiet">${words.earlier(more)}</p>` : nothing}
     <ol class="author-steps" start=${Math.max(1, more + 1)}>
-      ${host.portions.take(rows.slice(-MAX_ROWS), ({ at }) => at).map((row) => one(row, row === rows.at(-1), host))}
+      ${host.portions.take(rows.slice(-MAX_ROWS), ({ at, isFixed }) => (isFixed ? -1 - at : at)).map((row) => one(row, row === rows.at(-1), host))}
     </ol>`;
 }
 

@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { OperationView } from '../../model.js';
 import { type Bar, byEnd, type Clump, draw, type Lane, type Placed } from './lanes.js';
-import type { Point } from './points.js';
+import type { Points } from './points.js';
 import type { Span } from './window.js';
 import { brief, shorten } from './words.js';
 
@@ -38,7 +38,7 @@ export interface Scene {
   height: number;
   /** The operation that has the focus or was chosen. */
   active: number | null;
-  points: ReadonlyMap<number, Point>;
+  points: Points;
   unplaced: ReadonlySet<number>;
   timeMs: number;
 }

@@ -12,7 +12,7 @@ import css from './history.css?inline';
 import { ladder } from './ladder.js';
 import { type Lane, lay, neighbour, type Placed } from './lanes.js';
 import { legend } from './legend.js';
-import { firstError, type Point, pointsOf, unplaced } from './points.js';
+import { firstError, Points, pointsOf, unplaced } from './points.js';
 import type { Recalled } from './values.js';
 import { everything, follow, pan, reveal, type Span, zoom } from './window.js';
 
@@ -84,7 +84,7 @@ export class HistoryView extends WideView {
   #report: HistoryReport | null = null;
   /** The first error was looked for, and there is none. */
   #isFlawless = false;
-  #points: ReadonlyMap<number, Point> = new Map();
+  #points = new Points();
   #drag: { x: number; span: Span; moved: boolean } | null = null;
 
   readonly #past: Past;
@@ -123,8 +123,8 @@ export class HistoryView extends WideView {
   update(state: HistoryState): void {
     this.#state = state;
     if (state.operations !== this.#operations) {
+      this.#lanes = lay(state.operations, this.#lanes, this.#operations ?? []);
       this.#operations = state.operations;
-      this.#lanes = lay(state.operations);
       this.#isFlawless = false;
     }
     if (state.markers !== this.#markers) {
@@ -148,7 +148,7 @@ export class HistoryView extends WideView {
   #show(level: Level | null): void {
     this.#level = level;
     const rung = this.#report?.levels.find((one) => one.level === level);
-    this.#points = rung ? pointsOf(this.#operations ?? [], rung) : new Map();
+    this.#points = rung ? pointsOf(this.#operations ?? [], rung) : new Points();
   }
 
   #firstLook({ operations, endTimeMs, timeMs }: HistoryState): Span {

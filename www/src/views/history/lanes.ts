@@ -1,5 +1,4 @@
-import { ascending, bisector } from 'd3-array';
-import { scaleLinear } from 'd3-scale';
+import { bisector, sort } from 'd3-array';
 import type { OperationView } from '../../model.js';
 import type { Span } from './window.js';
 
@@ -27,9 +26,25 @@ export interface Lane {
 /** Rows of one client; what overlaps even more shares the last one. */
 const MAX_ROWS = 6;
 
-export function lay(operations: readonly OperationView[]): Lane[] {
-  const lanes = new Map<string, Lane>();
-  for (const op of operations) {
+/**
+ * The lanes of a history. Those `laid` for the operations `before` are used up for it: of a hundred thousand operations only the last
+ * ones change.
+ */
+export function lay(
+  operations: readonly OperationView[],
+  laid: Lane[] = [],
+  before: readonly OperationView[] = [],
+): Lane[] {
+  const lanes = new Map(laid.map((lane) => [lane.client, lane]));
+  let same = 0;
+  while (same < before.length && before[same] === operations[same]) same++;
+  for (const { client } of before.slice(same)) {
+    const { all, rows } = lanes.get(client) as Lane;
+    rows[(all.pop() as Placed).row]?.pop();
+    if (rows.at(-1)?.length === 0) rows.pop();
+    if (all.length === 0) lanes.delete(client);
+  }
+  for (const op of operations.slice(same)) {
     let lane = lanes.get(op.client);
     if (!lane) {
       lane = { client: op.client, rows: [], all: [] };
@@ -37,13 +52,14 @@ export function lay(operations: readonly OperationView[]): Lane[] {
     }
     const free = lane.rows.findIndex((row) => (row.at(-1)?.endMs ?? 0) <= op.calledMs);
     const row = free >= 0 ? free : Math.min(lane.rows.length, MAX_ROWS - 1);
-    const placed = { op, lane: 0, row, endMs: op.returnedMs ?? Number.POSITIVE_INFINITY };
+    const placed = { op, lane: lane.all[0]?.lane ?? 0, row, endMs: op.returnedMs ?? Number.POSITIVE_INFINITY };
     if (!lane.rows[row]) lane.rows[row] = [];
     lane.rows[row].push(placed);
     lane.all.push(placed);
   }
-  const sorted = [...lanes.values()].sort((a, b) => ascending(placeOf(a.client), placeOf(b.client)));
-  for (const [index, { all }] of sorted.entries()) for (const placed of all) placed.lane = index;
+  const sorted = sort(lanes.values(), ({ client }) => placeOf(client));
+  for (const [index, { all }] of sorted.entries())
+    if (all[0]?.lane !== index) for (const placed of all) placed.lane = index;
   return sorted;
 }
 
@@ -81,7 +97,8 @@ const GAP = 1;
 
 /** What to draw of one row within a stretch of time that is `width` pixels wide. Those in `whole` are never merged. */
 export function draw(row: readonly Placed[], span: Span, width: number, whole: ReadonlySet<number>): (Bar | Clump)[] {
-  const x = scaleLinear([span.fromMs, span.toMs], [0, width]);
+  // No scale of d3: it may be asked a hundred thousand times.
+  const x = (timeMs: number) => ((timeMs - span.fromMs) / (span.toMs - span.fromMs)) * width;
   const first = Math.max(0, byEnd.left(row, span.fromMs) - 1);
   const drawn: (Bar | Clump)[] = [];
   for (let at = first; at < row.length; at++) {

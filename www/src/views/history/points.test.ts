@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { HistoryReport, OperationView } from '../../model.js';
-import { firstError, points, pointsOf } from './points.js';
+import { firstError, Points, pointsOf } from './points.js';
 
 function operation(
   id: number,
@@ -33,7 +33,7 @@ const OVERLAPPING = [
 test.each([[[0, 1, 2, 3]], [[1, 0, 2, 3]], [[1, 2, 0, 3]]])(
   'points of the order %j keep it and lie within their operations',
   (order) => {
-    const found = points(OVERLAPPING, order, null);
+    const found = new Points(OVERLAPPING, [{ operations: order }]);
     const times = order.map((id) => found.get(id)?.timeMs ?? Number.NaN);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     for (const [i, id] of order.entries()) {
@@ -67,8 +67,10 @@ test('of a broken promise the longest legal order is shown, of a kept one the or
     ],
   }).levels[0];
   if (!broken || !kept) throw new Error('there is no level');
-  expect([...pointsOf(OVERLAPPING, broken).keys()]).toEqual([1]);
-  expect([...pointsOf(OVERLAPPING, kept).values()].map(({ number, key }) => [number, key])).toEqual([
+  expect([0, 1, 2, 3].filter((id) => pointsOf(OVERLAPPING, broken).get(id))).toEqual([1]);
+  expect(
+    [0, 1, 2, 3].flatMap((id) => pointsOf(OVERLAPPING, kept).get(id) ?? []).map(({ number, key }) => [number, key]),
+  ).toEqual([
     [1, 'x'],
     [2, 'x'],
     [1, 'y'],

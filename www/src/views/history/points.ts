@@ -2,6 +2,11 @@ import type { HistoryReport, OperationView } from '../../model.js';
 
 type LevelReport = HistoryReport['levels'][number];
 
+interface Order {
+  key?: string | null | undefined;
+  operations: readonly number[];
+}
+
 /** The moment at which an operation took effect, as a judge has found. */
 export interface Point {
   timeMs: number;
@@ -15,46 +20,52 @@ export interface Point {
  * One moment for each operation of an order, within its call and return and not before the one that precedes it. Between the
  * earliest and the latest possible one the middle is taken, so that points do not crowd at the calls.
  */
-export function points(
-  operations: readonly OperationView[],
-  order: readonly number[],
-  key: string | null,
-): Map<number, Point> {
-  const ops = order.flatMap((id) => operations[id] ?? []);
-  const earliest: number[] = [];
-  for (const { calledMs } of ops) earliest.push(Math.max(earliest.at(-1) ?? 0, calledMs));
-  const latest: number[] = [];
-  let bound = Number.POSITIVE_INFINITY;
-  for (let at = ops.length - 1; at >= 0; at--) {
-    const op = ops[at] as OperationView;
-    const first = earliest[at] as number;
+function moments(operations: readonly OperationView[], order: readonly number[]): Float64Array {
+  const times = new Float64Array(order.length);
+  for (let at = 0; at < order.length; at++)
+    times[at] = Math.max(times[at - 1] ?? 0, operations[order[at] as number]?.calledMs ?? 0);
+  let latest = Number.POSITIVE_INFINITY;
+  for (let at = order.length - 1; at >= 0; at--) {
+    const earliest = times[at] as number;
     // An operation without an answer may take effect at any later time; it is shown where its client waited for it.
-    const own = isOpen(op) ? Math.max(first, op.returnedMs ?? first) : (op.returnedMs ?? first);
-    bound = Math.min(bound, Math.max(own, first));
-    latest[at] = bound;
+    latest = Math.min(latest, Math.max(earliest, operations[order[at] as number]?.returnedMs ?? 0));
+    times[at] = (earliest + latest) / 2;
   }
-  return new Map(
-    ops.map(({ id }, at) => [
-      id,
-      { timeMs: ((earliest[at] as number) + (latest[at] as number)) / 2, number: at + 1, key },
-    ]),
-  );
+  return times;
 }
 
-function isOpen({ outcome }: OperationView): boolean {
-  return outcome === null || outcome === 'unknown';
+/** The points of some orders, by the ids of their operations. As columns of numbers: there may be a hundred thousand. */
+export class Points {
+  readonly size: number = 0;
+  readonly #orders: { key: string | null; times: Float64Array }[] = [];
+  /** For each operation its order and its place there, both from one on. */
+  readonly #order: Uint32Array;
+  readonly #number: Uint32Array;
+
+  constructor(operations: readonly OperationView[] = [], orders: readonly Order[] = []) {
+    this.#order = new Uint32Array(operations.length);
+    this.#number = new Uint32Array(operations.length);
+    for (const { key = null, operations: named } of orders) {
+      const ids = named.filter((id) => id < operations.length);
+      const order = this.#orders.push({ key, times: moments(operations, ids) });
+      ids.forEach((id, at) => {
+        this.#order[id] = order;
+        this.#number[id] = at + 1;
+      });
+      this.size += ids.length;
+    }
+  }
+
+  get(id: number): Point | undefined {
+    const order = this.#orders[(this.#order[id] ?? 0) - 1];
+    const number = this.#number[id] ?? 0;
+    return order && { timeMs: order.times[number - 1] as number, number, key: order.key };
+  }
 }
 
 /** Where all operations took effect at a level: the order that explains them, or the longest legal one that there is. */
-export function pointsOf(
-  operations: readonly OperationView[],
-  { verdict, key, prefix, witness }: LevelReport,
-): Map<number, Point> {
-  if (verdict === 'violated') return points(operations, prefix, key ?? null);
-  const all = new Map<number, Point>();
-  for (const order of witness)
-    for (const [id, point] of points(operations, order.operations, order.key ?? null)) all.set(id, point);
-  return all;
+export function pointsOf(operations: readonly OperationView[], { verdict, key, prefix, witness }: LevelReport): Points {
+  return new Points(operations, verdict === 'violated' ? [{ key, operations: prefix }] : witness);
 }
 
 /** The operations that the longest legal order has no place for; where there is no such order, all that contradict each other. */

@@ -79,7 +79,8 @@ export class LogsView extends View {
 
   update(state: LogState): void {
     this.#state = state;
-    this.#posed = 0;
+    // To take them out is as much work as to put them in.
+    this.#posed = Math.max(0, this.#posed - 1);
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {
@@ -99,8 +100,8 @@ export class LogsView extends View {
   /** The table with all servers in it, drawn one by one; to be looked at before the next update. */
   *pose(): Generator<void, Element | null> {
     const servers = this.#state?.rows.length ?? 0;
-    for (let posed = 1; posed <= servers; posed++) {
-      this.#posed = posed;
+    while (this.#posed < servers) {
+      this.#posed++;
       this.#draw();
       this.root.getBoundingClientRect();
       yield;
@@ -135,7 +136,8 @@ export class LogsView extends View {
 
   #draw(): void {
     if (!this.#state) return;
-    const shown = Math.ceil((this.#state.rows.length * this.#parts) / PARTS);
+    const { length } = this.#state.rows;
+    const shown = this.#isWhole ? length : Math.ceil((Math.min(length, SERVERS_IN_SIGHT) * this.#parts) / PARTS);
     const state = { ...this.#state, rows: this.#state.rows.slice(0, shown) };
     const { t } = this;
     const window = { first: this.#first, count: this.#axis.visible };

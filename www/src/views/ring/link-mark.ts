@@ -107,13 +107,18 @@ function namesOf(state: WayState): string[] {
 export class LinkMark {
   readonly element = svg('g', { part: 'link', tabindex: -1, role: 'button' });
   readonly #target = svg('path', { class: 'target' });
-  readonly #ways: readonly [Way, Way];
+  readonly #words: Element;
+  readonly #there: Way;
+  /** Most links never need it. */
+  #back: Way | undefined;
   readonly #at = new Attributes(this.element);
   readonly a: number;
   readonly b: number;
   #from: Point = { x: 0, y: 0 };
   #to: Point = { x: 0, y: 0 };
   #shown = '';
+  #faults = 0;
+  #links: LinkQualities | null = null;
 
   /** What is unusual about it goes among the words of all links, in numbers. */
   constructor(a: number, b: number, words: Element) {
@@ -121,7 +126,8 @@ export class LinkMark {
     this.b = b;
     this.element.dataset.link = `${a} ${b}`;
     this.element.append(this.#target);
-    this.#ways = [new Way(this.element, words), new Way(this.element, words)];
+    this.#words = words;
+    this.#there = new Way(this.element, words);
   }
 
   place(geometry: RingGeometry): void {
@@ -129,25 +135,36 @@ export class LinkMark {
     this.#to = geometry.places[this.b - 1] ?? this.#from;
     this.#target.setAttribute('d', linkPath(this.#from, this.#to, 0, false));
     this.#shown = '';
+    this.#links = null;
   }
 
-  update(frame: Frame, links: LinkQualities, selected: boolean, t: Strings): void {
+  /** Returns whether it has changed. */
+  update(frame: Frame, links: LinkQualities, selected: boolean, t: Strings): boolean {
     const { a, b } = this;
     const [one, other] = [frame.link(a, b), frame.link(b, a)];
+    const faults = Number(selected) + 2 * bits(one) + 16 * bits(other);
+    // Three hundred links are asked at every frame.
+    if (faults === this.#faults && links === this.#links) return false;
+    this.#faults = faults;
+    this.#links = links;
     const [there, back] = [qualityOf(links, a, b), qualityOf(links, b, a)];
-    const key = `${selected} ${bits(one)} ${bits(other)} ${there.latencyMs} ${there.lossPermille} ${back.latencyMs} ${back.lossPermille}`;
-    if (key === this.#shown) return;
+    const key = `${faults} ${there.latencyMs} ${there.lossPermille} ${back.latencyMs} ${back.lossPermille}`;
+    if (key === this.#shown) return false;
     this.#shown = key;
     const states = [wayState(frame, links, a, b), wayState(frame, links, b, a)] as const;
     const alike = JSON.stringify(states[0]) === JSON.stringify(states[1]);
-    this.#ways[0].show(states[0], this.#from, this.#to, alike, selected, t);
-    if (alike) this.#ways[1].hide();
-    else this.#ways[1].show(states[1], this.#to, this.#from, false, selected, t);
+    this.#there.show(states[0], this.#from, this.#to, alike, selected, t);
+    if (alike) this.#back?.hide();
+    else {
+      this.#back ??= new Way(this.element, this.#words);
+      this.#back.show(states[1], this.#to, this.#from, false, selected, t);
+    }
     const cut = states[0].cut && states[1].cut ? 'cut' : states[0].cut ? 'cut-there' : states[1].cut ? 'cut-back' : '';
     const whole = alike && JSON.stringify(states[0]) === JSON.stringify(USUAL);
     this.#at.set('class', `link ${whole ? 'whole' : 'special'} ${cut}${selected ? ' selected' : ''}`);
     this.#at.set('aria-label', t.cluster.linkLabel(a, b, ...states));
     this.#at.set('aria-pressed', String(selected));
+    return true;
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Frame, FrameServer, Selection } from '../../model.js';
+import { afterPicture } from '../after-picture.js';
 import { View, type ViewHost } from '../view.js';
 import { type Loss, NO_FACTS, type RingFacts } from './facts.js';
 import { CROWD, type RingGeometry, ringGeometry } from './geometry.js';
@@ -8,7 +9,7 @@ import { LossMark } from './loss-mark.js';
 import { QuorumMarks } from './quorum-marks.js';
 import { knowsMembers, Ribbon } from './ribbon.js';
 import { type Membership, ServerMark } from './server-mark.js';
-import { Attributes, svg } from './svg.js';
+import { Attributes, keep, svg } from './svg.js';
 import { Traffic } from './traffic.js';
 
 /** In narrower or fuller rings only the link that is looked at says its numbers. */
@@ -16,6 +17,10 @@ const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
 /** From so many servers on a narrow ring is taller. */
 const MANY = 6;
+/** So many messages are a great part of all elements. */
+const DENSE = 100;
+/** Links that change in one picture; 25 servers have 300. */
+const NEXT_LINKS = 75;
 
 export interface RingState {
   frame: Frame;
@@ -62,6 +67,8 @@ export class RingView extends View {
   #state: RingState | undefined;
   #stop: Element | null = null;
   #lossesShown = 0;
+  /** No link and no message waits for a later picture. */
+  #isWhole = true;
 
   constructor(host: ViewHost) {
     super(host);
@@ -93,10 +100,7 @@ export class RingView extends View {
     this.prepare(frame.header.servers);
     if (this.#geometry.width === 0) this.#layOut();
     const quorums = state.quorums ? state.facts.quorums : NO_QUORUMS;
-    for (const link of this.#linkMarks) {
-      const selected = selection?.kind === 'link' && selection.a === link.a && selection.b === link.b;
-      link.update(frame, state.facts.links, selected, this.t);
-    }
+    const hasLinks = this.#updateLinks(state);
     this.#ribbon.update(frame);
     this.#quorums.update(quorums, this.#geometry);
     const known = knowsMembers(frame);
@@ -112,12 +116,14 @@ export class RingView extends View {
         timerPainted,
       });
     }
+    this.root.part.toggle('dense', frame.header.servers >= CROWD || frame.header.messages >= DENSE);
     this.#svg.classList.toggle('picking', picked !== null);
     this.#svg.classList.toggle('drawable', !state.compact);
     this.#svgAt.set('opacity', null);
     this.#svgAt.set('aria-label', state.compact ? this.t.ringLabelCompact : this.t.ringLabel);
     const focused = this.#focused();
-    this.#traffic.update(state, this.#geometry, this.#serverMarks, focused);
+    this.#isWhole = this.#traffic.update(state, this.#geometry, this.#serverMarks, focused) && hasLinks;
+    if (!this.#isWhole) afterPicture(() => this.#state === state && this.update(state));
     this.#updateLosses(state);
     // Whoever was at a message that has arrived goes on at a server.
     const isGone = focused !== null && !focused.isConnected;
@@ -127,13 +133,25 @@ export class RingView extends View {
 
   /** The drawing with everything in it, nothing of it painted; to be looked at before the next update. */
   pose(): Element {
-    if (this.#state) this.update({ ...this.#state, playing: false });
+    do if (this.#state) this.update({ ...this.#state, playing: false });
+    while (!this.#isWhole);
     return this.#svg;
   }
 
   dispose(): void {
     this.#resize.disconnect();
     this.#traffic.dispose();
+  }
+
+  /** Returns whether all are up to date. */
+  #updateLinks({ frame, facts, selection }: RingState): boolean {
+    let left = NEXT_LINKS;
+    for (const link of this.#linkMarks) {
+      const selected = selection?.kind === 'link' && selection.a === link.a && selection.b === link.b;
+      keep(link.element, this.#links, true);
+      if (link.update(frame, facts.links, selected, this.t) && --left === 0) return false;
+    }
+    return true;
   }
 
   #updateLosses({ frame, losses }: RingState): void {
@@ -158,7 +176,6 @@ export class RingView extends View {
       for (let b = a + 1; b <= servers; b++) this.#linkMarks.push(new LinkMark(a, b, this.#linkWords));
       this.#serverMarks.push(new ServerMark(a));
     }
-    this.#links.append(...this.#linkMarks.map(({ element }) => element));
     this.#servers.append(...this.#serverMarks.map(({ element }) => element));
     this.#labels.replaceChildren(...this.#serverMarks.map(({ labels }) => labels));
     this.#ribbon.populate(servers);
@@ -240,6 +257,8 @@ export class RingView extends View {
     if (server && picked) {
       const group = new Set(picked);
       if (!group.delete(Number(server))) group.add(Number(server));
+      // The next one may be picked before this one is drawn.
+      if (this.#state) this.#state.picked = group;
       this.emit(
         'pick',
         [...group].sort((a, b) => a - b),

@@ -12,9 +12,12 @@ export function svg<K extends keyof SVGElementTagNameMap>(
   return element;
 }
 
+let maker: SVGSVGElement | undefined;
+
 /** What moves an element to a place, in numbers: an attribute would be parsed again at every frame. */
 export function translation(element: SVGGraphicsElement): SVGTransform {
-  const transform = svg('svg').createSVGTransform();
+  maker ??= svg('svg');
+  const transform = maker.createSVGTransform();
   transform.setTranslate(0, 0);
   return element.transform.baseVal.appendItem(transform);
 }

@@ -12,6 +12,8 @@ const MAX_DRAWN = 400;
 /** From so many moving messages on they are painted, until there are clearly fewer. */
 const CROWDED = 40;
 const CALM = 30;
+/** Marks that come into one picture. */
+const NEXT_MARKS = 80;
 
 /**
  * All messages in flight, each of them an element that can be pointed at, reached with the keyboard and read aloud.
@@ -49,9 +51,11 @@ export class Traffic {
     return this.#painted > HANDOVER_FRAMES;
   }
 
-  update(state: RingState, geometry: RingGeometry, servers: readonly ServerMark[], focused: Element | null): void {
+  /** Returns whether all are there: hundreds that are new take several updates. */
+  update(state: RingState, geometry: RingGeometry, servers: readonly ServerMark[], focused: Element | null): boolean {
     const { frame, selection, still } = state;
-    const shown = Math.min(frame.header.messages, MAX_DRAWN);
+    const wanted = Math.min(frame.header.messages, MAX_DRAWN);
+    const shown = Math.min(wanted, this.element.childElementCount + NEXT_MARKS);
     this.#meet(frame.messages, shown, focused);
     this.#flying.length = 0;
     for (let i = 0; i < shown; i++) {
@@ -68,6 +72,7 @@ export class Traffic {
     if (this.#painted > 0) this.#painter?.paint(this.#flying, servers, geometry);
     else this.#painter?.clear(geometry);
     for (const mark of this.#flying) mark.leave();
+    return shown === wanted;
   }
 
   /** The marks, the oldest message first. */

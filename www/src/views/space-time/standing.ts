@@ -38,7 +38,7 @@ export class Standing {
 
   /** What holds at an event of which only the markers before it are known: they do not tell terms, nor who follows again. */
   static from(markers: readonly Marker[], firstId: number, servers: number): Standing {
-    const past = markers.filter(({ id }) => id < firstId);
+    const past = markers.filter(({ id, kind }) => id < firstId && kind !== 'commit');
     const standing = new Standing(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
     const leader = past.findLast(({ event }) => event === 'becomeLeader');
     for (const marker of past) {

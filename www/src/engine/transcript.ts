@@ -1,0 +1,82 @@
+import type { Action, Simulation } from '../generated/glue.js';
+import type { Instance } from './instance.js';
+
+/** A recording as JSON: its text, or a file with that text. */
+export type Packed = string | Blob;
+
+export const sizeOf = (packed: Packed): number => (typeof packed === 'string' ? packed.length : packed.size);
+
+/** Something that was done by hand, the number of steps before it, and when. */
+export interface RecordedAction {
+  step: number;
+  timeMs: number;
+  do: Action;
+}
+
+/** What a recording says of its branches, as far as it can be revised. */
+export interface Outline {
+  branches: { name: string; parent?: number }[];
+  current: number;
+}
+
+/** So many actions are written together. A run with fewer, the lines of its script included, is short. */
+export const PIECE = 1_000;
+
+/**
+ * The recording of a long run, in pieces that are written once: neither its scenario nor what was done on a branch ever changes. A
+ * browser hands a file of such pieces to a worker or to its database without copying them.
+ */
+export class Transcript {
+  readonly #instance: Instance;
+  #scenario: Blob | undefined;
+  /** Of each branch. */
+  readonly #pieces: Blob[][] = [];
+
+  constructor(instance: Instance) {
+    this.#instance = instance;
+  }
+
+  get isLong(): boolean {
+    return (
+      this.#look((s) => s.branches()).reduce(
+        (sum, { actions }) => sum + actions,
+        this.#instance.scenario.script.length,
+      ) >= PIECE
+    );
+  }
+
+  /** Writes the pieces that have become full. */
+  *catchUp(): Generator<void, void> {
+    for (const { id, actions } of this.#look((s) => s.branches())) {
+      const pieces = this.#pieces[id] ?? [];
+      this.#pieces[id] = pieces;
+      while ((pieces.length + 1) * PIECE <= actions) {
+        pieces.push(new Blob([this.#next(id)]));
+        yield;
+      }
+    }
+  }
+
+  file(revise: (outline: Outline) => Outline): Blob {
+    for (const _ of this.catchUp());
+    this.#scenario ??= new Blob([JSON.stringify(this.#look((s) => s.scenario()))]);
+    const outline = JSON.parse(this.#look((s) => s.outline())) as Outline;
+    for (const [id, branch] of outline.branches.entries()) Object.assign(branch, { actions: [id] });
+    // No name of a branch looks like one of these places: its quotes are escaped.
+    const parts = JSON.stringify(revise(outline)).split(/(?<=,"scenario":|,"actions":\[)(null|\d+)/);
+    const filling = (place: string) =>
+      place === 'null' ? [this.#scenario as Blob] : [...(this.#pieces[+place] ?? []), this.#next(+place)];
+    return new Blob(parts.flatMap((part, at) => (at % 2 === 0 ? part : filling(part))));
+  }
+
+  /** What follows the pieces of a branch. */
+  #next(branch: number): string {
+    const since = (this.#pieces[branch]?.length ?? 0) * PIECE;
+    const items = this.#look((s) => s.actions(branch, since, PIECE)).slice(1, -1);
+    return since > 0 && items !== '' ? `,${items}` : items;
+  }
+
+  #look<T>(call: (simulation: Simulation) => T): T {
+    return this.#instance.look(call);
+  }
+}
