@@ -1,15 +1,25 @@
 // How long the page stands still at most while it is used hard: every panel, with runs that are long, crowded or large.
 
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { CROWD, HEAD, holding, measure, opened, rowOf } from './lib/page-timing.mjs';
+import { root } from './lib/paths.mjs';
 
 const ROUNDS = Number(process.argv[2] ?? 3);
+/** Only runs with this in their title. */
+const ONLY = process.argv[3] ?? '';
 
 const RUNS = {
   '5 servers at 200 requests/s, 100,000 events': {
     cluster: { servers: 5, seed: 42, load: { requestsPerSecond: 200 } },
     events: 100_000,
   },
-  '9 servers, 300 messages, 10,000 actions': CROWD,
+  // Nearly the longest script that can be made of a run.
+  '9 servers, 300 messages, 9,990 actions': { ...CROWD, entries: 9_990 },
+  '5 servers at 1,000 requests/s, 100,000 entries': {
+    cluster: { servers: 5, seed: 42, load: { requestsPerSecond: 1_000 } },
+    events: 2_100_000,
+  },
   '25 servers at 20 requests/s': { cluster: { servers: 25, seed: 1, load: { requestsPerSecond: 20 } } },
 };
 
@@ -39,6 +49,26 @@ const tab = (name) => click(`[data-panel="${name}"]`);
 const key = (name) => (page) => at('[data-server]', 'focus')(page).then(() => page.keyboard.press(name));
 const speed = (value) => (page) => page.evaluate((value) => globalThis.raft.setAttribute('speed', value), value);
 const wait = (page) => page.waitForTimeout(1_000);
+/** By its path: a driver would bring the contents through the page. */
+const file = (name, contents) => async (page) => {
+  const path = join(root, 'target', 'bench-files', name);
+  mkdirSync(join(path, '..'), { recursive: true });
+  writeFileSync(path, JSON.stringify(contents()));
+  const browser = await page.context().newCDPSession(page);
+  const expression = `raft.shadowRoot.querySelector('.panel.share input[type="file"]')`;
+  const { result } = await browser.send('Runtime.evaluate', { expression });
+  await browser.send('DOM.setFileInputFiles', { files: [path], objectId: result.objectId });
+  await page.waitForTimeout(5_000);
+};
+const notes = (length) =>
+  Array.from({ length }, (_, step) => ({ step, timeMs: 0, do: { type: 'note', text: `note ${step}` } }));
+const recording = (steps) => ({
+  version: 1,
+  scenario: { version: 1, id: 'long', title: { en: 'Long', zh: '长' }, cluster: { servers: 3, seed: 1 } },
+  branches: [{ name: 'main', headStep: steps, endMs: 0, actions: notes(steps) }],
+  current: 0,
+  step: steps,
+});
 const PLAY = [button('play'), wait, button('play')];
 const FIGURES = ['ring', 'timeline', 'logs', 'diagram', 'history', 'metrics', 'branches'];
 
@@ -68,10 +98,18 @@ const WORK = {
   'authoring, the editor': [tab('author'), key('r'), key('c'), key('r'), wait, wait, button('edit-json'), wait],
   'theme, language': [tab('inspect'), choose('#theme', 'dark'), choose('#language', 'zh'), wait],
   'playing at full speed': [speed(1_000), ...PLAY],
+  'files: 14 MB of foreign JSON, 100,000 actions': [
+    tab('share'),
+    file('foreign.json', () => notes(200_000)),
+    file('long.json', () => recording(100_000)),
+    key('c'),
+    wait,
+  ],
 };
 
 measure(async (browser, url) => {
   for (const [title, run] of Object.entries(RUNS)) {
+    if (!title.includes(ONLY)) continue;
     const held = new Map(Object.keys(WORK).map((what) => [what, []]));
     for (let round = 0; round < ROUNDS; round++) {
       const { page } = await opened(browser, url, run);

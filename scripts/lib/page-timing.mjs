@@ -94,15 +94,21 @@ export async function arrive(page, go) {
  * longer than 50 ms by the clock, which also runs while other programs have the processor.
  */
 export async function holding(browser, page, act) {
-  // In this category a task includes the promises that are settled at its end.
-  await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] });
+  // In the first category a task includes the promises that are settled at its end; the second has the collections.
+  await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline', 'devtools.timeline'] });
   await act();
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
-  const isMain = mainThreads(traceEvents);
-  const cpu = traceEvents
-    .filter((event) => event.name === 'RunTask' && isMain(event))
-    .map(({ tdur = 0 }) => tdur / 1000);
-  return { cpu: Math.max(0, ...cpu), long: await page.evaluate(() => globalThis.noted.blocked.splice(0)) };
+  const events = traceEvents.filter(mainThreads(traceEvents));
+  const named = (name) => events.filter((event) => event.name === name && event.tdur > 1_000);
+  const [tasks, collections] = [named('RunTask'), named('MajorGC')];
+  const within = (task) =>
+    collections.filter(({ pid, ts }) => pid === task.pid && ts >= task.ts && ts < task.ts + task.dur);
+  const most = (values) => Math.max(0, ...values) / 1_000;
+  return {
+    cpu: most(tasks.map(({ tdur }) => tdur)),
+    own: most(tasks.map((task) => within(task).reduce((left, { tdur }) => left - tdur, task.tdur))),
+    long: await page.evaluate(() => globalThis.noted.blocked.splice(0)),
+  };
 }
 
 /** Tells whether an event of a trace is one of a main thread. */
@@ -114,13 +120,13 @@ export function mainThreads(traceEvents) {
 }
 
 export const HEAD =
-  '\n| longest task | CPU, median, ms | CPU, worst | over 50 ms by the clock | at worst |\n|---|---|---|---|---|';
+  '\n| longest task | CPU, median, ms | CPU, worst | without full GC | over 50 ms by the clock | at worst |\n|---|---|---|---|---|---|';
 
 export function rowOf(what, held) {
   const cpu = held.map((one) => one.cpu);
   const times = held.filter(({ long }) => long.length > 0).length;
   const worst = times > 0 ? `${Math.round(Math.max(...held.flatMap(({ long }) => long)))} ms` : '';
-  return `| ${what} | ${ms(quantile(cpu, 0.5))} | ${ms(Math.max(...cpu))} | ${times} of ${held.length} | ${worst} |`;
+  return `| ${what} | ${ms(quantile(cpu, 0.5))} | ${ms(Math.max(...cpu))} | ${ms(Math.max(...held.map(({ own }) => own)))} | ${times} of ${held.length} | ${worst} |`;
 }
 
 /** A page with a paused run, to whose leader so many `entries` were proposed, and in which at least so many `events` have happened. */
