@@ -40,7 +40,14 @@ const BUTTONS = [
 
 /** What a trace calls the work of the main thread, and the part of it that is script. */
 const TASK = new Set(['RunTask', 'ThreadControllerImpl::RunTask', 'BlinkScheduler_PerformMicrotaskCheckpoint']);
-const SCRIPT = new Set(['FireAnimationFrame', 'TimerFire', 'FunctionCall', 'EventDispatch', 'RunMicrotasks']);
+const SCRIPT = new Set([
+  'FireAnimationFrame',
+  'TimerFire',
+  'FunctionCall',
+  'EventDispatch',
+  'RunMicrotasks',
+  'BlinkScheduler_PerformMicrotaskCheckpoint',
+]);
 
 measure(async (browser, url) => {
   await firstLoad(browser, url);
