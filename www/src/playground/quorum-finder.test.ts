@@ -94,3 +94,16 @@ test('a long way back is read a piece at a time, to the same end', async () => {
   expect(found[0]?.commit).toBeNull();
   expect(found.at(-1)).toEqual(whole);
 });
+
+test('who held an entry is found also when thousands of events came before it was committed', async () => {
+  const cluster = await Cluster.create({ servers: 3, seed: 1 });
+  cluster.timeout(1);
+  cluster.advance(100);
+  cluster.propose(1, 'x=1');
+  for (let i = 0; i < 5_000; i++) cluster.act({ type: 'note', text: 'meanwhile' });
+  cluster.advance(100);
+  expect(new QuorumFinder().find(cluster, cluster.frame(), cluster.markers()).commit).toMatchObject({
+    leader: 1,
+    index: 2,
+  });
+});

@@ -8,7 +8,7 @@ export interface EventSource {
 
 /** Events are read in pieces of this size, backwards, and not without end. */
 const PIECE = 250;
-const MAX_PIECES = 8;
+const MAX_PIECES = 80;
 
 /**
  * Finds in the events of a run who elected the last leader and who held the last committed entry when it was committed.

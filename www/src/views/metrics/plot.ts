@@ -5,7 +5,7 @@ import { type Chart, LEVELS, otherAt, valueAt } from './charts.js';
 import { DASHES } from './figure.js';
 import { trace } from './trace.js';
 
-export const PLOT = { left: 46, right: 10, top: 8, bottom: 20, height: 132 };
+export const PLOT = { left: 46, right: 20, top: 8, bottom: 20, height: 132 };
 /** Times on the axis stand about so far apart, in pixels. */
 const TIMES_APART = 110;
 
