@@ -26,12 +26,18 @@ const RUNS = {
 /** Steps are done by the page itself: to find an element, a driver would bring scripts of its own, which would be measured. */
 const at = (selector, deed, value) => (page) =>
   page.evaluate(
-    ([selector, deed, value]) => {
+    async ([selector, deed, value]) => {
       const { shadowRoot } = document.querySelector('raft-playground');
-      const target =
+      const find = () =>
         shadowRoot.querySelector(`.panel:not([hidden]) ${selector}`) ??
         shadowRoot.querySelector(selector) ??
         document.querySelector(selector);
+      // What is made in slices may not be there yet.
+      for (let tries = 0; !find(); tries++) {
+        if (tries === 300) throw new Error(`there is no ${selector}`);
+        await new Promise((resolve) => setTimeout(resolve, 100));
+      }
+      const target = find();
       target.focus();
       setTimeout(() => {
         if (deed === 'click') target.click();

@@ -38,16 +38,8 @@ const BUTTONS = [
   ['why is nothing happening?', '.ask-why'],
 ];
 
-/** What a trace calls the work of the main thread, and the part of it that is script. */
+/** What a trace calls the work of the main thread. */
 const TASK = new Set(['RunTask', 'ThreadControllerImpl::RunTask', 'BlinkScheduler_PerformMicrotaskCheckpoint']);
-const SCRIPT = new Set([
-  'FireAnimationFrame',
-  'TimerFire',
-  'FunctionCall',
-  'EventDispatch',
-  'RunMicrotasks',
-  'BlinkScheduler_PerformMicrotaskCheckpoint',
-]);
 
 measure(async (browser, url) => {
   await firstLoad(browser, url);
@@ -228,8 +220,6 @@ async function frames(browser, page) {
   const late = gaps.filter((gap) => gap > 1.5 * FRAME_MS).length;
   console.log('| per frame, ms | median | p95 | worst |\n|---|---|---|---|');
   for (const [title, values] of [
-    ['script', perFrame(SCRIPT, 'dur')],
-    ['script, CPU', perFrame(SCRIPT, 'tdur')],
     ['main thread', perFrame(TASK, 'dur')],
     ['main thread, CPU', perFrame(TASK, 'tdur')],
     ['from frame to frame', gaps],
