@@ -101,10 +101,9 @@ test('lanes that are laid on from earlier ones are those that are laid anew, als
   let [before, lanes] = [feed.read(cluster).operations, lay([])];
   for (let round = 1; round < 60; round++) {
     if (round % 25 === 0) {
-      cluster.seekTime(20);
+      cluster.seekTime(0);
       cluster.fork();
-    }
-    cluster.advance(25);
+    } else cluster.advance(25);
     const { operations } = feed.read(cluster);
     [before, lanes] = [operations, lay(operations, lanes, before)];
     expect(lanes).toEqual(lay(cluster.history()));

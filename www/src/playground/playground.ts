@@ -43,6 +43,8 @@ export async function furnish(
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [sheet];
   const slots = layOut(root, t, id, options.controls);
+  // In another language a browser looks for letters: now, and not together with a picture of the playground that is shown.
+  if (slots.whole.ariaHidden) slots.frame.getBoundingClientRect();
   await pause();
   if (isWanted()) return new Playground(slots, id, t, options);
   slots.whole.remove();
