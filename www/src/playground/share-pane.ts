@@ -9,6 +9,7 @@ import { embedOf } from './embedding.js';
 import { part, wordsOf } from './failure.js';
 import { fileName } from './file-name.js';
 import type { PaneHooks } from './lab-pane.js';
+import { fetchMarkers } from './marker-feed.js';
 import { rulesEverOffOnBranch } from './modified.js';
 import { Throttle } from './pace.js';
 
@@ -74,6 +75,8 @@ export class SharePane {
           remark(t.share.embedCopied);
           return;
         case 'recording':
+          // Its name depends on them.
+          await fetchMarkers(shared.cluster);
           this.#save(recordingOf(shared), recordingName(shared));
           return;
         case 'drag':
