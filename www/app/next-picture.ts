@@ -1,3 +1,4 @@
+import { afterPicture } from '../src/views/after-picture.js';
+
 /** Waits until the page has been painted once more, so that what follows does not hold that up. */
-export const nextPicture = (): Promise<void> =>
-  new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+export const nextPicture = (): Promise<void> => new Promise(afterPicture);
