@@ -26,6 +26,8 @@ export class MarkPicture {
   readonly #add: (image: ImageBitmap) => number;
   /** For each place within a dot the number of its image, which is made when it is first needed. */
   readonly #images: number[] = [];
+  /** The image that was made last, and for which frame. One for each is enough: the others are less than a dot away. */
+  #latest = { frame: -1, image: 0 };
 
   /** `add` keeps an image and returns its number. */
   constructor({ middle, parts }: Subject, ratio: number, add: (image: ImageBitmap) => number) {
@@ -38,12 +40,15 @@ export class MarkPicture {
   }
 
   /** Number, left and top of the image with which its middle comes to a place. Everything is in dots. */
-  place(x: number, y: number, into: Int16Array, at: number): void {
+  place(x: number, y: number, into: Int16Array, at: number, frame: number): void {
     const [left, top] = [Math.floor(x), Math.floor(y)];
     const [across, down] = [Math.floor((x - left) * PHASES), Math.floor((y - top) * PHASES)];
     const phase = down * PHASES + across;
-    this.#images[phase] ??= this.#add(this.#imageAt(across / PHASES, down / PHASES));
-    into[at] = this.#images[phase];
+    if (this.#images[phase] === undefined && frame !== this.#latest.frame) {
+      this.#latest = { frame, image: this.#add(this.#imageAt(across / PHASES, down / PHASES)) };
+      this.#images[phase] = this.#latest.image;
+    }
+    into[at] = this.#images[phase] ?? this.#latest.image;
     into[at + 1] = left - this.#reach;
     into[at + 2] = top - this.#reach;
   }

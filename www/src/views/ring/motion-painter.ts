@@ -59,7 +59,7 @@ export class MotionPainter {
     const subjects = [...servers.flatMap(({ badges }) => (badges.face === '' ? [] : [badges])), ...messages];
     const pictures = new Int16Array(subjects.length * 3);
     for (const [i, subject] of subjects.entries()) {
-      this.#pictureOf(subject).place(subject.x * this.#ratio, subject.y * this.#ratio, pictures, i * 3);
+      this.#pictureOf(subject).place(subject.x * this.#ratio, subject.y * this.#ratio, pictures, i * 3, this.#frames);
     }
     this.#send(geometry, pictures);
   }

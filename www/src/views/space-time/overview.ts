@@ -1,4 +1,5 @@
 import { scaleLinear } from 'd3-scale';
+import type { EventView } from '../../model.js';
 import type { Axis } from './axis.js';
 import type { History } from './history.js';
 import type { Colour, Scene, Shape } from './shapes.js';
@@ -65,7 +66,9 @@ function runShapes(history: History, axis: Axis, width: number): Shape[] {
     if (!open) shapes.push({ kind: 'lines', points, stroke: 'line-strong', width: 2, dash: [2, 2] });
   }
   const lines = new Map<string, number[]>();
-  for (const [at, { kind }] of history.events.entries()) {
+  // Not by `entries`, which makes a pair for each of fifty thousand.
+  for (let at = 0; at < history.events.length; at++) {
+    const { kind } = history.events[at] as EventView;
     if (!(kind in MARKS)) continue;
     const points = lines.get(kind) ?? [];
     lines.set(kind, points);
@@ -83,10 +86,11 @@ function terms({ events, firstId }: History, axis: Axis): { term: number; from: 
   const spans: { term: number; from: number; to: number }[] = [
     { term: firstId === 0 ? 0 : -1, from: 0, to: axis.endU },
   ];
-  for (const [at, { kind, term }] of events.entries()) {
+  for (let at = 0; at < events.length; at++) {
+    const { kind, term } = events[at] as EventView;
+    if (kind !== 'becomeCandidate' && kind !== 'becomeLeader') continue;
     const last = spans.at(-1);
-    if (!last || term === null || term <= last.term || (kind !== 'becomeCandidate' && kind !== 'becomeLeader'))
-      continue;
+    if (!last || term === null || term <= last.term) continue;
     last.to = axis.eventU[at] as number;
     spans.push({ term, from: last.to, to: axis.endU });
   }

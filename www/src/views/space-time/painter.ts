@@ -4,6 +4,8 @@ import type { Palette, Scene, Shape } from './shapes.js';
 
 /** A scene with more lines and figures than these is left to a worker. */
 const MOST_STROKES = 500;
+/** Letters with an outline are painted as figures. */
+const HALO_STROKES = 5;
 /** More dots than that for each pixel nobody can see. */
 const MAX_RATIO = 3;
 
@@ -96,5 +98,6 @@ export class Painter {
 
 function strokesOf(shape: Shape): number {
   if (shape.kind === 'lines') return shape.points.length / 4;
+  if (shape.kind === 'label' && shape.halo) return HALO_STROKES;
   return shape.kind === 'polygons' ? shape.figures.length : 1;
 }

@@ -120,7 +120,7 @@ export class SpaceTimeView extends PanelView {
 
   /** Moves the present between two updates. */
   glide(step: number, timeMs: number): void {
-    if (this.root.clientWidth > 0) this.#stage.glide(step, timeMs);
+    this.#stage.glide(step, timeMs);
   }
 
   dispose(): void {

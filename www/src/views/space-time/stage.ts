@@ -31,6 +31,8 @@ export interface StageState {
   step: number;
   timeMs: number;
   playing: boolean;
+  /** A long run is still being read. */
+  behind?: boolean;
 }
 
 /** Which part of a run is shown, so that it can be found again when the run has been read anew. */
@@ -165,8 +167,8 @@ export class Stage {
     if (this.#state.history !== state.history) this.#light = null;
     this.#state = state;
     this.#rebuild();
-    // A run that plays is drawn once in each frame, whoever asks.
-    if (state.playing) this.#soon();
+    // A run that plays is drawn once in each frame, whoever asks; one that is being read has had its time.
+    if (state.playing || state.behind) this.#soon();
     else this.draw();
   }
 
