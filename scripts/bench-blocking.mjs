@@ -55,6 +55,16 @@ const tab = (name) => click(`[data-panel="${name}"]`);
 const key = (name) => (page) => at('[data-server]', 'focus')(page).then(() => page.keyboard.press(name));
 const speed = (value) => (page) => page.evaluate((value) => globalThis.raft.setAttribute('speed', value), value);
 const wait = (page) => page.waitForTimeout(1_000);
+/** While a figure is taken its own tab is open, so a reader cannot ask for the next one. */
+const saving = (step) => async (page) => {
+  const notice = () => page.evaluate(() => globalThis.raft.shadowRoot.querySelector('.notice').textContent);
+  const before = await notice();
+  await step(page);
+  for (let tries = 0; (await notice()) === before; tries++) {
+    if (tries === 60) throw new Error('nothing is said of the figure');
+    await wait(page);
+  }
+};
 /** By its path: a driver would bring the contents through the page. */
 const file = (name, contents) => async (page) => {
   const path = join(root, 'target', 'bench-files', name);
@@ -90,7 +100,7 @@ const WORK = {
   'seeking, forking, undoing': [tab('inspect'), ...['Home', 'End', ',', 'y', 'c', 'Control+z', 'Control+y'].map(key)],
   'comparing branches': [tab('branches'), choose('[name="compare"]', 0), choose('.transport select', 0)],
   'link, recording, trace': [tab('share'), button('save-recording'), click('[data-export="trace-json"]'), wait, wait],
-  figures: FIGURES.flatMap((of) => [click(`[data-figure="${of}.png"]`), wait]),
+  figures: [tab('share'), ...FIGURES.map((of) => saving(click(`[data-figure="${of}.png"]`)))],
   'chaos, explorer': [
     tab('chaos'),
     button('start-chaos'),
@@ -102,12 +112,14 @@ const WORK = {
     wait,
   ],
   'authoring, the editor': [tab('author'), key('r'), key('c'), key('r'), wait, wait, button('edit-json'), wait],
-  'theme, language': [tab('inspect'), choose('#theme', 'dark'), choose('#language', 'zh'), wait],
+  'the system changes its theme': [tab('inspect'), (page) => page.emulateMedia({ colorScheme: 'dark' })],
+  'theme, language': [tab('inspect'), choose('#theme', 'light'), choose('#language', 'zh'), wait],
   'playing at full speed': [speed(1_000), ...PLAY],
   'files: 14 MB of foreign JSON, 100,000 actions': [
     tab('share'),
     file('foreign.json', () => notes(200_000)),
     file('long.json', () => recording(100_000)),
+    key(','),
     key('c'),
     wait,
   ],
@@ -119,7 +131,6 @@ measure(async (browser, url) => {
     const held = new Map(Object.keys(WORK).map((what) => [what, []]));
     for (let round = 0; round < ROUNDS; round++) {
       const { page } = await opened(browser, url, run);
-      await page.evaluate(() => globalThis.noted.blocked.splice(0));
       for (const [what, steps] of Object.entries(WORK))
         held.get(what).push(await holding(browser, page, () => take(steps, page)));
       await page.context().close();

@@ -122,7 +122,6 @@ async function openings(browser, url) {
       await target.scrollIntoViewIfNeeded();
       const { x, y, width, height } = await target.boundingBox();
       await page.waitForTimeout(200);
-      await page.evaluate(() => globalThis.noted.blocked.splice(0));
       const opened = await holding(browser, page, async () => {
         await press(x + width / 2, y + height / 2);
         await page.waitForTimeout(1_000);

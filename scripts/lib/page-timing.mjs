@@ -9,6 +9,9 @@ import { main } from './step.mjs';
 /** By then everything has come that a page gets by itself. */
 export const SETTLED_MS = 3_000;
 
+/** For how long a page may stand still. */
+const LIMIT_MS = 50;
+
 /** Nine servers, ten thousand entries in each log, and so long a way between them that some three hundred messages are on it. */
 export const CROWD = {
   entries: 10_000,
@@ -49,7 +52,7 @@ export async function watched(browser) {
   const page = await context.newPage();
   await page.addInitScript(() => {
     if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
-    const noted = { readyMs: 0, shift: 0, shifted: [], answers: [], blocked: [] };
+    const noted = { readyMs: 0, shift: 0, shifted: [], answers: [] };
     Object.assign(globalThis, { noted });
     addEventListener('ready', () => {
       noted.readyMs ||= performance.now();
@@ -70,7 +73,6 @@ export async function watched(browser) {
         noted.shifted.push(`${localName ?? 'text'}.${className?.baseVal ?? className ?? ''}`);
       }
     });
-    observe('longtask', ({ duration }) => noted.blocked.push(duration));
     observe('event', ({ name, duration }) => name === 'click' && noted.answers.push(duration), {
       durationThreshold: 16,
     });
@@ -99,7 +101,7 @@ export async function holding(browser, page, act) {
   await act();
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
   const events = traceEvents.filter(mainThreads(traceEvents));
-  const named = (name) => events.filter((event) => event.name === name && event.tdur > 1_000);
+  const named = (name) => events.filter((event) => event.name === name && event.tdur !== undefined);
   const [tasks, collections] = [named('RunTask'), named('MajorGC')];
   const within = (task) =>
     collections.filter(({ pid, ts }) => pid === task.pid && ts >= task.ts && ts < task.ts + task.dur);
@@ -107,7 +109,8 @@ export async function holding(browser, page, act) {
   return {
     cpu: most(tasks.map(({ tdur }) => tdur)),
     own: most(tasks.map((task) => within(task).reduce((left, { tdur }) => left - tdur, task.tdur))),
-    long: await page.evaluate(() => globalThis.noted.blocked.splice(0)),
+    // From the trace: a page is not told of all its long tasks.
+    long: tasks.map(({ dur }) => dur / 1_000).filter((duration) => duration > LIMIT_MS),
   };
 }
 
