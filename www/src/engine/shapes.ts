@@ -266,3 +266,6 @@ function tagged(shapes: Record<string, is.Check<unknown>>, value: unknown, path:
   if (!shape) is.refuse(`${path}.type`, { type: 'oneOf', names: Object.keys(shapes) }, tag);
   return shape(value, path);
 }
+
+/** The longest script that the engine takes. */
+export const MAX_LINES = 10_000;

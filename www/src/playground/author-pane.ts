@@ -1,8 +1,9 @@
+import { MAX_LINES } from '../engine/shapes.js';
 import type { Cluster } from '../engine.js';
 import type { AuthorWords } from '../i18n/en-author.js';
 import type { Condition, RuleView, Scenario, Words } from '../model.js';
 import { AuthorView, type Draft } from '../views/author/author.js';
-import { MAX_ROWS, type Row } from '../views/author/steps.js';
+import { lastRows, type Row } from '../views/author/steps.js';
 import type { AuthorWish } from '../views/author/wish.js';
 import { download } from '../views/figure/download.js';
 import type { PanelHost } from '../views/view.js';
@@ -24,7 +25,7 @@ import {
 import { layOut } from './author/layout-json.js';
 import { Recorder } from './author/recorder.js';
 import { Stage } from './author/stage.js';
-import { isTooLong, MAX_LINES } from './author/take.js';
+import { isTooLong } from './author/take.js';
 import { after, type Ending, write } from './author/writing.js';
 import { embedOf } from './embedding.js';
 import { wordsOf } from './failure.js';
@@ -303,9 +304,8 @@ export class AuthorPane {
 
   #drawn(draft: Scenario): Draft {
     const { times, trial, editor } = this.#stage;
-    const rows = draft.script.map((step, at): Row => {
-      const moves =
-        at < draft.script.length - MAX_ROWS ? [] : ([-1, 1] as const).filter((by) => canMove(draft, at, by));
+    const rows = lastRows(draft.script, (step, at): Row => {
+      const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
       return { at, step, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
     });
     return { scenario: draft, rows, trial, gift: this.#gift(draft), editor };

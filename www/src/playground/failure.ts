@@ -25,3 +25,13 @@ export async function part<T>(coming: Promise<T>): Promise<T> {
 
 /** Whether something went wrong only because a download did: it may work the next time. */
 export const isMissing = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
+
+/** Asks a cluster that can still be seen, but may be gone; `null` if it is. Whoever steers it says what has happened. */
+export function whileAlive<T>(ask: () => T): T | null {
+  try {
+    return ask();
+  } catch (error) {
+    if (error instanceof RaftError && (error.code === 'disposed' || error.code === 'panic')) return null;
+    throw error;
+  }
+}

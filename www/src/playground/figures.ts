@@ -40,6 +40,8 @@ export interface Studio {
   show(panel: Panel): void;
   /** The element of a view, or its own drawing of itself; `null`: there is nothing to see yet, `undefined`: nothing will come. */
   look(of: FigureWish['of']): Promise<Look>;
+  /** Follows each look, when the view may be itself again. */
+  release(of: FigureWish['of']): void;
   /** Leaves all views as they are until a work is done. */
   holdStill<T>(work: () => Promise<T>): Promise<T>;
 }
@@ -52,7 +54,7 @@ export async function saveFigure(studio: Studio, wish: FigureWish, cluster: Clus
     studio.holdStill(async () => {
       // A run that plays goes on while the picture is taken.
       const moment = { instead: shownRun(cluster, of, t), about: t.ms(cluster.frame().header.timeMs) };
-      const taken = await pictureOf(await studio.look(of), t);
+      const taken = await pictureOf(studio, of, t);
       return taken && { ...moment, ...taken };
     }),
   );
@@ -101,7 +103,12 @@ async function posed<T>(studio: Studio, of: FigureWish['of'], take: () => Promis
   }
 }
 
-async function pictureOf(seen: Look, t: PanelStrings): Promise<Picture | null | undefined> {
-  if (!(seen instanceof Element)) return seen;
-  return seen.matches('.scrubber') ? timelineFigure(seen, t) : inSlices(picturing(seen));
+async function pictureOf(studio: Studio, of: FigureWish['of'], t: PanelStrings): Promise<Picture | null | undefined> {
+  try {
+    const seen = await studio.look(of);
+    if (!(seen instanceof Element)) return seen;
+    return seen.matches('.scrubber') ? timelineFigure(seen, t) : await inSlices(picturing(seen));
+  } finally {
+    studio.release(of);
+  }
 }

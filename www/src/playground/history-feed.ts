@@ -4,7 +4,7 @@ import type { Tick } from '../views/history/bars.js';
 import { keepingPlace } from './keeping-place.js';
 
 /** Operations fetched at once: each costs about ten microseconds. */
-const CHUNK = 1_000;
+const CHUNK = 700;
 /** Events looked at in one refresh; each costs somewhat more. */
 const EVENTS_CHUNK = 400;
 /** The latest operations are always looked at again: a client may send its last write once more. */
@@ -13,6 +13,13 @@ const MAX_RESENT = 200;
 const MAX_WAITING = 500;
 /** Older events are not searched for requests that were sent again. */
 const MAX_EVENTS = 20_000;
+
+/** The operations of a branch. A long history arrives in parts: `complete` says whether this is all. */
+interface Read {
+  operations: readonly OperationView[];
+  ticks: ReadonlyMap<string, readonly Tick[]>;
+  complete: boolean;
+}
 
 /** The history of the shown branch, kept up to date by fetching only what may have changed. */
 export class HistoryFeed {
@@ -27,12 +34,8 @@ export class HistoryFeed {
   #nextEvent = 0;
   #isComplete = true;
 
-  /** All operations of the branch. A long history arrives in parts: `complete` says whether this is all. */
-  read(cluster: Cluster): {
-    operations: readonly OperationView[];
-    ticks: ReadonlyMap<string, readonly Tick[]>;
-    complete: boolean;
-  } {
+  /** What is known of the branch after one more part has been fetched. */
+  read(cluster: Cluster): Read {
     const { branch, headStep } = cluster.frame().header;
     if (cluster !== this.#cluster || branch !== this.#branch || headStep < this.#headStep) this.#forget();
     this.#cluster = cluster;
@@ -41,6 +44,16 @@ export class HistoryFeed {
       atHead(cluster, () => this.#fetch(cluster));
       this.#headStep = headStep;
     }
+    return this.#known;
+  }
+
+  /** The same without fetching; `null` if nothing has been read of the branch as it is now. */
+  peek(cluster: Cluster): Read | null {
+    const { branch, headStep } = cluster.frame().header;
+    return cluster === this.#cluster && branch === this.#branch && headStep === this.#headStep ? this.#known : null;
+  }
+
+  get #known(): Read {
     return { operations: this.#operations, ticks: this.#ticks, complete: this.#isComplete };
   }
 

@@ -1,9 +1,10 @@
 import * as is from '../engine/arguments.js';
-import { type Cluster, RaftError } from '../engine.js';
+import type { Cluster } from '../engine.js';
 import type { Marker } from '../model.js';
 import { HistoryView, type Outlook } from '../views/history/history.js';
 import type { Recalled } from '../views/history/values.js';
 import type { PanelHost } from '../views/view.js';
+import { whileAlive } from './failure.js';
 import { Hindsight } from './hindsight.js';
 import { HistoryFeed } from './history-feed.js';
 import { Judging } from './judging.js';
@@ -57,12 +58,19 @@ export class HistoryPane implements Resumable {
       this.#wasJudged = false;
       this.#judging.start(cluster);
     }
-    const { operations, ticks, complete } = this.#feed.read(cluster);
+    const { operations, ticks, complete } = (!playing && this.#feed.peek(cluster)) || this.#feed.read(cluster);
     const { timeMs, endTimeMs } = cluster.frame().header;
-    this.#view.update({ operations, ticks, markers, timeMs, endTimeMs, playing, judgement: this.#judging.of(cluster) });
+    const judgement = this.#judging.of(cluster);
+    this.#view.update({ operations, isPartial: !complete, ticks, markers, timeMs, endTimeMs, playing, judgement });
     clearTimeout(this.#timer);
     this.#isBehind = !complete && !playing;
-    if (this.#isBehind) this.#timer = setTimeout(this.#onChange, NEXT_PART_MS);
+    if (this.#isBehind) this.#timer = setTimeout(() => this.#readOn(cluster, PARTS_UNSEEN));
+  }
+
+  /** Reads some parts, one at a time, and then has them drawn. A panel that is closed by then asks for no more. */
+  #readOn(cluster: Cluster, parts: number): void {
+    const isAll = whileAlive(() => this.#feed.read(cluster).complete) ?? true;
+    this.#timer = setTimeout(isAll || parts === 1 ? this.#onChange : () => this.#readOn(cluster, parts - 1));
   }
 
   judge(cluster: Cluster, on: boolean): void {
@@ -77,13 +85,7 @@ export class HistoryPane implements Resumable {
 
   /** What the servers held at a moment. */
   #recall(timeMs: number): Recalled | null {
-    try {
-      return this.#cluster && this.#hindsight.at(this.#cluster, timeMs);
-    } catch (error) {
-      // Until the next cluster is there, the last one can still be pointed at. Who talks to it says what has happened.
-      if (error instanceof RaftError && (error.code === 'disposed' || error.code === 'panic')) return null;
-      throw error;
-    }
+    return whileAlive(() => this.#cluster && this.#hindsight.at(this.#cluster, timeMs));
   }
 
   notes(cluster: Cluster): Notes {
@@ -108,5 +110,5 @@ export class HistoryPane implements Resumable {
   }
 }
 
-/** Between two parts of a long history the page may do something else. */
-const NEXT_PART_MS = 30;
+/** So many parts of a long history are read for each picture of it, which takes longer than one of them. */
+const PARTS_UNSEEN = 10;

@@ -1,7 +1,7 @@
 // What a browser has kept may be damaged, or come from another version of the page: it is checked before anything shows it.
 
 import * as is from '../engine/arguments.js';
-import { action, condition, rule } from '../engine/shapes.js';
+import { action, condition, MAX_LINES, rule } from '../engine/shapes.js';
 import type { Scenario, Selection, Words } from '../model.js';
 
 export const count = is.integer(0);
@@ -50,7 +50,7 @@ const line = having(
 );
 const cluster = having({ servers: is.integer(1, is.MAX_SERVERS), seed: count }, ['servers']);
 const document = having<Scenario>(
-  { id: is.text, title: words, question: words, cluster, script: is.list(line, 10_000) },
+  { id: is.text, title: words, question: words, cluster, script: is.list(line, MAX_LINES) },
   ['id', 'title', 'cluster', 'script'],
 );
 

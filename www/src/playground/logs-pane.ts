@@ -1,9 +1,10 @@
-import { type Cluster, RaftError, ROLE, STATUS } from '../engine.js';
+import { type Cluster, ROLE, STATUS } from '../engine.js';
 import { appearance, type Frame, type FrameServer, type LogWindow, type Selection } from '../model.js';
 import { extentOf } from '../views/logs/axis.js';
 import { LogsView } from '../views/logs/logs.js';
 import type { LogRow } from '../views/logs/rows.js';
 import type { ViewHost } from '../views/view.js';
+import { whileAlive } from './failure.js';
 import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
 
 /** Asks the cluster for the part of the logs that is seen, and where they differ. */
@@ -41,19 +42,20 @@ export class LogsPane {
     return this.#view.pose();
   }
 
+  relax(): Generator<void, void> {
+    return this.#view.relax();
+  }
+
   dispose(): void {
     this.#view.dispose();
   }
 
   /** Another part is to be seen, or the first one, if there was no room before. */
   #move(): void {
-    try {
+    whileAlive(() => {
       if (this.#cluster) this.#show(this.#cluster);
       while (this.#view.grow());
-    } catch (error) {
-      // Until the next cluster is there, the last one can still be seen. Who talks to it says what has happened.
-      if (!(error instanceof RaftError && (error.code === 'disposed' || error.code === 'panic'))) throw error;
-    }
+    });
   }
 
   #show(cluster: Cluster): void {

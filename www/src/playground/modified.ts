@@ -25,7 +25,7 @@ export function rulesEverOffOnBranch(cluster: Cluster, known?: Known): RuleView[
 
 function rulesOffBefore(events: number, known: Known): RuleView[] {
   const atStart = known.scenario.cluster.rules;
-  const switched = new Set(known.markers.map((marker) => (marker.id < events ? ruleOff(marker) : null)));
+  const switched = new Set(known.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
   return known.rules.filter(
     ({ name, kind, on }) => kind === 'raft' && (!on || atStart?.[name] === false || switched.has(name)),
   );

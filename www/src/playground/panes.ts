@@ -328,6 +328,11 @@ export class Panes {
     return root.querySelector(DRAWN[of]);
   }
 
+  /** The figure has been taken. */
+  release(of: FigureWish['of']): void {
+    if (of === 'logs') void inSlices(this.#logs.relax());
+  }
+
   dispose(): void {
     this.#stage.ring.dispose();
     this.#logs.dispose();
@@ -378,7 +383,7 @@ export class Panes {
   }
 
   #refreshPanel(cluster: Cluster, sight: Sight, known: Briefing): void {
-    const { rules, rulesOff, scenario, markers } = known;
+    const { rules, rulesOff, scenario, markers, isBehind } = known;
     const { panel, selection, explained, subject, playing } = sight;
     const frame = cluster.frame();
     switch (panel) {
@@ -403,7 +408,7 @@ export class Panes {
         break;
       case 'diagram':
         // A long run is drawn from the middle, and what was before is only known from all markers.
-        if (known.isBehind) this.#drawers.diagram.get();
+        if (isBehind) this.#drawers.diagram.get();
         else this.#drawers.diagram.get()?.update({ cluster, frame, playing, markers });
         break;
       case 'rules':
@@ -433,7 +438,7 @@ export class Panes {
         this.#fulfilAuthor();
         break;
       case 'share':
-        this.#drawers.share.get()?.update({ cluster, branches: sight.branches, selection, rulesOff });
+        this.#drawers.share.get()?.update({ cluster, branches: sight.branches, selection, rulesOff, isBehind });
         break;
     }
   }

@@ -422,6 +422,7 @@ export class Playground {
             this.play();
           },
           refresh: () => this.refresh(),
+          later: (work) => void pause().then(() => cluster === this.#cluster && this.#attempt(work)),
         });
     }
   }
@@ -501,6 +502,7 @@ export class Playground {
       },
       show: (panel: Panel) => this.#showPanel(panel),
       look: (of: FigureWish['of']) => this.#panes.figure(of),
+      release: (of: FigureWish['of']) => this.#panes.release(of),
       holdStill: <T>(work: () => Promise<T>) => this.#showing.holdStill(work),
     };
     return saveFigure(studio, wish, cluster, t);

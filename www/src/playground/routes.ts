@@ -5,7 +5,7 @@ import { nextMark } from '../views/transport/marks.js';
 import type { Wish } from '../views/view.js';
 import type { BranchBook } from './branches.js';
 import type { Breakpoints } from './breakpoints.js';
-import { markersOf } from './marker-feed.js';
+import { feedOf } from './marker-feed.js';
 import type { Trail } from './trail.js';
 
 /** The playground, as far as it takes to go somewhere else in a run. */
@@ -21,6 +21,8 @@ export interface Traveller {
   /** The reader lets the run go on. */
   begin(): void;
   refresh(): void;
+  /** Does something after a pause, if the run is still shown then. */
+  later(work: () => void): void;
 }
 
 /** Goes to other moments and branches, to marks and to breakpoints, and keeps the lists of them. Knows no other wishes. */
@@ -104,8 +106,11 @@ export function takeRoute({ name, detail }: Wish, to: Traveller): void {
 }
 
 /** Goes to the next mark of the scrubber, or to the one before, and says which it is. */
-function jump({ cluster, player, t, say }: Traveller, direction: 1 | -1): void {
-  const markers = markersOf(cluster);
+function jump(to: Traveller, direction: 1 | -1): void {
+  const { cluster, player, t, say } = to;
+  const feed = feedOf(cluster);
+  const markers = feed.read(cluster);
+  if (feed.isBehind) return void jumpLater(to, direction);
   const mark = nextMark(markers, cluster.frame().header.step, direction);
   if (!mark) {
     say(t.noMark(direction));
@@ -116,6 +121,15 @@ function jump({ cluster, player, t, say }: Traveller, direction: 1 | -1): void {
   const there = markers.filter(({ step }) => step === mark.step);
   const told = cluster.markers({ since: there[0]?.id ?? 0, limit: there.length });
   say(t.markName(nextMark(told, mark.step - 1, 1) ?? mark));
+}
+
+/** The marks of a long run come in portions. Who goes somewhere else meanwhile stays there. */
+function jumpLater(to: Traveller, direction: 1 | -1): void {
+  const { branch, step } = to.cluster.frame().header;
+  to.later(() => {
+    const now = to.cluster.frame().header;
+    if (now.branch === branch && (now.step === step || to.player.playing)) jump(to, direction);
+  });
 }
 
 /** Runs to the next breakpoint. If there is none on the way, the reader is back where they were. */

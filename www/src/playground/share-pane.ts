@@ -20,6 +20,8 @@ export interface Shared {
   selection: Selection | null;
   /** What makes it another protocol than Raft. */
   rulesOff: readonly RuleView[];
+  /** A long run has just been opened, and not all of its markers are known yet. */
+  isBehind: boolean;
 }
 
 /** While a run plays, its link is made anew at this distance. */
@@ -141,6 +143,8 @@ export class SharePane {
       embed: this.#link === null ? null : embedOf(hashOf(this.#link), 'full'),
       formats: EXPORT_FORMATS,
       making: this.#making,
+      // A drag cannot wait for the markers that the name of its file depends on.
+      canDrag: this.#shared?.isBehind === false,
       modified: off > 0 ? this.#host.t.modified(off) : '',
     });
   }

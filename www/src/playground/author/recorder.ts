@@ -1,6 +1,6 @@
 import type { Cluster } from '../../engine.js';
 import type { ScriptStep, Words } from '../../model.js';
-import type { Row } from '../../views/author/steps.js';
+import { lastRows, type Row } from '../../views/author/steps.js';
 import type { Moment } from '../trail.js';
 import type { Desk } from './desk.js';
 import type { Said } from './draft.js';
@@ -24,7 +24,8 @@ export class Recorder {
   look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
     const isLeft = (one: Deed | Mark) => end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
     const happened = this.#happened(cluster).filter((one) => !isLeft(one));
-    const rows = happened.map(
+    const rows = lastRows(
+      happened,
       (one, at): Row => ({ at, step: told(one), timeMs: one.timeMs, isFixed: 'do' in one, moves: [] }),
     );
     return { rows, scriptLines: cluster.experiment.script.length };

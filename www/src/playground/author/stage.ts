@@ -91,6 +91,8 @@ export class Stage {
 
   async #put(draft: Scenario, editor: JsonEditor): Promise<void> {
     const turn = this.#turn;
+    // A long one takes a moment, in which a key would bring back the draft before.
+    editor.outdate();
     const text = await layOut(draft);
     if (turn !== this.#turn) return;
     editor.text = text;

@@ -1,3 +1,4 @@
+import { MAX_LINES } from '../../engine/shapes.js';
 import type { Packed, RecordedAction } from '../../engine/transcript.js';
 import type { Cluster } from '../../engine.js';
 import type { Condition, Scenario, Words } from '../../model.js';
@@ -35,9 +36,6 @@ export interface Take {
   /** What follows from there was taken back, if anything was. */
   end?: Moment | null;
 }
-
-/** The longest script that the engine takes. */
-export const MAX_LINES = 10_000;
 
 /** Whether more was done by hand on one of the branches that lead here than a script can tell. */
 export function isTooLong(cluster: Cluster): boolean {

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { MAX_LINES } from '../../engine/shapes.js';
 import { Cluster, type Scenario } from '../../engine.js';
 import { author as zh } from '../../i18n/zh-author.js';
 import { Trail } from '../trail.js';
@@ -9,7 +10,7 @@ import { Desk } from './desk.js';
 import { Recorder } from './recorder.js';
 import { linkTo, rehearse } from './rehearsal.js';
 import type { Mark } from './take.js';
-import { isTooLong, MAX_LINES } from './take.js';
+import { isTooLong } from './take.js';
 import { write } from './writing.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */

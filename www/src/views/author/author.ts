@@ -7,7 +7,7 @@ import { type PanelHost, PanelView } from '../view.js';
 import css from './author.css?inline';
 import { type Gift, give } from './give.js';
 import type { Problem } from './problem.js';
-import { type Row, stepList, textOf } from './steps.js';
+import { linesOf, type Row, stepList, textOf } from './steps.js';
 import type { AuthorWish } from './wish.js';
 
 export interface AuthorState {
@@ -51,7 +51,7 @@ export type Trial =
     };
 
 /** Lines of a script that are added at a time. */
-const NEXT_ROWS = 35;
+const NEXT_ROWS = 20;
 
 /** Makes a scenario of a run: recorded, put into words, previewed and given away. */
 export class AuthorView extends PanelView {
@@ -119,7 +119,7 @@ export class AuthorView extends PanelView {
       <div class="buttons author-bar">
         ${
           isRecording
-            ? html`<span class="author-live"><span class="record-mark" aria-hidden="true"></span> <b>${words.recording}</b> ${words.recorded(recorded.rows.length)}</span>
+            ? html`<span class="author-live"><span class="record-mark" aria-hidden="true"></span> <b>${words.recording}</b> ${words.recorded(linesOf(recorded.rows))}</span>
               ${button('stop-recording', html`<span class="stop-mark" aria-hidden="true"></span> ${words.stop} <kbd>R</kbd>`, words.stopHint, { do: 'stop' }, true)}`
             : draft
               ? button('preview', `▶ ${words.preview}`, words.previewHint, { do: 'preview' }, true)
@@ -282,7 +282,7 @@ export class AuthorView extends PanelView {
   /** The focus goes on to the next step, or to what adds one. */
   readonly #remove = (at: number): void => {
     this.#wish({ do: 'remove', at });
-    const rows = this.#state?.draft?.rows.length ?? 0;
+    const rows = linesOf(this.#state?.draft?.rows ?? []);
     const next = this.root.querySelector<HTMLElement>(`[data-step="${Math.min(at, rows - 1)}"] [data-do="remove"]`);
     (next ?? this.root.querySelector<HTMLElement>('[data-do="caption-here"]'))?.focus();
   };

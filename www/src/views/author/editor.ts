@@ -32,6 +32,7 @@ export class JsonEditor {
   readonly #parent: HTMLElement;
   readonly #extensions: Extension;
   readonly #view: EditorView;
+  #isOutdated = false;
 
   /** It is empty and nowhere until it is shown. */
   constructor(parent: HTMLElement, root: ShadowRoot, words: EditorWords, onInput: (text: string) => void) {
@@ -40,6 +41,7 @@ export class JsonEditor {
       lineNumbers(),
       history(),
       colourIfShort,
+      EditorState.changeFilter.of(() => !this.#isOutdated),
       indentOnInput(),
       bracketMatching(),
       highlightActiveLine(),
@@ -76,8 +78,14 @@ export class JsonEditor {
     return this.#view.state.doc.toString();
   }
 
+  /** Takes no typing until it is given another text. */
+  outdate(): void {
+    this.#isOutdated = true;
+  }
+
   /** Replaces the text, as a change that can be undone. */
   set text(given: string) {
+    this.#isOutdated = false;
     const text = given.replaceAll(/\r\n?/g, '\n');
     const before = this.text;
     if (text === before) return;

@@ -18,7 +18,16 @@ export interface Row {
 }
 
 /** More rows than these are read as JSON. */
-export const MAX_ROWS = 300;
+const MAX_ROWS = 300;
+
+/** The rows that are shown of a script: its last ones. */
+export function lastRows<Line>(lines: readonly Line[], rowOf: (line: Line, at: number) => Row): Row[] {
+  const first = Math.max(0, lines.length - MAX_ROWS);
+  return lines.slice(first).map((line, i) => rowOf(line, first + i));
+}
+
+/** How long the script is that ends with these rows. */
+export const linesOf = (rows: readonly Row[]): number => (rows.at(-1)?.at ?? -1) + 1;
 
 export interface StepsHost {
   t: PanelStrings;
@@ -35,11 +44,11 @@ export interface StepsHost {
 /** The script as a list from top to bottom, with what is said at each step. */
 export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult {
   const { words } = host;
-  const more = rows.length - MAX_ROWS;
+  const more = linesOf(rows) - rows.length;
   return html`
     ${more > 0 ? html`<p class="quiet">${words.earlier(more)}</p>` : nothing}
-    <ol class="author-steps" start=${Math.max(1, more + 1)}>
-      ${host.portions.take(rows.slice(-MAX_ROWS), ({ at, isFixed }) => (isFixed ? -1 - at : at)).map((row) => one(row, row === rows.at(-1), host))}
+    <ol class="author-steps" start=${more + 1}>
+      ${host.portions.take(rows, ({ at, isFixed }) => (isFixed ? -1 - at : at)).map((row) => one(row, row === rows.at(-1), host))}
     </ol>`;
 }
 

@@ -27,6 +27,8 @@ export type Judgement =
 export interface HistoryState {
   /** All operations of the branch, also those after the present moment. */
   operations: readonly OperationView[];
+  /** Of a long history, these are only the first ones so far. */
+  isPartial?: boolean;
   ticks: ReadonlyMap<string, readonly Tick[]>;
   markers: readonly Marker[];
   timeMs: number;
@@ -53,6 +55,8 @@ const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
 const LEVELS = 6;
+/** To place so many is enough for once: they are drawn with the next picture. */
+const MANY_POINTS = 20_000;
 
 /** Whom the view asks about what has been. */
 export interface Past {
@@ -85,6 +89,8 @@ export class HistoryView extends WideView {
   /** The first error was looked for, and there is none. */
   #isFlawless = false;
   #points = new Points();
+  /** The judges were done before all operations had come. */
+  #lacksPoints = false;
   #drag: { x: number; span: Span; moved: boolean } | null = null;
 
   readonly #past: Past;
@@ -132,10 +138,13 @@ export class HistoryView extends WideView {
       this.#marks = worldMarks(state.markers);
     }
     const report = state.judgement.status === 'judged' ? state.judgement.report : null;
+    const points = this.#points;
     if (report !== this.#report) this.#meet(report);
+    else if (this.#lacksPoints && !state.isPartial) this.#show(this.#level);
     if (!this.#chosen) this.#span = this.#firstLook(state);
     if (this.#following) this.#keepInView(state);
-    this.#render(state);
+    if (this.#points !== points && this.#points.size > MANY_POINTS) this.redraw();
+    else this.#render(state);
   }
 
   /** New verdicts: the order of the strongest level is shown, and what contradicts it. */
@@ -147,6 +156,7 @@ export class HistoryView extends WideView {
 
   #show(level: Level | null): void {
     this.#level = level;
+    this.#lacksPoints = this.#state?.isPartial ?? false;
     const rung = this.#report?.levels.find((one) => one.level === level);
     this.#points = rung ? pointsOf(this.#operations ?? [], rung) : new Points();
   }
@@ -301,7 +311,7 @@ export class HistoryView extends WideView {
         const text = words.judged(judgement.report.operations);
         const isNews = ({ kind, calledMs, returnedMs }: OperationView) =>
           kind !== 'sync' && Math.max(calledMs, returnedMs ?? 0) > judgement.untilMs;
-        const more = operations.some(isNews) ? words.outdated : this.#isFlawless ? words.noError : '';
+        const more = operations.findLast(isNews) ? words.outdated : this.#isFlawless ? words.noError : '';
         return `${text} ${more}`;
       }
     }

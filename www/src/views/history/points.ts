@@ -22,8 +22,10 @@ export interface Point {
  */
 function moments(operations: readonly OperationView[], order: readonly number[]): Float64Array {
   const times = new Float64Array(order.length);
-  for (let at = 0; at < order.length; at++)
-    times[at] = Math.max(times[at - 1] ?? 0, operations[order[at] as number]?.calledMs ?? 0);
+  for (let at = 0, earliest = 0; at < order.length; at++) {
+    earliest = Math.max(earliest, operations[order[at] as number]?.calledMs ?? 0);
+    times[at] = earliest;
+  }
   let latest = Number.POSITIVE_INFINITY;
   for (let at = order.length - 1; at >= 0; at--) {
     const earliest = times[at] as number;

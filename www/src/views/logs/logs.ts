@@ -39,6 +39,8 @@ export class LogsView extends View {
   #across = 0;
   /** So many servers are drawn for a figure, whether in sight or not. */
   #posed = 0;
+  /** Figures that are being taken. */
+  #figures = 0;
   #scrollFrame = 0;
   #remark = '';
   /** How many parts are there; with the last one comes what stands around the logs. */
@@ -79,8 +81,6 @@ export class LogsView extends View {
 
   update(state: LogState): void {
     this.#state = state;
-    // To take them out is as much work as to put them in.
-    this.#posed = Math.max(0, this.#posed - 1);
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {
@@ -97,8 +97,9 @@ export class LogsView extends View {
     return true;
   }
 
-  /** The table with all servers in it, drawn one by one; to be looked at before the next update. */
+  /** The table with all servers in it, drawn one by one; it does not follow the scrollbars until `relax`. */
   *pose(): Generator<void, Element | null> {
+    this.#figures++;
     const servers = this.#state?.rows.length ?? 0;
     while (this.#posed < servers) {
       this.#posed++;
@@ -107,6 +108,18 @@ export class LogsView extends View {
       yield;
     }
     return this.root.querySelector('table');
+  }
+
+  /** Ends a pose. To take servers out is as much work as to put them in. */
+  *relax(): Generator<void, void> {
+    this.#figures--;
+    this.#onScroll();
+    while (this.#figures === 0 && this.#posed > 0) {
+      this.#posed--;
+      this.#draw();
+      this.root.getBoundingClientRect();
+      yield;
+    }
   }
 
   dispose(): void {
@@ -222,8 +235,10 @@ export class LogsView extends View {
 
   // ---------------------------------------------------------------- moving
 
-  readonly #onScroll = (event: Event): void => {
-    const { scrollLeft, scrollTop, scrollWidth, scrollHeight } = event.currentTarget as HTMLElement;
+  readonly #onScroll = (): void => {
+    const scroller = this.root.querySelector('.log-scroller');
+    if (!scroller || this.#figures > 0) return;
+    const { scrollLeft, scrollTop, scrollWidth, scrollHeight } = scroller;
     const passed = this.#serversPassed;
     this.#across = (this.#upright ? scrollLeft / scrollWidth : scrollTop / scrollHeight) || 0;
     if (passed !== this.#serversPassed) this.#draw();

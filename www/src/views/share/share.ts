@@ -28,6 +28,8 @@ export interface ShareState {
   /** HTML that embeds the run. */
   embed: string | null;
   formats: readonly ExportFormat[];
+  /** The recording can be dragged out of the page. */
+  canDrag: boolean;
   /** What is being made just now. */
   making: ExportFormat | null;
   /** What makes the run another protocol than Raft; empty if it is Raft. */
@@ -51,7 +53,7 @@ export class ShareView extends PanelView {
           ${state.modified === '' ? nothing : html`<p class="modified-mark">${words.modified(state.modified)}</p>`}
           <ul class="share-files">
             <li>
-              <button type="button" class="small" data-do="save-recording" draggable="true" @dragstart=${this.#onDrag} aria-label=${words.save(words.recording)} @click=${() => this.emit('share', { do: 'recording' })}>${words.recording}</button>
+              <button type="button" class="small" data-do="save-recording" draggable=${state.canDrag} @dragstart=${this.#onDrag} aria-label=${words.save(words.recording)} @click=${() => this.emit('share', { do: 'recording' })}>${words.recording}</button>
               <span>${words.recordingText}</span>
             </li>
             ${state.formats.map((format) => this.#format(format, state.making))}
