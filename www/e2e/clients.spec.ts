@@ -365,3 +365,19 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   expect(await faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
 });
+
+test('after an undo, another operation with the same number is not shown as the answer', async () => {
+  await open('#servers=5&seed=11');
+  await advance(1_000);
+  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('done');
+  await element.locator('[data-server="1"]').press('Control+z');
+  await expect.poll(history).toEqual([]);
+  await element.evaluate(({ cluster }: Element) => {
+    cluster?.fork();
+    cluster?.advance(100);
+    cluster?.client('alice').put('y', 'b');
+  });
+  await advance(1_000);
+  expect(await history()).toHaveLength(1);
+  expect(await element.locator('.answer b').count()).toBe(0);
+});

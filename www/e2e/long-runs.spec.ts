@@ -95,6 +95,20 @@ test('the latest operations get their points also if the judges are done before 
   expect(problems).toEqual([]);
 });
 
+test('metrics of a run that stands still are neither pinned nor saved until they tell of all of it', async () => {
+  await openBusy(3, 500);
+  await el('[data-panel="metrics"]').click();
+  const usable = ':is([data-do="pin"], [data-export="csv"]):enabled';
+  await expect.poll(() => el(usable).count()).toBe(2);
+  const atOnce = await element.evaluate((node: Element, usable) => {
+    node.cluster?.advance(500);
+    node.refresh();
+    return node.shadowRoot?.querySelectorAll(usable).length;
+  }, usable);
+  expect(atOnce).toBe(0);
+  await expect.poll(() => el(usable).count()).toBe(2);
+});
+
 test('a figure of 25 logs is the same if they are scrolled meanwhile, and afterwards only those in sight are drawn', async () => {
   await openBusy(25, 800);
   await el('[data-panel="share"]').click();

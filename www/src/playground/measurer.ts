@@ -36,6 +36,8 @@ export class Measurer implements Resumable {
   #branch = -1;
   #wanted = '';
   #report: MetricsReport | null = null;
+  /** The last step that it tells of. */
+  #reportedTo = -1;
   #otherWanted = '';
   #other: MetricsReport | null = null;
   #overlay = '';
@@ -47,7 +49,7 @@ export class Measurer implements Resumable {
   }
 
   /** What is known of the shown run; what is missing is on its way. */
-  read(cluster: Cluster, branches: readonly BranchView[]): Omit<MetricsState, 'modified' | 'file'> {
+  read(cluster: Cluster, branches: readonly BranchView[], playing: boolean): Omit<MetricsState, 'modified' | 'file'> {
     const { branch, headStep, timeMs, endTimeMs } = cluster.frame().header;
     if (cluster !== this.#cluster) this.#meet(cluster);
     if (branch !== this.#branch) this.#turn(branch);
@@ -55,15 +57,16 @@ export class Measurer implements Resumable {
     // Two runs can only be compared in windows of one length.
     const windowMs = this.#windowMs || pin?.report.windowMs || fitting(endTimeMs);
     const wanted = `${branch} ${headStep} ${windowMs}`;
-    if (wanted !== this.#wanted && this.#mayAsk()) {
+    if (wanted !== this.#wanted && this.#mayAsk(playing)) {
       this.#wanted = wanted;
       this.#ask({ recording: cluster.pack(), branch: null, windowMs }, (report) => {
-        if (wanted === this.#wanted) this.#report = report;
+        if (wanted === this.#wanted) [this.#report, this.#reportedTo] = [report, headStep];
       });
     }
     const overlay = this.#overlayOf(cluster, branches, windowMs);
     return {
       report: this.#report,
+      isOutdated: !playing && this.#reportedTo !== headStep,
       windowMs: this.#windowMs,
       windows: WINDOWS_MS,
       timeMs,
@@ -163,11 +166,11 @@ export class Measurer implements Resumable {
     return { name: branch.name, report: this.#other };
   }
 
-  /** Not while it is at work, and not too often; then it says itself when it may be asked again. */
-  #mayAsk(): boolean {
+  /** Not while it is at work, and not too often while the run plays; then it says itself when it may be asked again. */
+  #mayAsk(playing: boolean): boolean {
     if (this.#running) return false;
     const wait = this.#quietUntil - performance.now();
-    if (wait <= 0) return true;
+    if (wait <= 0 || !playing) return true;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#onChange(), wait);
     return false;

@@ -26,11 +26,16 @@ export class MetricsPane implements Resumable {
   }
 
   /** `branches` are those to compare with, under the names that the reader knows them by. */
-  update(cluster: Cluster, branches: readonly BranchView[], { scenario, rulesOffOnBranch }: Briefing): void {
+  update(
+    cluster: Cluster,
+    branches: readonly BranchView[],
+    { scenario, rulesOffOnBranch }: Briefing,
+    playing: boolean,
+  ): void {
     const { length: off } = rulesOffOnBranch;
     this.#modified = off > 0 ? this.#t.modified(off) : '';
     const file = fileName(scenario.id, off > 0, 'metrics.csv');
-    this.#view.update({ ...this.measurer.read(cluster, branches), modified: this.#modified, file });
+    this.#view.update({ ...this.measurer.read(cluster, branches, playing), modified: this.#modified, file });
   }
 
   /** Keeps the metrics of the shown run, and says so; `null` if there are none yet. */

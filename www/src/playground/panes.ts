@@ -61,8 +61,8 @@ export class Panes {
   #briefing: Briefing | null = null;
   /** The view whose turn it is. */
   #next = 0;
-  /** The run in which a client was last asked for something by hand. */
-  #askedOf: Cluster | null = null;
+  /** What a client was last asked for by hand, and in which run. */
+  #asked: { cluster: Cluster; sent: OperationView } | null = null;
 
   /** `hooks.onChange` asks for a refresh when something else is to be seen. */
   constructor(slots: Slots, t: Strings, id: string, hooks: DrawerHooks) {
@@ -349,16 +349,17 @@ export class Panes {
 
   /** The playground has done what somebody asked for. */
   asked(cluster: Cluster, action: Action, operation: number | null): void {
-    this.#askedOf = cluster;
-    this.client.asked(action, operation);
+    const sent = 'client' in action && operation !== null && operationOf(cluster, operation);
+    if (sent) this.#asked = { cluster, sent };
   }
 
   /** What became of what a client was asked last. */
   #lastAsked(cluster: Cluster): OperationView | null {
-    const { sent } = this.client;
-    const last =
-      sent === null || cluster !== this.#askedOf ? undefined : cluster.history({ since: sent.operation, limit: 1 })[0];
-    return last?.client === sent?.client ? (last ?? null) : null;
+    if (cluster !== this.#asked?.cluster) return null;
+    const { id, client, calledMs } = this.#asked.sent;
+    const last = operationOf(cluster, id);
+    // On another branch its number may be that of another operation.
+    return last?.client === client && last.calledMs === calledMs ? last : null;
   }
 
   #refreshSheets({ violations, scenario }: Briefing): void {
@@ -418,7 +419,7 @@ export class Panes {
         this.#drawers.history.get()?.update(cluster, markers, playing);
         break;
       case 'metrics':
-        this.#drawers.metrics.get()?.update(cluster, sight.branches.list(cluster).map(this.#titled), known);
+        this.#drawers.metrics.get()?.update(cluster, sight.branches.list(cluster).map(this.#titled), known, playing);
         break;
       case 'branches':
         this.#drawers.branches.get()?.update(cluster, sight.branches, playing);
@@ -443,6 +444,8 @@ export class Panes {
     }
   }
 }
+
+const operationOf = (cluster: Cluster, id: number) => cluster.history({ since: id, limit: 1 })[0];
 
 function recentEvents(cluster: Cluster, frame: Frame): EventView[] {
   return cluster.events({ since: Math.max(0, frame.header.events - EVENT_WINDOW), limit: EVENT_WINDOW });

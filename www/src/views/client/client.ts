@@ -22,8 +22,6 @@ export interface ClientState {
 
 /** Everything a client can ask for, under any name. Unless a server is named, the cluster finds the leader. */
 export class ClientView extends View {
-  /** The operation that was asked for last. */
-  sent: { client: string; operation: number } | null = null;
   #operation: Operation = 'put';
   #mode: Mode = 'linearizable';
   #client = READER;
@@ -122,11 +120,6 @@ export class ClientView extends View {
     const input = this.root.querySelector<HTMLInputElement>('input[name="value"]');
     const next = Number(input?.value);
     if (input && input.value.trim() !== '' && Number.isSafeInteger(next)) input.value = String(next + 1);
-  }
-
-  /** The playground has done what somebody asked for; an operation of a client is one whose answer is waited for. */
-  asked(action: Action, operation: number | null): void {
-    if ('client' in action && operation !== null) this.sent = { client: action.client, operation };
   }
 
   #action(): Action {

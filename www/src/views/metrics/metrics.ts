@@ -29,6 +29,8 @@ export interface MetricsState {
   endTimeMs: number;
   error: Failure | null;
   overlay: Overlay | null;
+  /** The run stands still, and has gone further than the report tells: another one is on its way. */
+  isOutdated: boolean;
   /** Id of what is laid under, or nothing. */
   chosen: string;
   sources: readonly { id: string; kind: 'branch' | 'pin'; name: string }[];
@@ -99,9 +101,9 @@ export class MetricsView extends WideView {
             <option value="" .selected=${state.chosen === ''}>${words.overlayNone}</option>
             ${state.sources.map(({ id, kind, name }) => html`<option value=${id} .selected=${id === state.chosen}>${kind === 'branch' ? words.overlayBranch(name) : words.overlayPin(name)}</option>`)}
           </select></label>
-          <button type="button" class="small" data-do="pin" title=${words.pinHint} ?disabled=${!report} @click=${() => this.emit('pin')}>${words.pin}</button>
+          <button type="button" class="small" data-do="pin" title=${words.pinHint} ?disabled=${!report || state.isOutdated} @click=${() => this.emit('pin')}>${words.pin}</button>
           <span class="group" role="group" aria-label=${words.exportLabel}>
-            <button type="button" class="small" data-export="csv" ?disabled=${!report} @click=${() => this.#saveTable()}>CSV</button>
+            <button type="button" class="small" data-export="csv" ?disabled=${!report || state.isOutdated} @click=${() => this.#saveTable()}>CSV</button>
             ${figureButtons(this.t, 'metrics', (wish) => this.emit('figure', wish), !report)}
           </span>
         </div>
@@ -223,8 +225,8 @@ export class MetricsView extends WideView {
 
   /** All plots as a figure; `null` as long as there are none. */
   figure(): Picture | null {
-    const { report, overlay } = this.#state ?? {};
-    if (!report) return null;
+    const { report, overlay, isOutdated } = this.#state ?? {};
+    if (!report || isOutdated) return null;
     const options = { windowMs: report.windowMs, endMs: this.#endMs(report), other: overlay?.name ?? null };
     return figure(this.#charts, this.#palette(), options, this.t);
   }
