@@ -63,6 +63,11 @@ test('what is painted looks like the elements that it stands for', async () => {
   // Before any picture is taken: for that, styles are put into the page, and Firefox reports them as what the policy forbids.
   expect(problems).toEqual([]);
   const ring = element.locator('.ring-view');
+  // Between two dots, Firefox moves a canvas to the nearer one and leaves a drawing where it is.
+  await ring.evaluate((node: HTMLElement) => {
+    scrollTo(0, 0);
+    node.style.top = `${-(node.getBoundingClientRect().top % 1)}px`;
+  });
   const step = await element.evaluate((node: Playground) => {
     node.pause();
     const { step = 0 } = node.cluster?.frame().header ?? {};
@@ -74,6 +79,8 @@ test('what is painted looks like the elements that it stands for', async () => {
   const empty = await ring.screenshot();
   await element.evaluate((node: Playground, step) => node.cluster?.seek(step), step);
   await play();
+  // The quorum of the last commit is looked for bit by bit, which takes a clock.
+  await element.locator('.ring .shared').first().waitFor({ state: 'attached' });
   // From now on it plays, but no time passes.
   await page.evaluate(() => {
     const now = performance.now();
@@ -82,8 +89,9 @@ test('what is painted looks like the elements that it stands for', async () => {
   // A worker paints, and its picture comes when it comes.
   let painted = empty;
   const isPainted = async () => {
+    const before = painted;
     painted = await ring.screenshot();
-    return difference(empty, painted);
+    return painted.equals(before) ? difference(empty, painted) : 0;
   };
   await expect.poll(isPainted).toBeGreaterThan(0.06);
   await element.evaluate((node: Playground) => node.pause());

@@ -112,7 +112,9 @@ test('what it points at works meanwhile, by mouse and by keyboard', async () => 
   // What lies on top is in sight as it is: nothing scrolls to bring it up.
   const scrolled = () => page.evaluate(() => scrollY);
   const before = await scrolled();
-  await card.locator('[data-do="tourNext"]').click({ trial: true });
+  // The driver of Firefox scrolls whatever it clicks on to the middle.
+  if (browserName === 'firefox') expect(await isOnTop(element, '[data-do="tourNext"]')).toBe(true);
+  else await card.locator('[data-do="tourNext"]').click({ trial: true });
   expect(await scrolled()).toBe(before);
   await card.locator('[data-do="tourNext"]').click();
   await element.locator('.faults [data-act="crash"]').click();

@@ -261,7 +261,8 @@ test('when a part of the page does not come, what was kept waits until it does',
   expect(await position(element)).toEqual(before);
 });
 
-test('where a browser drops its storage, the run is kept again', async () => {
+// Only Chromium can be told to do so while a page is open.
+test.runIf(browserName === 'chromium')('where a browser drops its storage, the run is kept again', async () => {
   await open();
   await advance(element, 200);
   const { origin } = new URL(site.url);

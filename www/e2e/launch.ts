@@ -47,8 +47,12 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
     executablePath,
     // Preferences are changed from the browser's own window.
     args: ['--remote-allow-system-access'],
-    // Without a question to the reader, as with the permission that Chromium's contexts are given.
-    firefoxUserPrefs: { 'dom.events.testing.asyncClipboard': true },
+    firefoxUserPrefs: {
+      // Without a question to the reader, as with the permission that Chromium's contexts are given.
+      'dom.events.testing.asyncClipboard': true,
+      // As on a telephone, and in Chromium here: a page is as wide as its window.
+      'ui.useOverlayScrollbars': 1,
+    },
   });
   const prefer = await patch(sessionOf(browser));
   return {

@@ -53,8 +53,18 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
     }
     node.refresh();
 
+    // Without its outline, for which Firefox adds several times the room that it takes.
+    const lettersOf = (text: SVGTextElement) => {
+      const { x, y, width, height } = text.getBBox();
+      const { a, d, e, f } = text.getScreenCTM() as DOMMatrix;
+      // A Chinese font may leave half as much again empty above and below them.
+      const [size, line] = [Number.parseFloat(getComputedStyle(text).fontSize), Number(text.getAttribute('y'))];
+      const [top, bottom] = [Math.max(y, line - size), Math.min(y + height, line + size / 4)];
+      return new DOMRect(a * x + e, d * top + f, a * width, d * (bottom - top));
+    };
     const boxOf = (part: Element, of: number) => {
-      const { left, right, top, bottom } = part.getBoundingClientRect();
+      const { left, right, top, bottom } =
+        part instanceof SVGTextElement ? lettersOf(part) : part.getBoundingClientRect();
       const [text, kind] = [part.textContent, part.getAttribute('class')];
       return { of, text, kind, name: `${text || kind} of S${of}`, left, right, top, bottom };
     };
@@ -86,7 +96,10 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
       }
       for (const timer of timers) if (isOnTimer(word, timer)) faults.push(`${word.name} lies on S${timer.of}`);
       if (word.left < stage.left - 1 || word.right > stage.right + 1) faults.push(`${word.name} is beside the stage`);
-      if (word.top < stage.top - 1 || word.bottom > stage.bottom + 1) faults.push(`${word.name} is off the stage`);
+      if (word.top < stage.top - 1 || word.bottom > stage.bottom + 1)
+        faults.push(
+          `${word.name} is off the stage by ${Math.max(stage.top - word.top, word.bottom - stage.bottom).toFixed(1)} px`,
+        );
     }
     for (const { id, term, role, status, votedFor } of cluster.frame().servers) {
       const own = [...words, ...inside].filter(({ of }) => of === id);

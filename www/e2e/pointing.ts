@@ -18,10 +18,14 @@ export function tap(target: Locator, position: Point): Promise<void> {
 }
 
 /**
- * Slides a finger over the page of a Chromium, along a line with these corners. Unlike events that a test makes itself these are
+ * Slides a finger over a page, along a line with these corners. Unlike events that a test makes itself these are
  * the browser's to take: it scrolls, where it may.
  */
 export async function slide(page: Page, corners: readonly Point[]): Promise<void> {
+  if (browserName === 'firefox') {
+    const [first, ...rest] = corners.map(moveTo);
+    return perform(page, 'touch', [first, DOWN, ...rest.map((move) => ({ ...move, duration: 50 })), UP]);
+  }
   const session = await page.context().newCDPSession(page);
   const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: Point[]) =>
     session.send('Input.dispatchTouchEvent', { type, touchPoints });
@@ -42,14 +46,19 @@ async function press(target: Locator, pointerType: 'mouse' | 'touch', times: num
   const box = await target.boundingBox();
   if (!box) throw new Error('there is nothing to point at');
   const { x, y } = position ?? { x: box.width / 2, y: box.height / 2 };
-  const presses = Array.from({ length: times }, () =>
-    ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 })),
-  );
-  const move = { type: 'pointerMove', x: Math.round(box.x + x), y: Math.round(box.y + y) };
-  const session = sessionOf(target);
+  const presses = Array.from({ length: times }, () => [DOWN, UP]);
+  await perform(target.page(), pointerType, [moveTo({ x: box.x + x, y: box.y + y }), ...presses.flat()]);
+}
+
+const DOWN = { type: 'pointerDown', button: 0 };
+const UP = { type: 'pointerUp', button: 0 };
+const moveTo = ({ x, y }: Point) => ({ type: 'pointerMove', x: Math.round(x), y: Math.round(y) });
+
+async function perform(page: Page, pointerType: 'mouse' | 'touch', actions: unknown[]): Promise<void> {
+  const session = sessionOf(page);
   await session.send('input.performActions', {
     context: session.sessionId,
-    actions: [{ type: 'pointer', id: pointerType, parameters: { pointerType }, actions: [move, ...presses.flat()] }],
+    actions: [{ type: 'pointer', id: pointerType, parameters: { pointerType }, actions }],
   });
 }
 
@@ -59,8 +68,8 @@ interface PageSession {
 }
 
 /** Not public, as all that speaks WebDriver BiDi. */
-function sessionOf(target: Locator): PageSession {
-  const page = target.page() as unknown as {
+function sessionOf(of: Page): PageSession {
+  const page = of as unknown as {
     _connection: { toImpl(of: unknown): { delegate: { _session: PageSession } } };
   };
   return page._connection.toImpl(page).delegate._session;
