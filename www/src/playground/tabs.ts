@@ -17,7 +17,9 @@ export class Tabs {
       tab?.setAttribute('aria-selected', String(chosen));
       tab?.setAttribute('tabindex', chosen ? '0' : '-1');
       const body = this.#frame.querySelector<HTMLElement>(`#${this.#id}-panel-${name}`);
-      if (body) body.hidden = !chosen;
+      if (!body) continue;
+      if (!chosen && !body.hidden) dropCaret(body);
+      body.hidden = !chosen;
     }
   }
 
@@ -43,4 +45,10 @@ export class Tabs {
   #tab(panel: Panel): HTMLElement | null {
     return this.#frame.querySelector(`#${this.#id}-tab-${panel}`);
   }
+}
+
+/** For a caret that is left in a closed panel Chromium looks for another place, through all that is hidden and for every picture. */
+function dropCaret(panel: HTMLElement): void {
+  const selection = (panel.getRootNode() as Partial<Document>).getSelection?.();
+  if (selection && panel.contains(selection.anchorNode)) selection.removeAllRanges();
 }
