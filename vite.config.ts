@@ -36,6 +36,9 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: true,
     sourcemap: true,
+    // The first with `light-dark()`. For older ones it would become variables that only the site's own sheets set, and in
+    // any other page the element would have no colours.
+    cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // Nothing becomes a data: address: the wasm must be compiled while it streams, and a strict CSP allows no other origin.
     assetsInlineLimit: 0,
     // Scripts load what they need by themselves: a hint would be a `<link>`, and the engine and the workshop also run where

@@ -24,8 +24,11 @@ let policy: { createScriptURL(url: string): string } | undefined;
 
 /** Starts one of the playground's own workers. Throws where the page may not have it. */
 export function startWorker(name: Name): Worker {
+  const address = addressOf(name);
+  // Firefox would not throw, but complain in the console of somebody else's page.
+  if (new URL(address).origin !== globalThis.origin) throw new TypeError(`no worker from another origin: ${address}`);
   policy ??= trustedTypes?.createPolicy(POLICY, { createScriptURL: ours }) ?? { createScriptURL: ours };
-  return new Worker(policy.createScriptURL(addressOf(name)), { type: 'module' });
+  return new Worker(policy.createScriptURL(address), { type: 'module' });
 }
 
 function addressOf(name: Name): string {

@@ -73,6 +73,7 @@ test('where a worker is refused only after it was started, the page does it', as
     }
     terminate() {}
   }
+  vi.stubGlobal('origin', new URL(import.meta.url).origin);
   vi.stubGlobal('Worker', Refused);
   try {
     hindsight = new Hindsight(() => answered());
