@@ -13,3 +13,23 @@ export async function restyle(change: () => void): Promise<void> {
   root.classList.remove('restyling');
   root.getBoundingClientRect();
 }
+
+/**
+ * Does the same for a change of the system's theme. Scripts hear of one only after the styles are worked out, so a rule lies in wait for it.
+ * It has a sheet of its own: where a media query changes its answer, Chromium drops the sheet's fonts and lays out every word again.
+ */
+export function restyleWithSystem(): void {
+  const dark = matchMedia('(prefers-color-scheme: dark)');
+  const sheet = new CSSStyleSheet();
+  const awaitOther = () =>
+    sheet.replaceSync(`@media screen and (prefers-color-scheme: ${dark.matches ? 'light' : 'dark'}) {
+      raft-playground::part(dense):not(:focus-within) { content-visibility: hidden }
+    }`);
+  awaitOther();
+  document.adoptedStyleSheets.push(sheet);
+  dark.addEventListener('change', async () => {
+    await pause();
+    awaitOther();
+    document.documentElement.getBoundingClientRect();
+  });
+}

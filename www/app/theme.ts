@@ -1,4 +1,4 @@
-import { restyle } from './restyle.js';
+import { restyle, restyleWithSystem } from './restyle.js';
 
 /** The reader's choice of theme, kept in this browser. */
 const KEY = 'raft-playground-theme';
@@ -10,6 +10,7 @@ export function followTheme(select: HTMLSelectElement | null): void {
   const stored = read();
   // The page is written for it, and would look at all its styles again.
   if (stored !== 'auto') apply(stored);
+  restyleWithSystem();
   if (!select) return;
   select.value = stored;
   select.addEventListener('change', () => {

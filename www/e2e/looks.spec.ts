@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { faults, faultsIn } from './axe.js';
-import { ready } from './element.js';
+import { drawn, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -70,6 +70,21 @@ test('the theme follows the system until the reader chooses, and the choice is k
   await page.reload();
   await ready(page);
   expect(await paper()).toBe(light);
+});
+
+test('a crowded ring is there after each change of the theme of the system, and keeps the focus', async () => {
+  const { page } = await site.visit('#servers=25', { colorScheme: 'light', reducedMotion: 'reduce' });
+  const server = (await ready(page)).locator('[part~="dense"] [data-server]').first();
+  const change = async (colorScheme: 'light' | 'dark') => {
+    await page.emulateMedia({ colorScheme });
+    await drawn(page);
+    await expect.poll(() => server.evaluate((node) => node.checkVisibility())).toBe(true);
+  };
+  await change('dark');
+  await change('light');
+  await server.focus();
+  await change('dark');
+  expect(await server.evaluate((node) => node.matches(':focus'))).toBe(true);
 });
 
 for (const width of [360, 1280]) {
