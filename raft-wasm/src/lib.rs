@@ -12,6 +12,8 @@ mod act;
 mod boundary;
 #[cfg(feature = "engine")]
 mod engine;
+#[cfg(target_arch = "wasm32")]
+mod memory;
 mod operation;
 #[cfg(feature = "workshop")]
 mod workshop;
@@ -24,11 +26,6 @@ pub use engine::{Replaying, Simulation};
 pub use workshop::{
     ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, export_recording, replay_trace, scenario_runs,
 };
-
-/// Smaller and, for the many short-lived blocks of a simulation, faster than the default allocator of wasm.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 #[wasm_bindgen]
 extern "C" {

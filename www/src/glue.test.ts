@@ -1,7 +1,7 @@
 // The generated glue gives instances that share nothing.
 
 import { readFile } from 'node:fs/promises';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createGlue, type Glue } from './generated/glue.js';
 
 let module: WebAssembly.Module;
@@ -22,6 +22,26 @@ test('what one cluster does leaves another one alone', () => {
   expect(idle.stateHash()).toBe(before);
   busy.free();
   expect(idle.stateHash()).toBe(before);
+});
+
+test('memory grows in few steps, since each may cost the page a garbage collection', () => {
+  const { Instance } = WebAssembly;
+  let memory!: WebAssembly.Memory;
+  WebAssembly.Instance = class extends Instance {
+    constructor(...args: ConstructorParameters<typeof Instance>) {
+      super(...args);
+      memory = this.exports.memory as WebAssembly.Memory;
+    }
+  };
+  onTestFinished(() => void Object.assign(WebAssembly, { Instance }));
+  const { Simulation } = createGlue(module);
+  const simulation = Simulation.create({ servers: 5, seed: 1, load: { requestsPerSecond: 1_000 } });
+  const sizes = new Set<number>();
+  for (let timeMs = 0; memory.buffer.byteLength < 8e6; timeMs += 10) {
+    simulation.advanceTo(timeMs, 10_000);
+    sizes.add(memory.buffer.byteLength);
+  }
+  expect(sizes.size).toBeLessThan(20);
 });
 
 test('in two parts the engine does what it does whole, and asks for the rest once', async () => {
@@ -53,7 +73,7 @@ test('until somebody acts, the first part is enough', async () => {
     simulation.advanceTo(time, 10_000);
     simulation.frame();
   }
-  expect(simulation.markers(0, true, 1_000).some(({ kind }) => kind === 'leader')).toBe(true);
+  expect(simulation.markers(0, false, 1_000).some(({ kind }) => kind === 'leader')).toBe(true);
   expect(() => simulation.act({ type: 'crash', server: 1 })).toThrow('the rest is needed');
 });
 
