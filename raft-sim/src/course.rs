@@ -73,8 +73,8 @@ pub trait Course: Clone {
 /// An event that a reader may want to jump to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Landmark {
-    /// Whether it is only the commitment of entries. There are as many as operations.
-    pub is_commit: bool,
+    /// Up to which index it commits, if it is only the commitment of entries. There are as many as operations.
+    pub commit: Option<u64>,
     /// The term that begins with it.
     pub term: Option<u64>,
 }

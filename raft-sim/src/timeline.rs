@@ -3,10 +3,13 @@
 //! A run is kept as its actions, a stream of events and a few checkpoints. A past moment is the nearest checkpoint before it,
 //! run forward. Acting in the past opens a branch; the old one stays as it was.
 
+mod checkpoints;
+mod landmarks;
 mod recording;
 mod replay;
 mod trace;
 
+use std::mem;
 use std::sync::{Arc, OnceLock};
 
 use serde_json::value::RawValue;
@@ -14,23 +17,23 @@ use serde_json::value::RawValue;
 use crate::action::Action;
 use crate::condition::Condition;
 use crate::config::ClusterConfig;
-use crate::course::{Course, Landmark};
+use crate::course::Course;
 use crate::error::{ErrorCode, SimError};
 use crate::event::{Event, EventId};
 use crate::limits::MAX_BRANCHES;
 use crate::scenario::Scenario;
 use crate::time::Time;
 use crate::world::{ActOutcome, World};
+use checkpoints::Checkpoints;
+use landmarks::Landmarks;
 pub use recording::Recording;
 pub(crate) use recording::Route;
 pub use replay::Replay;
 use trace::Trace;
 pub(crate) use trace::{pack_any, unpack_any};
 
-/// Steps between checkpoints of a short run; the distance doubles whenever there are [`MAX_CHECKPOINTS`].
-const FIRST_SPACING: u32 = 1_024;
-/// Most checkpoints of a branch.
-const MAX_CHECKPOINTS: usize = 128;
+/// Moments that are kept after they were left: enough to look at the beginning and the end of two branches, and come back.
+const MAX_LEFT: usize = 8;
 
 /// A run with all its branches, and the moment of it that is looked at.
 pub struct Timeline<W: Course = World> {
@@ -40,6 +43,8 @@ pub struct Timeline<W: Course = World> {
     branches: Vec<Branch<W>>,
     current: BranchId,
     world: W,
+    /// Where it was before, the latest first. Who looks somewhere else mostly comes back.
+    left: Vec<(BranchId, W)>,
     /// The moment that is shown: at or after the last step, before the next.
     shown: Time,
     scratch: Vec<Event<W::Kind>>,
@@ -58,20 +63,10 @@ pub struct Branch<W: Course = World> {
     pub name: String,
     interventions: Vec<Intervention>,
     events: Trace<W::Kind>,
-    landmarks: Vec<Mark>,
-    checkpoints: Vec<Arc<W>>,
-    spacing: u32,
+    landmarks: Landmarks,
+    checkpoints: Checkpoints<W>,
     head_step: u32,
     end_time: Time,
-}
-
-/// A landmark of a branch.
-#[derive(Clone, Copy, Debug)]
-struct Mark {
-    event: EventId,
-    is_commit: bool,
-    /// The highest term that anybody has begun by then.
-    term: u64,
 }
 
 /// An action from outside, and where in the run it happened.
@@ -108,9 +103,8 @@ impl<W: Course> Timeline<W> {
             name: "main".into(),
             interventions: Vec::new(),
             events: Trace::default(),
-            landmarks: Vec::new(),
-            checkpoints: vec![Arc::new(world.clone())],
-            spacing: FIRST_SPACING,
+            landmarks: Landmarks::default(),
+            checkpoints: Checkpoints::new(world.clone()),
             head_step: 0,
             end_time: Time(0),
         };
@@ -121,6 +115,7 @@ impl<W: Course> Timeline<W> {
             branches,
             current: BranchId(0),
             world,
+            left: Vec::new(),
             shown: Time(0),
             scratch: Vec::new(),
         })
@@ -185,13 +180,19 @@ impl<W: Course> Timeline<W> {
     /// begun by then. Commitments, of which there are many, only if they are wanted.
     pub fn landmarks(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
         let branch = self.branch();
-        let first = branch.landmarks.partition_point(|mark| mark.event < since);
-        let marks = branch.landmarks[first..].iter().filter(move |mark| commits || !mark.is_commit).copied();
-        branch
-            .events
-            .pick(marks.clone().map(|mark| mark.event))
-            .zip(marks)
-            .map(|((id, event), mark)| (id, mark.term, event))
+        let events = branch.events.pick(branch.landmarks.since(since, commits));
+        events.map(|(id, event)| (id, branch.landmarks.term_at(id), event))
+    }
+
+    /// The commitment that decided the highest entry, up to the moment that is looked at: the first one of that index.
+    pub fn last_decision(&self) -> Option<EventId> {
+        self.branch().landmarks.last_decision(EventId(self.world.events()))
+    }
+
+    /// When anybody committed on the whole branch: the first time in each window of this length, counted from the start of
+    /// the run. It costs by the windows, however many commitments there are.
+    pub fn commit_times(&self, window: Time) -> impl Iterator<Item = Time> {
+        self.branch().landmarks.commit_times(window)
     }
 
     /// Executes the next step; on a recorded stretch the recorded one. `false`: nothing is left to happen.
@@ -263,7 +264,7 @@ impl<W: Course> Timeline<W> {
     /// step with what happened in it.
     pub fn retrace(&self, mut visit: impl FnMut(&W, &[Event<W::Kind>])) {
         let branch = self.branch();
-        let mut world = W::clone(&branch.checkpoints[0]);
+        let mut world = branch.checkpoints.before(0).clone();
         let mut events = Vec::new();
         while world.steps() < self.world.steps() {
             events.clear();
@@ -280,13 +281,24 @@ impl<W: Course> Timeline<W> {
 
     /// Looks at the moment after `step` steps of the current branch.
     pub fn seek(&mut self, step: u32) -> Result<(), SimError> {
-        let branch = &self.branches[self.current.0];
+        self.go(self.current, step)
+    }
+
+    /// Runs forward to a step of a branch from the nearest world that is at hand: the present one, one that was left, or a
+    /// checkpoint.
+    fn go(&mut self, id: BranchId, step: u32) -> Result<(), SimError> {
+        let branch = &self.branches[id.0];
         if step > branch.head_step {
             return Err(branch.lacks(step));
         }
-        let nearest = branch.checkpoint_before(step);
-        if step < self.world.steps() || nearest.steps() > self.world.steps() {
-            self.world = W::clone(nearest);
+        let left = self.left.iter().filter(|(on, world)| *on == id && world.steps() <= step).map(|(_, world)| world);
+        let nearest = left.fold(branch.checkpoints.before(step), |a, b| if b.steps() > a.steps() { b } else { a });
+        if id != self.current || !(nearest.steps()..=step).contains(&self.world.steps()) {
+            let start = nearest.clone();
+            let (on, world) = (mem::replace(&mut self.current, id), mem::replace(&mut self.world, start));
+            self.left.retain(|(other, known)| (*other, known.steps()) != (on, world.steps()));
+            self.left.truncate(MAX_LEFT - 1);
+            self.left.insert(0, (on, world));
         }
         while self.world.steps() < step && self.step() {}
         self.shown = self.world.now();
@@ -354,13 +366,8 @@ impl<W: Course> Timeline<W> {
         let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("there is no branch {}", id.0));
         let branch = self.branches.get(id.0).ok_or_else(unknown)?;
         let step = step.unwrap_or(branch.head_step);
-        if step > branch.head_step {
-            return Err(branch.lacks(step));
-        }
         let end_time = branch.end_time;
-        self.world = W::clone(branch.checkpoint_before(step));
-        self.current = id;
-        self.seek(step)?;
+        self.go(id, step)?;
         if step == self.branch().head_step {
             self.show(end_time);
         }
@@ -414,28 +421,14 @@ impl<W: Course> Branch<W> {
 
     fn record(&mut self, events: &[Event<W::Kind>], world: &W) {
         for event in events {
-            if let Some(Landmark { is_commit, term }) = W::landmark(event) {
-                let before = self.landmarks.last().map_or(0, |mark| mark.term);
-                let event = EventId(self.events.len() as u32);
-                self.landmarks.push(Mark { event, is_commit, term: term.unwrap_or(0).max(before) });
+            if let Some(landmark) = W::landmark(event) {
+                self.landmarks.push(EventId(self.events.len() as u32), event.time, landmark);
             }
             self.events.push(event);
         }
         self.head_step = world.steps();
         self.end_time = self.end_time.max(world.now());
-        if self.head_step.is_multiple_of(self.spacing) {
-            self.checkpoints.push(Arc::new(world.clone()));
-            if self.checkpoints.len() > MAX_CHECKPOINTS {
-                self.spacing *= 2;
-                let spacing = self.spacing;
-                self.checkpoints.retain(|checkpoint| checkpoint.steps().is_multiple_of(spacing));
-            }
-        }
-    }
-
-    fn checkpoint_before(&self, step: u32) -> &Arc<W> {
-        let after = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() <= step);
-        &self.checkpoints[after - 1]
+        self.checkpoints.note(world);
     }
 
     fn intervention_at(&self, step: u32) -> Option<&Intervention> {
@@ -445,15 +438,17 @@ impl<W: Course> Branch<W> {
 
     fn forked(&self, parent: BranchId, world: &W, shown: Time, name: String) -> Self {
         let step = world.steps();
-        let mut fork = self.clone();
-        fork.origin = Some((parent, step));
-        fork.name = name;
-        fork.interventions.retain(|intervention| intervention.step < step);
-        fork.events.truncate(world.events() as usize);
-        fork.landmarks.retain(|mark| mark.event.0 < world.events());
-        fork.checkpoints.retain(|checkpoint| checkpoint.steps() <= step);
-        fork.head_step = step;
-        fork.end_time = shown;
-        fork
+        let mut events = self.events.clone();
+        events.truncate(world.events() as usize);
+        Self {
+            origin: Some((parent, step)),
+            name,
+            interventions: self.interventions.iter().take_while(|done| done.step < step).cloned().collect(),
+            events,
+            landmarks: self.landmarks.before(EventId(world.events())),
+            checkpoints: self.checkpoints.up_to(step),
+            head_step: step,
+            end_time: shown,
+        }
     }
 }

@@ -78,7 +78,9 @@ function play(servers, seed, untilMs, frameMs) {
     const events = simulation.frame()[EVENTS];
     // The ring looks for messages that were lost, the timeline for what is to be marked.
     simulation.events(seen, events - seen);
-    simulation.markers(seen, true, 1_000);
+    simulation.markers(seen, false, 1_000);
+    simulation.commitTimes(2 ** (frame % 10));
+    simulation.lastDecision();
     if (frame % 20 === 0) look(simulation, events);
     seen = events;
   }

@@ -371,6 +371,20 @@ describe('snapshots, membership, transfers and reads', () => {
     made.dispose();
   });
 
+  test('commits can be asked about without fetching them all', async () => {
+    const [made, leader] = await led({ servers: 3, seed: 3 });
+    made.propose(leader, 'x');
+    made.advance(200);
+    expect(made.lastDecision()).toMatchObject({ kind: 'commitAdvanced', server: leader, index: 2 });
+    const times = made.markers().flatMap(({ kind, timeMs }) => (kind === 'commit' ? [timeMs] : []));
+    expect(made.commitTimes(0)).toEqual([...new Set(times)]);
+    expect(made.commitTimes(10_000)).toEqual(times.slice(0, 1));
+    made.seek(0);
+    expect([made.lastDecision(), made.commitTimes(10_000)]).toEqual([null, times.slice(0, 1)]);
+    expect(() => made.commitTimes(-1)).toThrow('windowMs');
+    made.dispose();
+  });
+
   test('what is measured has names, units and windows, up to the moment that is shown', async () => {
     const made = await Cluster.create({ servers: 3, seed: 7, network: { latencyMs: [10, 10] } });
     made.timeout(1);

@@ -83,12 +83,13 @@ impl Course for World {
     }
 
     fn landmark(event: &Event) -> Option<Landmark> {
-        let is_commit = matches!(event.kind, EventKind::Node(NodeEvent::CommitAdvanced { .. }));
-        let is_one = is_commit || event.level() >= Level::Important || matches!(event.kind, EventKind::Expected(..));
-        let term = match event.kind {
-            EventKind::Node(NodeEvent::BecameCandidate { term }) => Some(term.0),
-            _ => None,
+        let (commit, term) = match event.kind {
+            EventKind::Node(NodeEvent::CommitAdvanced { to, .. }) => (Some(to.0), None),
+            EventKind::Node(NodeEvent::BecameCandidate { term }) => (None, Some(term.0)),
+            _ => (None, None),
         };
-        is_one.then_some(Landmark { is_commit, term })
+        let is_one =
+            commit.is_some() || event.level() >= Level::Important || matches!(event.kind, EventKind::Expected(..));
+        is_one.then_some(Landmark { commit, term })
     }
 }

@@ -426,3 +426,53 @@ fn hashes_of_the_scenarios_are_pinned() {
     let expected: serde_json::Value = serde_json::from_str(&std::fs::read_to_string(pinned).unwrap()).unwrap();
     assert_eq!(found, expected, "if the behaviour was meant to change, pin the hashes anew");
 }
+
+/// Goal: a moment that was left stands in for no moment of another branch, and for no earlier one.
+/// Method: jump about between three branches, and compare with one walk along each.
+#[test]
+fn jumps_between_branches_find_the_moments_of_each() {
+    let mut timeline = troubled(3);
+    let head = timeline.branch().head_step();
+    for step in [head / 2, head / 4] {
+        timeline.seek(step).unwrap();
+        timeline.act(&Action::Note { text: "elsewhere".into() }).unwrap();
+        timeline.advance_to(Time::of_ticks(1_500), usize::MAX);
+    }
+    let walks = [0, 1, 2].map(|branch| {
+        timeline.switch_branch(BranchId(branch), None).unwrap();
+        let mut hashes = Vec::new();
+        timeline.retrace(|world, _| hashes.push(world.trace_hash()));
+        hashes
+    });
+    for i in 0..300_usize {
+        let branch = i / 2 % 3;
+        let at = i.wrapping_mul(2_654_435_761) % walks[branch].len();
+        timeline.switch_branch(BranchId(branch), Some(at as u32 + 1)).unwrap();
+        assert_eq!(timeline.world().trace_hash(), walks[branch][at], "step {} of branch {branch}", at + 1);
+    }
+}
+
+/// Goal: what a timeline says of commitments without going through them is what its events say, also on a fork.
+#[test]
+fn commitments_are_found_without_reading_the_events() {
+    for seed in 0..10 {
+        let mut timeline = troubled(seed);
+        for _ in 0..3 {
+            let commits: Vec<_> = timeline
+                .events(EventId(0), usize::MAX)
+                .filter(|(_, event)| event.name() == "commitAdvanced")
+                .map(|(id, event)| (id, event.time, event.term_and_index().1))
+                .collect();
+            let highest = commits.iter().map(|&(.., index)| index).max();
+            let decision = commits.iter().find(|&&(.., index)| Some(index) == highest).map(|&(id, ..)| id);
+            assert_eq!(timeline.last_decision(), decision, "seed {seed}");
+
+            timeline.fork().unwrap();
+            let window = Time::of_ticks(40);
+            let mut times: Vec<_> = commits.iter().map(|&(_, time, _)| time).collect();
+            times.dedup_by_key(|time| time.0 / window.0);
+            assert_eq!(timeline.commit_times(window).collect::<Vec<_>>(), times, "seed {seed}");
+            timeline.seek(timeline.world().steps() / 2).unwrap();
+        }
+    }
+}

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use raft_sim::{Event, EventId, Metrics};
+use raft_sim::{Event, EventId, Metrics, Time};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use super::{Simulation, frame, views, vocabulary};
@@ -103,6 +103,18 @@ impl Simulation {
     #[wasm_bindgen(unchecked_return_type = "MarkerRecord[]")]
     pub fn markers(&self, since: u32, commits: bool, limit: u32) -> JsResult<JsValue> {
         to_js(&views::markers(&self.timeline, EventId(since), commits, limit as usize))
+    }
+
+    /// The event that decided the highest committed entry, up to the present moment.
+    #[wasm_bindgen(js_name = lastDecision)]
+    pub fn last_decision(&self) -> Option<u32> {
+        self.timeline.last_decision().map(|event| event.0)
+    }
+
+    /// When anybody committed on the whole branch, in milliseconds: the first time in each window of this length.
+    #[wasm_bindgen(js_name = commitTimes)]
+    pub fn commit_times(&self, window_ms: f64) -> JsResult<Vec<f64>> {
+        Ok(self.timeline.commit_times(time(window_ms)?).map(Time::ms).collect())
     }
 
     /// The expectations of the scenario, as far as they are decided.

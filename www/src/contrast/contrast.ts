@@ -206,6 +206,7 @@ export class Contrast {
     this.#history.update({ operations, ticks: new Map(), markers, timeMs, endTimeMs, playing, judgement });
     this.#transport.update({
       ...{ playing, speed, hurrying, timeMs, endTimeMs, step, headStep, markers },
+      commitsMs: [],
       branches: [],
       compact: true,
     });

@@ -283,6 +283,18 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.markers(since, commits, limit).map(tellMarker));
   }
 
+  /** The event that decided the highest committed entry, up to the present position: the first commit of that index. */
+  lastDecision(): EventView | null {
+    const id = this.#instance.look((s) => s.lastDecision());
+    return id === undefined ? null : (this.events({ since: id, limit: 1 })[0] ?? null);
+  }
+
+  /** When anybody committed on the whole current branch: the first time in each window of `windowMs`, however many there are. */
+  commitTimes(windowMs: number): number[] {
+    const length = is.milliseconds(windowMs, 'windowMs');
+    return [...this.#instance.look((s) => s.commitTimes(length))];
+  }
+
   /** What the scenario claims, as far as it has been decided. */
   expectations(): ExpectationView[] {
     return this.#instance.look((s) => s.expectations());

@@ -25,7 +25,9 @@ test('a cluster that is only looked at needs no more than the first part, howeve
       simulation.events(seen, events - seen);
       for (const many of [1, 40, 250]) simulation.events(Math.max(0, events - many), many);
       for (let event = 0; event < events; event += 7) simulation.events(event, 1);
-      simulation.markers(0, true, 250);
+      simulation.markers(0, false, 250);
+      simulation.commitTimes(4);
+      simulation.lastDecision();
       seen = events;
     }
     simulation.free();

@@ -23,7 +23,7 @@ export const tellEvent = (record: EventRecord): EventView =>
 
 export function tellMarker(record: MarkerRecord): Marker {
   const { event: kind, data, server } = record;
-  return { ...record, text: englishEvent({ kind, data, server } as Happening) } as Marker;
+  return Object.assign(record, { text: englishEvent({ kind, data, server } as Happening) }) as Marker;
 }
 
 export function tellMessage(record: MessageRecord): MessageView {

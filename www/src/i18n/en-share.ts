@@ -52,7 +52,7 @@ export const share = {
     election: 'election',
     leader: 'new leader',
     violation: 'violation',
-  } as Record<MarkKind, string>,
+  } as Record<MarkKind | 'commit', string>,
   figure: (view: string, format: string): string => `Save ${view} as ${format}`,
   otherFigures: 'As they look now. The tab of what is saved opens for a moment.',
   noFigure: (view: string): string => `There is nothing to see yet of ${view}.`,

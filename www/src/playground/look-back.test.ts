@@ -14,7 +14,7 @@ test('the last change of each server is found, however much has happened since',
   cluster.advance(100);
   const turns = () =>
     cluster.frame().servers.map(({ id }) => {
-      const event = eventBehind(cluster, { kind: 'server', id }, cluster.markers());
+      const event = eventBehind(cluster, { kind: 'server', id }, cluster.markers({ commits: false }));
       return event === null ? null : cluster.events({ since: event, limit: 1 })[0];
     });
   const early = turns();
@@ -32,7 +32,7 @@ test('a server that stands still has been frozen', async () => {
   cluster.advance(500);
   cluster.pause(2);
   cluster.advance(500);
-  const asked = () => eventBehind(cluster, { kind: 'server', id: 2 }, cluster.markers()) ?? -1;
+  const asked = () => eventBehind(cluster, { kind: 'server', id: 2 }, cluster.markers({ commits: false })) ?? -1;
   expect(cluster.events({ since: asked(), limit: 1 })[0]?.data).toMatchObject({ type: 'pause', server: 2 });
   cluster.resume(2);
   expect(cluster.events({ since: asked(), limit: 1 })[0]?.kind).toMatch(/^become/);

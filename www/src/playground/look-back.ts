@@ -72,7 +72,7 @@ function lastTurn(cluster: Cluster, id: number, markers: readonly Marker[]): num
 
 /** Whether servers may change because of it. What clients ask for changes none. */
 function mayTurn(marker: Marker): boolean {
-  return marker.event === 'acted' ? !/^(client|propose|note)/.test(marker.data.type) : marker.kind !== 'commit';
+  return marker.event !== 'acted' || !/^(client|propose|note)/.test(marker.data.type);
 }
 
 /** The first event that is searched: of a long run not all are. */

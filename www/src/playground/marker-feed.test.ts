@@ -12,7 +12,7 @@ beforeAll(async () => {
 
 const loaded = () =>
   Cluster.create({ servers: 3, seed: 1, load: { clients: 10, thinkMs: 1, operations: { put: 1 } } }, { wasm });
-const all = (cluster: Cluster) => cluster.markers();
+const all = (cluster: Cluster) => cluster.markers({ commits: false });
 
 test('a run that grows is fetched once', async () => {
   const cluster = await loaded();
@@ -52,7 +52,7 @@ test('a branch has its own, and going back forgets nothing', async () => {
 test('a long run comes in portions, which together are all of it', async () => {
   const cluster = await loaded();
   const feed = new MarkerFeed();
-  cluster.advance(3_000);
+  for (let i = 0; i < 1_000; i++) cluster.act({ type: 'note', text: 'one more' });
   const fetch = vi.spyOn(cluster, 'markers');
   do feed.read(cluster);
   while (feed.isBehind);

@@ -30,7 +30,7 @@ export async function fetchMarkers(cluster: Cluster): Promise<void> {
   for (feed.read(cluster); feed.isBehind; feed.read(cluster)) await pause();
 }
 
-/** The markers of the shown branch; only what is new is fetched. */
+/** The markers of the shown branch; only what is new is fetched. Commits, of which there are several for each command, stay in the engine. */
 export class MarkerFeed {
   #cluster: Cluster | null = null;
   #branch = -1;
@@ -73,7 +73,7 @@ export class MarkerFeed {
     const fresh: Marker[] = [];
     do {
       const since = (fresh.at(-1)?.id ?? first - 1) + 1;
-      const portion = cluster.markers({ since, limit: PORTION });
+      const portion = cluster.markers({ since, commits: false, limit: PORTION });
       fresh.push(...portion);
       this.isBehind = portion.length === PORTION;
     } while (this.isBehind && performance.now() - began < ENOUGH_MS);

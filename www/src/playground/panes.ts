@@ -12,6 +12,7 @@ import { InspectorView } from '../views/inspector/inspector.js';
 import { LegendView } from '../views/legend/legend.js';
 import { NO_FACTS } from '../views/ring/facts.js';
 import { ScenarioView } from '../views/scenario/scenario.js';
+import { commitWindowMs } from '../views/transport/marks.js';
 import { TransportView } from '../views/transport/transport.js';
 import type { Wish } from '../views/view.js';
 import type { Desk } from './author/desk.js';
@@ -106,7 +107,9 @@ export class Panes {
   steer(cluster: Cluster, { playing, speed, hurrying, compact, branches: book }: Sight): void {
     const { markers } = this.#briefingOn(cluster);
     const branches = compact ? [] : book.list(cluster).map(this.#titled);
-    this.#transport.update({ ...cluster.frame().header, playing, speed, hurrying, markers, branches, compact });
+    const { header } = cluster.frame();
+    const commitsMs = cluster.commitTimes(commitWindowMs(header.endTimeMs));
+    this.#transport.update({ ...header, playing, speed, hurrying, markers, commitsMs, branches, compact });
   }
 
   /** Everything but the ring, as it is now. */
@@ -399,10 +402,10 @@ export class Panes {
         if (this.#slots.more.open) this.#drawers.deeds.get()?.update(selection);
         break;
       case 'messages':
-        this.#drawers.messages.get()?.update({ messages: cluster.messages(), selection });
+        this.#drawers.messages.get()?.update({ messages: cluster.messages(), selection, playing });
         break;
       case 'events':
-        this.#drawers.events.get()?.update({ events: recentEvents(cluster, frame) });
+        this.#drawers.events.get()?.update({ events: recentEvents(cluster, frame), playing });
         break;
       case 'why':
         this.#drawers.why.get()?.update(cluster, { rules, markers, explained, subject });

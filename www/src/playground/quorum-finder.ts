@@ -13,13 +13,12 @@ const MAX_PIECES = 80;
 /**
  * Finds in the events of a run who elected the last leader and who held the last committed entry when it was committed.
  *
- * Markers tell in which step that was; only the few events before it are read.
+ * The run tells in which step that was; only the few events before it are read.
  */
 export class QuorumFinder {
   #source: EventSource | null = null;
   #markers: readonly Marker[] = [];
   #elections: Marker[] = [];
-  #commits: (Marker & { index: number })[] = [];
   readonly #election = new Search<Election>();
   readonly #commit = new Search<Commit>();
 
@@ -30,14 +29,14 @@ export class QuorumFinder {
 
   /** Reads at most so many pieces of the events for each of the two. */
   find(
-    source: EventSource,
+    source: EventSource & { lastDecision(): EventView | null },
     { header, servers }: Frame,
     markers: readonly Marker[],
     pieces = Number.POSITIVE_INFINITY,
   ): Quorums {
     if (source !== this.#source || markers !== this.#markers) this.#meet(source, markers);
     const election = this.#elections.findLast(({ step }) => step <= header.step);
-    const commit = this.#commits.findLast(({ step }) => step <= header.step);
+    const commit = source.lastDecision() ?? undefined;
     const reader = new Reader(source, header.events);
     // Learners acknowledge entries too, but nobody counts them.
     const learners = () => new Set(servers.filter(({ member }) => member === LEARNER).map(({ id }) => id));
@@ -53,20 +52,9 @@ export class QuorumFinder {
       this.#election.forget();
       this.#commit.forget();
     }
-    // Mostly some have been added to those that are known.
-    const known = markers[this.#markers.length - 1] === this.#markers.at(-1) ? this.#markers.length : 0;
-    if (known === 0) [this.#elections, this.#commits] = [[], []];
     this.#source = source;
     this.#markers = markers;
-    // Followers hear of a commit later: whoever is first with an index has decided it.
-    let highest = this.#commits.at(-1)?.index ?? 0;
-    for (const marker of markers.slice(known)) {
-      if (marker.kind === 'leader') this.#elections.push(marker);
-      const index = marker.event === 'commitAdvanced' ? marker.data.to : 0;
-      if (index <= highest) continue;
-      highest = index;
-      this.#commits.push({ ...marker, index });
-    }
+    this.#elections = markers.filter(({ kind }) => kind === 'leader');
   }
 }
 
@@ -144,8 +132,8 @@ class Reader {
     return elected && isWhole ? { leader: server, term: elected.term ?? term, servers: sorted(servers) } : null;
   }
 
-  *commit({ step, server, index }: Marker & { index: number }, learners: ReadonlySet<number>): Reading<Commit> {
-    if (server === null) return null;
+  *commit({ step, server, index }: EventView, learners: ReadonlySet<number>): Reading<Commit> {
+    if (server === null || index === null) return null;
     const servers = new Set<number>();
     /** The writes of the leader's own disk after it appended the entry, the last one first. */
     const writes: DiskEvent[] = [];

@@ -119,7 +119,7 @@ function jump(to: Traveller, direction: 1 | -1): void {
   player.seek(mark.step);
   // Which invariant it is that breaks is not known before that moment.
   const there = markers.filter(({ step }) => step === mark.step);
-  const told = cluster.markers({ since: there[0]?.id ?? 0, limit: there.length });
+  const told = cluster.markers({ since: there[0]?.id ?? 0, commits: false, limit: there.length });
   say(t.markName(nextMark(told, mark.step - 1, 1) ?? mark));
 }
 

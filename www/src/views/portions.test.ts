@@ -14,4 +14,6 @@ test('new rows come in portions until all are there, and rows that are there sta
   draw();
   vi.runAllTimers();
   expect(drawn).toEqual(['89', '129', '12349', '123459']);
+  portions.take([6, 7, 8], (row) => row, true);
+  expect(vi.getTimerCount(), 'a list that moves is not drawn in between').toBe(0);
 });

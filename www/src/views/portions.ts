@@ -13,12 +13,12 @@ export class Portions {
     this.#again = again;
   }
 
-  /** Which of the rows are drawn now. */
-  take<T>(rows: readonly T[], keyOf: (row: T) => number): T[] {
+  /** Which of the rows are drawn now. A list that `isMoving` is drawn again soon anyway, and mostly with other rows. */
+  take<T>(rows: readonly T[], keyOf: (row: T) => number, isMoving = false): T[] {
     let left = this.#size;
     const taken = rows.filter((row) => this.#shown.has(keyOf(row)) || left-- > 0);
     this.#shown = new Set(taken.map(keyOf));
-    if (taken.length < rows.length) this.#ask();
+    if (taken.length < rows.length && !isMoving) this.#ask();
     return taken;
   }
 

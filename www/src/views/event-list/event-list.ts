@@ -9,18 +9,19 @@ import css from './event-list.css?inline';
 /** Rows drawn at once; the run keeps all of them. */
 const MAX_ROWS = 80;
 /** Drawn at a time: more than are in view. The others follow. */
-const NEXT_ROWS = 24;
+const NEXT_ROWS = 14;
 
 export interface EventListState {
   /** The latest events, oldest first. */
   events: readonly EventView[];
+  playing: boolean;
 }
 
 /** What happened and why, newest first; a click on an event asks why. */
 export class EventListView extends PanelView {
   #details = false;
   readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
-  #state: EventListState = { events: [] };
+  #state: EventListState = { events: [], playing: false };
 
   constructor(host: PanelHost) {
     super(host);
@@ -45,7 +46,7 @@ export class EventListView extends PanelView {
         ${shown.length === 0 ? html`<p class="quiet">${t.noEvents}</p>` : nothing}
         <ol class="rows long events" reversed aria-label=${t.eventsLabel}>
           ${repeat(
-            this.#portions.take(shown, ({ id }) => id),
+            this.#portions.take(shown, ({ id }) => id, state.playing),
             ({ id }) => id,
             (event) =>
               html`<li class="row event ${event.level}">${this.#event(event, () => this.emit('explain', event.id))}</li>`,

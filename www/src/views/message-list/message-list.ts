@@ -10,17 +10,18 @@ import css from './message-list.css?inline';
 /** Longer lists show their oldest messages. */
 const MAX_ROWS = 60;
 /** Drawn at a time: more than are in view. The others follow. */
-const NEXT_ROWS = 12;
+const NEXT_ROWS = 8;
 
 export interface MessageListState {
   messages: readonly MessageView[];
   selection: Selection | null;
+  playing: boolean;
 }
 
 /** All messages in flight, each under the reader's hand. */
 export class MessageListView extends PanelView {
   readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
-  #state: MessageListState = { messages: [], selection: null };
+  #state: MessageListState = { messages: [], selection: null, playing: false };
 
   constructor(host: PanelHost) {
     super(host);
@@ -29,14 +30,14 @@ export class MessageListView extends PanelView {
 
   update(state: MessageListState): void {
     this.#state = state;
-    const { messages, selection } = state;
+    const { messages, selection, playing } = state;
     const { t } = this;
     render(
       html`
         ${messages.length === 0 ? html`<p class="quiet">${t.noMessages}</p>` : nothing}
         <ul class="rows long" aria-label=${t.messagesLabel}>
           ${repeat(
-            this.#portions.take(messages.slice(0, MAX_ROWS), ({ id }) => id),
+            this.#portions.take(messages.slice(0, MAX_ROWS), ({ id }) => id, playing),
             ({ id }) => id,
             (message) => this.#row(message, selection?.kind === 'message' && selection.id === message.id),
           )}

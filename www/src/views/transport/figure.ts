@@ -34,7 +34,7 @@ export function timelineFigure(scrubber: Element, t: PanelStrings): Picture | nu
   let at = left - begin;
   for (const mark of track.querySelectorAll('.mark')) {
     const { stroke, strokeWidth, strokeDasharray } = getComputedStyle(mark);
-    const name = t.share.marks[mark.classList.item(1) as MarkKind];
+    const name = t.share.marks[mark.classList.item(1) as MarkKind | 'commit'];
     const dash = strokeDasharray === 'none' ? [] : [2, 2];
     const size = mark.classList.contains('commit') ? 4 : 13;
     const foot = height + LEGEND + 2;

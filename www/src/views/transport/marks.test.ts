@@ -27,17 +27,16 @@ test('each kind has its places; cut links are faults, and what mends them or doe
   expect(markPlaces([...run, ...mended], 100)).toEqual({
     election: [100],
     leader: [200],
-    commit: [300],
     fault: [400, 600],
     violation: [700],
   });
 });
 
 test('of many at one place only one is drawn, however long the run is', () => {
-  const many = Array.from({ length: 20_000 }, (_, i) => marker(i, 'commit'));
-  const { commit } = markPlaces(many, 200_000);
-  expect(commit.length).toBeLessThanOrEqual(501);
-  expect(Math.max(...commit)).toBe(1_000);
+  const many = Array.from({ length: 20_000 }, (_, i) => marker(i, 'election'));
+  const { election } = markPlaces(many, 200_000);
+  expect(election.length).toBeLessThanOrEqual(501);
+  expect(Math.max(...election)).toBe(1_000);
 });
 
 test('a reader goes from mark to mark, past commits', () => {

@@ -1,12 +1,12 @@
 import { happeningOf, type Marker } from '../../model.js';
 import { linkChangeOf } from '../space-time/told.js';
 
-/** What the scrubber marks: what the engine does, with the reader's faults in the network among the faults. */
-export type MarkKind = 'election' | 'leader' | 'commit' | 'fault' | 'violation';
+/** What the scrubber marks: what the engine does, with the reader's faults in the network among the faults. Commits are too many. */
+export type MarkKind = 'election' | 'leader' | 'fault' | 'violation';
 
 /** One that a reader may jump to. */
 export interface Mark {
-  kind: Exclude<MarkKind, 'commit'>;
+  kind: MarkKind;
   step: number;
   timeMs: number;
   term: number;
@@ -27,7 +27,6 @@ export function markPlaces(markers: readonly Marker[], endMs: number): Record<Ma
   const places: Record<MarkKind, Set<number>> = {
     election: new Set(),
     leader: new Set(),
-    commit: new Set(),
     fault: new Set(),
     violation: new Set(),
   };
@@ -38,7 +37,10 @@ export function markPlaces(markers: readonly Marker[], endMs: number): Record<Ma
   return Object.fromEntries(Object.entries(places).map(([kind, at]) => [kind, [...at]])) as Record<MarkKind, number[]>;
 }
 
-/** The next mark after a step, or the last one before it. Commits are too many to jump to. */
+/** How long a stretch of a run gets one mark for its commits. It changes seldom while the run grows, or the marks would flicker. */
+export const commitWindowMs = (endMs: number): number => 2 ** Math.round(Math.log2(Math.max(endMs, 1) / PLACES));
+
+/** The next mark after a step, or the last one before it. */
 export function nextMark(markers: readonly Marker[], step: number, direction: 1 | -1): Mark | null {
   const fits = (marker: Marker) => (direction > 0 ? marker.step > step : marker.step < step) && isMark(marker);
   const there = direction > 0 ? markers.find(fits) : markers.findLast(fits);
@@ -61,17 +63,14 @@ export function markNear(markers: readonly Marker[], timeMs: number, withinMs: n
 
 function markKind(marker: Marker): MarkKind | null {
   // What is mended again is no fault.
-  if (marker.event === 'restarted') return null;
+  if (marker.event === 'restarted' || marker.kind === 'commit') return null;
   if (marker.kind !== 'action') return marker.kind;
   // The engine files partitions and cut links under what the reader or the script did.
   const change = linkChangeOf(happeningOf(marker));
   return change?.kind === 'partition' || (change?.kind === 'set' && change.cut) ? 'fault' : null;
 }
 
-function isMark(marker: Marker): boolean {
-  const kind = markKind(marker);
-  return kind !== null && kind !== 'commit';
-}
+const isMark = (marker: Marker): boolean => markKind(marker) !== null;
 
 function markOf(marker: Marker): Mark {
   const { step, timeMs, term, server } = marker;

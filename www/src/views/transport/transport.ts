@@ -15,6 +15,8 @@ export interface TransportState {
   step: number;
   headStep: number;
   markers: readonly Marker[];
+  /** When entries were committed: as many times as can be told apart on the track. */
+  commitsMs: readonly number[];
   branches: readonly BranchView[];
   /** Only play, step and the scrubber. */
   compact: boolean;
@@ -30,7 +32,6 @@ const NEAR = 0.006;
 const GROWTH = 1.2;
 /** From where to where each kind of mark reaches, and its form. */
 const MARKS: readonly [MarkKind, (x: number) => string][] = [
-  ['commit', (x) => `M${x} 25v4`],
   ['fault', (x) => `M${x} 6v19`],
   ['election', (x) => `M${x} 9v13`],
   ['leader', (x) => `M${x} 5v17`],
@@ -42,7 +43,7 @@ export class TransportView extends View {
   #state: TransportState | null = null;
   /** Which part of the track the pointer is at. */
   #pointed: number | null = null;
-  /** What was found out about the markers, of which there are as many as commands. */
+  /** What was found out about the markers, of which there is one for each action. */
   #marked: Marked | null = null;
 
   update(state: TransportState): void {
@@ -77,7 +78,7 @@ export class TransportView extends View {
     );
   }
 
-  #scrubber({ timeMs, endTimeMs, markers }: TransportState): TemplateResult {
+  #scrubber({ timeMs, endTimeMs, markers, commitsMs }: TransportState): TemplateResult {
     const { t } = this;
     const end = Math.max(endTimeMs, timeMs, 1);
     const x = (time: number) => (Math.min(time, end) / end) * TRACK;
@@ -93,6 +94,7 @@ export class TransportView extends View {
               svg`<rect class="span term-${term % 8}" x=${x(fromMs)} y="12" width=${Math.max(0, x(toMs) - x(fromMs))} height="10"></rect>`,
           )}
           <rect class="played" x="0" y="22" width=${x(timeMs)} height="3"></rect>
+          ${commitsMs.length > 0 ? svg`<path class="mark commit" d=${commitsMs.map((ms) => `M${Math.round(2 * x(ms)) / 2} 25v4`).join('')}></path>` : nothing}
           ${MARKS.map(([kind, draw]) => (places[kind].length > 0 ? svg`<path class="mark ${kind}" d=${places[kind].map((place) => draw(moved(place))).join('')}></path>` : nothing))}
         </svg>
         <input type="range" class="seek" min="0" max=${end} step="any" .value=${String(timeMs)} aria-label=${t.scrubber}
