@@ -1,7 +1,8 @@
 import type { Label, Palette, Scene, Shape } from './shapes.js';
 
-/** Lines in one path. */
+/** Lines in one path. A dashed one is many. */
 const PATH_LINES = 64;
+const PATH_DASHED = 2;
 
 type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
@@ -43,11 +44,12 @@ function paintShape(context: Pen, shape: Shape, palette: Palette, font: string):
   switch (shape.kind) {
     case 'lines': {
       const { points } = shape;
+      const together = shape.dash ? PATH_DASHED : PATH_LINES;
       context.lineWidth = shape.width;
       context.strokeStyle = palette[shape.stroke];
       for (let i = 0; i < points.length; i += 4) {
         // One path of thousands of lines that cross each other takes far longer than many short ones.
-        if (i > 0 && i % (PATH_LINES * 4) === 0) {
+        if (i > 0 && i % (together * 4) === 0) {
           context.stroke();
           context.beginPath();
         }

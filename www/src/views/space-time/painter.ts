@@ -1,11 +1,13 @@
 import { startWorker } from '../../trusted.js';
 import { type Painting, paint, sizeOf } from './paint.js';
-import type { Palette, Scene, Shape } from './shapes.js';
+import type { Lines, Palette, Scene, Shape } from './shapes.js';
 
 /** A scene with more lines and figures than these is left to a worker. */
 const MOST_STROKES = 500;
 /** Letters with an outline are painted as figures. */
 const HALO_STROKES = 5;
+/** So many dashes take as long as a line. */
+const DASHES = 5;
 /** More dots than that for each pixel nobody can see. */
 const MAX_RATIO = 3;
 
@@ -97,7 +99,17 @@ export class Painter {
 }
 
 function strokesOf(shape: Shape): number {
-  if (shape.kind === 'lines') return shape.points.length / 4;
+  if (shape.kind === 'lines') return shape.points.length / 4 + dashesOf(shape) / DASHES;
   if (shape.kind === 'label' && shape.halo) return HALO_STROKES;
   return shape.kind === 'polygons' ? shape.figures.length : 1;
+}
+
+function dashesOf({ points, dash }: Lines): number {
+  if (!dash) return 0;
+  let length = 0;
+  for (let i = 0; i < points.length; i += 4) {
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = points.slice(i, i + 4);
+    length += Math.hypot(x2 - x1, y2 - y1);
+  }
+  return length / dash.reduce((period, part) => period + part);
 }

@@ -1,7 +1,8 @@
 // Goal: the events of the current branch come bit by bit, none twice, none missing, and going back forgets nothing.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Cluster } from '../../engine.js';
+import { History } from './history.js';
 import { Trail } from './trail.js';
 
 function position(cluster: Cluster) {
@@ -39,6 +40,23 @@ test('who goes back still sees what came of it; who acts there starts from what 
   expect(trail.history.events).toEqual(cluster.events({ limit: 100_000 }));
   expect(trail.history.events.length).toBeLessThan(all);
   cluster.switchBranch(0);
+  followAll(trail, cluster);
+  expect(trail.history.events).toEqual(cluster.events({ limit: 100_000 }));
+});
+
+test('a branch that is left again before its beginning was taken over shows nothing of the other', async () => {
+  const cluster = await Cluster.create({ servers: 3, seed: 1, load: { requestsPerSecond: 100 } });
+  cluster.advance(3_000);
+  const trail = new Trail();
+  followAll(trail, cluster);
+  const added = vi.spyOn(History.prototype, 'add');
+  cluster.stepBack(200);
+  cluster.crash(1);
+  expect(trail.follow(cluster, position(cluster))).toBe(true);
+  expect(added.mock.calls.length, 'a part at a time').toBeLessThan(cluster.frame().header.events / 2);
+  added.mockRestore();
+  cluster.advance(100);
+  cluster.fork();
   followAll(trail, cluster);
   expect(trail.history.events).toEqual(cluster.events({ limit: 100_000 }));
 });

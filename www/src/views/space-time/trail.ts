@@ -9,6 +9,9 @@ export const KEPT_EVENTS = 12_000;
 /** Events that are fetched at once: a fraction of a frame's time. */
 const CHUNK = 400;
 
+/** Events that move into another history at once, which takes about as long. */
+const MOVED = 2_000;
+
 /** Where events come from. */
 export interface EventSource {
   events(options: { since: number; limit: number }): EventView[];
@@ -31,6 +34,7 @@ export class Trail {
   history = new History(0);
   #source: EventSource | null = null;
   #branch = -1;
+  #heir: Heir | null = null;
 
   /** Takes in some events that are new. `true`: there are more. */
   follow(source: EventSource, position: Position): boolean {
@@ -39,10 +43,12 @@ export class Trail {
     else if (branch && branch.id !== this.#branch) this.#turn(branch, position);
     this.#source = source;
     this.#branch = branch?.id ?? -1;
+    if (this.#heir) return this.#handOver(this.#heir);
     const { firstId, events } = this.history;
     const isFarAway = count < firstId || count - firstId - events.length > KEPT_EVENTS;
     if (isFarAway) this.#begin(position);
     else if (events.length > MOST_EVENTS) this.#forget(events.length - KEPT_EVENTS);
+    if (this.#heir) return true;
     const since = this.history.firstId + this.history.events.length;
     if (since >= count) return false;
     const limit = Math.min(CHUNK, count - since);
@@ -53,26 +59,36 @@ export class Trail {
   /** A branch that leaves the one that is known shares its beginning. */
   #turn({ parent, forkStep }: BranchView, position: Position): void {
     const { events, firstId, servers } = this.history;
-    const isShared = parent === this.#branch && firstId <= position.count;
+    const isShared = !this.#heir && parent === this.#branch && firstId <= position.count;
     const shared = isShared ? events.filter(({ step }) => step <= forkStep) : [];
     if (shared.length === 0) this.#begin(position);
-    else this.#show(new History(servers, firstId, this.history.standingAt(0)), shared);
+    else this.#heir = { history: new History(servers, firstId, this.history.standingAt(0)), events: shared };
   }
 
   /** Begins with the latest part of a run that is new. */
   #begin({ count, servers, markers }: Position): void {
     const firstId = count > KEPT_EVENTS ? count - KEPT_EVENTS : 0;
-    this.#show(new History(servers, firstId, firstId > 0 ? Standing.from(markers, firstId, servers) : undefined), []);
+    this.history = new History(servers, firstId, firstId > 0 ? Standing.from(markers, firstId, servers) : undefined);
+    this.#heir = null;
   }
 
   /** Goes on without the first events. */
   #forget(many: number): void {
     const { events, firstId, servers } = this.history;
-    this.#show(new History(servers, firstId + many, this.history.standingAt(many)), events.slice(many));
+    const history = new History(servers, firstId + many, this.history.standingAt(many));
+    this.#heir = { history, events: events.slice(many) };
   }
 
-  #show(history: History, events: readonly EventView[]): void {
-    this.history = history;
-    for (const event of events) history.add(event);
+  #handOver({ history, events }: Heir): true {
+    const moved = history.events.length;
+    for (const event of events.slice(moved, moved + MOVED)) history.add(event);
+    if (history.events.length === events.length) [this.history, this.#heir] = [history, null];
+    return true;
   }
+}
+
+/** The history that takes the place of the present one, as soon as it has been given these events of it. */
+interface Heir {
+  history: History;
+  events: readonly EventView[];
 }
