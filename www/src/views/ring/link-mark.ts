@@ -103,19 +103,21 @@ function namesOf(state: WayState): string[] {
   return (['cut', 'held', 'flapping', 'slow', 'lossy'] as const).filter((name) => state[name]);
 }
 
-/** The link between two servers: a thin line; where its two directions differ, one line for each. */
+/** The link between two servers: a line, or one for each direction where they differ. A plain one is left to `Mesh`. */
 export class LinkMark {
   readonly element = svg('g', { part: 'link', tabindex: -1, role: 'button' });
   readonly #target = svg('path', { class: 'target' });
   readonly #words: Element;
-  readonly #there: Way;
-  /** Most links never need it. */
+  /** Most links never need them. */
+  #there: Way | undefined;
   #back: Way | undefined;
   readonly #at = new Attributes(this.element);
   readonly a: number;
   readonly b: number;
   #from: Point = { x: 0, y: 0 };
   #to: Point = { x: 0, y: 0 };
+  /** Its line, as long as nothing is to be said of it; otherwise empty. */
+  plainPath = '';
   #shown = '';
   #faults = 0;
   #links: LinkQualities | null = null;
@@ -127,7 +129,6 @@ export class LinkMark {
     this.element.dataset.link = `${a} ${b}`;
     this.element.append(this.#target);
     this.#words = words;
-    this.#there = new Way(this.element, words);
   }
 
   place(geometry: RingGeometry): void {
@@ -153,14 +154,19 @@ export class LinkMark {
     this.#shown = key;
     const states = [wayState(frame, links, a, b), wayState(frame, links, b, a)] as const;
     const alike = JSON.stringify(states[0]) === JSON.stringify(states[1]);
-    this.#there.show(states[0], this.#from, this.#to, alike, selected, t);
+    const whole = alike && JSON.stringify(states[0]) === JSON.stringify(USUAL);
+    this.plainPath = whole && !selected ? linkPath(this.#from, this.#to, 0, false) : '';
+    if (this.plainPath) this.#there?.hide();
+    else {
+      this.#there ??= new Way(this.element, this.#words);
+      this.#there.show(states[0], this.#from, this.#to, alike, selected, t);
+    }
     if (alike) this.#back?.hide();
     else {
       this.#back ??= new Way(this.element, this.#words);
       this.#back.show(states[1], this.#to, this.#from, false, selected, t);
     }
     const cut = states[0].cut && states[1].cut ? 'cut' : states[0].cut ? 'cut-there' : states[1].cut ? 'cut-back' : '';
-    const whole = alike && JSON.stringify(states[0]) === JSON.stringify(USUAL);
     this.#at.set('class', `link ${whole ? 'whole' : 'special'} ${cut}${selected ? ' selected' : ''}`);
     this.#at.set('aria-label', t.cluster.linkLabel(a, b, ...states));
     this.#at.set('aria-pressed', String(selected));

@@ -6,6 +6,7 @@ import { CROWD, type RingGeometry, ringGeometry } from './geometry.js';
 import { Gestures } from './gestures.js';
 import { LinkMark } from './link-mark.js';
 import { LossMark } from './loss-mark.js';
+import { Mesh } from './mesh.js';
 import { QuorumMarks } from './quorum-marks.js';
 import { knowsMembers, Ribbon } from './ribbon.js';
 import { type Membership, ServerMark } from './server-mark.js';
@@ -18,7 +19,7 @@ const TIGHT_SERVERS = 7;
 /** From so many servers on a narrow ring is taller. */
 const MANY = 6;
 /** So many messages are a great part of all elements. */
-const DENSE = 100;
+const DENSE = 40;
 /** Links that change in one picture; 25 servers have 300. */
 const NEXT_LINKS = 75;
 
@@ -56,6 +57,7 @@ export class RingView extends View {
   readonly #linkWords = svg('g', { 'aria-hidden': 'true' });
   readonly #losses = svg('g', { class: 'losses', 'aria-hidden': 'true' });
   readonly #ribbon = new Ribbon();
+  readonly #mesh = new Mesh();
   readonly #quorums = new QuorumMarks();
   readonly #gestures: Gestures;
   readonly #traffic: Traffic;
@@ -80,8 +82,8 @@ export class RingView extends View {
       parted: (group) => this.#part(group),
       joined: (from, to) => this.emit('editLink', { a: from, b: to }),
     });
-    this.#svg.append(this.#ribbon.element, this.#quorums.element, this.#links, this.#servers, this.#labels);
-    this.#svg.append(this.#linkWords, this.#losses, this.#traffic.element, this.#gestures.element);
+    this.#svg.append(this.#ribbon.element, this.#quorums.element, this.#mesh.element, this.#links, this.#servers);
+    this.#svg.append(this.#labels, this.#linkWords, this.#losses, this.#traffic.element, this.#gestures.element);
     this.root.append(this.#svg);
     this.#resize = new ResizeObserver(() => this.#layOut() && this.#state && this.update(this.#state));
     this.#resize.observe(this.root);
@@ -149,9 +151,10 @@ export class RingView extends View {
     for (const link of this.#linkMarks) {
       const selected = selection?.kind === 'link' && selection.a === link.a && selection.b === link.b;
       keep(link.element, this.#links, true);
-      if (link.update(frame, facts.links, selected, this.t) && --left === 0) return false;
+      if (link.update(frame, facts.links, selected, this.t) && --left === 0) break;
     }
-    return true;
+    if (left < NEXT_LINKS) this.#mesh.update(this.#linkMarks);
+    return left > 0;
   }
 
   #updateLosses({ frame, losses }: RingState): void {
