@@ -54,6 +54,7 @@ export class AuthorPane {
   #undone: Moment | null = null;
   /** What was changed last: typing on in the same field is one change. */
   #lastChange = '';
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(host: PanelHost, words: AuthorWords, desk: Desk, hooks: PaneHooks & { onChange: () => void }) {
     this.#host = host;
@@ -92,6 +93,7 @@ export class AuthorPane {
   }
 
   dispose(): void {
+    clearTimeout(this.#timer);
     this.#stage.dispose();
   }
 
@@ -292,10 +294,16 @@ export class AuthorPane {
     const { isRecording, draft, past } = this.#desk;
     const { header } = cluster.frame();
     this.#markTab(isRecording);
+    const showsRun = isRecording || !draft;
+    clearTimeout(this.#timer);
+    if (showsRun && !this.#recorder.catchUp(cluster)) {
+      this.#timer = setTimeout(this.#hooks.onChange);
+      return;
+    }
     this.#view.update({
       nowMs: header.timeMs,
       isRecording,
-      recorded: isRecording || !draft ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
+      recorded: showsRun ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
       draft: draft && this.#drawn(draft),
       claims: (isRecording || draft) && !this.#isPlaying ? claimsNow(cluster) : [],
       canUndo: past.length > 0 || this.#stage.isAhead,

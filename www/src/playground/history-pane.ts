@@ -48,7 +48,8 @@ export class HistoryPane implements Resumable {
   }
 
   update(cluster: Cluster, markers: readonly Marker[], playing: boolean): void {
-    if (cluster !== this.#cluster) {
+    const isNew = cluster !== this.#cluster;
+    if (isNew) {
       this.#cluster = cluster;
       this.#wasJudged = false;
       this.#judging.cancel();
@@ -61,9 +62,14 @@ export class HistoryPane implements Resumable {
     const { operations, ticks, complete } = (!playing && this.#feed.peek(cluster)) || this.#feed.read(cluster);
     const { timeMs, endTimeMs } = cluster.frame().header;
     const judgement = this.#judging.of(cluster);
-    this.#view.update({ operations, isPartial: !complete, ticks, markers, timeMs, endTimeMs, playing, judgement });
     clearTimeout(this.#timer);
     this.#isBehind = !complete && !playing;
+    // The first part of a long history and the first picture each take their time.
+    if (isNew && !complete) {
+      this.#timer = setTimeout(this.#onChange);
+      return;
+    }
+    this.#view.update({ operations, isPartial: !complete, ticks, markers, timeMs, endTimeMs, playing, judgement });
     if (this.#isBehind) this.#timer = setTimeout(() => this.#readOn(cluster, PARTS_UNSEEN));
   }
 

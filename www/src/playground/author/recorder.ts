@@ -6,6 +6,9 @@ import type { Desk } from './desk.js';
 import type { Said } from './draft.js';
 import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Saved, type Take } from './take.js';
 
+/** Actions that are read at a time. */
+const PORTION = 2_000;
+
 /** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
 export class Recorder {
   readonly #desk: Desk;
@@ -19,6 +22,12 @@ export class Recorder {
   /** What follows from `end` was taken back. */
   take(cluster: Cluster, end: Moment | null = null): Take {
     return { saved: cluster.pack(), marks: this.#desk.marksOf(cluster), end };
+  }
+
+  /** Reads a portion of what has been done. Returns whether that was little, and so all of it. */
+  catchUp(cluster: Cluster): boolean {
+    const known = cluster === this.#of ? countOf(this.#saved) : 0;
+    return countOf(this.#read(cluster, PORTION)) - known < PORTION;
   }
 
   look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
@@ -55,12 +64,14 @@ export class Recorder {
     return inOrder(deedsOf(saved), marksOf(saved, this.#desk.marksOf(cluster)));
   }
 
-  #read(cluster: Cluster): Saved {
-    this.#saved = read(cluster, cluster === this.#of ? this.#saved : undefined);
+  #read(cluster: Cluster, most?: number): Saved {
+    this.#saved = read(cluster, cluster === this.#of ? this.#saved : undefined, most);
     this.#of = cluster;
     return this.#saved;
   }
 }
+
+const countOf = (saved?: Saved): number => saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
 
 function told(one: Deed | Mark): ScriptStep {
   if ('do' in one) return { do: one.do };

@@ -46,11 +46,12 @@ export function isTooLong(cluster: Cluster): boolean {
   });
 }
 
-/** A run as far as a script can tell it. What is `known` of the same run is not fetched again. */
-export function read(cluster: Cluster, known?: Saved): Saved {
+/** A run as far as a script can tell it. What is `known` of the same run is not fetched again; of the rest, `most` actions of a branch. */
+export function read(cluster: Cluster, known?: Saved, most = MAX_LINES): Saved {
   const branches = cluster.branches().map(({ id, parent, forkStep }) => {
     const before = known?.branches[id]?.actions ?? [];
-    return { parent, forkStep, actions: before.concat(cluster.actions(id, before.length, MAX_LINES - before.length)) };
+    const fresh = cluster.actions(id, before.length, Math.min(most, MAX_LINES - before.length));
+    return { parent, forkStep, actions: before.concat(fresh) };
   });
   return { scenario: cluster.experiment, branches, current: cluster.frame().header.branch };
 }
