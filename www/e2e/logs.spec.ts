@@ -278,6 +278,22 @@ test('the table says how large it is and where each cell stands', async () => {
   expect(await element.locator('.log-cell[tabindex="0"]').count()).toBe(1);
 });
 
+test('on a narrow page the table is in view wherever the scrollbar stands, and a page that is turned keeps its place', async () => {
+  await openLong({ viewport: { width: 1280, height: 800 } });
+  const last = await lastIndex();
+  await page.setViewportSize({ width: 360, height: 800 });
+  const scroller = element.locator('.log-scroller.upright');
+  await expect.poll(() => scroller.evaluate((node) => node.scrollTop)).toBeGreaterThan(0);
+  expect(await scroller.locator('tbody .index').allTextContents()).toContain(String(last));
+  for (const part of [0, 0.5, 1]) {
+    const offset = await scroller.evaluate((node, part) => {
+      node.scrollTop = part * node.scrollHeight;
+      return (node.querySelector('table')?.getBoundingClientRect().top ?? NaN) - node.getBoundingClientRect().top;
+    }, part);
+    expect(Math.abs(offset), `at ${part}`).toBeLessThan(20);
+  }
+});
+
 for (const width of [360, 1280]) {
   test(`axe finds no fault in logs with conflicts, ${width} px`, async () => {
     await openFigure7({ viewport: { width, height: 800 } });

@@ -7,14 +7,14 @@
 export interface Axis {
   first: number;
   last: number;
-  /** How many indexes capacity into the window. */
+  /** How many indexes fit into the window. */
   visible: number;
 }
 
 /** Browsers lay out no box wider than 17 million pixels (Firefox) or 33 million; beyond this an index has less than its size. */
 export const MAX_TRAVEL_PX = 8_000_000;
 
-/** How many cells capacity. */
+/** How many cells fit. */
 export function capacity(sizePx: number, headPx: number, cellPx: number): number {
   return Math.max(1, Math.floor((sizePx - headPx) / cellPx));
 }

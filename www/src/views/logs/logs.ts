@@ -8,9 +8,12 @@ import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } fro
 const UPRIGHT_BELOW_PX = 480;
 /** As in logs.css. */
 const HEAD_PX = 150;
+const LONG_HEAD_PX = 174;
 const CELL_WIDTH_PX = 47;
 const CELL_HEIGHT_PX = 49;
 const UPRIGHT_VISIBLE = 6;
+/** From this index on, the numbers beside a server need the long head. */
+const LONG_FROM = 9_999;
 /** No more servers than these are in the window, not even in part. */
 const SERVERS_IN_SIGHT = 12;
 /** The first time, the logs come in so many parts. */
@@ -53,7 +56,9 @@ export class LogsView extends View {
     this.#resize = new ResizeObserver(([entry]) => {
       const width = Math.floor(entry?.contentRect.width ?? 0);
       if (width === this.#width) return;
+      const wasUpright = this.#upright;
       this.#width = width;
+      if (wasUpright !== this.#upright) this.#turn();
       this.#onMove();
     });
     this.#resize.observe(this.root);
@@ -71,7 +76,8 @@ export class LogsView extends View {
   place({ first, last }: { first: number; last: number }): { first: number; count: number } | null {
     if (this.#width === 0) this.#width = this.root.clientWidth;
     if (this.#width === 0) return null;
-    const visible = this.#upright ? UPRIGHT_VISIBLE : capacity(this.#width, HEAD_PX, CELL_WIDTH_PX);
+    const headPx = last < LONG_FROM ? HEAD_PX : LONG_HEAD_PX;
+    const visible = this.#upright ? UPRIGHT_VISIBLE : capacity(this.#width, headPx, CELL_WIDTH_PX);
     this.#axis = { first, last, visible };
     this.#first = this.#follow ? lastFirst(this.#axis) : clampFirst(this.#axis, this.#first);
     // What the keyboard is at does not run away.
@@ -162,7 +168,7 @@ export class LogsView extends View {
     render(
       html`
         ${this.#isWhole ? this.#jumps(state) : nothing}
-        <div class="log-scroller ${this.#upright ? 'upright' : 'level'}" @scroll=${this.#onScroll}>
+        <div class="log-scroller ${this.#upright ? 'upright' : 'level'}${this.#axis.last < LONG_FROM ? '' : ' long-numbers'}" @scroll=${this.#onScroll}>
           <div class="log-extent">
             ${this.#spacer(travel)}
             <div class="log-stage" @pointermove=${this.#onPointer} @pointerleave=${this.#onPointer} @focusin=${this.#onFocus} @keydown=${this.#onKey} @click=${this.#onClick}>
@@ -258,6 +264,12 @@ export class LogsView extends View {
     }
     this.#onMove();
   };
+
+  /** The two scrollbars change their meanings: where they stood is not the reader's wish. */
+  #turn(): void {
+    this.#scroll = this.#across = 0;
+    this.root.querySelector('.log-scroller')?.scrollTo(0, 0);
+  }
 
   #placeScrollbar(): void {
     const scroller = this.root.querySelector('.log-scroller');
