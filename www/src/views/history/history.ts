@@ -55,8 +55,6 @@ const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
 const LEVELS = 6;
-/** To place so many is enough for once: they are drawn with the next picture. */
-const MANY_POINTS = 20_000;
 
 /** Whom the view asks about what has been. */
 export interface Past {
@@ -89,6 +87,7 @@ export class HistoryView extends WideView {
   /** The first error was looked for, and there is none. */
   #isFlawless = false;
   #points = new Points();
+  #placing: Generator<void, Points> | null = null;
   /** The judges were done before all operations had come. */
   #lacksPoints = false;
   #drag: { x: number; span: Span; moved: boolean } | null = null;
@@ -101,6 +100,11 @@ export class HistoryView extends WideView {
     adopt(this.root, css);
     this.root.addEventListener('keydown', (event) => this.#onKey(event));
     this.root.addEventListener('focusin', (event) => this.#onFocus(event));
+  }
+
+  override dispose(): void {
+    this.#placing = null;
+    super.dispose();
   }
 
   /** More is known of the past. */
@@ -138,13 +142,11 @@ export class HistoryView extends WideView {
       this.#marks = worldMarks(state.markers);
     }
     const report = state.judgement.status === 'judged' ? state.judgement.report : null;
-    const points = this.#points;
     if (report !== this.#report) this.#meet(report);
     else if (this.#lacksPoints && !state.isPartial) this.#show(this.#level);
     if (!this.#chosen) this.#span = this.#firstLook(state);
     if (this.#following) this.#keepInView(state);
-    if (this.#points !== points && this.#points.size > MANY_POINTS) this.redraw();
-    else this.#render(state);
+    this.#render(state);
   }
 
   /** New verdicts: the order of the strongest level is shown, and what contradicts it. */
@@ -158,7 +160,21 @@ export class HistoryView extends WideView {
     this.#level = level;
     this.#lacksPoints = this.#state?.isPartial ?? false;
     const rung = this.#report?.levels.find((one) => one.level === level);
-    this.#points = rung ? pointsOf(this.#operations ?? [], rung) : new Points();
+    this.#points = new Points();
+    this.#placing = rung ? pointsOf(this.#operations ?? [], rung) : null;
+    if (this.#placing) this.#place(this.#placing);
+  }
+
+  /** The points of a long history are found a portion at a time, and drawn when they are all there. */
+  #place(placing: Generator<void, Points>): void {
+    const next = placing.next();
+    if (next.done) [this.#points, this.#placing] = [next.value, null];
+    else
+      setTimeout(() => {
+        if (placing !== this.#placing) return;
+        this.#place(placing);
+        if (!this.#placing) this.draw();
+      });
   }
 
   #firstLook({ operations, endTimeMs, timeMs }: HistoryState): Span {
@@ -214,8 +230,9 @@ export class HistoryView extends WideView {
     );
   }
 
-  /** What is drawn in a figure; `undefined` if no client has asked for anything. */
+  /** What is drawn in a figure; `undefined` if no client has asked for anything, `null` if it is not all there yet. */
   figure(): Element | null | undefined {
+    if (this.#placing) return null;
     return this.#state && (this.root.querySelector('.chart') ?? undefined);
   }
 

@@ -63,6 +63,19 @@ test('the whole of a long history is drawn as few clumps, which count every oper
   expect(clumps.reduce((sum, { troubled }) => sum + troubled, 0)).toBe(1);
 });
 
+test('a clump is made without a look at each operation in it', () => {
+  // So many at once that most of them share the last row.
+  const many = Array.from({ length: 10_000 }, (_, i) => operation(i, 'a', i * 10, i * 10 + 200 + (i % 7) * 20));
+  const shared = lay(many)[0]?.rows.at(-1) ?? [];
+  const seen = new Set<unknown>();
+  const row = new Proxy(shared, { get: (row, at) => seen.add(at) && Reflect.get(row, at) });
+  const clumps = draw(row, { fromMs: 0, toMs: 100_000 }, 500, NONE) as Clump[];
+  expect(seen.size).toBeLessThan(2_000);
+  const left = [...shared];
+  for (const { count, toMs } of clumps) expect(toMs).toBe(Math.max(...left.splice(0, count).map(({ endMs }) => endMs)));
+  expect(left).toEqual([]);
+});
+
 test('the chosen operation is never part of a clump', () => {
   const many = Array.from({ length: 1_000 }, (_, i) => operation(i, 'a', i * 10, i * 10 + 8));
   const [row] = lay(many)[0]?.rows ?? [];

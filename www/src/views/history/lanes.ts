@@ -9,11 +9,16 @@ export interface Placed {
   row: number;
   /** When the client stopped to wait; infinite while it waits. */
   endMs: number;
+  /** The latest end in its row, up to and with it. */
+  reachMs: number;
+  /** How many of its row, up to and with it, were not carried out, or nobody knows. */
+  troubled: number;
 }
 
 /** Finds operations by when they were called, and by when their client stopped to wait. */
 const byCall = bisector<Placed, number>(({ op }) => op.calledMs);
 export const byEnd = bisector<Placed, number>(({ endMs }) => endMs);
+const byReach = bisector<Placed, number>(({ reachMs }) => reachMs);
 
 /** What one client asked for. Each row is sorted by time. */
 export interface Lane {
@@ -52,7 +57,11 @@ export function lay(
     }
     const free = lane.rows.findIndex((row) => (row.at(-1)?.endMs ?? 0) <= op.calledMs);
     const row = free >= 0 ? free : Math.min(lane.rows.length, MAX_ROWS - 1);
-    const placed = { op, lane: lane.all[0]?.lane ?? 0, row, endMs: op.returnedMs ?? Number.POSITIVE_INFINITY };
+    const endMs = op.returnedMs ?? Number.POSITIVE_INFINITY;
+    const previous = lane.rows[row]?.at(-1);
+    const reachMs = Math.max(endMs, previous?.reachMs ?? 0);
+    const troubled = (previous?.troubled ?? 0) + Number(isTroubled(op));
+    const placed = { op, lane: lane.all[0]?.lane ?? 0, row, endMs, reachMs, troubled };
     if (!lane.rows[row]) lane.rows[row] = [];
     lane.rows[row].push(placed);
     lane.all.push(placed);
@@ -100,6 +109,7 @@ export function draw(row: readonly Placed[], span: Span, width: number, whole: R
   // No scale of d3: it may be asked a hundred thousand times.
   const x = (timeMs: number) => ((timeMs - span.fromMs) / (span.toMs - span.fromMs)) * width;
   const first = Math.max(0, byEnd.left(row, span.fromMs) - 1);
+  const barMs = (MIN_WIDTH / width) * (span.toMs - span.fromMs);
   const drawn: (Bar | Clump)[] = [];
   for (let at = first; at < row.length; at++) {
     const placed = row[at] as Placed;
@@ -119,13 +129,31 @@ export function draw(row: readonly Placed[], span: Span, width: number, whole: R
       last.x + last.width + GAP > left &&
       (last.kind === 'clump' || isSmall(last, whole))
     ) {
-      drawn[drawn.length - 1] = merge(last, placed, Math.max(left + MIN_WIDTH, right));
+      const clump = merge(last, placed, Math.max(left + MIN_WIDTH, right));
+      drawn[drawn.length - 1] = clump;
+      // Whatever ends under this one's bar belongs to the clump, too, and need not be looked at.
+      const upTo = lastBy(row, at, Math.min(span.toMs, placed.op.calledMs + barMs), whole);
+      if (upTo === at) continue;
+      const end = row[upTo] as Placed;
+      clump.count += upTo - at;
+      clump.troubled += end.troubled - placed.troubled;
+      clump.toMs = end.reachMs;
+      clump.width = x(end.op.calledMs) + MIN_WIDTH - clump.x;
+      at = upTo;
       continue;
     }
     const size = Math.max(MIN_WIDTH, right - left);
     drawn.push({ kind: 'bar', placed, x: left, width: size, tail: isOpen && edge > left + size ? edge : null });
   }
   return drawn;
+}
+
+/** The place of the last operation from `at` on that ends before a moment, with none of `whole` on the way. */
+function lastBy(row: readonly Placed[], at: number, timeMs: number, whole: ReadonlySet<number>): number {
+  const first = row[at] as Placed;
+  const last = byReach.left(row, timeMs, at + 1) - 1;
+  for (const id of whole) if (first.op.id < id && id <= (row[last] as Placed).op.id) return at;
+  return last;
 }
 
 function isSmall({ width, placed }: Bar, whole: ReadonlySet<number>): boolean {

@@ -2,6 +2,9 @@ import type { HistoryReport, OperationView } from '../../model.js';
 
 type LevelReport = HistoryReport['levels'][number];
 
+/** Operations that are looked at in one go. */
+const PORTION = 5_000;
+
 interface Order {
   key?: string | null | undefined;
   operations: readonly number[];
@@ -20,11 +23,12 @@ export interface Point {
  * One moment for each operation of an order, within its call and return and not before the one that precedes it. Between the
  * earliest and the latest possible one the middle is taken, so that points do not crowd at the calls.
  */
-function moments(operations: readonly OperationView[], order: readonly number[]): Float64Array {
+function* moments(operations: readonly OperationView[], order: readonly number[]): Generator<void, Float64Array> {
   const times = new Float64Array(order.length);
   for (let at = 0, earliest = 0; at < order.length; at++) {
     earliest = Math.max(earliest, operations[order[at] as number]?.calledMs ?? 0);
     times[at] = earliest;
+    if (at % PORTION === PORTION - 1) yield;
   }
   let latest = Number.POSITIVE_INFINITY;
   for (let at = order.length - 1; at >= 0; at--) {
@@ -32,30 +36,38 @@ function moments(operations: readonly OperationView[], order: readonly number[])
     // An operation without an answer may take effect at any later time; it is shown where its client waited for it.
     latest = Math.min(latest, Math.max(earliest, operations[order[at] as number]?.returnedMs ?? 0));
     times[at] = (earliest + latest) / 2;
+    if (at % PORTION === PORTION - 1) yield;
   }
   return times;
 }
 
 /** The points of some orders, by the ids of their operations. As columns of numbers: there may be a hundred thousand. */
 export class Points {
-  readonly size: number = 0;
+  size = 0;
   readonly #orders: { key: string | null; times: Float64Array }[] = [];
   /** For each operation its order and its place there, both from one on. */
   readonly #order: Uint32Array;
   readonly #number: Uint32Array;
 
-  constructor(operations: readonly OperationView[] = [], orders: readonly Order[] = []) {
-    this.#order = new Uint32Array(operations.length);
-    this.#number = new Uint32Array(operations.length);
+  /** None yet, of so many operations. */
+  constructor(operations = 0) {
+    this.#order = new Uint32Array(operations);
+    this.#number = new Uint32Array(operations);
+  }
+
+  /** Yields after each portion of a long history. */
+  static *of(operations: readonly OperationView[], orders: readonly Order[]): Generator<void, Points> {
+    const points = new Points(operations.length);
     for (const { key = null, operations: named } of orders) {
       const ids = named.filter((id) => id < operations.length);
-      const order = this.#orders.push({ key, times: moments(operations, ids) });
-      ids.forEach((id, at) => {
-        this.#order[id] = order;
-        this.#number[id] = at + 1;
-      });
-      this.size += ids.length;
+      const order = points.#orders.push({ key, times: yield* moments(operations, ids) });
+      for (const [at, id] of ids.entries()) {
+        points.#order[id] = order;
+        points.#number[id] = at + 1;
+        if (++points.size % PORTION === 0) yield;
+      }
     }
+    return points;
   }
 
   get(id: number): Point | undefined {
@@ -66,8 +78,11 @@ export class Points {
 }
 
 /** Where all operations took effect at a level: the order that explains them, or the longest legal one that there is. */
-export function pointsOf(operations: readonly OperationView[], { verdict, key, prefix, witness }: LevelReport): Points {
-  return new Points(operations, verdict === 'violated' ? [{ key, operations: prefix }] : witness);
+export function pointsOf(
+  operations: readonly OperationView[],
+  { verdict, key, prefix, witness }: LevelReport,
+): Generator<void, Points> {
+  return Points.of(operations, verdict === 'violated' ? [{ key, operations: prefix }] : witness);
 }
 
 /** The operations that the longest legal order has no place for; where there is no such order, all that contradict each other. */
