@@ -322,6 +322,20 @@ for (const [width, height] of [
   });
 }
 
+test('every link has one line, whether plain or not, and none stays behind in a smaller cluster', async () => {
+  await open('#servers=5&seed=1');
+  const lines = () =>
+    element
+      .locator('.mesh path, .link .line')
+      .evaluateAll((paths) => paths.flatMap((path) => path.getAttribute('d')?.match(/M/g) ?? []).length);
+  await expect.poll(lines).toBe(10);
+  await act((cluster) => void cluster.cut(1, 2));
+  await element.locator('.link.cut .line').waitFor({ state: 'attached' });
+  expect(await lines()).toBe(10);
+  await element.evaluate((node) => node.setAttribute('servers', '1'));
+  await expect.poll(lines).toBe(0);
+});
+
 test('no accessibility fault that axe can find, with everything on it', async () => {
   await open('#scenario=joint-consensus');
   await act((cluster) => {

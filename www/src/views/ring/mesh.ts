@@ -6,7 +6,7 @@ import { svg } from './svg.js';
  * each picture of it. One path for each server: lines of one path that cross each other take long to paint.
  */
 export class Mesh {
-  readonly element = svg('g', { class: 'mesh' });
+  readonly element = svg('g', { class: 'mesh', part: 'link' });
 
   update(links: readonly LinkMark[]): void {
     const fans = new Map<number, string>();

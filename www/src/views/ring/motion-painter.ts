@@ -9,6 +9,8 @@ import type { ServerMark } from './server-mark.js';
 
 /** Frames between two looks at the colours of the page, which the reader may change at any time. */
 const LOOK_EVERY = 8;
+/** Looks that are learnt for one frame. Messages differ by the number of their entries, and each look takes milliseconds. */
+const NEXT_FACES = 4;
 /** More dots than that for each pixel nobody can see. */
 const MAX_RATIO = 3;
 
@@ -26,6 +28,7 @@ export class MotionPainter {
   readonly #pictures = new Map<string, MarkPicture>();
   readonly #strokes = new Map<string, { look: StrokeLook; lines: number[]; arcs: number[] }>();
   readonly #tails = new Map<number, Tail>();
+  readonly #newFaces = new Set<string>();
   #images: ImageBitmap[] = [];
   #imagesSent = 0;
   #ratio = 1;
@@ -47,6 +50,13 @@ export class MotionPainter {
     root.append(easel.canvas);
     easel.canvas.setAttribute('class', 'motion');
     easel.canvas.setAttribute('aria-hidden', 'true');
+  }
+
+  /** Whether it can paint a message in the next frame. */
+  accepts({ face }: MessageMark): boolean {
+    if (this.#pictures.has(face)) return true;
+    if (this.#newFaces.size < NEXT_FACES) this.#newFaces.add(face);
+    return this.#newFaces.has(face);
   }
 
   paint(messages: readonly MessageMark[], servers: readonly ServerMark[], geometry: RingGeometry): void {
@@ -79,6 +89,7 @@ export class MotionPainter {
   /** Looks are of one size and one theme. */
   #prepare({ message }: RingGeometry): void {
     this.#isClear = false;
+    this.#newFaces.clear();
     this.#clearStrokes();
     if (this.#frames++ % LOOK_EVERY === 0) this.#colours = getComputedStyle(this.#easel.canvas).color;
     this.#ratio = Math.min(MAX_RATIO, devicePixelRatio);

@@ -175,6 +175,7 @@ export class RingView extends View {
     for (const layer of [this.#links, this.#linkWords, this.#servers]) layer.replaceChildren();
     this.#linkMarks.length = 0;
     this.#serverMarks.length = 0;
+    this.#mesh.update([]);
     for (let a = 1; a <= servers; a++) {
       for (let b = a + 1; b <= servers; b++) this.#linkMarks.push(new LinkMark(a, b, this.#linkWords));
       this.#serverMarks.push(new ServerMark(a));

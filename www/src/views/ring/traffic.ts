@@ -66,7 +66,7 @@ export class Traffic {
       mark.update(message, frame.header.timeMs, geometry, this.#t, { selected, cut, still });
       const isHeld = message.arrivesMs < 0;
       const isUsed = selected || mark.element === focused || this.#painter?.hand.isNear(mark.x, mark.y);
-      if (this.#painted === 0 || isHeld || isUsed) mark.draw();
+      if (this.#painted === 0 || isHeld || isUsed || !this.#painter?.accepts(mark)) mark.draw();
       else this.#flying.push(mark);
     }
     if (this.#painted > 0) this.#painter?.paint(this.#flying, servers, geometry);
