@@ -2,7 +2,7 @@ import type { Replaying, Simulation } from '../generated/glue.js';
 import { inSlices } from './slices.js';
 
 /** Steps, and letters of the text, between two looks at the clock. */
-const STEPS = 100;
+const STEPS = 20;
 export const LETTERS = 65_536;
 
 /** Reads a scenario, or runs a recording again; a long one in slices, between which the page can do other things. */

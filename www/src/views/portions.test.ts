@@ -14,6 +14,9 @@ test('new rows come in portions until all are there, and rows that are there sta
   draw();
   vi.runAllTimers();
   expect(drawn).toEqual(['89', '129', '12349', '123459']);
-  portions.take([6, 7, 8], (row) => row, true);
-  expect(vi.getTimerCount(), 'a list that moves is not drawn in between').toBe(0);
+  expect(
+    portions.take([6, 7, 8, 9], (row) => row, true),
+    'a list that moves has no gaps',
+  ).toEqual([6, 7]);
+  expect(vi.getTimerCount(), 'and is not drawn in between').toBe(0);
 });

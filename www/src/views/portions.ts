@@ -16,7 +16,10 @@ export class Portions {
   /** Which of the rows are drawn now. A list that `isMoving` is drawn again soon anyway, and mostly with other rows. */
   take<T>(rows: readonly T[], keyOf: (row: T) => number, isMoving = false): T[] {
     let left = this.#size;
-    const taken = rows.filter((row) => this.#shown.has(keyOf(row)) || left-- > 0);
+    const isTaken = rows.map((row) => this.#shown.has(keyOf(row)) || left-- > 0);
+    // Nothing would fill a gap there.
+    const end = isMoving ? isTaken.indexOf(false) : -1;
+    const taken = end < 0 ? rows.filter((_, at) => isTaken[at]) : rows.slice(0, end);
     this.#shown = new Set(taken.map(keyOf));
     if (taken.length < rows.length && !isMoving) this.#ask();
     return taken;

@@ -74,14 +74,17 @@ export class Axis {
     this.#stepU = new Float64Array(steps.length);
     this.eventU = new Float64Array(events.length);
     let [u, folded] = [0, 0];
-    for (const [i, step] of steps.entries()) {
+    // Not by `entries`, which makes a pair for each of ten thousand.
+    for (let i = 0; i < steps.length; i++) {
+      const step = steps[i] as Step;
       const at = this.#foldedTime(step.timeMs);
       const crowded = i > 0 && !this.#isInFold(step.timeMs);
       u = Math.max(u + at - folded, crowded ? u + STEP_U : u);
       folded = at;
       this.#stepU[i] = u;
     }
-    for (const [i, step] of steps.entries()) {
+    for (let i = 0; i < steps.length; i++) {
+      const step = steps[i] as Step;
       const next = steps[i + 1];
       const last = next ? next.first : events.length;
       const start = this.#stepU[i] as number;
@@ -127,7 +130,8 @@ export class Axis {
 
   /** The fold, open or closed, in which a place lies. */
   foldAt(u: number): Fold | undefined {
-    const fold = this.folds[byPlace.left(this.folds, u) - 1];
+    const after = byPlace.left(this.folds, u);
+    const fold = after > 0 ? this.folds[after - 1] : undefined;
     return fold && u < fold.toU ? fold : undefined;
   }
 
@@ -156,7 +160,9 @@ export class Axis {
   }
 
   #lastClosed(timeMs: number): Closed | undefined {
-    return this.#closed[byBeginning.left(this.#closed, timeMs) - 1];
+    const after = byBeginning.left(this.#closed, timeMs);
+    // To ask a list for what is before its beginning is slow, and most steps come before the first fold.
+    return after > 0 ? this.#closed[after - 1] : undefined;
   }
 
   #unfoldedTime(folded: number): number {

@@ -55,6 +55,7 @@ test('a branch that is left again before its beginning was taken over shows noth
   expect(trail.follow(cluster, position(cluster))).toBe(true);
   expect(added.mock.calls.length, 'a part at a time').toBeLessThan(cluster.frame().header.events / 2);
   added.mockRestore();
+  expect(trail.history.events.at(-1)?.step).toBeLessThan(cluster.frame().header.step);
   cluster.advance(100);
   cluster.fork();
   followAll(trail, cluster);

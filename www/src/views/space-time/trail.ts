@@ -43,7 +43,7 @@ export class Trail {
     else if (branch && branch.id !== this.#branch) this.#turn(branch, position);
     this.#source = source;
     this.#branch = branch?.id ?? -1;
-    if (this.#heir) return this.#handOver(this.#heir);
+    if (!this.#handOver()) return true;
     const { firstId, events } = this.history;
     const isFarAway = count < firstId || count - firstId - events.length > KEPT_EVENTS;
     if (isFarAway) this.#begin(position);
@@ -62,7 +62,11 @@ export class Trail {
     const isShared = !this.#heir && parent === this.#branch && firstId <= position.count;
     const shared = isShared ? events.filter(({ step }) => step <= forkStep) : [];
     if (shared.length === 0) this.#begin(position);
-    else this.#heir = { history: new History(servers, firstId, this.history.standingAt(0)), events: shared };
+    else if (shared.length < events.length) {
+      // What came of the other branch is not to be seen any longer.
+      this.history = new History(servers, firstId, this.history.standingAt(0));
+      this.#heir = { history: this.history, events: shared };
+    }
   }
 
   /** Begins with the latest part of a run that is new. */
@@ -79,15 +83,19 @@ export class Trail {
     this.#heir = { history, events: events.slice(many) };
   }
 
-  #handOver({ history, events }: Heir): true {
+  /** Gives an heir its next events. Returns whether none waits for more. */
+  #handOver(): boolean {
+    if (!this.#heir) return true;
+    const { history, events } = this.#heir;
     const moved = history.events.length;
     for (const event of events.slice(moved, moved + MOVED)) history.add(event);
-    if (history.events.length === events.length) [this.history, this.#heir] = [history, null];
+    if (history.events.length < events.length) return false;
+    [this.history, this.#heir] = [history, null];
     return true;
   }
 }
 
-/** The history that takes the place of the present one, as soon as it has been given these events of it. */
+/** A history that is still being given these events of the one before it. */
 interface Heir {
   history: History;
   events: readonly EventView[];
