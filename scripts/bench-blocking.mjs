@@ -41,6 +41,10 @@ const at = (selector, deed, value) => (page) =>
       target.focus();
       setTimeout(() => {
         if (deed === 'click') target.click();
+        if (deed === 'slide') {
+          target.value = value * target.max;
+          target.dispatchEvent(new Event('input'));
+        }
         if (deed !== 'choose') return;
         target.value = value;
         target.dispatchEvent(new Event('change'));
@@ -50,6 +54,7 @@ const at = (selector, deed, value) => (page) =>
   );
 const click = (selector) => at(selector, 'click');
 const choose = (selector, value) => at(selector, 'choose', value);
+const scrub = (part) => at('.seek', 'slide', part);
 const button = (name) => click(`[data-do="${name}"]`);
 const tab = (name) => click(`[data-panel="${name}"]`);
 const key = (name) => (page) => at('[data-server]', 'focus')(page).then(() => page.keyboard.press(name));
@@ -97,6 +102,7 @@ const WORK = {
   'diagram: playing, the whole run': [tab('diagram'), wait, ...PLAY, button('fit'), ...PLAY],
   'clients: judging, playing': [tab('history'), wait, button('judge'), wait, button('zoom-all'), ...PLAY],
   'metrics: tables, playing': [tab('metrics'), wait, button('as-table'), button('as-plots'), ...PLAY],
+  'scrubbing to and fro': [tab('inspect'), ...[0.9, 0.31, 0.77, 0.12, 0.58, 0.97, 0.44, 1].map(scrub)],
   'seeking, forking, undoing': [tab('inspect'), ...['Home', 'End', ',', 'y', 'c', 'Control+z', 'Control+y'].map(key)],
   'comparing branches': [tab('branches'), choose('[name="compare"]', 0), choose('.transport select', 0)],
   'link, recording, trace': [tab('share'), button('save-recording'), click('[data-export="trace-json"]'), wait, wait],
@@ -137,6 +143,7 @@ measure(async (browser, url) => {
     }
     console.log(`\n${title}\n${HEAD}`);
     for (const [what, rounds] of held) console.log(rowOf(what, rounds));
+    console.log(rowOf('**all of it**', [...held.values()].flat()));
   }
 });
 

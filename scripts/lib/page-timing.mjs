@@ -93,7 +93,8 @@ export async function arrive(page, go) {
 
 /**
  * Does something and returns what held the page up: how long the longest task took the main thread a processor, and the tasks that were
- * longer than 50 ms by the clock, which also runs while other programs have the processor.
+ * longer than 50 ms by the clock, which also runs while other programs have the processor. Each of those with its cause: the
+ * page's own work, a full garbage collection, or waiting for a processor or another process.
  */
 export async function holding(browser, page, act) {
   // In the first category a task includes the promises that are settled at its end; the second has the collections.
@@ -105,12 +106,18 @@ export async function holding(browser, page, act) {
   const [tasks, collections] = [named('RunTask'), named('MajorGC')];
   const within = (task) =>
     collections.filter(({ pid, ts }) => pid === task.pid && ts >= task.ts && ts < task.ts + task.dur);
-  const most = (values) => Math.max(0, ...values) / 1_000;
+  const without = (task, time) => within(task).reduce((left, part) => left - part[time], task[time]) / 1_000;
+  const causeOf = (task) => {
+    if (without(task, 'tdur') > LIMIT_MS) return 'own work';
+    return without(task, 'dur') > LIMIT_MS ? 'waiting' : 'full GC';
+  };
   return {
-    cpu: most(tasks.map(({ tdur }) => tdur)),
-    own: most(tasks.map((task) => within(task).reduce((left, { tdur }) => left - tdur, task.tdur))),
+    cpu: Math.max(0, ...tasks.map(({ tdur }) => tdur / 1_000)),
+    own: Math.max(0, ...tasks.map((task) => without(task, 'tdur'))),
     // From the trace: a page is not told of all its long tasks.
-    long: tasks.map(({ dur }) => dur / 1_000).filter((duration) => duration > LIMIT_MS),
+    long: tasks
+      .filter(({ dur }) => dur / 1_000 > LIMIT_MS)
+      .map((task) => ({ durationMs: task.dur / 1_000, cause: causeOf(task) })),
   };
 }
 
@@ -123,13 +130,18 @@ export function mainThreads(traceEvents) {
 }
 
 export const HEAD =
-  '\n| longest task | CPU, median, ms | CPU, worst | without full GC | over 50 ms by the clock | at worst |\n|---|---|---|---|---|---|';
+  '\n| longest task | CPU, median, ms | CPU, worst | without full GC | over 50 ms by the clock | at worst | by cause |\n|---|---|---|---|---|---|---|';
 
 export function rowOf(what, held) {
   const cpu = held.map((one) => one.cpu);
   const times = held.filter(({ long }) => long.length > 0).length;
-  const worst = times > 0 ? `${Math.round(Math.max(...held.flatMap(({ long }) => long)))} ms` : '';
-  return `| ${what} | ${ms(quantile(cpu, 0.5))} | ${ms(Math.max(...cpu))} | ${ms(Math.max(...held.map(({ own }) => own)))} | ${times} of ${held.length} | ${worst} |`;
+  const long = held.flatMap((one) => one.long);
+  const worst = times > 0 ? `${Math.round(Math.max(...long.map(({ durationMs }) => durationMs)))} ms` : '';
+  const causes = long.map(({ cause }) => cause);
+  const counted = [...new Set(causes)]
+    .sort()
+    .map((cause) => `${cause} ${causes.filter((one) => one === cause).length}`);
+  return `| ${what} | ${ms(quantile(cpu, 0.5))} | ${ms(Math.max(...cpu))} | ${ms(Math.max(...held.map(({ own }) => own)))} | ${times} of ${held.length} | ${worst} | ${counted.join(', ')} |`;
 }
 
 /** A page with a paused run, to whose leader so many `entries` were proposed, and in which at least so many `events` have happened. */
