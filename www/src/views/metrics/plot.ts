@@ -9,6 +9,9 @@ export const PLOT = { left: 46, right: 20, top: 8, bottom: 20, height: 132 };
 /** Times on the axis stand about so far apart, in pixels. */
 const TIMES_APART = 110;
 
+/** Of more lines than these the dashes cannot be told apart, and a drawing for each would cost every picture of the page. */
+const MOST_SWATCHES = 12;
+
 /** What all plots of a panel share. */
 export interface Grid {
   width: number;
@@ -52,13 +55,17 @@ export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult 
       </svg>
       <ul class="plot-legend">
         ${chart.lines.map(
-          (
-            line,
-            i,
-          ) => html`<li><svg width="20" height="8" aria-hidden="true">${svg`<path class="line line-${i % DASHES.length}" stroke-dasharray=${(DASHES[i % DASHES.length] ?? []).join(' ')} d="M1 4H19"></path>`}</svg>
+          (line, i) => html`<li>${swatch(i, chart.lines.length)}
             ${line.label} <b>${words.short(values[i] ?? null)}</b>${line.other ? html` <span class="quiet">(${words.short(otherAt(line, at))})</span>` : nothing}</li>`,
         )}
       </ul>
     </figure>
   `;
+}
+
+/** How one of so many lines looks. */
+function swatch(line: number, lines: number): TemplateResult {
+  const look = line % DASHES.length;
+  if (lines > MOST_SWATCHES) return html`<i class="line-swatch line-${look}"></i>`;
+  return html`<svg width="20" height="8" aria-hidden="true">${svg`<path class="line line-${look}" stroke-dasharray=${(DASHES[look] ?? []).join(' ')} d="M1 4H19"></path>`}</svg>`;
 }
