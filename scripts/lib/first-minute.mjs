@@ -90,16 +90,14 @@ function play(servers, seed, untilMs, frameMs) {
 
 /** What the panels show at first, and what is kept for a reload. */
 function look(simulation, events) {
-  for (const panel of ['messages', 'violations', 'expectations', 'scenario', 'rules', 'branches']) {
+  for (const panel of ['violations', 'expectations', 'scenario', 'rules', 'branches']) {
     simulation[panel]();
   }
   simulation.linesCarriedOut();
   simulation.markers(0, false, 1_000);
   simulation.events(Math.max(0, events - 100), 100);
-  simulation.history(0, 100);
   simulation.inspect(1);
   simulation.log(1, 1, 100);
   simulation.log(1, 2, 1);
-  simulation.stepAt(0);
   simulation.save();
 }
