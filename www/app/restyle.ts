@@ -1,17 +1,27 @@
 import { pause } from '../src/engine/pause.js';
 
+/** As in base.css. */
+const TURNS = ['logs-wait', 'ring-waits'];
+
 /**
  * Changes something after which a browser works out the style of every element anew. It does so at once, and not together with the
- * picture; a ring of thousands of elements has its turn a moment later.
+ * picture; logs and a ring of hundreds and thousands of elements have their turns a moment later.
  */
 export async function restyle(change: () => void): Promise<void> {
   const root = document.documentElement;
-  root.classList.add('restyling');
+  root.classList.add(...TURNS);
   change();
   root.getBoundingClientRect();
-  await pause();
-  root.classList.remove('restyling');
-  root.getBoundingClientRect();
+  await giveTurns();
+}
+
+async function giveTurns(): Promise<void> {
+  const root = document.documentElement;
+  for (const turn of TURNS) {
+    await pause();
+    root.classList.remove(turn);
+    root.getBoundingClientRect();
+  }
 }
 
 /**
@@ -23,13 +33,15 @@ export function restyleWithSystem(): void {
   const sheet = new CSSStyleSheet();
   const awaitOther = () =>
     sheet.replaceSync(`@media screen and (prefers-color-scheme: ${dark.matches ? 'light' : 'dark'}) {
-      raft-playground::part(dense):not(:focus-within) { content-visibility: hidden }
+      raft-playground::part(dense):not(:focus-within),
+      raft-playground::part(dense-logs):not(:focus-within) { content-visibility: hidden }
     }`);
   awaitOther();
   document.adoptedStyleSheets.push(sheet);
   dark.addEventListener('change', async () => {
     await pause();
+    document.documentElement.classList.add(...TURNS);
     awaitOther();
-    document.documentElement.getBoundingClientRect();
+    await giveTurns();
   });
 }

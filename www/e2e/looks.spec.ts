@@ -87,6 +87,22 @@ test('a crowded ring is there after each change of the theme of the system, and 
   expect(await server.evaluate((node) => node.matches(':focus'))).toBe(true);
 });
 
+test('long logs keep their room while they wait for another theme, and come back', async () => {
+  const { page } = await site.visit('#servers=9', { colorScheme: 'light', reducedMotion: 'reduce' });
+  const logs = (await ready(page)).locator('[part~="dense-logs"]');
+  await logs.locator('.log-legend').waitFor();
+  await drawn(page);
+  const [before, meanwhile, isShown] = await logs.evaluate((node) => {
+    const { height } = node.getBoundingClientRect();
+    const theme = document.querySelector('#theme') as HTMLSelectElement;
+    theme.value = 'dark';
+    theme.dispatchEvent(new Event('change'));
+    return [height, node.getBoundingClientRect().height, node.firstElementChild?.checkVisibility()];
+  });
+  expect([meanwhile, isShown]).toEqual([before, false]);
+  await expect.poll(() => logs.locator('table').evaluate((node) => node.checkVisibility())).toBe(true);
+});
+
 for (const width of [360, 1280]) {
   test(`everything stays in its place while an experiment tells its story, ${width} px`, async () => {
     const { page, problems } = await site.visit('#scenario=figure-8', { viewport: { width, height: 900 } });

@@ -16,6 +16,8 @@ const UPRIGHT_VISIBLE = 6;
 const LONG_FROM = 9_999;
 /** No more servers than these are in the window, not even in part. */
 const SERVERS_IN_SIGHT = 12;
+/** The logs of so many servers are a great part of all elements. */
+const DENSE = 7;
 /** The first time, the logs come in so many parts. */
 const PARTS = 3;
 
@@ -87,6 +89,7 @@ export class LogsView extends View {
 
   update(state: LogState): void {
     this.#state = state;
+    this.root.part.toggle('dense-logs', state.rows.length >= DENSE);
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {
