@@ -71,7 +71,7 @@ mod tests {
     /// Goal: however long a run gets, its checkpoints stay few and near to every step, and go one at a time.
     #[test]
     fn a_long_run_is_thinned_out_evenly() {
-        let mut world = World::begin(&Scenario::of_cluster(ClusterConfig::default())).unwrap();
+        let mut world = World::begin(&Scenario::of_cluster(ClusterConfig::of(3, 1))).unwrap();
         let mut checkpoints = Checkpoints { spacing: 1, ..Checkpoints::new(world.clone()) };
         for _ in 0..5 * MAX_CHECKPOINTS {
             let before = checkpoints.worlds.len();
