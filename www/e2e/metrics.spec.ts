@@ -78,6 +78,19 @@ test('the crosshair moves by key and by pointer in all plots at once, and Enter 
   expect(problems).toEqual([]);
 });
 
+test('plots wait while their panel is closed, and all come back with it', async () => {
+  await open();
+  const last = element.locator('.plot').last();
+  await expect.poll(() => plot('logEntries').count()).toBe(1);
+  const plots = await element.locator('.plot').count();
+  await element.locator('[data-panel="rules"]').click();
+  await expect.poll(() => element.locator('.plot.waits').count()).toBeGreaterThanOrEqual(plots);
+  await element.locator('[data-panel="metrics"]').click();
+  await expect.poll(() => element.locator('.plot.waits').count()).toBe(0);
+  await last.scrollIntoViewIfNeeded();
+  await expect.poll(() => last.locator('figcaption').isVisible()).toBe(true);
+});
+
 test('the same numbers stand in tables', async () => {
   await open();
   await element.locator('[data-do="as-table"]').click();

@@ -11,6 +11,7 @@ export abstract class WideView extends PanelView {
     super(host);
     this.#resize = new ResizeObserver(([entry]) => {
       const width = Math.floor(entry?.contentRect.width ?? 0);
+      this.onSight(width > 0);
       if (width === this.width || width === 0) return;
       this.width = width;
       this.redraw();
@@ -32,6 +33,9 @@ export abstract class WideView extends PanelView {
       this.draw();
     });
   }
+
+  /** Hears whether the view is to be seen, at least whenever that changes. */
+  protected onSight(_isSeen: boolean): void {}
 
   /** Shows what the view was last told. */
   protected abstract draw(): void;

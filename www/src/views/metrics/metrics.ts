@@ -59,6 +59,8 @@ export class MetricsView extends WideView {
   #page = 0;
   /** How many charts have been shown. */
   #shown = 0;
+  /** How many plots are laid out. When the panel is opened again they come as they did at first, each into the room that it had. */
+  #laidOut = Number.POSITIVE_INFINITY;
 
   constructor(host: PanelHost) {
     super(host);
@@ -81,6 +83,13 @@ export class MetricsView extends WideView {
 
   protected draw(): void {
     if (this.#state) this.#render(this.#state);
+  }
+
+  protected override onSight(isSeen: boolean): void {
+    if (!isSeen) this.#laidOut = 0;
+    else if (this.#laidOut === 0) this.#laidOut = NEXT_CHARTS;
+    else return;
+    this.redraw();
   }
 
   #render(state: MetricsState): void {
@@ -147,7 +156,18 @@ export class MetricsView extends WideView {
       timeMs: state.timeMs,
       isChosen: this.#crosshair !== null,
     };
-    return html`${note}<div class="plots ${columns === 2 ? 'two' : ''}">${shown.map((chart) => plot(chart, grid, this.t))}</div>${idle}`;
+    const plots = shown.map((chart, i) => plot(chart, grid, this.t, i >= this.#laidOut));
+    if (this.#laidOut > 0) this.#layOutMore(shown.length);
+    return html`${note}<div class="plots ${columns === 2 ? 'two' : ''}">${plots}</div>${idle}`;
+  }
+
+  #layOutMore(plots: number): void {
+    if (this.#laidOut >= plots) {
+      this.#laidOut = Number.POSITIVE_INFINITY;
+      return;
+    }
+    this.#laidOut += NEXT_CHARTS;
+    this.redraw();
   }
 
   #endMs(report: MetricsReport): number {

@@ -25,8 +25,8 @@ export interface Grid {
   isChosen: boolean;
 }
 
-/** One small multiple: title with unit, scales, lines, and the values at the crosshair. */
-export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult {
+/** One small multiple: title with unit, scales, lines, and the values at the crosshair. One that `waits` only keeps its room. */
+export function plot(chart: Chart, grid: Grid, t: PanelStrings, waits: boolean): TemplateResult {
   const { width, endMs, windowMs, at, timeMs } = grid;
   const words = t.metrics;
   const bottom = PLOT.height - PLOT.bottom;
@@ -37,7 +37,7 @@ export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult 
   const spoken = chart.lines.map(({ label }, i) => `${label} ${words.short(values[i] ?? null)}`).join(', ');
   const isIn = timeMs <= endMs;
   return html`
-    <figure class="plot" data-chart=${chart.id}>
+    <figure class="plot${waits ? ' waits' : ''}" data-chart=${chart.id}>
       <figcaption><b>${chart.title}</b> <span class="quiet">${chart.unit}</span></figcaption>
       <svg width=${width} height=${PLOT.height} tabindex="0" role="slider" aria-label=${words.plotLabel(chart.title, chart.unit)}
         aria-valuemin="0" aria-valuemax=${Math.round(endMs)} aria-valuenow=${Math.round(at)} aria-valuetext="${words.at(at)}: ${spoken}">
