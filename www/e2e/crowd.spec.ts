@@ -99,6 +99,27 @@ test('what is painted looks like the elements that it stands for', async () => {
   await expect.poll(async () => difference(painted, await ring.screenshot())).toBeLessThan(0.01);
 });
 
+test('in a pause, painted messages become elements a part at a time', async () => {
+  await open();
+  await play();
+  const parts = await element.evaluate(
+    (node: Playground) =>
+      new Promise<number[]>((resolve) => {
+        const messages = node.shadowRoot?.querySelector('.ring .messages') as Element;
+        const count = () => messages.querySelectorAll('[data-message] > [display="none"]').length;
+        const parts: number[] = [];
+        let left = count();
+        new MutationObserver(() => {
+          parts.push(left - count());
+          left = count();
+          if (left === 0) resolve(parts);
+        }).observe(messages, { subtree: true, attributeFilter: ['display'] });
+        node.pause();
+      }),
+  );
+  expect(Math.max(...parts)).toBeLessThan(200);
+});
+
 test('a message that flies is pointed at and chosen with a click', { tags: 'firefox' }, async () => {
   await open();
   await play();

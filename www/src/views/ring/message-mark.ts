@@ -70,6 +70,10 @@ export class MessageMark {
     this.#at.set('aria-pressed', String(state.selected));
   }
 
+  get isHidden(): boolean {
+    return this.#stays === 0;
+  }
+
   /** Shows it where it is; from frame to frame that is one transform. */
   draw(): void {
     if (this.#stays === 0) this.#middleAt.set('display', 'inline');

@@ -52,6 +52,11 @@ export class MotionPainter {
     easel.canvas.setAttribute('aria-hidden', 'true');
   }
 
+  /** There is nothing on the canvas. */
+  get isClear(): boolean {
+    return this.#isClear;
+  }
+
   /** Whether it can paint a message in the next frame. */
   accepts({ face }: MessageMark): boolean {
     if (this.#pictures.has(face)) return true;

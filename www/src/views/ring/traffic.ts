@@ -12,7 +12,7 @@ const MAX_DRAWN = 400;
 /** From so many moving messages on they are painted, until there are clearly fewer. */
 const CROWDED = 40;
 const CALM = 30;
-/** Marks that come into one picture. */
+/** Marks that come into one picture, be they new or taken over from the painter. */
 const NEXT_MARKS = 80;
 
 /**
@@ -51,13 +51,15 @@ export class Traffic {
     return this.#painted > HANDOVER_FRAMES;
   }
 
-  /** Returns whether all are there: hundreds that are new take several updates. */
+  /** Returns whether all are there: hundreds that are new, or were painted, take several updates. */
   update(state: RingState, geometry: RingGeometry, servers: readonly ServerMark[], focused: Element | null): boolean {
     const { frame, selection, still } = state;
     const wanted = Math.min(frame.header.messages, MAX_DRAWN);
     const shown = Math.min(wanted, this.element.childElementCount + NEXT_MARKS);
     this.#meet(frame.messages, shown, focused);
     this.#flying.length = 0;
+    const wasPainted = this.#painter?.isClear === false;
+    let takenOver = 0;
     for (let i = 0; i < shown; i++) {
       const message = frame.messages[i] as FrameMessage;
       const mark = this.#marks.get(message.id) as MessageMark;
@@ -66,13 +68,16 @@ export class Traffic {
       mark.update(message, frame.header.timeMs, geometry, this.#t, { selected, cut, still });
       const isHeld = message.arrivesMs < 0;
       const isUsed = selected || mark.element === focused || this.#painter?.hand.isNear(mark.x, mark.y);
-      if (this.#painted === 0 || isHeld || isUsed || !this.#painter?.accepts(mark)) mark.draw();
-      else this.#flying.push(mark);
+      const isLeft = this.#painted > 0 || (wasPainted && mark.isHidden && ++takenOver > NEXT_MARKS);
+      if (isLeft && !isHeld && !isUsed && this.#painter?.accepts(mark)) this.#flying.push(mark);
+      else mark.draw();
     }
+    const isLeftOver = this.#painted === 0 && this.#flying.length > 0;
     if (this.#painted > 0) this.#painter?.paint(this.#flying, servers, geometry);
+    else if (isLeftOver) this.#painter?.paint(this.#flying, [], geometry);
     else this.#painter?.clear(geometry);
     for (const mark of this.#flying) mark.leave();
-    return shown === wanted;
+    return shown === wanted && !isLeftOver;
   }
 
   /** The marks, the oldest message first. */
