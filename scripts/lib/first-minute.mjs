@@ -90,7 +90,7 @@ function play(servers, seed, untilMs, frameMs) {
 
 /** What the panels show at first, and what is kept for a reload. */
 function look(simulation, events) {
-  for (const panel of ['violations', 'expectations', 'scenario', 'rules', 'branches']) {
+  for (const panel of ['violations', 'expectations', 'writtenScenario', 'rules', 'branches']) {
     simulation[panel]();
   }
   simulation.linesCarriedOut();

@@ -140,10 +140,10 @@ impl Simulation {
         !self.timeline.scenario().is_rule_off(self.timeline.world())
     }
 
-    /// What is run.
-    #[wasm_bindgen(unchecked_return_type = "Scenario")]
-    pub fn scenario(&self) -> JsResult<JsValue> {
-        js_sys::JSON::parse(self.timeline.written_scenario().get())
+    /// What is run, as the JSON text of a `Scenario`.
+    #[wasm_bindgen(js_name = writtenScenario)]
+    pub fn written_scenario(&self) -> String {
+        self.timeline.written_scenario().get().into()
     }
 
     /// How many lines of the script are done.

@@ -333,7 +333,7 @@ export class Cluster extends Acting {
 
   /** A copy of that, to be changed at will. */
   scenario(): Scenario {
-    return this.#instance.look((s) => s.scenario());
+    return JSON.parse(this.#instance.look((s) => s.writtenScenario()));
   }
 
   rules(): RuleView[] {

@@ -49,13 +49,13 @@ export class Instance {
   readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
 
-  private constructor({ Simulation, complete }: Glue, simulation: Simulation, calls: CallRecorder) {
+  private constructor({ Simulation, complete }: Glue, simulation: Simulation, scenario: Scenario, calls: CallRecorder) {
     this.#simulation = simulation;
     this.#complete = complete;
     this.#calls = calls;
     this.#frame = new Frame(Simulation.frameLayout());
     this.vocabularies = Simulation.vocabularies();
-    this.scenario = simulation.scenario();
+    this.scenario = scenario;
   }
 
   static async #of(glue: Glue, made: RecordedCall, make: Make): Promise<Instance> {
@@ -64,7 +64,10 @@ export class Instance {
     const between = () => String(made[1]).length > LONG_TEXT && pause();
     try {
       await between();
-      const instance = new Instance(glue, await make(glue), calls);
+      const simulation = await make(glue);
+      const scenario = simulation.writtenScenario();
+      await between();
+      const instance = new Instance(glue, simulation, JSON.parse(scenario), calls);
       await between();
       return instance;
     } catch (error) {

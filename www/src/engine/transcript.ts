@@ -59,7 +59,7 @@ export class Transcript {
 
   file(revise: (outline: Outline) => Outline): Blob {
     for (const _ of this.catchUp());
-    this.#scenario ??= new Blob([JSON.stringify(this.#look((s) => s.scenario()))]);
+    this.#scenario ??= new Blob([this.#look((s) => s.writtenScenario())]);
     const outline = JSON.parse(this.#look((s) => s.outline())) as Outline;
     for (const [id, branch] of outline.branches.entries()) Object.assign(branch, { actions: [id] });
     // No name of a branch looks like one of these places: its quotes are escaped.

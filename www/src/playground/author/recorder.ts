@@ -4,10 +4,18 @@ import { lastRows, type Row } from '../../views/author/steps.js';
 import type { Moment } from '../trail.js';
 import type { Desk } from './desk.js';
 import type { Said } from './draft.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Saved, type Take } from './take.js';
-
-/** Actions that are read at a time. */
-const PORTION = 2_000;
+import {
+  countOf,
+  type Deed,
+  deedsOf,
+  inOrder,
+  type Mark,
+  marksOf,
+  PORTION,
+  read,
+  type Saved,
+  type Take,
+} from './take.js';
 
 /** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
 export class Recorder {
@@ -70,8 +78,6 @@ export class Recorder {
     return this.#saved;
   }
 }
-
-const countOf = (saved?: Saved): number => saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
 
 function told(one: Deed | Mark): ScriptStep {
   if ('do' in one) return { do: one.do };

@@ -56,6 +56,21 @@ export function read(cluster: Cluster, known?: Saved, most = MAX_LINES): Saved {
   return { scenario: cluster.experiment, branches, current: cluster.frame().header.branch };
 }
 
+/** Actions that are read at a time. */
+export const PORTION = 2_000;
+
+export const countOf = (saved?: Saved): number =>
+  saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
+
+/** All that `read` gives, a portion at a time. */
+export function* reading(cluster: Cluster): Generator<void, Saved> {
+  for (let known: Saved | undefined; ; yield) {
+    const more = read(cluster, known, PORTION);
+    if (countOf(more) - countOf(known) < PORTION) return more;
+    known = more;
+  }
+}
+
 /** What was done by hand on the way to the end of the branch that is shown, in order. */
 export function deedsOf({ branches, current }: Saved): Deed[] {
   return wayTo(branches, current).flatMap(({ branch, upTo }) =>

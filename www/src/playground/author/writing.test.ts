@@ -9,8 +9,7 @@ import { Trail } from '../trail.js';
 import { Desk } from './desk.js';
 import { Recorder } from './recorder.js';
 import { linkTo, rehearse } from './rehearsal.js';
-import type { Mark } from './take.js';
-import { isTooLong } from './take.js';
+import { isTooLong, type Mark, PORTION } from './take.js';
 import { write } from './writing.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */
@@ -133,6 +132,14 @@ test('what was said about one moment stands in the order of time, and before wha
     { atMs: 20, caption: { en: 'second' } },
     { atMs: 20, do: { type: 'crash', server: 1 } },
   ]);
+});
+
+test('of more deeds than are read at a time each is a line, once and in order', async () => {
+  const run = await Cluster.create({ servers: 3, seed: 1 });
+  const texts = Array.from({ length: 2 * PORTION + 1 }, (_, i) => `note ${i}`);
+  for (const text of texts) run.act({ type: 'note', text });
+  const { scenario } = await write({ saved: run.save(), marks: [] });
+  expect(scenario.script.flatMap((line) => (line.do?.type === 'note' ? [line.do.text] : []))).toEqual(texts);
 });
 
 test('a deed that was taken back is not part of it', async () => {

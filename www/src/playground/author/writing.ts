@@ -3,7 +3,7 @@ import { pause } from '../../engine/pause.js';
 import { inSlices } from '../../engine/slices.js';
 import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Take, timeOf } from './take.js';
+import { type Deed, deedsOf, inOrder, type Mark, marksOf, reading, type Take, timeOf } from './take.js';
 
 /** The shortest time there is. */
 const INSTANT_MS = 0.001;
@@ -32,8 +32,8 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
       cluster.switchBranch(end.branch, end.step);
       cluster.fork();
     }
-    const run = read(cluster);
     await pause();
+    const run = await inSlices(reading(cluster));
     const { headStep, endTimeMs } = cluster.frame().header;
     cluster.seek(headStep);
     const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };
