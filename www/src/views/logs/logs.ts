@@ -16,8 +16,8 @@ const UPRIGHT_VISIBLE = 6;
 const LONG_FROM = 9_999;
 /** No more servers than these are in the window, not even in part. */
 const SERVERS_IN_SIGHT = 12;
-/** The logs of so many servers are a great part of all elements. */
-const DENSE = 7;
+/** The logs of so many servers, or so many entries in sight, are a great part of all elements. */
+const DENSE = { servers: 7, entries: 20 };
 /** The first time, the logs come in so many parts. */
 const PARTS = 3;
 
@@ -89,7 +89,8 @@ export class LogsView extends View {
 
   update(state: LogState): void {
     this.#state = state;
-    this.root.part.toggle('dense-logs', state.rows.length >= DENSE);
+    const entries = state.rows.reduce((sum, { log }) => sum + log.entries.length, 0);
+    this.root.part.toggle('dense-logs', state.rows.length >= DENSE.servers || entries >= DENSE.entries);
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {

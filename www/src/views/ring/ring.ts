@@ -19,7 +19,7 @@ const TIGHT_SERVERS = 7;
 /** From so many servers on a narrow ring is taller. */
 const MANY = 6;
 /** So many messages are a great part of all elements. */
-const DENSE = 40;
+const DENSE = 20;
 /** Links that change in one picture; 25 servers have 300. */
 const NEXT_LINKS = 75;
 
