@@ -68,6 +68,11 @@ pub trait Course: Clone {
 
     /// Whether a reader may want to jump to an event, and what to know of it before one looks.
     fn landmark(event: &Event<Self::Kind>) -> Option<Landmark>;
+
+    /// The work of an event, in entries that are appended or committed: a step with thousands takes long to repeat.
+    fn entries_in(_event: &Event<Self::Kind>) -> u64 {
+        0
+    }
 }
 
 /// An event that a reader may want to jump to.

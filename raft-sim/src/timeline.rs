@@ -428,7 +428,7 @@ impl<W: Course> Branch<W> {
         }
         self.head_step = world.steps();
         self.end_time = self.end_time.max(world.now());
-        self.checkpoints.note(world);
+        self.checkpoints.note(world, events.iter().map(W::entries_in).sum());
     }
 
     fn intervention_at(&self, step: u32) -> Option<&Intervention> {

@@ -4,29 +4,38 @@ use std::sync::Arc;
 
 use crate::course::Course;
 
-/// Steps between checkpoints of a short run.
-const FIRST_SPACING: u32 = 1_024;
-/// Most checkpoints of a branch. In a million steps, which is all that a page records, none is more than 2,048 from the next.
+/// Work between checkpoints of a short run. A step is one unit of it, and more if it handles many entries.
+const FIRST_SPACING: u64 = 1_024;
+/// So many entries take as long to append or to apply as an ordinary step does.
+const ENTRIES_PER_STEP: u64 = 4;
+/// Most checkpoints of a branch. In a million ordinary steps, which is all that a page records, none is more than 2,048 from
+/// the next.
 const MAX_CHECKPOINTS: usize = 512;
 
-/// In the order of their steps, the start of the run first. Invariant: no two are further apart than twice the spacing.
+/// In the order of their steps, the start of the run first; about twice the spacing apart at most.
 #[derive(Clone)]
 pub(super) struct Checkpoints<W> {
-    worlds: Vec<Arc<W>>,
-    spacing: u32,
+    /// Each with the multiple of the spacing that the work had just reached.
+    worlds: Vec<(u64, Arc<W>)>,
+    spacing: u64,
+    /// Of all steps so far.
+    work: u64,
 }
 
 impl<W: Course> Checkpoints<W> {
     pub(super) fn new(start: W) -> Self {
-        Self { worlds: vec![Arc::new(start)], spacing: FIRST_SPACING }
+        Self { worlds: vec![(0, Arc::new(start))], spacing: FIRST_SPACING, work: 0 }
     }
 
-    /// Takes a copy of the world after a new step, if one is due.
-    pub(super) fn note(&mut self, world: &W) {
-        if !world.steps().is_multiple_of(self.spacing) {
+    /// Takes a copy of the world after a new step, if one is due. `entries` is as in [`Course::entries_in`].
+    pub(super) fn note(&mut self, world: &W, entries: u64) {
+        let before = self.work;
+        self.work += 1 + entries / ENTRIES_PER_STEP;
+        let reached = self.work - self.work % self.spacing;
+        if reached <= before {
             return;
         }
-        self.worlds.push(Arc::new(world.clone()));
+        self.worlds.push((reached, Arc::new(world.clone())));
         if self.worlds.len() > MAX_CHECKPOINTS {
             self.thin_out();
         }
@@ -34,12 +43,14 @@ impl<W: Course> Checkpoints<W> {
 
     /// The latest one at or before a step.
     pub(super) fn before(&self, step: u32) -> &W {
-        &self.worlds[self.count_up_to(step) - 1]
+        &self.worlds[self.count_up_to(step) - 1].1
     }
 
-    /// Those up to a step, which the copy shares with these.
+    /// Those up to a step, which the copy shares with these. The steps since the last of them count as ordinary ones.
     pub(super) fn up_to(&self, step: u32) -> Self {
-        Self { worlds: self.worlds[..self.count_up_to(step)].to_vec(), spacing: self.spacing }
+        let worlds = self.worlds[..self.count_up_to(step)].to_vec();
+        let (reached, last) = &worlds[worlds.len() - 1];
+        Self { work: reached + u64::from(step - last.steps()), spacing: self.spacing, worlds }
     }
 
     /// Gives up the oldest that twice the spacing has no use for. Only one: to free hundreds of large worlds would make a
@@ -47,7 +58,7 @@ impl<W: Course> Checkpoints<W> {
     fn thin_out(&mut self) {
         loop {
             let wider = 2 * self.spacing;
-            if let Some(at) = self.worlds.iter().position(|world| !world.steps().is_multiple_of(wider)) {
+            if let Some(at) = self.worlds.iter().position(|(reached, _)| !reached.is_multiple_of(wider)) {
                 self.worlds.remove(at);
                 return;
             }
@@ -56,16 +67,18 @@ impl<W: Course> Checkpoints<W> {
     }
 
     fn count_up_to(&self, step: u32) -> usize {
-        self.worlds.partition_point(|world| world.steps() <= step)
+        self.worlds.partition_point(|(_, world)| world.steps() <= step)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::action::Action;
     use crate::config::ClusterConfig;
     use crate::scenario::Scenario;
     use crate::time::Time;
+    use crate::timeline::Timeline;
     use crate::world::World;
 
     /// Goal: however long a run gets, its checkpoints stay few and near to every step, and go one at a time.
@@ -76,9 +89,32 @@ mod tests {
         for _ in 0..5 * MAX_CHECKPOINTS {
             let before = checkpoints.worlds.len();
             assert!(Course::step_until(&mut world, Time(u64::MAX), &mut Vec::new()));
-            checkpoints.note(&world);
+            checkpoints.note(&world, 0);
             assert!((before..=MAX_CHECKPOINTS).contains(&checkpoints.worlds.len()));
         }
         assert!((0..=world.steps()).all(|step| step - checkpoints.before(step).steps() < 8));
+    }
+
+    /// Goal: where few steps replicate thousands of entries, no moment is many entries away from its checkpoint.
+    #[test]
+    fn steps_with_many_entries_have_nearer_checkpoints() {
+        let mut run = Timeline::of_cluster(ClusterConfig::of(9, 1)).unwrap();
+        run.act(&Action::parse(r#"{"type": "timeout", "server": 1}"#).unwrap()).unwrap();
+        run.advance_to(Time(100_000), usize::MAX);
+        let propose = Action::parse(r#"{"type": "propose", "server": 1, "command": "x"}"#).unwrap();
+        for _ in 0..3_000 {
+            run.act(&propose).unwrap();
+        }
+        run.advance_to(Time(2_000_000), usize::MAX);
+        let (mut entries, mut at_checkpoint, mut furthest) = (0, 0, 0);
+        run.retrace(|world, events| {
+            entries += events.iter().map(World::entries_in).sum::<u64>();
+            if run.branch().checkpoints.before(world.steps()).steps() == world.steps() {
+                at_checkpoint = entries;
+            }
+            furthest = furthest.max(entries - at_checkpoint);
+        });
+        assert!(entries > 2 * 9 * 3_000);
+        assert!(furthest < 2 * FIRST_SPACING * ENTRIES_PER_STEP, "{furthest}");
     }
 }

@@ -14,6 +14,9 @@ use crate::scenario::Scenario;
 use crate::script::Cursor;
 use crate::time::Time;
 
+/// To carry so many entries in a message is as much work as to append one.
+const CARRIED_PER_ENTRY: u32 = 16;
+
 impl Course for World {
     type Kind = EventKind;
 
@@ -91,5 +94,14 @@ impl Course for World {
         let is_one =
             commit.is_some() || event.level() >= Level::Important || matches!(event.kind, EventKind::Expected(..));
         is_one.then_some(Landmark { commit, term })
+    }
+
+    fn entries_in(event: &Event) -> u64 {
+        match event.kind {
+            EventKind::Node(NodeEvent::EntriesAppended { first, last, .. }) => (last.0 + 1).saturating_sub(first.0),
+            EventKind::Node(NodeEvent::CommitAdvanced { from, to }) => to.0.saturating_sub(from.0),
+            EventKind::Sent(message) | EventKind::Delivered(message) => u64::from(message.entries / CARRIED_PER_ENTRY),
+            _ => 0,
+        }
     }
 }
