@@ -51,6 +51,9 @@ export async function serveSite({ port, base = '/', host = '127.0.0.1', headers 
     logLevel: 'silent',
     preview: { port, host, strictPort: port !== 0, headers, open: false },
   });
+  // Clients close what they no longer need. If the server did, a request that is just on its way would be lost: browsers
+  // send it again, the clients of Node and of Playwright do not.
+  Object.assign(server.httpServer, { keepAliveTimeout: 0 });
   const address = server.httpServer.address();
   return { url: `http://localhost:${address.port}${base}`, close: () => server.close() };
 }

@@ -30,6 +30,11 @@ test('the files that embedders name keep their names and types', async () => {
   }
 });
 
+test('the server of the site sets idle connections no deadline that a late request could run into', async () => {
+  const { headers } = await fetch(site.url);
+  expect([headers.get('connection'), headers.get('keep-alive')]).toEqual(['keep-alive', null]);
+});
+
 test('who is here for the first time need not wait for what is not seen yet', async () => {
   const { page } = await site.visit('', { returning: false });
   await page.locator('.playground:not(.waiting)').waitFor();
