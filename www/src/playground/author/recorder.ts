@@ -4,24 +4,12 @@ import { lastRows, type Row } from '../../views/author/steps.js';
 import type { Moment } from '../trail.js';
 import type { Desk } from './desk.js';
 import type { Said } from './draft.js';
-import {
-  countOf,
-  type Deed,
-  deedsOf,
-  inOrder,
-  type Mark,
-  marksOf,
-  PORTION,
-  read,
-  type Saved,
-  type Take,
-} from './take.js';
+import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, readOn, type Saved, type Take } from './take.js';
 
 /** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
 export class Recorder {
   readonly #desk: Desk;
-  #saved: Saved | undefined;
-  #of: Cluster | null = null;
+  #last: { of: Cluster; saved: Saved } | null = null;
 
   constructor(desk: Desk) {
     this.#desk = desk;
@@ -34,8 +22,9 @@ export class Recorder {
 
   /** Reads a portion of what has been done. Returns whether that was little, and so all of it. */
   catchUp(cluster: Cluster): boolean {
-    const known = cluster === this.#of ? countOf(this.#saved) : 0;
-    return countOf(this.#read(cluster, PORTION)) - known < PORTION;
+    const { saved, isAll } = readOn(cluster, this.#known(cluster));
+    this.#last = { of: cluster, saved };
+    return isAll;
   }
 
   look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
@@ -68,14 +57,13 @@ export class Recorder {
   }
 
   #happened(cluster: Cluster): (Deed | Mark)[] {
-    const saved = this.#read(cluster);
+    const saved = read(cluster, this.#known(cluster));
+    this.#last = { of: cluster, saved };
     return inOrder(deedsOf(saved), marksOf(saved, this.#desk.marksOf(cluster)));
   }
 
-  #read(cluster: Cluster, most?: number): Saved {
-    this.#saved = read(cluster, cluster === this.#of ? this.#saved : undefined, most);
-    this.#of = cluster;
-    return this.#saved;
+  #known(cluster: Cluster): Saved | undefined {
+    return this.#last?.of === cluster ? this.#last.saved : undefined;
   }
 }
 

@@ -59,15 +59,20 @@ export function read(cluster: Cluster, known?: Saved, most = MAX_LINES): Saved {
 /** Actions that are read at a time. */
 export const PORTION = 2_000;
 
-export const countOf = (saved?: Saved): number =>
-  saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
+const countOf = (saved?: Saved): number => saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
+
+/** What is `known` and a portion more. `isAll`: that was little, and so all there is. */
+export function readOn(cluster: Cluster, known?: Saved): { saved: Saved; isAll: boolean } {
+  const saved = read(cluster, known, PORTION);
+  return { saved, isAll: countOf(saved) - countOf(known) < PORTION };
+}
 
 /** All that `read` gives, a portion at a time. */
 export function* reading(cluster: Cluster): Generator<void, Saved> {
   for (let known: Saved | undefined; ; yield) {
-    const more = read(cluster, known, PORTION);
-    if (countOf(more) - countOf(known) < PORTION) return more;
-    known = more;
+    const { saved, isAll } = readOn(cluster, known);
+    if (isAll) return saved;
+    known = saved;
   }
 }
 

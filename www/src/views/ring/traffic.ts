@@ -73,10 +73,7 @@ export class Traffic {
       else mark.draw();
     }
     const isLeftOver = this.#painted === 0 && this.#flying.length > 0;
-    if (this.#painted > 0) this.#painter?.paint(this.#flying, servers, geometry);
-    else if (isLeftOver) this.#painter?.paint(this.#flying, [], geometry);
-    else this.#painter?.clear(geometry);
-    for (const mark of this.#flying) mark.leave();
+    this.#paint(servers, geometry);
     return shown === wanted && !isLeftOver;
   }
 
@@ -126,6 +123,14 @@ export class Traffic {
       if (this.#painted > 0) mark.rest();
       else mark.element.remove();
     }
+  }
+
+  /** In a crowd, what flies and the timers; after it, only the messages that have not been taken over yet. */
+  #paint(servers: readonly ServerMark[], geometry: RingGeometry): void {
+    if (this.#painted > 0) this.#painter?.paint(this.#flying, servers, geometry);
+    else if (this.#flying.length > 0) this.#painter?.paint(this.#flying, [], geometry);
+    else this.#painter?.clear(geometry);
+    for (const mark of this.#flying) mark.leave();
   }
 
   /** A finger gives no notice: what it taps must be there before the next frame. */
