@@ -4,6 +4,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { CROWD } from './lib/page-timing.mjs';
 import { generated } from './lib/paths.mjs';
 import { MODULES } from './lib/wasm.mjs';
 
@@ -74,17 +75,31 @@ function runs(instance) {
 }
 
 function seeks(instance) {
-  const run = instance().Simulation.create(loaded(200));
-  const steps = toEvents(run, 100_000);
+  const { Simulation } = instance();
+  const steady = Simulation.create(loaded(200));
+  console.log();
+  seekIn('a run of 100,000 events', steady, toEvents(steady, 100_000));
+  const burst = Simulation.create(CROWD.cluster);
+  seekIn('a burst of 10,000 entries', burst, replicate(burst, CROWD.entries));
+}
+
+function seekIn(name, simulation, steps) {
   const times = Array.from({ length: 200 }, (_, i) => {
     const step = Math.imul(i, 2_654_435_761) >>> 0;
     const start = performance.now();
-    run.seek(step % steps);
+    simulation.seek(step % steps);
     return performance.now() - start;
   });
-  console.log(
-    `\nseek in a run of 100,000 events: median ${median(times).toFixed(2)} ms, worst ${Math.max(...times).toFixed(2)} ms`,
-  );
+  console.log(`seek in ${name}: median ${median(times).toFixed(2)} ms, worst ${Math.max(...times).toFixed(2)} ms`);
+}
+
+/** Gives a new leader so many commands at once, and time to replicate them; returns the number of steps. */
+function replicate(simulation, count) {
+  simulation.act({ type: 'timeout', server: 1 });
+  simulation.advanceTo(2_000, NO_LIMIT);
+  for (let i = 0; i < count; i++) simulation.act({ type: 'propose', server: 1, command: `x=${i}` });
+  simulation.advanceTo(12_000, NO_LIMIT);
+  return simulation.frame()[simulation.constructor.frameLayout().header.indexOf('step')];
 }
 
 /** Steps until so many events have happened; returns the number of steps. */
