@@ -76,10 +76,24 @@ mod tests {
     use super::*;
     use crate::action::Action;
     use crate::config::ClusterConfig;
+    use crate::event::EventKind;
     use crate::scenario::Scenario;
     use crate::time::Time;
     use crate::timeline::Timeline;
     use crate::world::World;
+
+    /// A run whose leader is given so many commands at once, and time to replicate them.
+    fn burst(servers: usize, commands: usize) -> Timeline<World> {
+        let mut run = Timeline::of_cluster(ClusterConfig::of(servers, 1)).unwrap();
+        run.act(&Action::parse(r#"{"type": "timeout", "server": 1}"#).unwrap()).unwrap();
+        run.advance_to(Time(100_000), usize::MAX);
+        let propose = Action::parse(r#"{"type": "propose", "server": 1, "command": "x"}"#).unwrap();
+        for _ in 0..commands {
+            run.act(&propose).unwrap();
+        }
+        run.advance_to(Time(2_000_000), usize::MAX);
+        run
+    }
 
     /// Goal: however long a run gets, its checkpoints stay few and near to every step, and go one at a time.
     #[test]
@@ -98,14 +112,7 @@ mod tests {
     /// Goal: where few steps replicate thousands of entries, no moment is many entries away from its checkpoint.
     #[test]
     fn steps_with_many_entries_have_nearer_checkpoints() {
-        let mut run = Timeline::of_cluster(ClusterConfig::of(9, 1)).unwrap();
-        run.act(&Action::parse(r#"{"type": "timeout", "server": 1}"#).unwrap()).unwrap();
-        run.advance_to(Time(100_000), usize::MAX);
-        let propose = Action::parse(r#"{"type": "propose", "server": 1, "command": "x"}"#).unwrap();
-        for _ in 0..3_000 {
-            run.act(&propose).unwrap();
-        }
-        run.advance_to(Time(2_000_000), usize::MAX);
+        let run = burst(9, 3_000);
         let (mut entries, mut at_checkpoint, mut furthest) = (0, 0, 0);
         run.retrace(|world, events| {
             entries += events.iter().map(World::entries_in).sum::<u64>();
@@ -116,5 +123,22 @@ mod tests {
         });
         assert!(entries > 2 * 9 * 3_000);
         assert!(furthest < 2 * FIRST_SPACING * ENTRIES_PER_STEP, "{furthest}");
+    }
+
+    /// Goal: entries are work in messages too, though less than in a log; a heartbeat is an ordinary event.
+    #[test]
+    fn messages_weigh_by_the_entries_they_carry() {
+        let run = burst(3, 500);
+        let mut weighed = Vec::new();
+        run.retrace(|_, events| {
+            for event in events {
+                if let EventKind::Sent(message) | EventKind::Delivered(message) = event.kind {
+                    weighed.push((u64::from(message.entries), World::entries_in(event)));
+                }
+            }
+        });
+        assert_eq!(weighed.iter().find(|(entries, _)| *entries == 0), Some(&(0, 0)));
+        let (entries, work) = weighed.into_iter().max().unwrap();
+        assert!((1..entries).contains(&work), "{entries} entries weigh {work}");
     }
 }

@@ -105,34 +105,3 @@ impl Course for World {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::config::ClusterConfig;
-    use crate::timeline::Timeline;
-
-    /// Goal: entries are work in messages too, though less than in a log; a heartbeat is an ordinary event.
-    #[test]
-    fn messages_weigh_by_the_entries_they_carry() {
-        let mut run = Timeline::of_cluster(ClusterConfig::of(3, 1)).unwrap();
-        run.act(&Action::parse(r#"{"type": "timeout", "server": 1}"#).unwrap()).unwrap();
-        run.advance_to(Time(100_000), usize::MAX);
-        let propose = Action::parse(r#"{"type": "propose", "server": 1, "command": "x"}"#).unwrap();
-        for _ in 0..500 {
-            run.act(&propose).unwrap();
-        }
-        run.advance_to(Time(2_000_000), usize::MAX);
-        let mut weighed = Vec::new();
-        run.retrace(|_, events| {
-            for event in events {
-                if let EventKind::Sent(message) | EventKind::Delivered(message) = event.kind {
-                    weighed.push((u64::from(message.entries), World::entries_in(event)));
-                }
-            }
-        });
-        assert_eq!(weighed.iter().find(|(entries, _)| *entries == 0), Some(&(0, 0)));
-        let (entries, work) = weighed.into_iter().max().unwrap();
-        assert!((1..entries).contains(&work), "{entries} entries weigh {work}");
-    }
-}
