@@ -16,68 +16,63 @@
 //! assert!(timeline.world().leader().is_none());
 //! # Ok::<(), raft_sim::SimError>(())
 //! ```
+//!
+//! The source has one-way layers, and each imports only those before it: `base`, `model`, `parts`, `check`, `scenario`, `world`,
+//! `timeline`, `tools`, `cli`. Code in the crate imports by layer path; the re-exports here are the public API.
 #![forbid(unsafe_code)]
 
-mod action;
-mod breaks;
-pub mod chaos;
-mod checker;
-mod client;
-mod clock;
-mod command;
-mod condition;
-pub mod conduct;
-mod config;
-pub mod contrast;
-mod course;
-mod disk;
-mod document;
-mod error;
-mod event;
-mod explorer;
-pub mod export;
-mod hash;
-pub mod judge;
-mod lab;
-pub mod limits;
-mod machine;
-mod metrics;
-mod network;
-mod random;
-mod rules;
+mod base;
+mod check;
+mod model;
+mod parts;
 mod scenario;
-#[cfg(test)]
-mod schema;
-mod script;
-pub mod shrink;
-pub mod sweep;
-mod time;
 mod timeline;
-pub mod told;
-mod verdict;
-mod words;
+mod tools;
 mod world;
 
-pub use action::{Action, KindName, Membership, MessagePattern, MessageSelector, Pick, ReadName};
-pub use breaks::Breaks;
-pub use checker::{Fact, Invariant, Violation};
-pub use client::{ClientTally, ClientsConfig, LoadConfig, Operation, OperationKind, OperationMix};
-pub use command::command_text;
-pub use condition::{Condition, OutcomeName, RoleName, StatusName};
-pub use config::{ClusterConfig, DiskConfig, NetworkConfig, OptionsConfig};
-pub use contrast::{ContrastWorld, Design};
-pub use course::{Course, Landmark, Packed};
-pub use document::reading::Reading;
-pub use error::{ErrorCode, SimError};
-pub use event::{Deed, Envelope, Event, EventId, EventKind, Level, Loss, MessageId, OperationId, Outcome, Refusal};
-pub use explorer::{Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening, Verdict};
-pub use hash::PortableHasher;
-pub use lab::Lab;
-pub use metrics::{Amount, MetricName, Metrics, MetricsReport, Series, Total};
-pub use network::{Flap, InFlight, Link};
-pub use rules::{RuleName, RuleSet, WorldRule};
+pub use base::error::{ErrorCode, SimError};
+pub use base::hash::PortableHasher;
+pub use base::limits;
+pub use base::packing::Packed;
+pub use base::time::Time;
+pub use check::consistency as judge;
+pub use check::invariants::{Fact, Invariant, Violation};
+pub use check::metrics::{Amount, MetricName, MetricsReport, Series, Total};
+pub use model::action::{ActOutcome, Action, KindName, Membership, MessagePattern, MessageSelector, Pick, ReadName};
+pub use model::client_config::{ClientsConfig, LoadConfig, OperationMix};
+pub use model::command::command_text;
+pub use model::config::{ClusterConfig, DiskConfig, NetworkConfig, OptionsConfig};
+pub use model::design::Design;
+pub use model::event::{
+    Deed, Envelope, Event, EventId, EventKind, Level, Loss, MessageId, OperationId, Outcome, Refusal,
+};
+pub use model::rules::{RuleName, RuleSet, WorldRule};
+pub use model::values as told;
+pub use parts::client::{ClientTally, Operation, OperationKind};
+pub use parts::network::{Flap, InFlight, Link};
+pub use parts::server::{Server, Status};
+pub use scenario::condition::{Condition, OutcomeName, RoleName, StatusName};
+pub use scenario::expected_violation::Breaks;
+pub use scenario::script::{ScriptStep, Text};
 pub use scenario::{Run, Scenario, Variant};
-pub use script::{Cursor, Expected, ScriptStep, Text};
-pub use time::Time;
+pub use timeline::reading::Reading;
 pub use timeline::{Branch, BranchId, Recording, Replay, Timeline};
-pub use world::{ActOutcome, FoundViolation, Server, Status, World};
+pub use tools::explorer::{Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening, Verdict};
+pub use tools::scenario_runner::Lab;
+pub use tools::{chaos, export, shrink, sweep};
+pub use world::baseline as contrast;
+pub use world::baseline::ContrastWorld;
+pub use world::metrics::Metrics;
+pub use world::raft::{FoundViolation, World};
+pub use world::script_runner::{Cursor, Expected};
+pub use world::simulation::{Course, Landmark};
+
+/// How a cluster behaves when nothing stands in its way: what safety does not promise, but users expect.
+///
+/// Some safeguards of Raft protect no data; they keep the cluster available, or cheap. A monitor watches the events of a
+/// run and names the habit that was broken. The habits hold where their assumptions do (see each of them); under arbitrary
+/// faults they need not.
+pub mod conduct {
+    pub use crate::check::health::Habit;
+    pub use crate::world::raft::health_monitor::{Conduct, Lapse};
+}

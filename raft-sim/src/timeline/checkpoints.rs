@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::course::Course;
+use crate::world::simulation::Course;
 
 /// Work between checkpoints of a short run. A step is one unit of it, and more if it handles many entries.
 const FIRST_SPACING: u64 = 1_024;
@@ -74,13 +74,13 @@ impl<W: Course> Checkpoints<W> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::Action;
-    use crate::config::ClusterConfig;
-    use crate::event::EventKind;
+    use crate::base::time::Time;
+    use crate::model::action::Action;
+    use crate::model::config::ClusterConfig;
+    use crate::model::event::EventKind;
     use crate::scenario::Scenario;
-    use crate::time::Time;
     use crate::timeline::Timeline;
-    use crate::world::World;
+    use crate::world::raft::World;
 
     /// A run whose leader is given so many commands at once, and time to replicate them.
     fn burst(servers: usize, commands: usize) -> Timeline<World> {

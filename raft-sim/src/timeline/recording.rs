@@ -5,13 +5,13 @@ use serde_json::Value;
 use serde_json::value::{RawValue, to_raw_value};
 
 use super::{Branch, Intervention, Timeline};
-use crate::action::Action;
-use crate::course::Course;
-use crate::document::reading::{Item, List, Reading, push};
-use crate::document::{FromJson, Object};
-use crate::error::{ErrorCode, SimError};
+use crate::base::document::{FromJson, Object};
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::time::Time;
+use crate::model::action::Action;
 use crate::scenario::{Scenario, check_version};
-use crate::time::Time;
+use crate::timeline::reading::{Item, List, Reading, push};
+use crate::world::simulation::Course;
 
 /// The version of recordings that this build writes and reads.
 const VERSION: u32 = 1;

@@ -2,10 +2,10 @@
 
 use super::recording::{RecordedBranch, Recording};
 use super::{BranchId, Timeline};
-use crate::course::Course;
-use crate::error::{ErrorCode, SimError};
-use crate::limits::{MAX_BRANCHES, MAX_TRACE_STEPS};
-use crate::world::World;
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::limits::{MAX_BRANCHES, MAX_TRACE_STEPS};
+use crate::world::raft::World;
+use crate::world::simulation::Course;
 
 /// A recording that is being run again, branch by branch.
 pub struct Replay<W: Course = World> {

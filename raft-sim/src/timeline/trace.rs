@@ -7,14 +7,11 @@ use std::marker::PhantomData;
 use std::ops::Range;
 use std::sync::Arc;
 
-use postcard::ser_flavors::Flavor;
-use raft_core::{LogIndex, MessageKind, NodeId, Term};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
+use raft_core::NodeId;
 
-use crate::course::Packed;
-use crate::event::{Envelope, Event, EventId, EventKind, MessageId};
-use crate::time::Time;
+use crate::base::packing::{Packed, pull, push};
+use crate::base::time::Time;
+use crate::model::event::{Event, EventId};
 
 /// Events of a full block. A single event is found by unpacking its block up to there.
 const BLOCK: usize = 64;
@@ -59,16 +56,6 @@ mod head {
     pub(super) const NEW_MOMENT: u8 = 1 << 5;
     /// The form of the kind is in the bits from here on.
     pub(super) const FORM_SHIFT: u32 = 6;
-}
-
-/// The forms of [`EventKind`]. Messages leaving and arriving are most of a run, so they have one of their own.
-mod form {
-    /// The kind follows.
-    pub(super) const ANY: u8 = 0;
-    /// The kind is `Sent`, the envelope follows.
-    pub(super) const SENT: u8 = 1;
-    /// The kind is `Delivered`, the envelope follows.
-    pub(super) const DELIVERED: u8 = 2;
 }
 
 impl<K: Packed> Trace<K> {
@@ -221,116 +208,15 @@ impl<K: Packed> Iterator for Reader<'_, K> {
     }
 }
 
-impl Packed for EventKind {
-    fn form(&self) -> u8 {
-        match self {
-            Self::Sent(_) => form::SENT,
-            Self::Delivered(_) => form::DELIVERED,
-            _ => form::ANY,
-        }
-    }
-
-    fn pack(&self, bytes: &mut Vec<u8>) {
-        match self {
-            Self::Sent(envelope) | Self::Delivered(envelope) => push_envelope(bytes, envelope),
-            kind => pack_any(kind, bytes),
-        }
-    }
-
-    fn unpack(form: u8, bytes: &mut &[u8]) -> Self {
-        match form {
-            form::SENT => Self::Sent(pull_envelope(bytes)),
-            form::DELIVERED => Self::Delivered(pull_envelope(bytes)),
-            _ => unpack_any(bytes),
-        }
-    }
-}
-
-/// Appends the bytes of anything.
-pub(crate) fn pack_any(value: &impl Serialize, bytes: &mut Vec<u8>) {
-    postcard::serialize_with_flavor(value, Bytes(bytes)).expect("a vector takes every byte");
-}
-
-/// Takes what [`pack_any`] appended.
-pub(crate) fn unpack_any<T: DeserializeOwned>(bytes: &mut &[u8]) -> T {
-    let (value, rest) = postcard::take_from_bytes(bytes).expect("what was packed can be unpacked");
-    *bytes = rest;
-    value
-}
-
-/// Writes a number, seven bits to the byte, the lowest first.
-fn push(bytes: &mut Vec<u8>, mut number: u64) {
-    while number >= 0x80 {
-        bytes.push(number as u8 | 0x80);
-        number >>= 7;
-    }
-    bytes.push(number as u8);
-}
-
-/// Takes what [`push`] wrote.
-fn pull(bytes: &mut &[u8]) -> u64 {
-    let mut number = 0;
-    for shift in (0..u64::BITS).step_by(7) {
-        let (byte, rest) = bytes.split_first().expect("what was packed can be unpacked");
-        *bytes = rest;
-        number |= u64::from(byte & 0x7F) << shift;
-        if *byte < 0x80 {
-            break;
-        }
-    }
-    number
-}
-
-fn push_envelope(bytes: &mut Vec<u8>, envelope: &Envelope) {
-    let Envelope { message, kind, from, to, term, index, entries, success } = *envelope;
-    let success = success.map_or(0, |success| 1 + u64::from(success));
-    // There are at most 25 servers; the kinds may become as many as they like.
-    push(bytes, from.0 | to.0 << 5 | success << 10 | (kind as u64) << 12);
-    push(bytes, message.0.into());
-    push(bytes, term.0);
-    push(bytes, index.0);
-    push(bytes, entries.into());
-}
-
-fn pull_envelope(bytes: &mut &[u8]) -> Envelope {
-    let small = pull(bytes);
-    Envelope {
-        from: NodeId(small & 0x1F),
-        to: NodeId(small >> 5 & 0x1F),
-        kind: MessageKind::ALL[(small >> 12) as usize],
-        success: (small >> 10 & 0x3).checked_sub(1).map(|success| success == 1),
-        message: MessageId(pull(bytes) as u32),
-        term: Term(pull(bytes)),
-        index: LogIndex(pull(bytes)),
-        entries: pull(bytes) as u32,
-    }
-}
-
-/// Where packed bytes go.
-struct Bytes<'a>(&'a mut Vec<u8>);
-
-impl Flavor for Bytes<'_> {
-    type Output = ();
-
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        self.0.push(byte);
-        Ok(())
-    }
-
-    // Byte by byte, as is the default: nearly all runs are of one or two bytes.
-
-    fn finalize(self) -> postcard::Result<()> {
-        Ok(())
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use raft_core::VoteDenial;
 
+    use raft_core::{LogIndex, MessageKind, Term};
+
     use super::*;
-    use crate::action::Action;
-    use crate::event::{Deed, Loss, OperationId, Outcome};
+    use crate::model::action::Action;
+    use crate::model::event::{Deed, Envelope, EventKind, Loss, MessageId, OperationId, Outcome};
 
     /// Goal: whatever is packed comes out as it went in, at every place, after every cut, and by every way of asking.
     #[test]

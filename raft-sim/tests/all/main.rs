@@ -18,6 +18,7 @@ mod explorer;
 mod export;
 mod faults;
 mod judges;
+mod layers;
 mod marks;
 mod metrics;
 mod mit;

@@ -11,7 +11,7 @@ const SRC = new URL('../', import.meta.url);
 const CHINESE = /\p{Script=Han}/u;
 
 test('every code of the engine has words', () => {
-  const source = readFileSync(new URL('raft-sim/src/error.rs', ROOT), 'utf8');
+  const source = readFileSync(new URL('raft-sim/src/base/error.rs', ROOT), 'utf8');
   const list = /pub enum ErrorCode \{[\s\S]*?\n\}/.exec(source)?.[0] ?? '';
   const codes = [...list.matchAll(/^ {4}(\w)(\w*),/gm)].map(([, head = '', tail = '']) => head.toLowerCase() + tail);
   expect(codes.length).toBeGreaterThan(15);
@@ -89,34 +89,33 @@ test('every error that is thrown in a page has a sentence in Chinese', () => {
 
 /** What the engine may say of a document or of an action that a page gives it. */
 const SPOKEN = [
-  'action',
-  'action/membership',
-  'action/read',
-  'breaks',
-  'client/by_hand',
-  'client/clients',
-  'client/config',
-  'condition',
-  'condition/read',
-  'config',
-  'contrast/conditions',
-  'contrast/design',
-  'contrast/mod',
-  'contrast/world/act',
-  'document',
-  'network/links',
-  'rules',
-  'scenario',
-  'timeline',
+  'base/document',
+  'model/action/membership',
+  'model/action/mod',
+  'model/action/read',
+  'model/action/validate',
+  'model/client_config',
+  'model/config',
+  'model/design',
+  'model/rules',
+  'parts/client/clients',
+  'parts/client/manual',
+  'parts/network/links',
+  'scenario/condition/mod',
+  'scenario/condition/read',
+  'scenario/design_support',
+  'scenario/expected_violation',
+  'scenario/mod',
+  'timeline/mod',
   'timeline/recording',
   'timeline/replay',
-  'world/faults',
+  'world/baseline/act',
 ];
 
 /** The sentences of a Rust source that become errors, with something in each gap. */
 function sentences(path: string): string[] {
   const source = readFileSync(new URL(`raft-sim/src/${path}.rs`, ROOT), 'utf8').split('#[cfg(test)]')[0] ?? '';
-  const made = /(?:\binvalid\(|out_of_range\(|SimError::new\(|let message = )(?:[^;"]|"(?:[^"\\]|\\.)*")*/g;
+  const made = /(?:\binvalid\(|out_of_range\(|SimError::new\(|let message = )(?:(?!\n\})[^;"]|"(?:[^"\\]|\\.)*")*/g;
   return [...source.matchAll(made)].flatMap(([statement]) =>
     [...statement.matchAll(/"((?:[^"\\]|\\.)*)"/g)]
       .map(([, text = '']) => text.replace(/\\\n\s*/g, '').replace(/\{\w*:\?\}/g, '"x"'))
@@ -133,10 +132,8 @@ test('what the engine says of a document is said in Chinese', () => {
 });
 
 test('why another design than Raft cannot do something is said in Chinese', () => {
-  const sources = ['world/act', 'conditions'].map((name) =>
-    readFileSync(new URL(`raft-sim/src/contrast/${name}.rs`, ROOT), 'utf8'),
-  );
-  const reasons = sources.flatMap((source) => [...source.matchAll(/(?:=>|=> \{|=)\s*"([^"]+ [^"]+)"/g)]);
+  const source = readFileSync(new URL('raft-sim/src/scenario/design_support.rs', ROOT), 'utf8');
+  const reasons = [...source.matchAll(/(?:=>|=> \{|&str =)\s*"([^"]+ [^"]+)"/g)];
   expect(reasons.length).toBeGreaterThan(12);
   const said = reasons.map(([, why]) => chineseError({ code: 'x', message: `the design 7 cannot do this: ${why}` }));
   expect(said.filter((text) => /[a-z]+ [a-z]+ [a-z]+/.test(text))).toEqual([]);

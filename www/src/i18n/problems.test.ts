@@ -8,7 +8,7 @@ import { STATEMENTS } from './zh-statements.js';
 const source = (path: string) => readFileSync(new URL(`../../../raft-sim/src/${path}`, import.meta.url), 'utf8');
 
 test('every invariant has its statement, with the section that it comes from', () => {
-  const list = [...source('checker/invariants.rs').matchAll(/^ {4}\w+ = "(I\d+)", "[^"]+",\n\s+"([^"]+)"/gm)];
+  const list = [...source('check/invariants/catalog.rs').matchAll(/^ {4}\w+ = "(I\d+)", "[^"]+",\n\s+"([^"]+)"/gm)];
   expect(list).toHaveLength(36);
   for (const [, id = '', english = ''] of list) {
     expect(STATEMENTS[id], id).toMatch(/\p{Script=Han}/u);
@@ -20,7 +20,7 @@ test('every invariant has its statement, with the section that it comes from', (
 const sections = (text: string) => text.match(/§\d+(\.\d+)*/g);
 
 test('every other trouble of a trial is recognised', () => {
-  const display = /impl fmt::Display for Unhealthy[\s\S]*?\n}\n/.exec(source('chaos/unhealthy.rs'))?.[0] ?? '';
+  const display = /impl fmt::Display for Unhealthy[\s\S]*?\n}\n/.exec(source('tools/chaos/unhealthy.rs'))?.[0] ?? '';
   const sentences = [...display.matchAll(/"([^"]{12,})"/g)].map(([, text = '']) =>
     text
       .replace('S{server}', 'S1')

@@ -111,34 +111,38 @@ describe('tables', () => {
   const keys = (...tables: object[]) => tables.map((table) => Object.keys(table).sort());
 
   test('have every kind of event that the engine names', () => {
-    const name = /pub const fn name\(&self\)[\s\S]*?\n {4}\}\n/.exec(source('event/nature.rs'))?.[0] ?? '';
+    const name = /pub const fn name\(&self\)[\s\S]*?\n {4}\}\n/.exec(source('model/event/classify.rs'))?.[0] ?? '';
     const kinds = [...name.matchAll(/=> "(\w+)"/g)].map(([, kind]) => kind).sort();
     expect(kinds.length).toBeGreaterThan(50);
     for (const table of keys(EN_EVENTS, ZH_EVENTS)) expect(table).toEqual(kinds);
   });
 
   test('have every reason for which something is refused', () => {
-    const kinds = [...source('event/refusal.rs').matchAll(/^ {4}\("(\w+)", &\[/gm)].map(([, kind]) => kind).sort();
+    const kinds = [...source('model/event/refusal.rs').matchAll(/^ {4}\("(\w+)", &\[/gm)]
+      .map(([, kind]) => kind)
+      .sort();
     expect(kinds.length).toBeGreaterThan(20);
     for (const table of keys(EN_REFUSED, ZH_REFUSED)) expect(table).toEqual(kinds);
   });
 
   test('have every condition', () => {
-    const conditions = /pub enum Condition \{[\s\S]*?\n\}\n/.exec(source('condition.rs'))?.[0] ?? '';
+    const conditions = /pub enum Condition \{[\s\S]*?\n\}\n/.exec(source('scenario/condition/mod.rs'))?.[0] ?? '';
     const kinds = [...conditions.matchAll(/^ {4}([A-Z]\w+)/gm)].map(([, kind = '']) => camel(kind)).sort();
     expect(kinds.length).toBeGreaterThan(25);
     expect(Object.keys(CONDITIONS).sort()).toEqual(kinds);
   });
 
   test('have every action', () => {
-    const actions = /pub enum Action \{[\s\S]*?\n\}\n/.exec(source('action.rs'))?.[0] ?? '';
+    const actions = /pub enum Action \{[\s\S]*?\n\}\n/.exec(source('model/action/mod.rs'))?.[0] ?? '';
     const kinds = [...actions.matchAll(/^ {4}([A-Z]\w+)/gm)].map(([, kind = '']) => camel(kind)).sort();
     expect(kinds.length).toBeGreaterThan(30);
     for (const table of keys(EN_ACTIONS, ZH_ACTIONS)) expect(table).toEqual(kinds);
   });
 
   test('have every fact of the checker, in the words of the native program', () => {
-    const found = [...source('checker/facts.rs').matchAll(/^ {4}\w+ \{([^}]*)\} = "(\w+)",\n {8}"([^"]*)";$/gm)];
+    const found = [
+      ...source('check/invariants/facts.rs').matchAll(/^ {4}\w+ \{([^}]*)\} = "(\w+)",\n {8}"([^"]*)";$/gm),
+    ];
     expect(found.length).toBeGreaterThan(90);
     expect(found.map(([, , kind]) => kind).sort()).toEqual(Object.keys(EN_FACTS).sort());
     expect(Object.keys(ZH_FACTS).sort()).toEqual(Object.keys(EN_FACTS).sort());

@@ -103,7 +103,7 @@ describe('the interface', () => {
   });
 
   test('names every invariant of the checker', () => {
-    const source = readFileSync(new URL('raft-sim/src/checker/invariants.rs', ROOT), 'utf8');
+    const source = readFileSync(new URL('raft-sim/src/check/invariants/catalog.rs', ROOT), 'utf8');
     const invariants = [...source.matchAll(/= "(I\d+)", "([^"]+)"/g)];
     expect(invariants.length).toBeGreaterThan(30);
     for (const [, id = '', name = ''] of invariants) expect(zh.invariantName(id, name), id).toMatch(CHINESE);
@@ -111,7 +111,7 @@ describe('the interface', () => {
   });
 
   test('names every unit of what is measured', () => {
-    const source = readFileSync(new URL('raft-sim/src/metrics/report.rs', ROOT), 'utf8');
+    const source = readFileSync(new URL('raft-sim/src/check/metrics.rs', ROOT), 'utf8');
     const list = /pub const fn unit\(self\)[\s\S]*?\n {4}\}/.exec(source)?.[0] ?? '';
     const units = [...list.matchAll(/"([^"]+)"/g)].map(([, unit = '']) => unit);
     expect(units.length).toBeGreaterThan(10);

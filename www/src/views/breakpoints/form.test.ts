@@ -57,7 +57,7 @@ test.each([
 });
 
 test('every kind of event is offered once, and has its words', () => {
-  const source = readFileSync(new URL('raft-sim/src/event/nature.rs', ROOT), 'utf8');
+  const source = readFileSync(new URL('raft-sim/src/model/event/classify.rs', ROOT), 'utf8');
   const kinds = [...source.matchAll(/(?:EventKind|NodeEvent)::\w+.* => "(\w+)",/g)].map(([, kind = '']) => kind);
   expect(kinds.length).toBeGreaterThan(50);
   const offered: string[] = Object.values(EVENT_GROUPS).flat();
@@ -69,6 +69,6 @@ test('every kind of event is offered once, and has its words', () => {
 });
 
 test('every invariant is offered under its name', () => {
-  const source = readFileSync(new URL('raft-sim/src/checker/invariants.rs', ROOT), 'utf8');
+  const source = readFileSync(new URL('raft-sim/src/check/invariants/catalog.rs', ROOT), 'utf8');
   expect(INVARIANTS).toEqual([...source.matchAll(/= "(I\d+)", "([^"]+)"/g)].map(([, id, name]) => [id, name]));
 });

@@ -38,7 +38,7 @@ test('the peak is the first of the highest', () => {
 });
 
 test('a search can look for every invariant of the checker that is judged there, by its name', () => {
-  const source = readFileSync(new URL('../../../../raft-sim/src/checker/invariants.rs', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../../../raft-sim/src/check/invariants/catalog.rs', import.meta.url), 'utf8');
   const all = [...source.matchAll(/= "(I\d+)", "([^"]+)"/g)].map(([, id, name]) => [id, name]);
   expect(SEARCHED).toEqual(all.filter(([id]) => id !== 'I28' && id !== 'I36'));
 });

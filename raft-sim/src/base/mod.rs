@@ -1,0 +1,9 @@
+//! Building blocks that know nothing about clusters: time, limits, errors, hashing, randomness, JSON and packing.
+
+pub(crate) mod document;
+pub(crate) mod error;
+pub(crate) mod hash;
+pub mod limits;
+pub(crate) mod packing;
+pub(crate) mod random;
+pub(crate) mod time;

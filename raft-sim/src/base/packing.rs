@@ -1,0 +1,70 @@
+//! A compact binary encoding for values that are kept in memory.
+
+use postcard::ser_flavors::Flavor;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// What can be packed into bytes and unpacked again.
+pub trait Packed: Clone {
+    /// Two bits that stand outside of the bytes: which of up to four forms these have.
+    fn form(&self) -> u8;
+
+    /// Appends the bytes.
+    fn pack(&self, bytes: &mut Vec<u8>);
+
+    /// Takes what [`Packed::pack`] appended.
+    fn unpack(form: u8, bytes: &mut &[u8]) -> Self;
+}
+
+/// Appends the bytes of anything.
+pub(crate) fn pack_any(value: &impl Serialize, bytes: &mut Vec<u8>) {
+    postcard::serialize_with_flavor(value, Bytes(bytes)).expect("a vector takes every byte");
+}
+
+/// Takes what [`pack_any`] appended.
+pub(crate) fn unpack_any<T: DeserializeOwned>(bytes: &mut &[u8]) -> T {
+    let (value, rest) = postcard::take_from_bytes(bytes).expect("what was packed can be unpacked");
+    *bytes = rest;
+    value
+}
+
+/// Writes a number, seven bits to the byte, the lowest first.
+pub(crate) fn push(bytes: &mut Vec<u8>, mut number: u64) {
+    while number >= 0x80 {
+        bytes.push(number as u8 | 0x80);
+        number >>= 7;
+    }
+    bytes.push(number as u8);
+}
+
+/// Takes what [`push`] wrote.
+pub(crate) fn pull(bytes: &mut &[u8]) -> u64 {
+    let mut number = 0;
+    for shift in (0..u64::BITS).step_by(7) {
+        let (byte, rest) = bytes.split_first().expect("what was packed can be unpacked");
+        *bytes = rest;
+        number |= u64::from(byte & 0x7F) << shift;
+        if *byte < 0x80 {
+            break;
+        }
+    }
+    number
+}
+
+/// Where packed bytes go.
+struct Bytes<'a>(&'a mut Vec<u8>);
+
+impl Flavor for Bytes<'_> {
+    type Output = ();
+
+    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+        self.0.push(byte);
+        Ok(())
+    }
+
+    // Byte by byte, as is the default: nearly all runs are of one or two bytes.
+
+    fn finalize(self) -> postcard::Result<()> {
+        Ok(())
+    }
+}

@@ -1,0 +1,73 @@
+//! The history of the clients of a run.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::history::{Act, History, Model, Operation, Status};
+use super::value::Value;
+use crate::model::event::Outcome;
+use crate::parts::client::{self, OperationKind};
+
+impl History {
+    /// What the clients of a run saw, from their operations in the order of their calls. An operation has the number of its
+    /// place there; clients are numbered as [`clients_of`] lists them.
+    ///
+    /// Times are microseconds. What happened at the same time is a microsecond apart, in the order in which it happened: who
+    /// calls as soon as another one was answered calls after that.
+    ///
+    /// Reads of every mode are in it, also local ones, which promise nothing. A `sync` is no operation of a key and is left
+    /// out. A write that was sent again is one operation, from its first call to its last return. What has not ended is
+    /// unknown.
+    pub fn of<'a>(name: impl Into<String>, operations: impl IntoIterator<Item = &'a client::Operation>) -> Self {
+        let (mut clients, mut moments) = (BTreeMap::new(), Vec::new());
+        let mut history = Self::new(name, Model::Kv);
+        for (id, operation) in (0..).zip(operations) {
+            let next = clients.len() as u64;
+            let client = *clients.entry(&*operation.client).or_insert(next);
+            let Some(act) = act(&operation.kind) else { continue };
+            let status = match operation.outcome() {
+                Some(Outcome::Ok) => Status::Ok,
+                Some(Outcome::Fail) => Status::Fail,
+                Some(Outcome::Unknown) | None => Status::Unknown,
+            };
+            // Who does not know the outcome has not been told anything.
+            let returned = operation.returned.filter(|_| status != Status::Unknown).map(|(time, _)| time.0);
+            let (key, call, at) = (operation.key.clone(), operation.called_at.0, history.operations.len());
+            moments.push((operation.called, at, false));
+            moments.extend(returned.map(|_| (operation.ended, at, true)));
+            history.operations.push(Operation { id, client, key, act, call, returned, status });
+        }
+        moments.sort_unstable();
+        let mut next = 0;
+        for (_, at, is_return) in moments {
+            let operation = &mut history.operations[at];
+            let time = operation.returned.as_mut().filter(|_| is_return).unwrap_or(&mut operation.call);
+            *time = next.max(*time);
+            next = *time + 1;
+        }
+        history
+    }
+}
+
+/// The names of the clients of some operations, in the order in which they first call.
+pub fn clients_of<'a>(operations: impl IntoIterator<Item = &'a client::Operation>) -> Vec<Arc<str>> {
+    let mut seen = BTreeSet::new();
+    let clients = operations.into_iter().map(|operation| &operation.client);
+    clients.filter(|client| seen.insert(&***client)).cloned().collect()
+}
+
+/// What was asked and answered. `None`: nothing that concerns a key.
+fn act(kind: &OperationKind) -> Option<Act> {
+    let value = |text: &Option<Arc<str>>| text.clone().map_or(Value::Null, Value::Text);
+    Some(match kind {
+        OperationKind::Get { result, .. } => Act::Read(value(result)),
+        OperationKind::Put { value } => Act::Write(Value::Text(value.clone())),
+        OperationKind::Append { value } => Act::Append(value.clone()),
+        OperationKind::Cas { expected, value: new, matched } => {
+            // Without an answer it may have been carried out.
+            Act::Cas { expected: value(expected), new: Value::Text(new.clone()), swapped: matched.unwrap_or(true) }
+        }
+        OperationKind::Delete => Act::Delete,
+        OperationKind::Sync => return None,
+    })
+}

@@ -1,0 +1,99 @@
+//! The checks of an action that need no world: numeric ranges, and the servers that it names.
+
+use super::{Action, Membership};
+use crate::base::document::out_of_range;
+use crate::base::error::SimError;
+use crate::base::limits::{CLOCK_RATE_PERMILLE, MAX_CLOCK_JUMP_MS, MIN_FLAP};
+use crate::base::time::Time;
+
+impl Action {
+    /// Checks every number against its range; errors name the field.
+    pub(crate) fn check_ranges(&self) -> Result<(), SimError> {
+        let range = |shortest: Time, longest: Time, field: &'static str| {
+            if shortest > longest {
+                return out_of_range(field, "the shortest latency is longer than the longest");
+            }
+            Ok(())
+        };
+        match self {
+            Self::SetClockRate { permille, .. } if !CLOCK_RATE_PERMILLE.contains(permille) => {
+                let (low, high) = (CLOCK_RATE_PERMILLE.start(), CLOCK_RATE_PERMILLE.end());
+                out_of_range("permille", format!("a clock rate is {low} to {high}, not {permille}"))
+            }
+            Self::JumpClock { ms, .. } if ms.unsigned_abs() > MAX_CLOCK_JUMP_MS.unsigned_abs() => {
+                out_of_range("ms", format!("a clock jumps by -{MAX_CLOCK_JUMP_MS} to {MAX_CLOCK_JUMP_MS} ms, not {ms}"))
+            }
+            Self::SetLatency { min_ms, max_ms, .. } => range(*min_ms, *max_ms, "maxMs"),
+            Self::SetDiskLatency { ms, max_ms: Some(max_ms), .. } => range(*ms, *max_ms, "maxMs"),
+            Self::SetLoss { permille, .. } | Self::SetDuplication { permille, .. } if *permille > 1_000 => {
+                out_of_range("permille", format!("{permille} out of a thousand is more than all"))
+            }
+            Self::Flap { up_ms, down_ms, .. } => {
+                let mut times = [("upMs", up_ms), ("downMs", down_ms)].into_iter();
+                times.find(|(_, time)| **time < MIN_FLAP).map_or(Ok(()), |(field, _)| {
+                    out_of_range(field, format!("a flapping link works and is cut for at least {MIN_FLAP} at a time"))
+                })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The server that the action is about, if it is about one.
+    pub(crate) const fn server(&self) -> Option<u64> {
+        match self {
+            Self::Crash { server, .. }
+            | Self::Tear { server, .. }
+            | Self::Restart { server }
+            | Self::Pause { server }
+            | Self::Resume { server }
+            | Self::Timeout { server }
+            | Self::Heartbeat { server }
+            | Self::Snapshot { server }
+            | Self::Propose { server, .. }
+            | Self::SetClockRate { server, .. }
+            | Self::JumpClock { server, .. }
+            | Self::SetDiskLatency { server, .. }
+            | Self::SetDiskLies { server, .. }
+            | Self::SetApplyLatency { server, .. } => Some(*server),
+            Self::ClientWrite { server, .. }
+            | Self::ClientAppend { server, .. }
+            | Self::ClientCas { server, .. }
+            | Self::ClientDelete { server, .. }
+            | Self::ClientSync { server, .. }
+            | Self::ClientRetry { server, .. }
+            | Self::ClientRead { server, .. }
+            | Self::ChangeMembership { server, .. }
+            | Self::TransferLeadership { server, .. } => *server,
+            _ => None,
+        }
+    }
+
+    /// Every server that it names, and in which field.
+    pub(crate) fn named_servers(&self) -> Vec<(&'static str, u64)> {
+        let mut named: Vec<_> = self.server().map(|server| ("server", server)).into_iter().collect();
+        match self {
+            Self::TransferLeadership { target, .. } => named.push(("target", *target)),
+            Self::ChangeMembership { change, .. } => {
+                let field = match change {
+                    Membership::AddLearner { .. } => "addLearner",
+                    Membership::AddVoter { .. } => "addVoter",
+                    Membership::Demote { .. } => "demote",
+                    Membership::Remove { .. } => "remove",
+                    Membership::Replace { .. } => "voters",
+                };
+                named.extend(change.servers().into_iter().map(|id| (field, id)));
+            }
+            Self::Cut { a, b, .. }
+            | Self::Mend { a, b, .. }
+            | Self::HoldLink { a, b, .. }
+            | Self::ReleaseLink { a, b, .. }
+            | Self::Flap { a, b, .. } => named.extend([("a", *a), ("b", *b)]),
+            Self::SetLatency { a, b, .. } | Self::SetLoss { a, b, .. } | Self::SetDuplication { a, b, .. } => {
+                named.extend(a.map(|a| ("a", a)).into_iter().chain(b.map(|b| ("b", b))));
+            }
+            Self::Partition { groups } => named.extend(groups.iter().flatten().map(|&id| ("groups", id))),
+            _ => {}
+        }
+        named
+    }
+}

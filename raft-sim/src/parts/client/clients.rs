@@ -1,0 +1,210 @@
+//! What the clients of one world remember and wait for.
+
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use raft_core::{LogIndex, NodeId, SharedVec};
+
+use super::manual::check_length;
+use super::service::Due;
+use super::{ClientTally, Operation, Pending, Session, Wait, Workload};
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::random::Stream;
+use crate::base::time::Time;
+use crate::model::client_config::ClientsConfig;
+use crate::model::config::ClusterConfig;
+use crate::model::event::{EventId, OperationId, Outcome};
+
+/// How the names of the clients of a load begin.
+const LOAD_CLIENT: &str = "load-";
+
+/// The clients of one world.
+#[derive(Clone, Debug)]
+pub(crate) struct Clients {
+    /// What they asked for, in the order of their calls.
+    pub(super) operations: SharedVec<Operation>,
+    /// The operations whose clients wait, in the order of their deadlines.
+    pub(super) pending: Vec<Pending>,
+    /// Those whose clients rest before they ask again.
+    pub(super) resting: Vec<Pending>,
+    /// Requests that reached a server which did not listen.
+    pub(super) at_door: Vec<(NodeId, OperationId, u32, EventId)>,
+    pub(super) next_request: u32,
+    pub(super) sessions: Vec<Session>,
+    /// How long requests and answers travel; `None` if they arrive at once.
+    pub(super) travel: Option<Stream>,
+    /// The clients of the load, unless it is nothing but puts that are called at once.
+    pub(super) workload: Option<Workload>,
+    pub(super) load_interval: Option<Time>,
+    pub(super) tally: ClientTally,
+}
+
+impl Clients {
+    pub(crate) fn new(config: &ClusterConfig, seed: u64) -> Self {
+        let load = &config.load;
+        let is_plain = load.is_plain() && config.clients == ClientsConfig::default();
+        Self {
+            operations: SharedVec::new(),
+            pending: Vec::new(),
+            resting: Vec::new(),
+            at_door: Vec::new(),
+            next_request: 0,
+            sessions: Vec::new(),
+            travel: config.clients.is_distant().then(|| Stream::new(seed, 11)),
+            workload: (load.is_any() && !is_plain).then(|| Workload::new(load, seed)),
+            load_interval: Time::from_ms(1_000.0 / load.requests_per_second).filter(|_| load.requests_per_second > 0.0),
+            tally: ClientTally::default(),
+        }
+    }
+
+    /// The operations of all clients, in the order of their calls.
+    pub(crate) const fn operations(&self) -> &SharedVec<Operation> {
+        &self.operations
+    }
+
+    pub(crate) fn operation(&self, id: OperationId) -> Option<&Operation> {
+        self.operations.get(id.0 as usize)
+    }
+
+    /// The number of the operation that is called next.
+    pub(crate) const fn next_operation(&self) -> OperationId {
+        OperationId(self.operations.len() as u32)
+    }
+
+    /// The operations whose clients wait, in the order of their deadlines.
+    pub(crate) fn pending(&self) -> &[Pending] {
+        &self.pending
+    }
+
+    /// How often they had to go out of their way so far.
+    pub(crate) const fn tally(&self) -> &ClientTally {
+        &self.tally
+    }
+
+    /// Who gives up next, and when.
+    pub(crate) fn first_deadline(&self) -> Option<(Time, OperationId)> {
+        self.pending.first().map(|first| (first.deadline, first.operation))
+    }
+
+    /// When the oldest operation was called that is still under way.
+    pub(crate) fn oldest_call(&self) -> Option<EventId> {
+        let under_way = self.pending.iter().chain(&self.resting).map(|pending| pending.operation).min()?;
+        self.operation(under_way).map(|operation| operation.called)
+    }
+
+    /// Whether what was planned still means anything.
+    pub(crate) fn is_live(&self, due: &Due) -> bool {
+        let is_among = |operations: &[Pending], operation: OperationId, request: u32| {
+            operations.iter().any(|pending| pending.is(operation, request))
+        };
+        match *due {
+            Due::Load(_) | Due::Call(_) | Due::Request(..) => true,
+            Due::Reply(operation, request, _) => is_among(&self.pending, operation, request),
+            Due::AskAgain(operation, request) => is_among(&self.resting, operation, request),
+        }
+    }
+
+    /// The last write of a client, if the client does not know what became of it.
+    pub(crate) fn unanswered_write(&self, client: &str) -> Result<OperationId, SimError> {
+        let mut operations = self.operations.iter().enumerate().rev();
+        let last = operations.find(|(_, operation)| &*operation.client == client && operation.is_write());
+        let refused = |why: &str| Err(SimError::new(ErrorCode::Refused, format!("client {client} {why}")));
+        match last {
+            None => refused("has not written anything"),
+            Some((_, Operation { returned: Some((_, Outcome::Ok | Outcome::Fail)), .. })) => {
+                refused("knows what became of its last write")
+            }
+            Some((id, _)) => Ok(OperationId(id as u32)),
+        }
+    }
+
+    /// Refuses the name that nobody may use by hand.
+    pub(super) fn check_name(&self, client: &str) -> Result<(), SimError> {
+        check_length(client)?;
+        if client.contains(char::is_control) {
+            return Err(SimError::new(ErrorCode::OutOfRange, "a client's name has no control character in it"));
+        }
+        if self.workload.is_some() && client.starts_with(LOAD_CLIENT) {
+            let message = format!("client {client} belongs to the load and asks by itself; choose another name");
+            return Err(SimError::new(ErrorCode::Refused, message));
+        }
+        Ok(())
+    }
+
+    /// The client that waits for the answer to a request.
+    pub(crate) fn waiting(&mut self, operation: OperationId, request: u32) -> Option<&mut Pending> {
+        self.pending.iter_mut().find(|pending| pending.is(operation, request))
+    }
+
+    /// A server has taken a request and will answer it, if its client still waits.
+    pub(crate) fn wait_for(&mut self, server: NodeId, operation: OperationId, request: u32, wait: Wait) {
+        if let Some(pending) = self.waiting(operation, request) {
+            pending.server = Some(server);
+            pending.wait = wait;
+            self.update(operation, |operation| operation.server = Some(server));
+        }
+    }
+
+    /// The index up to which the client of an operation has seen the state.
+    pub(crate) fn seen_by(&self, operation: &Operation) -> LogIndex {
+        self.sessions[operation.session as usize].seen
+    }
+
+    /// The number of a client's session, which begins now if it has none.
+    pub(super) fn session(&mut self, client: &str) -> u32 {
+        let known = self.sessions.iter().position(|session| &*session.client == client);
+        known.map_or_else(|| self.begin_session(client.into()), |at| at as u32)
+    }
+
+    fn begin_session(&mut self, client: Arc<str>) -> u32 {
+        self.sessions.push(Session { client, serial: 0, seen: LogIndex(0), leader: None, arrival: Time(0) });
+        self.sessions.len() as u32 - 1
+    }
+
+    pub(super) fn session_of(&mut self, operation: OperationId) -> Option<&mut Session> {
+        let session = self.operation(operation)?.session;
+        self.sessions.get_mut(session as usize)
+    }
+
+    /// Adds a client to the load; returns its number there.
+    pub(super) fn add_worker(&mut self) -> u32 {
+        let number = self.workload.as_ref().map_or(0, Workload::workers);
+        let session = self.session(&format!("{LOAD_CLIENT}{}", number + 1));
+        self.workload.as_mut().map_or(0, |workload| workload.add(session))
+    }
+
+    /// Keeps those who wait in the order of their deadlines.
+    pub(super) fn await_answer(&mut self, pending: Pending) {
+        let at = self.pending.partition_point(|other| other.deadline <= pending.deadline);
+        self.pending.insert(at, pending);
+    }
+
+    /// A client has seen the state after an entry.
+    pub(super) fn saw(&mut self, id: OperationId, index: LogIndex) {
+        if let Some(session) = self.session_of(id) {
+            session.seen = session.seen.max(index);
+        }
+    }
+
+    pub(super) fn update(&mut self, id: OperationId, update: impl FnOnce(&mut Operation)) {
+        if let Some(mut operation) = self.operation(id).cloned() {
+            update(&mut operation);
+            self.operations.set(id.0 as usize, operation);
+        }
+    }
+
+    /// How long a request or an answer travels.
+    pub(super) fn travel_time(&mut self, (shortest, longest): (Time, Time)) -> Time {
+        self.travel.as_mut().map_or(Time(0), |stream| Time(stream.between(shortest.0, longest.0)))
+    }
+}
+
+impl Hash for Clients {
+    /// Everything that can still make a difference.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.operations, &self.pending, &self.sessions).hash(state);
+        if !self.sessions.is_empty() {
+            (self.next_request, &self.resting, &self.at_door, &self.travel, &self.workload).hash(state);
+        }
+    }
+}

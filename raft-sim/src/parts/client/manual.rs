@@ -1,0 +1,88 @@
+//! What people and scripts have clients do.
+
+use raft_core::{LogIndex, NodeId};
+
+use super::service::Service;
+use super::{Clients, OperationKind, calls};
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::limits::MAX_TEXT_BYTES;
+use crate::model::action::Action;
+use crate::model::event::OperationId;
+
+/// A client does what an action says, if that is about a client. Returns its operation, and the index of the entry if a server
+/// took a command there and then.
+pub(crate) fn act(world: &mut impl Service, action: &Action) -> Option<(OperationId, Option<LogIndex>)> {
+    let server = action.server().map(NodeId);
+    if let Action::ClientRetry { client, .. } = action {
+        let operation = world.clients().unanswered_write(client).ok()?;
+        return Some((operation, calls::retry(world, operation, server)));
+    }
+    let (client, key, kind) = wish(action)?;
+    let operation = world.clients().next_operation();
+    Some((operation, calls::ask(world, client, key, kind, server)))
+}
+
+/// Who asks for what in an action.
+fn wish(action: &Action) -> Option<(&str, &str, OperationKind)> {
+    Some(match action {
+        Action::ClientWrite { client, key, value, .. } => {
+            (client, key, OperationKind::Put { value: value.as_str().into() })
+        }
+        Action::ClientAppend { client, key, value, .. } => {
+            (client, key, OperationKind::Append { value: value.as_str().into() })
+        }
+        Action::ClientCas { client, key, expected, value, .. } => {
+            let (expected, value) = (expected.as_deref().map(Into::into), value.as_str().into());
+            (client, key, OperationKind::Cas { expected, value, matched: None })
+        }
+        Action::ClientDelete { client, key, .. } => (client, key, OperationKind::Delete),
+        Action::ClientRead { client, key, mode, .. } => (client, key, OperationKind::Get { mode: *mode, result: None }),
+        Action::ClientSync { client, .. } => (client, "", OperationKind::Sync),
+        _ => return None,
+    })
+}
+
+/// Refuses what no client can ask for.
+pub(crate) fn check(clients: &Clients, action: &Action) -> Result<(), SimError> {
+    let check_key = |key: &str| {
+        check_length(key)?;
+        // What a key may not hold gives commands their form.
+        if key.is_empty() || key.contains(|character: char| character == '=' || character.is_control()) {
+            let message = "a key has at least one character, none of them = or a control character";
+            return Err(SimError::new(ErrorCode::OutOfRange, message));
+        }
+        Ok(())
+    };
+    match action {
+        Action::ClientWrite { client, key, value, .. } | Action::ClientAppend { client, key, value, .. } => {
+            clients.check_name(client)?;
+            check_length(value)?;
+            check_key(key)
+        }
+        Action::ClientCas { client, key, expected, value, .. } => {
+            clients.check_name(client)?;
+            check_length(expected.as_deref().unwrap_or_default())?;
+            check_length(value)?;
+            check_key(key)
+        }
+        Action::ClientRead { client, key, .. } | Action::ClientDelete { client, key, .. } => {
+            clients.check_name(client)?;
+            check_key(key)
+        }
+        Action::ClientSync { client, .. } => clients.check_name(client),
+        Action::ClientRetry { client, .. } => {
+            clients.check_name(client)?;
+            clients.unanswered_write(client).map(drop)
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Refuses a text that is longer than any may be.
+pub(crate) fn check_length(text: &str) -> Result<(), SimError> {
+    if text.len() > MAX_TEXT_BYTES {
+        let message = format!("the text has {} bytes, at most {MAX_TEXT_BYTES} are allowed", text.len());
+        return Err(SimError::new(ErrorCode::TooLarge, message));
+    }
+    Ok(())
+}

@@ -1,0 +1,217 @@
+//! How requests find a server, and what clients do when they do not.
+//!
+//! An operation fails only if no copy of it was carried out or ever will be: every copy that was sent has been refused, or
+//! another entry stands where its entry stood. A copy of which nothing was heard makes the outcome unknown.
+
+use raft_core::{LogIndex, NodeId};
+
+use super::calls;
+use super::service::{Due, Note, Service};
+use super::{Pending, Reply, Wait};
+use crate::model::event::{EventId, OperationId, Outcome};
+
+/// A client sends its operation. `is_open`: an earlier copy may have been taken.
+pub(super) fn start(
+    world: &mut impl Service,
+    operation: OperationId,
+    named: Option<NodeId>,
+    is_open: bool,
+) -> Option<LogIndex> {
+    let pending = Pending {
+        operation,
+        request: 0,
+        named,
+        server: None,
+        wait: Wait::Request,
+        deadline: world.time().after(world.settings().clients.timeout_ms),
+        retries: 0,
+        hops: 0,
+        is_open,
+        sent: world.trigger().unwrap_or_default(),
+    };
+    send(world, pending)
+}
+
+/// Sends a request to the server that was named, or the one that its client believes to lead.
+fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
+    let latency = world.settings().clients.latency_ms;
+    let clients = world.clients_mut();
+    let (operation, request, named, sent) = (pending.operation, clients.next_request, pending.named, pending.sent);
+    clients.next_request += 1;
+    pending.request = request;
+    pending.wait = Wait::Request;
+    if clients.travel.is_none() {
+        clients.await_answer(pending);
+        let Some(server) = named.or_else(|| world.server_for_clients()) else {
+            calls::hear(world, operation, Reply::Refused { leader: None });
+            return None;
+        };
+        return world.take_request(server, operation, request);
+    }
+    let server = named.unwrap_or_else(|| believed_leader(world, operation));
+    pending.server = Some(server);
+    let now = world.time();
+    let clients = world.clients_mut();
+    clients.await_answer(pending);
+    let travel = clients.travel_time(latency);
+    if let Some(session) = clients.session_of(operation) {
+        session.arrival = session.arrival.max(now.after(travel));
+        let arrival = session.arrival;
+        world.plan(arrival, Due::Request(server, operation, request, sent));
+    }
+    None
+}
+
+/// A request reaches a server. It does so even if its client has given up.
+pub(super) fn arrive(world: &mut impl Service, server: NodeId, operation: OperationId, request: u32, sent: EventId) {
+    let is_up = world.is_up(server);
+    if is_up && !world.is_listening(server) {
+        // It waits at the door until the server goes on, see `open_door`.
+        world.clients_mut().at_door.push((server, operation, request, sent));
+        return;
+    }
+    let cause = if is_up { world.tell(Some(server), Some(sent), Note::Asked(operation)) } else { sent };
+    *world.trigger() = Some(cause);
+    world.take_request(server, operation, request);
+}
+
+/// Requests that waited at the door of a server come in.
+pub(crate) fn open_door(world: &mut impl Service, server: NodeId) {
+    let now = world.time();
+    let at_door = core::mem::take(&mut world.clients_mut().at_door);
+    let (come, stay): (Vec<_>, Vec<_>) = at_door.into_iter().partition(|(at, ..)| *at == server);
+    world.clients_mut().at_door = stay;
+    for (server, operation, request, sent) in come {
+        world.plan(now, Due::Request(server, operation, request, sent));
+    }
+}
+
+/// Clients lose their connections to a server that stops, and cannot know what became of their requests.
+pub(crate) fn disconnect(world: &mut impl Service, server: NodeId) {
+    let clients = world.clients_mut();
+    let is_at_door = |pending: &Pending, at_door: &[(NodeId, OperationId, u32, EventId)]| {
+        at_door.iter().any(|(at, _, request, _)| *at == server && *request == pending.request)
+    };
+    let orphans = clients.pending.iter().filter(|pending| {
+        pending.server == Some(server) && pending.wait.is_at_server() || is_at_door(pending, &clients.at_door)
+    });
+    let orphans: Vec<_> = orphans.map(|pending| (pending.operation, pending.request)).collect();
+    clients.at_door.retain(|(at, ..)| *at != server);
+    for (operation, request) in orphans {
+        reply(world, operation, request, Reply::Lost);
+    }
+}
+
+/// A server answers, if anybody still waits for it.
+pub(crate) fn reply(world: &mut impl Service, operation: OperationId, request: u32, reply: Reply) {
+    let trigger = *world.trigger();
+    let latency = world.settings().clients.latency_ms;
+    let clients = world.clients_mut();
+    let is_distant = clients.travel.is_some();
+    let Some(pending) = clients.waiting(operation, request) else { return };
+    if !is_distant {
+        return calls::hear(world, operation, reply);
+    }
+    let cause = trigger.unwrap_or(pending.sent);
+    pending.wait = Wait::Reply(reply);
+    let travel = clients.travel_time(latency);
+    let time = world.time().after(travel);
+    world.plan(time, Due::Reply(operation, request, cause));
+}
+
+/// An answer reaches its client.
+pub(super) fn reply_arrives(world: &mut impl Service, operation: OperationId, request: u32, cause: EventId) {
+    let Some(pending) = world.clients_mut().waiting(operation, request) else { return };
+    if let Wait::Reply(reply) = &pending.wait {
+        let reply = reply.clone();
+        *world.trigger() = Some(cause);
+        calls::hear(world, operation, reply);
+    }
+}
+
+/// A client has waited long enough.
+pub(crate) fn give_up(world: &mut impl Service, operation: OperationId) {
+    world.clients_mut().tally.timeouts += 1;
+    ask_again(world, operation, None, true);
+}
+
+/// A request was in vain: its client follows the hint, turns to the next server, sends it again, or ends the operation.
+/// `may_be_taken`: for all that the client knows, a server has taken it.
+pub(super) fn ask_again(world: &mut impl Service, operation: OperationId, hint: Option<NodeId>, may_be_taken: bool) {
+    let (now, servers, trigger) = (world.time(), world.server_count(), *world.trigger());
+    let clients = world.clients_mut();
+    let Some(at) = clients.pending.iter().position(|pending| pending.operation == operation) else { return };
+    let mut pending = clients.pending.remove(at);
+    pending.is_open |= may_be_taken;
+    let is_free = clients.travel.is_some() && pending.named.is_none();
+    if let Some(leader) = hint.filter(|hint| is_free && Some(*hint) != pending.server)
+        && u64::from(pending.hops) < servers
+    {
+        pending.hops += 1;
+        redirect(world, &mut pending, leader);
+        send(world, pending);
+        return;
+    }
+    if is_free {
+        let next = pending.server.map_or(1, |server| server.0 % servers + 1);
+        believe(world, operation, NodeId(next));
+    }
+    let config = &world.settings().clients;
+    let (rest, retries) = (config.rest(pending.retries), config.retries);
+    let goes_on = is_free && !may_be_taken && now.after(rest) < pending.deadline;
+    if !goes_on && pending.retries == retries {
+        let outcome = if pending.is_open { Outcome::Unknown } else { Outcome::Fail };
+        return calls::end(world, operation, outcome);
+    }
+    pending.retries += u32::from(!goes_on);
+    pending.hops = 0;
+    pending.wait = Wait::Rest { is_retry: !goes_on };
+    pending.sent = trigger.unwrap_or(pending.sent);
+    world.plan(now.after(rest), Due::AskAgain(operation, pending.request));
+    world.clients_mut().resting.push(pending);
+}
+
+/// A client has rested and asks again.
+pub(super) fn end_rest(world: &mut impl Service, operation: OperationId, request: u32) {
+    let deadline = world.time().after(world.settings().clients.timeout_ms);
+    let clients = world.clients_mut();
+    let Some(at) = clients.resting.iter().position(|pending| pending.is(operation, request)) else { return };
+    let mut pending = clients.resting.remove(at);
+    if pending.wait == (Wait::Rest { is_retry: true }) {
+        pending.deadline = deadline;
+        clients.tally.retries += 1;
+        pending.sent = world.tell(None, Some(pending.sent), Note::Resent(operation));
+        *world.trigger() = Some(pending.sent);
+    } else {
+        *world.trigger() = Some(pending.sent);
+        let next = believed_leader(world, operation);
+        redirect(world, &mut pending, next);
+    }
+    send(world, pending);
+}
+
+fn redirect(world: &mut impl Service, pending: &mut Pending, server: NodeId) {
+    world.clients_mut().tally.redirects += 1;
+    believe(world, pending.operation, server);
+    let cause = world.trigger().unwrap_or(pending.sent);
+    pending.sent = world.tell(None, Some(cause), Note::Redirected(pending.operation, server));
+    *world.trigger() = Some(pending.sent);
+}
+
+fn believe(world: &mut impl Service, operation: OperationId, leader: NodeId) {
+    if let Some(session) = world.clients_mut().session_of(operation) {
+        session.leader = Some(leader);
+    }
+}
+
+/// The server that a client believes to lead; the first time a guess.
+fn believed_leader(world: &mut impl Service, operation: OperationId) -> NodeId {
+    let last = world.server_count();
+    let clients = world.clients_mut();
+    if let Some(known) = clients.session_of(operation).and_then(|session| session.leader) {
+        return known;
+    }
+    let guess = NodeId(clients.travel.as_mut().map_or(1, |stream| stream.between(1, last)));
+    believe(world, operation, guess);
+    guess
+}

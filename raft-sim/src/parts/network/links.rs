@@ -1,0 +1,245 @@
+//! What is done to links, and what cannot be: the same in every world.
+
+use raft_core::NodeId;
+
+use super::{Addressed, Flap, Link, Network, Slot};
+use crate::base::error::{ErrorCode, SimError};
+use crate::model::action::{Action, MessageSelector};
+use crate::model::event::MessageId;
+
+/// What is refused.
+impl<M: Addressed> Network<M> {
+    /// Refuses a number that no server has.
+    pub(crate) fn check_server(&self, id: u64) -> Result<(), SimError> {
+        let count = self.servers;
+        if (1..=count as u64).contains(&id) {
+            return Ok(());
+        }
+        Err(SimError::new(ErrorCode::UnknownServer, format!("there is no server {id}; they are 1 to {count}")))
+    }
+
+    /// Refuses what cannot be done to links and messages. Other actions are not its business.
+    pub(crate) fn check(&self, action: &Action) -> Result<(), SimError> {
+        self.check_links(action)?;
+        match action {
+            Action::Drop { message }
+            | Action::Duplicate { message }
+            | Action::Delay { message, .. }
+            | Action::Hold { message }
+            | Action::Release { message } => self.select(message).map(drop),
+            _ => Ok(()),
+        }
+    }
+
+    /// Refuses links and groups that there cannot be, whatever happens.
+    pub(crate) fn check_links(&self, action: &Action) -> Result<(), SimError> {
+        match action {
+            Action::Cut { a, b, .. }
+            | Action::Mend { a, b, .. }
+            | Action::HoldLink { a, b, .. }
+            | Action::ReleaseLink { a, b, .. }
+            | Action::Flap { a, b, .. } => self.check_pair(*a, *b),
+            Action::Partition { groups } => self.check_groups(groups),
+            Action::SetLatency { a, b, one_way, .. }
+            | Action::SetLoss { a, b, one_way, .. }
+            | Action::SetDuplication { a, b, one_way, .. } => self.check_ends(*a, *b, *one_way),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_pair(&self, a: u64, b: u64) -> Result<(), SimError> {
+        self.check_server(a)?;
+        self.check_server(b)?;
+        if a == b {
+            return Err(SimError::new(ErrorCode::InvalidLink, format!("a link joins two servers, not S{a} to itself")));
+        }
+        Ok(())
+    }
+
+    /// Refuses ends that name neither one link nor all of them.
+    fn check_ends(&self, a: Option<u64>, b: Option<u64>, one_way: bool) -> Result<(), SimError> {
+        match (a, b) {
+            (None, None) if !one_way => Ok(()),
+            (Some(a), Some(b)) => self.check_pair(a, b),
+            _ => Err(SimError::new(ErrorCode::InvalidLink, "name both ends of the link, or none for all links")),
+        }
+    }
+
+    fn check_groups(&self, groups: &[Vec<u64>]) -> Result<(), SimError> {
+        let mut seen = vec![false; self.servers];
+        for &id in groups.iter().flatten() {
+            self.check_server(id)?;
+            if core::mem::replace(&mut seen[id as usize - 1], true) {
+                return Err(SimError::new(ErrorCode::InvalidLink, format!("S{id} stands in two groups")));
+            }
+        }
+        Ok(())
+    }
+
+    /// The message that is meant, or why there is none.
+    pub(crate) fn select(&self, selector: &MessageSelector) -> Result<Slot, SimError> {
+        self.find(selector).ok_or_else(|| {
+            let message = match selector {
+                MessageSelector::Id(id) => {
+                    format!("message {id} is not in flight: it was delivered or lost, or never sent")
+                }
+                MessageSelector::Fits(pattern) => format!("no message in flight is {pattern}"),
+            };
+            SimError::new(ErrorCode::UnknownMessage, message)
+        })
+    }
+}
+
+/// What is done.
+impl<M: Addressed> Network<M> {
+    /// Does to links what an action says, but for flapping, which takes time. Returns the messages that they had kept and now let
+    /// go, to arrive now in this order.
+    #[must_use]
+    pub(crate) fn act(&mut self, action: &Action) -> Vec<Slot> {
+        match action {
+            Action::Cut { a, b, one_way } => self.set_cut(*a, *b, *one_way, true),
+            Action::Mend { a, b, one_way } => self.set_cut(*a, *b, *one_way, false),
+            Action::Partition { groups } => self.partition(groups),
+            Action::Heal => return self.heal(),
+            Action::HoldLink { a, b, one_way } => self.hold_link(*a, *b, *one_way),
+            Action::ReleaseLink { a, b, one_way } => return self.release_link(*a, *b, *one_way),
+            Action::SetLatency { a, b, min_ms, max_ms, one_way } => {
+                self.set_links(*a, *b, *one_way, |link| link.latency = Some((*min_ms, *max_ms)));
+            }
+            Action::SetLoss { a, b, permille, one_way } => {
+                self.set_links(*a, *b, *one_way, |link| link.loss_permille = Some(*permille));
+            }
+            Action::SetDuplication { a, b, permille, one_way } => {
+                self.set_links(*a, *b, *one_way, |link| link.duplicate_permille = Some(*permille));
+            }
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    /// Changes one link, in one direction or both, or all links.
+    fn set_links(&mut self, a: Option<u64>, b: Option<u64>, one_way: bool, mut set: impl FnMut(&mut Link)) {
+        match (a, b) {
+            (Some(a), Some(b)) => {
+                for (from, to) in directions(a, b, one_way) {
+                    set(self.link_mut(from, to));
+                }
+            }
+            _ => self.links_mut().for_each(set),
+        }
+    }
+
+    /// Breaks a link for good, or mends it; it does not flap any more.
+    fn set_cut(&mut self, a: u64, b: u64, one_way: bool, is_cut: bool) {
+        self.set_links(Some(a), Some(b), one_way, |link| {
+            link.is_cut = is_cut;
+            link.flap = None;
+        });
+    }
+
+    /// Cuts every link that does not lie within a group. Who is in none is alone.
+    fn partition(&mut self, groups: &[Vec<u64>]) {
+        let group_of = |id: u64| groups.iter().position(|group| group.contains(&id));
+        let ids = 1..=self.servers as u64;
+        for (a, b) in ids.clone().flat_map(|a| ids.clone().map(move |b| (a, b))) {
+            let (group_a, group_b) = (group_of(a), group_of(b));
+            if a != b && (group_a.is_none() || group_a != group_b) {
+                self.set_cut(a, b, true, true);
+            }
+        }
+    }
+
+    /// Mends everything that can be wrong with links, but for latency, loss and duplication. Returns the messages that they had
+    /// kept.
+    fn heal(&mut self) -> Vec<Slot> {
+        let mut kept = Vec::new();
+        for link in self.links_mut() {
+            link.is_cut = false;
+            link.flap = None;
+            kept.extend(link.held.take().unwrap_or_default());
+        }
+        self.waiting(&kept)
+    }
+
+    /// From now on a link keeps what would arrive over it.
+    fn hold_link(&mut self, a: u64, b: u64, one_way: bool) {
+        self.set_links(Some(a), Some(b), one_way, |link| {
+            link.held.get_or_insert_default();
+        });
+    }
+
+    /// A link lets go. Returns the messages that it had kept.
+    fn release_link(&mut self, a: u64, b: u64, one_way: bool) -> Vec<Slot> {
+        let mut kept = Vec::new();
+        self.set_links(Some(a), Some(b), one_way, |link| kept.extend(link.held.take().unwrap_or_default()));
+        self.waiting(&kept)
+    }
+
+    /// A message has come to the end of its link. Whether that keeps it.
+    pub(crate) fn keeps(&mut self, slot: Slot) -> bool {
+        let Some((id, from, to)) = self.get(slot).map(|one| (one.id, one.message.from(), one.message.to())) else {
+            return false;
+        };
+        let Some(held) = &mut self.link_mut(from, to).held else { return false };
+        held.push(id);
+        if let Some(message) = self.get_mut(slot) {
+            message.arrives_at = None;
+        }
+        true
+    }
+
+    /// Whether a link has kept a message, which may have been let in since.
+    pub(crate) fn has_kept(&self, from: NodeId, to: NodeId, id: MessageId) -> bool {
+        self.link(from, to).held.as_ref().is_some_and(|held| held.contains(&id))
+    }
+
+    /// The copy of a message that a link has kept is kept as well, and let go with it.
+    pub(crate) fn keep_beside(&mut self, from: NodeId, to: NodeId, original: MessageId, copy: MessageId) {
+        let Some(held) = &mut self.link_mut(from, to).held else { return };
+        if let Some(at) = held.iter().position(|id| *id == original) {
+            held.insert(at + 1, copy);
+        }
+    }
+
+    /// A link begins to flap: it works first. Returns the directions that do, each to be told by [`Network::flap`] when to change.
+    #[must_use]
+    pub(crate) fn begin_flap(&mut self, a: u64, b: u64, one_way: bool, flap: Flap) -> Vec<(NodeId, NodeId)> {
+        self.set_links(Some(a), Some(b), one_way, |link| {
+            link.is_cut = false;
+            link.flap = Some(flap);
+        });
+        directions(a, b, one_way).collect()
+    }
+
+    /// A flapping link breaks or recovers. Whether it is cut now, and how it flaps.
+    pub(crate) fn flap(&mut self, from: NodeId, to: NodeId) -> Option<(bool, Flap)> {
+        let link = self.link_mut(from, to);
+        let flap = link.flap?;
+        link.is_cut = !link.is_cut;
+        Some((link.is_cut, flap))
+    }
+
+    /// Of the messages that links have kept, those that still wait: somebody may have given one another time meanwhile.
+    fn waiting(&self, kept: &[MessageId]) -> Vec<Slot> {
+        if kept.is_empty() {
+            return Vec::new();
+        }
+        let waits = self.slots().filter(|(_, message)| message.arrives_at.is_none() && !message.is_at_door);
+        let mut slots: Vec<_> = waits.map(|(slot, message)| (message.id, slot)).collect();
+        slots.sort_unstable_by_key(|(id, _)| *id);
+        let slot = |id: &MessageId| slots.binary_search_by_key(id, |(id, _)| *id).ok().map(|at| slots[at].1);
+        kept.iter().filter_map(slot).collect()
+    }
+}
+
+impl Flap {
+    /// How long a link stays as it is now.
+    pub(crate) const fn lasts(&self, is_cut: bool) -> crate::base::time::Time {
+        if is_cut { self.down } else { self.up }
+    }
+}
+
+fn directions(a: u64, b: u64, one_way: bool) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let (a, b) = (NodeId(a), NodeId(b));
+    [(a, b), (b, a)].into_iter().take(if one_way { 1 } else { 2 })
+}

@@ -1,0 +1,77 @@
+//! What an experiment breaks when its rule is off, by name.
+
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+use crate::base::document::{FromJson, invalid};
+use crate::base::error::SimError;
+use crate::check::consistency::{self, Level};
+use crate::check::health::Habit;
+use crate::check::invariants::Invariant;
+use crate::check::liveness::Liveness;
+
+/// What goes wrong without a rule, and who says so.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Breaks {
+    /// A promise about data, by the checker: `I1` to `I36`.
+    Invariant(Invariant),
+    /// What must come true in the end, judged when the script is over: `L1` to `L5`.
+    Liveness(Liveness),
+    /// What a healthy cluster does, by the monitor of [`crate::conduct`]: `C1` to `C9`.
+    Habit(Habit),
+    /// What clients see, by the judges of their history: `linearizable`, `sequential`, `monotonic-reads` and so on.
+    Level(Level),
+    /// What the conditions under `expectOff` state, in their own words: `expectation`.
+    Expectation,
+}
+
+impl Breaks {
+    /// Everything that can be named.
+    pub fn all() -> impl Iterator<Item = Self> {
+        let invariants = Invariant::ALL.iter().copied().map(Self::Invariant);
+        // Whether a leader stays is judged while others come back, not by how a script ends.
+        let judged = |property: &Liveness| *property != Liveness::LeaderStays;
+        let liveness = Liveness::ALL.iter().copied().filter(judged).map(Self::Liveness);
+        let habits = Habit::ALL.iter().copied().map(Self::Habit);
+        let levels = Level::ALL.map(Self::Level);
+        invariants.chain(liveness).chain(habits).chain(levels).chain([Self::Expectation])
+    }
+
+    /// What has this name.
+    pub fn parse(name: &str) -> Result<Self, SimError> {
+        Self::all().find(|known| known.id() == name).ok_or_else(|| Self::unknown(name))
+    }
+
+    /// That nothing that would make sense here has this name.
+    pub(crate) fn unknown(name: &str) -> SimError {
+        let known = "I1 to I36 (invariants), L1 to L5 (liveness), C1 to C9 (habits), linearizable and the other levels of histories, expectation";
+        invalid(format!("{name:?} is no name of what can break here; there are {known}"))
+    }
+
+    /// The name: `I4`.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Invariant(invariant) => invariant.id(),
+            Self::Liveness(property) => property.id(),
+            Self::Habit(habit) => habit.id(),
+            Self::Level(level) => level.name(),
+            Self::Expectation => "expectation",
+        }
+    }
+}
+
+impl Serialize for Breaks {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.id())
+    }
+}
+
+impl FromJson for Breaks {
+    fn from_json(value: &Value) -> Result<Self, SimError> {
+        let breaks = Self::parse(&String::from_json(value)?)?;
+        if let Self::Level(_) = breaks {
+            consistency::needed()?;
+        }
+        Ok(breaks)
+    }
+}

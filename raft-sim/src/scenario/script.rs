@@ -1,0 +1,106 @@
+//! The script of a scenario: what is done when, what is waited for, and what must be true.
+
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::base::document::{FromJson, Object};
+use crate::base::error::SimError;
+use crate::base::time::Time;
+use crate::model::action::Action;
+use crate::scenario::condition::Condition;
+
+/// A text in English and, if translated, in Simplified Chinese.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+pub struct Text {
+    /// English.
+    pub en: String,
+    /// 简体中文.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub zh: Option<String>,
+}
+
+/// One line of a script. Lines run one after the other.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct ScriptStep {
+    /// Not before this time of the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
+    pub at_ms: Option<Time>,
+    /// Not before this long after the line before.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
+    pub after_ms: Option<Time>,
+    /// Not before this is true.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub when: Option<Condition>,
+    /// If it is not true after this long, the run has failed. Default 10,000.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
+    pub within_ms: Option<Time>,
+    /// What is done.
+    #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
+    pub action: Option<Action>,
+    /// What must be true then, while the scenario's rule is on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expect: Option<Condition>,
+    /// What must be true then, with the scenario's rule switched off. Without it nothing is asked of that run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expect_off: Option<Condition>,
+    /// What must be true all the while, from the end of the line before on, while the scenario's rule is on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meanwhile: Option<Condition>,
+    /// What must be true all the while, with the scenario's rule switched off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meanwhile_off: Option<Condition>,
+    /// What the reader should notice.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub caption: Option<Text>,
+}
+
+impl ScriptStep {
+    /// Its conditions, with the names of their fields.
+    pub(crate) fn conditions(&self) -> impl Iterator<Item = (&'static str, &Condition)> {
+        let named = [
+            ("when", &self.when),
+            ("expect", &self.expect),
+            ("expectOff", &self.expect_off),
+            ("meanwhile", &self.meanwhile),
+            ("meanwhileOff", &self.meanwhile_off),
+        ];
+        named.into_iter().filter_map(|(name, condition)| Some((name, condition.as_ref()?)))
+    }
+}
+
+impl FromJson for Text {
+    fn from_json(value: &Value) -> Result<Self, SimError> {
+        let mut object = Object::new(value)?;
+        let text = Self { en: object.required("en")?, zh: object.optional("zh")? };
+        object.finish()?;
+        Ok(text)
+    }
+}
+
+impl FromJson for ScriptStep {
+    fn from_json(value: &Value) -> Result<Self, SimError> {
+        let mut object = Object::new(value)?;
+        let line = Self {
+            at_ms: object.optional("atMs")?,
+            after_ms: object.optional("afterMs")?,
+            when: object.optional("when")?,
+            within_ms: object.optional("withinMs")?,
+            action: object.optional("do")?,
+            expect: object.optional("expect")?,
+            expect_off: object.optional("expectOff")?,
+            meanwhile: object.optional("meanwhile")?,
+            meanwhile_off: object.optional("meanwhileOff")?,
+            caption: object.optional("caption")?,
+        };
+        object.finish()?;
+        Ok(line)
+    }
+}

@@ -1,0 +1,26 @@
+//! Measures a timeline by replaying its current branch.
+
+use super::Timeline;
+use crate::base::time::Time;
+use crate::check::metrics::MetricsReport;
+use crate::world::baseline::ContrastWorld;
+use crate::world::metrics::Metrics;
+
+impl Metrics {
+    /// Measures what a timeline shows: its current branch from the beginning up to the moment that is looked at. The run is
+    /// repeated for that.
+    pub fn of(timeline: &Timeline, window: Time) -> MetricsReport {
+        let mut metrics = Self::new(window);
+        timeline.retrace(|world, events| metrics.observe(world, events));
+        metrics.pass(timeline.shown());
+        metrics.report()
+    }
+
+    /// As [`Metrics::of`], for servers of another design.
+    pub fn of_other_design(timeline: &Timeline<ContrastWorld>, window: Time) -> MetricsReport {
+        let mut metrics = Self::of_contrast(window);
+        timeline.retrace(|world, events| metrics.observe_contrast(world, events));
+        metrics.pass(timeline.shown());
+        metrics.report()
+    }
+}

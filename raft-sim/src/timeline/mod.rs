@@ -1,0 +1,457 @@
+//! Any moment of a run, and every branch of it.
+//!
+//! A run is kept as its actions, a stream of events and a few checkpoints. A past moment is the nearest checkpoint before it,
+//! run forward. Acting in the past opens a branch; the old one stays as it was.
+
+mod checkpoints;
+mod markers;
+mod metrics;
+pub(crate) mod reading;
+mod recording;
+mod replay;
+mod skim;
+mod trace;
+mod verdict;
+
+use std::mem;
+use std::sync::{Arc, OnceLock};
+
+use serde_json::value::RawValue;
+
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::limits::MAX_BRANCHES;
+use crate::base::time::Time;
+use crate::model::action::{ActOutcome, Action};
+use crate::model::config::ClusterConfig;
+use crate::model::event::{Event, EventId};
+use crate::scenario::Scenario;
+use crate::scenario::condition::Condition;
+use crate::world::raft::World;
+use crate::world::simulation::Course;
+use checkpoints::Checkpoints;
+use markers::Landmarks;
+pub use recording::Recording;
+pub(crate) use recording::Route;
+pub use replay::Replay;
+use trace::Trace;
+
+/// Moments that are kept after they were left: enough to look at the beginning and the end of two branches, and come back.
+const MAX_LEFT: usize = 8;
+
+/// A run with all its branches, and the moment of it that is looked at.
+pub struct Timeline<W: Course = World> {
+    scenario: Arc<Scenario>,
+    /// The same as text, once it was asked for.
+    written: OnceLock<Box<RawValue>>,
+    branches: Vec<Branch<W>>,
+    current: BranchId,
+    world: W,
+    /// Where it was before, the latest first. Who looks somewhere else mostly comes back.
+    left: Vec<(BranchId, W)>,
+    /// The moment that is shown: at or after the last step, before the next.
+    shown: Time,
+    scratch: Vec<Event<W::Kind>>,
+}
+
+/// The number of a branch, from 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct BranchId(pub usize);
+
+/// One course of events, from the start of the run.
+#[derive(Clone)]
+pub struct Branch<W: Course = World> {
+    /// The branch it left, and the step at which it did.
+    pub origin: Option<(BranchId, u32)>,
+    /// What a person calls it.
+    pub name: String,
+    interventions: Vec<Intervention>,
+    events: Trace<W::Kind>,
+    landmarks: Landmarks,
+    checkpoints: Checkpoints<W>,
+    head_step: u32,
+    end_time: Time,
+}
+
+/// An action from outside, and where in the run it happened.
+#[derive(Clone, Debug)]
+struct Intervention {
+    /// The number of steps before it.
+    step: u32,
+    time: Time,
+    action: Action,
+    /// The whole as text: a page that keeps a long run writes it every few seconds.
+    written: Arc<RawValue>,
+}
+
+impl Timeline {
+    /// A run of a scenario with all rules as it says.
+    pub fn new(scenario: Scenario) -> Result<Self, SimError> {
+        Self::begin(scenario)
+    }
+
+    /// A run without a script.
+    pub fn of_cluster(cluster: ClusterConfig) -> Result<Self, SimError> {
+        Self::new(Scenario::of_cluster(cluster))
+    }
+}
+
+impl<W: Course> Timeline<W> {
+    /// A run of a scenario in the world that its servers' design asks for.
+    pub fn begin(scenario: Scenario) -> Result<Self, SimError> {
+        scenario.validate()?;
+        let scenario = Arc::new(scenario);
+        let world = W::begin(&scenario)?;
+        let trunk = Branch {
+            origin: None,
+            name: "main".into(),
+            interventions: Vec::new(),
+            events: Trace::default(),
+            landmarks: Landmarks::default(),
+            checkpoints: Checkpoints::new(world.clone()),
+            head_step: 0,
+            end_time: Time(0),
+        };
+        let branches = vec![trunk];
+        Ok(Self {
+            scenario,
+            written: OnceLock::new(),
+            branches,
+            current: BranchId(0),
+            world,
+            left: Vec::new(),
+            shown: Time(0),
+            scratch: Vec::new(),
+        })
+    }
+
+    /// What is run.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// The moment that is looked at.
+    pub const fn world(&self) -> &W {
+        &self.world
+    }
+
+    /// The simulated time that is shown.
+    pub const fn shown(&self) -> Time {
+        self.shown
+    }
+
+    /// The branch that is looked at.
+    pub fn branch(&self) -> &Branch<W> {
+        &self.branches[self.current.0]
+    }
+
+    /// The number of the branch that is looked at.
+    pub const fn current(&self) -> BranchId {
+        self.current
+    }
+
+    /// All branches, the first one first.
+    pub fn branches(&self) -> &[Branch<W>] {
+        &self.branches
+    }
+
+    /// The events up to the moment that is looked at.
+    pub fn events(&self, from: EventId, limit: usize) -> impl Iterator<Item = (EventId, Event<W::Kind>)> {
+        let end = (from.0 as usize).saturating_add(limit).min(self.world.events() as usize);
+        self.branch().events.range(from.0 as usize..end)
+    }
+
+    /// An event of the branch, even one that is still to come.
+    pub fn event(&self, id: EventId) -> Option<Event<W::Kind>> {
+        self.branch().events.get(id)
+    }
+
+    /// The chain of causes of an event, the first cause first and the event itself last.
+    pub fn explain(&self, id: EventId) -> Result<Vec<EventId>, SimError> {
+        let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("this branch has no event {}", id.0));
+        let mut chain = vec![id];
+        let mut event = self.event(id).ok_or_else(unknown)?;
+        // Causes come before their effects, so this ends.
+        while let Some(cause) = event.cause().filter(|cause| *cause < chain[chain.len() - 1]) {
+            chain.push(cause);
+            event = self.event(cause).ok_or_else(unknown)?;
+        }
+        chain.reverse();
+        Ok(chain)
+    }
+
+    /// The events of the branch, from one on, that a reader may want to jump to, each with the highest term that anybody has
+    /// begun by then. Commitments, of which there are many, only if they are wanted.
+    pub fn landmarks(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
+        let branch = self.branch();
+        let events = branch.events.pick(branch.landmarks.since(since, commits));
+        events.map(|(id, event)| (id, branch.landmarks.term_at(id), event))
+    }
+
+    /// The commitment that decided the highest entry, up to the moment that is looked at: the first one of that index.
+    pub fn last_decision(&self) -> Option<EventId> {
+        self.branch().landmarks.last_decision(EventId(self.world.events()))
+    }
+
+    /// When anybody committed on the whole branch: the first time in each window of this length, counted from the start of
+    /// the run. It costs by the windows, however many commitments there are.
+    pub fn commit_times(&self, window: Time) -> impl Iterator<Item = Time> {
+        self.branch().landmarks.commit_times(window)
+    }
+
+    /// Executes the next step; on a recorded stretch the recorded one. `false`: nothing is left to happen.
+    pub fn step(&mut self) -> bool {
+        self.step_until(Time(u64::MAX))
+    }
+
+    fn step_until(&mut self, limit: Time) -> bool {
+        let branch = &mut self.branches[self.current.0];
+        self.scratch.clear();
+        let is_replay = self.world.steps() < branch.head_step;
+        let intervention = if is_replay { branch.intervention_at(self.world.steps()) } else { None };
+        let did = match intervention {
+            Some(Intervention { time, .. }) if *time > limit => false,
+            Some(intervention) => self.world.act(&intervention.action, intervention.time, &mut self.scratch).is_ok(),
+            None => self.world.step_until(limit, &mut self.scratch),
+        };
+        if did && !is_replay {
+            branch.record(&self.scratch, &self.world);
+        }
+        self.shown = self.shown.max(self.world.now());
+        did
+    }
+
+    /// Executes every step that is due up to `time`, at most `max_steps`, and then shows that time. Returns the number of
+    /// steps.
+    pub fn advance_to(&mut self, time: Time, max_steps: usize) -> usize {
+        for steps in 0..max_steps {
+            if !self.step_until(time) {
+                self.show(time);
+                return steps;
+            }
+        }
+        max_steps
+    }
+
+    /// Executes steps until the condition holds, at most `max_steps`. Whether it holds.
+    pub fn run_until(&mut self, condition: &Condition, max_steps: usize) -> bool {
+        for _ in 0..max_steps {
+            if self.world.holds(condition) {
+                return true;
+            }
+            if !self.step() {
+                break;
+            }
+        }
+        self.world.holds(condition)
+    }
+
+    /// Executes steps until the script is over, at most `max_steps`. Whether it is.
+    pub fn run_script(&mut self, max_steps: usize) -> bool {
+        for _ in 0..max_steps {
+            if self.world.script().is_over() || !self.step() {
+                break;
+            }
+        }
+        self.world.script().is_over()
+    }
+
+    /// When the next step happens.
+    pub fn next_time(&self) -> Option<Time> {
+        let branch = self.branch();
+        let is_replay = self.world.steps() < branch.head_step;
+        let intervention = branch.intervention_at(self.world.steps()).filter(|_| is_replay);
+        intervention.map(|intervention| intervention.time).or_else(|| self.world.next_time())
+    }
+
+    /// Repeats the current branch from its beginning up to the moment that is looked at, and shows the world after every
+    /// step with what happened in it.
+    pub fn retrace(&self, mut visit: impl FnMut(&W, &[Event<W::Kind>])) {
+        let branch = self.branch();
+        let mut world = branch.checkpoints.before(0).clone();
+        let mut events = Vec::new();
+        while world.steps() < self.world.steps() {
+            events.clear();
+            let did = match branch.intervention_at(world.steps()) {
+                Some(Intervention { time, action, .. }) => world.act(action, *time, &mut events).is_ok(),
+                None => world.step_until(Time(u64::MAX), &mut events),
+            };
+            if !did {
+                break;
+            }
+            visit(&world, &events);
+        }
+    }
+
+    /// Looks at the moment after `step` steps of the current branch.
+    pub fn seek(&mut self, step: u32) -> Result<(), SimError> {
+        self.go(self.current, step)
+    }
+
+    /// Runs forward to a step of a branch from the nearest world that is at hand: the present one, one that was left, or a
+    /// checkpoint.
+    fn go(&mut self, id: BranchId, step: u32) -> Result<(), SimError> {
+        let branch = &self.branches[id.0];
+        if step > branch.head_step {
+            return Err(branch.lacks(step));
+        }
+        let left = self.left.iter().filter(|(on, world)| *on == id && world.steps() <= step).map(|(_, world)| world);
+        let nearest = left.fold(branch.checkpoints.before(step), |a, b| if b.steps() > a.steps() { b } else { a });
+        if id != self.current || !(nearest.steps()..=step).contains(&self.world.steps()) {
+            let start = nearest.clone();
+            let (on, world) = (mem::replace(&mut self.current, id), mem::replace(&mut self.world, start));
+            self.left.retain(|(other, known)| (*other, known.steps()) != (on, world.steps()));
+            self.left.truncate(MAX_LEFT - 1);
+            self.left.insert(0, (on, world));
+        }
+        while self.world.steps() < step && self.step() {}
+        self.shown = self.world.now();
+        Ok(())
+    }
+
+    /// Looks at a time of the current branch, or at its end if that is earlier.
+    pub fn seek_time(&mut self, time: Time) -> Result<(), SimError> {
+        self.seek(self.step_at(time))?;
+        // Steps in which nothing happened are no less over.
+        while self.world.steps() < self.branch().head_step && self.step_until(time) {}
+        self.show(time.min(self.branch().end_time));
+        Ok(())
+    }
+
+    /// The last recorded step of the current branch at or before a time.
+    pub fn step_at(&self, time: Time) -> u32 {
+        let branch = self.branch();
+        branch.events.last_step_at(time).unwrap_or(branch.head_step)
+    }
+
+    /// Carries out an action now. In the past, or when the branch is not at its end, it opens a new branch.
+    pub fn act(&mut self, action: &Action) -> Result<ActOutcome, SimError> {
+        self.world.check(action)?;
+        if self.world.steps() < self.branch().head_step {
+            self.fork()?;
+        }
+        let intervention = Intervention::new(self.world.steps(), self.shown, action.clone());
+        let branch = &mut self.branches[self.current.0];
+        // Later moments without a step may have been shown: what follows from the action can happen before them.
+        branch.end_time = self.shown;
+        branch.interventions.push(intervention);
+        self.scratch.clear();
+        let outcome = self.world.act(action, self.shown, &mut self.scratch)?;
+        self.branches[self.current.0].record(&self.scratch, &self.world);
+        Ok(outcome)
+    }
+
+    /// Opens a branch at the present moment and looks at it.
+    pub fn fork(&mut self) -> Result<BranchId, SimError> {
+        if self.branches.len() >= MAX_BRANCHES {
+            let message = format!("a run has at most {MAX_BRANCHES} branches");
+            return Err(SimError::new(ErrorCode::TooManyBranches, message));
+        }
+        let id = BranchId(self.branches.len());
+        let branch = self.branch().forked(self.owner(), &self.world, self.shown, format!("branch {}", id.0));
+        self.branches.push(branch);
+        self.current = id;
+        Ok(id)
+    }
+
+    /// The branch that the present moment belongs to: what the current one shares with its parent is not its own.
+    fn owner(&self) -> BranchId {
+        let mut id = self.current;
+        while let Some((parent, fork_step)) = self.branches[id.0].origin
+            && self.world.steps() <= fork_step
+        {
+            id = parent;
+        }
+        id
+    }
+
+    /// Looks at another branch, at its end or after `step` steps.
+    pub fn switch_branch(&mut self, id: BranchId, step: Option<u32>) -> Result<(), SimError> {
+        let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("there is no branch {}", id.0));
+        let branch = self.branches.get(id.0).ok_or_else(unknown)?;
+        let step = step.unwrap_or(branch.head_step);
+        let end_time = branch.end_time;
+        self.go(id, step)?;
+        if step == self.branch().head_step {
+            self.show(end_time);
+        }
+        Ok(())
+    }
+
+    fn show(&mut self, time: Time) {
+        self.shown = self.shown.max(time);
+        let branch = &mut self.branches[self.current.0];
+        if self.world.steps() == branch.head_step {
+            branch.end_time = branch.end_time.max(self.shown);
+        }
+    }
+}
+
+impl<W: Course> Branch<W> {
+    /// Number of steps.
+    pub const fn head_step(&self) -> u32 {
+        self.head_step
+    }
+
+    /// The latest time that was shown.
+    pub const fn end_time(&self) -> Time {
+        self.end_time
+    }
+
+    /// Number of events.
+    pub const fn event_count(&self) -> usize {
+        self.events.len()
+    }
+
+    /// Number of actions from outside, without those from before it left another branch.
+    pub fn action_count(&self) -> usize {
+        self.own_interventions().len()
+    }
+
+    /// The step at which it left another branch; 0 if it did not.
+    pub fn fork_step(&self) -> u32 {
+        self.origin.map_or(0, |(_, step)| step)
+    }
+
+    fn lacks(&self, step: u32) -> SimError {
+        let message = format!("this branch has {} steps, there is no step {step}", self.head_step);
+        SimError::new(ErrorCode::UnknownMoment, message)
+    }
+
+    fn own_interventions(&self) -> &[Intervention] {
+        let first = self.interventions.partition_point(|intervention| intervention.step < self.fork_step());
+        &self.interventions[first..]
+    }
+
+    fn record(&mut self, events: &[Event<W::Kind>], world: &W) {
+        for event in events {
+            if let Some(landmark) = W::landmark(event) {
+                self.landmarks.push(EventId(self.events.len() as u32), event.time, landmark);
+            }
+            self.events.push(event);
+        }
+        self.head_step = world.steps();
+        self.end_time = self.end_time.max(world.now());
+        self.checkpoints.note(world, events.iter().map(W::entries_in).sum());
+    }
+
+    fn intervention_at(&self, step: u32) -> Option<&Intervention> {
+        let at = self.interventions.binary_search_by_key(&step, |intervention| intervention.step).ok()?;
+        self.interventions.get(at)
+    }
+
+    fn forked(&self, parent: BranchId, world: &W, shown: Time, name: String) -> Self {
+        let step = world.steps();
+        let mut events = self.events.clone();
+        events.truncate(world.events() as usize);
+        Self {
+            origin: Some((parent, step)),
+            name,
+            interventions: self.interventions.iter().take_while(|done| done.step < step).cloned().collect(),
+            events,
+            landmarks: self.landmarks.before(EventId(world.events())),
+            checkpoints: self.checkpoints.up_to(step),
+            head_step: step,
+            end_time: shown,
+        }
+    }
+}

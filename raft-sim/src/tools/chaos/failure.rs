@@ -1,0 +1,197 @@
+//! A trial that went wrong, as data: what was done, to what, and which property failed.
+
+use super::recorded_run::{Course, Source};
+use super::recovery::Recovery;
+use super::{Sabotage, Unhealthy};
+use crate::base::time::Time;
+use crate::check::health::Habit;
+use crate::model::action::{Action, MessageSelector};
+use crate::model::config::ClusterConfig;
+use crate::scenario::Scenario;
+use crate::scenario::condition::Condition;
+use crate::scenario::expected_violation::Breaks;
+use crate::scenario::script::{ScriptStep, Text};
+use crate::world::raft::World;
+
+/// A run that goes wrong, and can be had again.
+#[derive(Clone)]
+pub struct Failure {
+    pub(crate) case: Case,
+    /// What is done in the phase of faults, and when.
+    pub(crate) actions: Vec<(Time, Action)>,
+    /// What went wrong.
+    pub(crate) problem: Unhealthy,
+    /// Everything that was done, healing included.
+    all_actions: Vec<(Time, Action)>,
+    /// What chance lost, and when it would have arrived.
+    pub(crate) lost_by_chance: Vec<(Time, MessageSelector)>,
+    /// When it went wrong.
+    pub(crate) time: Time,
+}
+
+/// What a list of actions is done to, and how that is judged.
+#[derive(Clone, Debug)]
+pub(crate) struct Case {
+    pub(crate) cluster: ClusterConfig,
+    /// When the phase of faults ends.
+    pub(crate) end: Time,
+    /// Whether it is healed afterwards and must make progress.
+    pub(crate) recovers: bool,
+    /// How it is healed.
+    pub(crate) recovery: Recovery,
+    /// The habits that it must keep meanwhile.
+    pub(crate) habits: Vec<Habit>,
+    /// A bug that was planted.
+    pub(crate) sabotage: Option<Sabotage>,
+}
+
+/// Actions from a list.
+struct Listed<'a>(&'a [(Time, Action)]);
+
+impl Source for Listed<'_> {
+    fn next_time(&self) -> Option<Time> {
+        self.0.first().map(|(time, _)| *time)
+    }
+
+    fn strike(&mut self, _: &World) -> Vec<Action> {
+        let Some((first, _)) = self.0.first() else { return Vec::new() };
+        let (now, later) = self.0.split_at(self.0.partition_point(|(time, _)| time <= first));
+        self.0 = later;
+        now.iter().map(|(_, action)| action.clone()).collect()
+    }
+}
+
+impl Case {
+    /// Does these actions; what went wrong then, if anything. Actions that are refused are left out.
+    pub(crate) fn fails(&self, actions: &[(Time, Action)]) -> Option<Failure> {
+        let world = World::new(&Scenario::of_cluster(self.cluster.clone())).ok()?;
+        let mut course = Course::new(world, self.habits.clone());
+        if let Some(sabotage) = self.sabotage {
+            course.plant(sabotage);
+        }
+        let mut result = course.endure(&mut Listed(actions), self.end);
+        let mut fault_actions = course.actions().len();
+        let mut recovers = false;
+        if result.is_ok() && self.recovers {
+            recovers = true;
+            fault_actions = course.actions().len();
+            result = course.recover(&self.recovery);
+        }
+        let result = result.and_then(|()| course.judge());
+        let case = Self { recovers, ..self.clone() };
+        result.err().map(|problem| Failure::new(case, &course, fault_actions, problem))
+    }
+}
+
+impl Failure {
+    pub(crate) fn new(case: Case, course: &Course, fault_actions: usize, problem: Unhealthy) -> Self {
+        let all_actions = course.actions().to_vec();
+        let actions = all_actions[..fault_actions].to_vec();
+        let lost_by_chance = course.lost_by_chance().to_vec();
+        Self { case, actions, problem, all_actions, lost_by_chance, time: course.world().now() }
+    }
+
+    /// What went wrong.
+    pub const fn problem(&self) -> &Unhealthy {
+        &self.problem
+    }
+
+    /// Number of actions in the phase of faults; healing, if that comes after it, is not counted.
+    pub const fn len(&self) -> usize {
+        self.actions.len()
+    }
+
+    /// Whether it goes wrong by itself.
+    pub const fn is_empty(&self) -> bool {
+        self.actions.is_empty()
+    }
+
+    /// The run as a scenario: every action a line, and in the end what must not be. If one rule is off, it is about that one.
+    pub fn scenario(&self) -> Scenario {
+        let mut lines: Vec<_> = self
+            .all_actions
+            .iter()
+            .map(|(time, action)| ScriptStep {
+                at_ms: Some(*time),
+                action: Some(action.clone()),
+                ..ScriptStep::default()
+            })
+            .collect();
+        if let Some(first) = lines.get_mut(self.actions.len()) {
+            let en = "From here on nothing is done but to make everything whole again.".into();
+            first.caption =
+                Some(Text { en, zh: Some("从这里开始，只做一件事：让一切恢复正常。".into()) });
+        }
+        let property = self.problem.property();
+        let mut off = self.case.cluster.rules.iter().filter(|(_, on)| !**on).map(|(rule, _)| *rule);
+        let rule = off.next().filter(|_| off.next().is_none());
+        let mut last = ScriptStep {
+            // The moment at which it shows is over then.
+            at_ms: Some(Time(self.time.0 / Time::TICK_US * Time::TICK_US).after(Time(Time::TICK_US))),
+            caption: Some(Text { en: self.problem.to_string(), zh: None }),
+            ..ScriptStep::default()
+        };
+        if let Unhealthy::Violation(found) = &self.problem {
+            let seen = Condition::Violation { invariant: Some(found.invariant.id().into()) };
+            last.expect = Some(Condition::Not { condition: Box::new(seen.clone()) });
+            last.expect_off = Some(seen);
+        } else if let Unhealthy::Unexplained { level, .. } = self.problem {
+            last.expect = Some(Condition::History { level, holds: true });
+            last.expect_off = Some(Condition::History { level, holds: false });
+        } else if let Unhealthy::Lapse(lapse) = &self.problem {
+            let seen = Condition::Lapse { habit: Some(lapse.habit.id().into()) };
+            last.expect = Some(Condition::Not { condition: Box::new(seen.clone()) });
+            last.expect_off = Some(seen);
+        } else if let Some(wanted) = self.problem.wanted() {
+            last.expect = Some(wanted.clone());
+            last.expect_off = Some(Condition::Not { condition: Box::new(wanted) });
+        }
+        lines.push(last);
+        let name = match &self.problem {
+            Unhealthy::Violation(found) => format!("{} ({property})", found.invariant.name()),
+            _ => property.into(),
+        };
+        Scenario {
+            id: format!("{}-{}", property.to_lowercase(), self.case.cluster.seed.unwrap_or_default()),
+            title: Text { en: format!("{name} fails"), zh: Some(format!("{property} 不成立")) },
+            rule,
+            breaks: rule.and_then(|_| Breaks::parse(property).ok()),
+            script: lines,
+            ..Scenario::of_cluster(self.case.cluster.clone())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::random::Stream;
+    use crate::model::action::Membership;
+    use crate::model::rules::RuleSet;
+
+    /// A shrinker tries lists that nobody would draw: what is in them must not break what every trial takes for granted.
+    #[test]
+    fn no_list_of_actions_makes_a_lying_disk_lose_power() {
+        let mut actions = vec![
+            (400, Action::ChangeMembership { server: None, change: Membership::AddLearner { add_learner: 4 } }),
+            (700, Action::SetDiskLies { server: 4, on: true }),
+        ];
+        for number in 0..5 {
+            let (client, key) = ("a".into(), "x".into());
+            let write = Action::ClientWrite { client, key, value: number.to_string(), server: None };
+            actions.push((800 + 50 * number, write));
+        }
+        actions.push((1_500, Action::Crash { server: 4, lose_unsynced: true }));
+        actions.push((1_501, Action::Restart { server: 4 }));
+        let actions: Vec<_> = actions.into_iter().map(|(ms, action)| (Time(ms * 1_000), action)).collect();
+        let case = Case {
+            cluster: ClusterConfig { servers: 3, spares: 1, seed: Some(1), ..ClusterConfig::default() },
+            end: Time(3_000_000),
+            recovers: false,
+            recovery: Recovery::draw(&mut Stream::new(1, 0), RuleSet::default()),
+            habits: Vec::new(),
+            sabotage: None,
+        };
+        assert_eq!(case.fails(&actions).map(|failure| failure.problem().to_string()), None);
+    }
+}

@@ -1,0 +1,333 @@
+//! Dials: how often a kind of fault occurs, where somebody says so instead of the seed.
+//!
+//! A dial takes its kind away from what the seed draws and, unless it stands at 0, makes it by itself, with random numbers of its
+//! own. So turning one dial changes neither the draws of the seed nor those of another dial.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use serde_json::Value;
+
+use super::mix::{self, FaultMix};
+use super::{Chaos, Fault, FaultKind, spare_liars};
+use crate::base::document::{self, FromJson, Object, invalid, out_of_range};
+use crate::base::error::SimError;
+use crate::base::limits::{MAX_FAULTS_PER_MINUTE, MAX_SCENARIO_BYTES};
+use crate::base::random::Stream;
+use crate::base::time::Time;
+use crate::model::action::Action;
+use crate::model::config::ClusterConfig;
+use crate::world::raft::World;
+
+const MINUTE_US: u64 = 60_000_000;
+/// The first random stream of dials; each has its own.
+const CONCERN: u64 = mix::CONCERN + 16;
+
+/// How often faults occur whose rate is said rather than drawn. A kind that is absent is left to the seed; 0: never.
+///
+/// Losses and copies are told in thousandths of all messages, every other kind in faults per simulated minute; what can be
+/// mended is mended as often. A fault that makes no sense at its moment does not occur, so a rate is the most that there is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Dials(BTreeMap<FaultKind, u32>);
+
+impl Dials {
+    /// Reads a JSON object from kinds of fault to rates. Errors name the kind.
+    pub fn parse(json: &str) -> Result<Self, SimError> {
+        document::parse(json, MAX_SCENARIO_BYTES)
+    }
+
+    /// The highest rate of a kind; `None`: it has no dial, as it comes of other faults and of chance.
+    pub const fn most(kind: FaultKind) -> Option<u32> {
+        match kind {
+            FaultKind::Reorder => None,
+            FaultKind::Drop | FaultKind::Duplicate => Some(1_000),
+            _ => Some(MAX_FAULTS_PER_MINUTE),
+        }
+    }
+
+    /// Sets a rate.
+    pub fn set(&mut self, kind: FaultKind, rate: u32) -> Result<(), SimError> {
+        let most = Self::most(kind).ok_or_else(|| invalid("there is no dial for it").at(kind.name()))?;
+        if rate > most {
+            return out_of_range(kind.name(), format!("a rate is 0 to {most}, not {rate}"));
+        }
+        self.0.insert(kind, rate);
+        Ok(())
+    }
+
+    /// Sets a rate as one writes it: `crash=60`, or `crash=off`.
+    pub fn turn(&mut self, text: &str) -> Result<(), SimError> {
+        let (name, rate) = text.split_once('=').unwrap_or((text, ""));
+        let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::most(*kind).is_some());
+        let kind = kind.ok_or_else(|| {
+            let known: Vec<_> = Self::kinds().map(FaultKind::name).collect();
+            let name: String = name.chars().take(40).collect();
+            invalid(format!("there is no dial {name:?}: they are {}", known.join(", ")))
+        })?;
+        let number = if rate == "off" { Some(0) } else { rate.parse().ok() };
+        let number = number.ok_or_else(|| invalid("write crash=60, or crash=off").at(kind.name()))?;
+        self.set(kind, number)
+    }
+
+    /// The rate of a kind, if it is not left to the seed.
+    pub fn get(&self, kind: FaultKind) -> Option<u32> {
+        self.0.get(&kind).copied()
+    }
+
+    /// Whether everything is left to the seed.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The kinds that have a dial.
+    pub fn kinds() -> impl Iterator<Item = FaultKind> {
+        FaultKind::ALL.iter().copied().filter(|kind| Self::most(*kind).is_some())
+    }
+
+    fn makes(&self, kind: FaultKind) -> bool {
+        self.get(kind).is_some_and(|rate| rate > 0)
+    }
+
+    /// Whether the seed may do this, and how gently.
+    fn leaves(&self, action: &mut Action, world: &World) -> bool {
+        self.soften(action);
+        let kind = match action {
+            Action::Drop { .. } | Action::SetLoss { .. } => Some(FaultKind::Drop),
+            Action::Duplicate { .. } | Action::SetDuplication { .. } => Some(FaultKind::Duplicate),
+            Action::SetLatency { .. } => Some(FaultKind::Delay),
+            // It crashes a server, too.
+            Action::Tear { .. } if self.get(FaultKind::Crash).is_some() => Some(FaultKind::Crash),
+            _ => FaultKind::of(action, world),
+        };
+        kind.is_none_or(|kind| self.get(kind).is_none())
+    }
+
+    /// A crash takes no writes along where a dial says how often writes are lost.
+    fn soften(&self, action: &mut Action) {
+        if let Action::Crash { lose_unsynced, .. } = action {
+            *lose_unsynced &= self.get(FaultKind::LostWrite).is_none();
+        }
+    }
+}
+
+impl FromJson for Dials {
+    fn from_json(value: &Value) -> Result<Self, SimError> {
+        let mut object = Object::new(value)?;
+        let mut dials = Self::default();
+        for kind in Self::kinds() {
+            if let Some(rate) = object.optional(kind.name())? {
+                dials.set(kind, rate)?;
+            }
+        }
+        object.finish()?;
+        Ok(dials)
+    }
+}
+
+/// A kind of fault that comes at a rate.
+#[derive(Clone, Debug)]
+pub(super) struct Dialed {
+    harm: &'static [Fault],
+    mend: &'static [Fault],
+    /// Shortest and longest time between two of them, in microseconds.
+    gap_us: (u64, u64),
+    stream: Stream,
+    pub(super) next_time: Time,
+    mends: bool,
+}
+
+impl Dialed {
+    fn new(kind: FaultKind, rate: u32, seed: u64) -> Option<Self> {
+        let (harm, mend) = faults(kind);
+        if rate == 0 || harm.is_empty() {
+            return None;
+        }
+        let times = u64::from(rate) * if mend.is_empty() { 1 } else { 2 };
+        let mut stream = Stream::new(seed, CONCERN + kind as u64);
+        let gap_us = (1, (2 * MINUTE_US / times).max(1));
+        let next_time = Time(stream.between(gap_us.0, gap_us.1));
+        Some(Self { harm, mend, gap_us, stream, next_time, mends: false })
+    }
+}
+
+/// What a dial does, and what mends that.
+const fn faults(kind: FaultKind) -> (&'static [Fault], &'static [Fault]) {
+    match kind {
+        // The network does these by itself.
+        FaultKind::Drop | FaultKind::Duplicate | FaultKind::Reorder => (&[], &[]),
+        FaultKind::Delay => (&[Fault::Delay, Fault::Hold], &[Fault::Release]),
+        FaultKind::OneWayCut => (&[Fault::CutOneWay], &[Fault::Heal]),
+        FaultKind::Partition => (&[Fault::Partition, Fault::Isolate, Fault::Cut], &[Fault::Heal]),
+        FaultKind::Crash => (&[Fault::Crash], &[Fault::Restart]),
+        FaultKind::LostWrite => (&[Fault::Tear], &[Fault::Restart]),
+        FaultKind::LostFsync => (&[Fault::Lie], &[Fault::Truth]),
+        FaultKind::Pause => (&[Fault::Pause], &[Fault::Resume]),
+        FaultKind::ClockJump => (&[Fault::ClockJump], &[]),
+        FaultKind::ClockRate => (&[Fault::ClockRate], &[]),
+        FaultKind::Membership => (&[Fault::Learn, Fault::Promote, Fault::Demote, Fault::Remove, Fault::Replace], &[]),
+        FaultKind::Transfer => (&[Fault::Transfer], &[]),
+    }
+}
+
+impl Chaos {
+    /// The same trouble with some kinds of fault at rates that are said.
+    #[must_use]
+    pub fn with_dials(mut self, dials: &Dials) -> Self {
+        dials.prepare(&mut self.mix, &mut self.cluster);
+        let seed = self.cluster.seed.unwrap_or_default();
+        self.dialed = dials.0.iter().filter_map(|(&kind, &rate)| Dialed::new(kind, rate, seed)).collect();
+        self.dials = dials.clone();
+        self
+    }
+
+    /// The dial that comes before whatever the seed does next.
+    pub(super) fn due_dial(&self) -> Option<usize> {
+        let first = (0..self.dialed.len()).min_by_key(|&at| self.dialed[at].next_time)?;
+        (self.dialed[first].next_time < self.next_time).then_some(first)
+    }
+
+    /// What a dial does.
+    pub(super) fn strike_dialed(&mut self, at: usize, world: &World) -> Vec<Action> {
+        std::mem::swap(&mut self.stream, &mut self.dialed[at].stream);
+        let Dialed { harm, mend, gap_us, mends, .. } = self.dialed[at];
+        let choices = if mends { mend } else { harm };
+        let fault = choices[self.below(choices.len())];
+        let mut actions = self.actions(fault, world);
+        let gap = Time(self.stream.between(gap_us.0, gap_us.1));
+        let dialed = &mut self.dialed[at];
+        dialed.next_time = dialed.next_time.after(gap);
+        dialed.mends = !mends && !mend.is_empty();
+        std::mem::swap(&mut self.stream, &mut self.dialed[at].stream);
+        for action in &mut actions {
+            self.dials.soften(action);
+            spare_liars(action, world);
+        }
+        actions
+    }
+
+    /// Takes away what is not left to the seed.
+    pub(super) fn sift(&self, mut actions: Vec<Action>, world: &World) -> Vec<Action> {
+        if !self.dials.is_empty() {
+            actions.retain_mut(|action| self.dials.leaves(action, world));
+        }
+        actions
+    }
+}
+
+impl Dials {
+    /// What must be so for the faults to make sense.
+    fn prepare(&self, mix: &mut FaultMix, cluster: &mut ClusterConfig) {
+        if let Some(permille) = self.get(FaultKind::Drop) {
+            cluster.network.loss_permille = permille;
+        }
+        if let Some(permille) = self.get(FaultKind::Duplicate) {
+            cluster.network.duplicate_permille = permille;
+        }
+        // A cluster that suffers more than its style allows for need not keep its habits.
+        mix.is_calm &= !Self::kinds().any(|kind| self.makes(kind));
+        // A lease trusts clocks, so it has no place where they go as they like.
+        if [FaultKind::ClockRate, FaultKind::ClockJump, FaultKind::Pause].into_iter().any(|kind| self.makes(kind)) {
+            cluster.options.lease_drift_permille = None;
+            mix.clock_rates = mix::CLOCK_RATES.to_vec();
+        }
+        // Somebody must be there to join, or to lie without a vote.
+        if self.makes(FaultKind::Membership) || self.makes(FaultKind::LostFsync) {
+            cluster.spares = cluster.spares.max(1);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tools::chaos::{Style, Trial};
+
+    /// Goal: names and values of every dial are read and written the same, and what is no dial or out of range is refused at its
+    /// place.
+    #[test]
+    fn dials_are_read_strictly() {
+        let text = r#"{"drop":50,"partition":0,"crash":60}"#;
+        let dials = Dials::parse(text).expect("they are known");
+        assert_eq!(serde_json::to_string(&dials).expect("numbers are JSON"), text);
+        let mut turned = Dials::default();
+        for one in ["drop=50", "crash=60", "partition=off"] {
+            turned.turn(one).expect("it is known");
+        }
+        assert_eq!(turned, dials);
+        let path = |text: &str| Dials::parse(text).expect_err("it is wrong").path;
+        assert_eq!(path(r#"{"crash":6001}"#).as_deref(), Some("crash"));
+        assert_eq!(path(r#"{"drop":1001}"#).as_deref(), Some("drop"));
+        assert_eq!(path(r#"{"pause":1.5}"#).as_deref(), Some("pause"));
+        assert_eq!(path(r#"{"reorder":1}"#).as_deref(), Some("reorder"));
+        assert_eq!(path("7"), None);
+        for text in ["crash", "crash=", "crash=many", "crash=-1", "crush=1", "reorder=1"] {
+            assert!(Dials::default().turn(text).is_err(), "{text}");
+        }
+        for kind in FaultKind::ALL {
+            assert_eq!(serde_json::to_value(kind).expect("it has a name"), kind.name());
+        }
+    }
+
+    /// Goal: a dial at 0 lets no fault of its kind occur, in any style; one at a rate makes about as many as it says. Method: the
+    /// faults of many trials, counted by what counts every trial.
+    #[test]
+    fn dials_say_how_often() {
+        let count = |kind: FaultKind, rate: u32| -> (u64, u64) {
+            let mut dials = Dials::default();
+            dials.set(kind, rate).expect("it is in range");
+            let trials = (0..6).flat_map(|seed| Style::ALL.iter().map(move |&style| (style, seed)));
+            let counts = trials.map(|(style, seed)| {
+                let chaos = Chaos::new(style, seed).with_dials(&dials);
+                let span = chaos.mix().span_ms;
+                let mut trial = Trial::of(chaos, &[]);
+                trial.endure().unwrap_or_else(|problem| panic!("{} {seed}: {problem}", style.name()));
+                (u64::from(trial.faults().get(&kind).copied().unwrap_or_default()), span)
+            });
+            counts.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1))
+        };
+        for kind in Dials::kinds() {
+            assert_eq!(count(kind, 0).0, 0, "{}", kind.name());
+        }
+        // Those that hardly ever lack somebody to suffer them.
+        for kind in [FaultKind::ClockRate, FaultKind::OneWayCut, FaultKind::ClockJump] {
+            let (faults, ms) = count(kind, 600);
+            let wanted = ms / 100;
+            assert!((wanted * 2 / 3..=wanted * 5 / 4).contains(&faults), "{}: {faults} of {wanted}", kind.name());
+        }
+        for kind in [FaultKind::Crash, FaultKind::Pause, FaultKind::Partition, FaultKind::Delay, FaultKind::Drop] {
+            assert!(count(kind, 600).0 > count(kind, 60).0, "{}", kind.name());
+        }
+    }
+
+    /// Goal: no dial is no change, and a dial changes nothing about what the others and the seed draw: only what it takes away and
+    /// adds is different. Method: the actions of a source that nobody carries out.
+    #[test]
+    fn dials_do_not_reshuffle() {
+        let strikes = |seed: u64, dials: &str| -> Vec<(Time, Action)> {
+            let dials = Dials::parse(dials).expect("they are known");
+            let mut chaos = Chaos::new(Style::Swarm, seed).with_dials(&dials);
+            let world =
+                World::new(&crate::scenario::Scenario::of_cluster(ClusterConfig::of(5, 12))).expect("it is sound");
+            let mut all = Vec::new();
+            for _ in 0..400 {
+                let time = chaos.next_time();
+                all.extend(chaos.strike(&world).into_iter().map(|action| (time, action)));
+            }
+            let end = Time::of_ticks(1_000);
+            all.retain(|(time, _)| *time < end);
+            all
+        };
+        let is_crash = |action: &Action| matches!(action, Action::Crash { .. } | Action::Tear { .. });
+        let is_pause = |action: &Action| matches!(action, Action::Pause { .. } | Action::Resume { .. });
+        let without = |all: &[(Time, Action)], is: &dyn Fn(&Action) -> bool| -> Vec<(Time, Action)> {
+            all.iter().filter(|(_, action)| !is(action)).cloned().collect()
+        };
+        let crashes = |seed: &u64| strikes(*seed, "{}").iter().any(|(_, action)| is_crash(action));
+        let seed = (0..100).find(crashes).expect("some seed crashes servers");
+        let plain = strikes(seed, "{}");
+        assert_eq!(strikes(seed, r#"{"crash":0}"#), without(&plain, &is_crash));
+        let (one, both) = (strikes(seed, r#"{"pause":900}"#), strikes(seed, r#"{"pause":900,"crash":0}"#));
+        assert!(one.iter().filter(|(_, action)| is_pause(action)).count() > 10);
+        assert_eq!(both, without(&one, &is_crash));
+    }
+}

@@ -1,0 +1,133 @@
+//! A scenario played to its end, whatever design its servers follow.
+
+use raft_core::SharedVec;
+
+use crate::base::error::SimError;
+use crate::base::time::Time;
+use crate::check::metrics::MetricsReport;
+use crate::model::action::{ActOutcome, Action};
+use crate::model::event::{EventId, Level};
+use crate::parts::client::Operation;
+use crate::scenario::Scenario;
+use crate::timeline::Timeline;
+use crate::world::baseline::ContrastWorld;
+use crate::world::metrics::Metrics;
+use crate::world::script_runner::Cursor;
+
+/// A run of a scenario in the world that its servers' design asks for, for those who only want to know how it ends.
+pub enum Lab {
+    /// Servers that follow Raft.
+    Raft(Box<Timeline>),
+    /// Servers that follow another design.
+    Contrast(Box<Timeline<ContrastWorld>>),
+}
+
+/// Asks the timeline, whichever it is.
+macro_rules! of_either {
+    ($lab:expr, $timeline:ident => $answer:expr) => {
+        match $lab {
+            Lab::Raft($timeline) => $answer,
+            Lab::Contrast($timeline) => $answer,
+        }
+    };
+}
+
+impl Lab {
+    /// The start of a run.
+    pub fn new(scenario: Scenario) -> Result<Self, SimError> {
+        if scenario.cluster.design.is_raft() {
+            return Timeline::new(scenario).map(Box::new).map(Self::Raft);
+        }
+        Timeline::begin(scenario).map(Box::new).map(Self::Contrast)
+    }
+
+    /// Executes steps until the script is over, at most `max_steps`. Whether it is.
+    pub fn run_script(&mut self, max_steps: usize) -> bool {
+        of_either!(self, timeline => timeline.run_script(max_steps))
+    }
+
+    /// Executes what is due up to a time, at most `max_steps` steps.
+    pub fn advance_to(&mut self, time: Time, max_steps: usize) {
+        of_either!(self, timeline => _ = timeline.advance_to(time, max_steps));
+    }
+
+    /// Carries out an action now.
+    pub fn act(&mut self, action: &Action) -> Result<ActOutcome, SimError> {
+        of_either!(self, timeline => timeline.act(action))
+    }
+
+    /// What is run.
+    pub fn scenario(&self) -> &Scenario {
+        of_either!(self, timeline => timeline.scenario())
+    }
+
+    /// The script and how far it is.
+    pub const fn script(&self) -> &Cursor {
+        of_either!(self, timeline => timeline.world().script())
+    }
+
+    /// Number of steps so far.
+    pub const fn steps(&self) -> u32 {
+        of_either!(self, timeline => timeline.world().steps())
+    }
+
+    /// Number of events so far.
+    pub const fn events(&self) -> u32 {
+        of_either!(self, timeline => timeline.world().events())
+    }
+
+    /// The present moment.
+    pub const fn now(&self) -> Time {
+        of_either!(self, timeline => timeline.world().now())
+    }
+
+    /// A hash of everything that happened; equal on every machine.
+    pub fn trace_hash(&self) -> u64 {
+        of_either!(self, timeline => timeline.world().trace_hash())
+    }
+
+    /// A hash of everything that can still make a difference; equal on every machine.
+    pub fn state_hash(&self) -> u64 {
+        of_either!(self, timeline => timeline.world().state_hash())
+    }
+
+    /// The operations of all clients, in the order of their calls.
+    pub const fn operations(&self) -> &SharedVec<Operation> {
+        of_either!(self, timeline => timeline.world().operations())
+    }
+
+    /// What the run has cost so far and what it gave, in windows of this length. The run is repeated for that.
+    pub fn metrics(&self, window: Time) -> MetricsReport {
+        match self {
+            Self::Raft(timeline) => Metrics::of(timeline, window),
+            Self::Contrast(timeline) => Metrics::of_other_design(timeline, window),
+        }
+    }
+
+    /// What did not go as the scenario says, for a person to read; nothing if all went well.
+    pub fn problems(&self) -> Vec<String> {
+        of_either!(self, timeline => timeline.scenario().problems(timeline.world()))
+    }
+
+    /// What happened, a line for each event that matters at least so much: the time, a sentence and, if it follows from the
+    /// paper, the section.
+    pub fn transcript(&self, least: Level) -> Vec<String> {
+        match self {
+            Self::Raft(timeline) => {
+                let events = timeline.events(EventId(0), usize::MAX).filter(|(_, event)| event.level() >= least);
+                let line = |(_, event): (_, crate::model::event::Event)| {
+                    let section = event.section().map_or_else(String::new, |section| format!(" ({section})"));
+                    format!("{:>12}  {}{section}", event.time.to_string(), event.sentence(timeline.world()))
+                };
+                events.map(line).collect()
+            }
+            Self::Contrast(timeline) => {
+                let events = timeline.events(EventId(0), usize::MAX).filter(|(_, event)| event.kind.level() >= least);
+                let line = |(_, event): (_, crate::model::event::Event<crate::world::baseline::ContrastKind>)| {
+                    format!("{:>12}  {}", event.time.to_string(), timeline.world().sentence(&event))
+                };
+                events.map(line).collect()
+            }
+        }
+    }
+}

@@ -1,0 +1,143 @@
+//! What a reader, a script or a fault does to this world.
+
+use raft_core::NodeId;
+
+use super::{ContrastKind, ContrastServer, ContrastWorld};
+use crate::base::error::{ErrorCode, SimError};
+use crate::model::action::{ActOutcome, Action};
+use crate::parts::client::manual::{self, check_length};
+use crate::parts::client::requests;
+use crate::parts::server::Status;
+use crate::parts::transport::Transport;
+use crate::scenario::design_support;
+
+impl ContrastWorld {
+    /// Whether an action is possible now.
+    pub(super) fn check_action(&self, action: &Action) -> Result<(), SimError> {
+        design_support::check_action(&self.config.design, action)?;
+        action.check_ranges()?;
+        match action {
+            Action::Deliver { message } => {
+                let to = self.network.get(self.network.select(message)?).map(|message| message.message.to);
+                to.map_or(Ok(()), |to| self.up(to.0).map(drop))
+            }
+            Action::Crash { server, .. } | Action::Pause { server } => self.up(*server).map(drop),
+            Action::Timeout { server } => {
+                if self.running(*server)?.is_primary() {
+                    return Err(SimError::new(ErrorCode::Refused, format!("S{server} is primary already")));
+                }
+                Ok(())
+            }
+            Action::Heartbeat { server } => {
+                if self.running(*server)?.is_primary() {
+                    return Ok(());
+                }
+                Err(SimError::new(ErrorCode::Refused, format!("S{server} is a backup; the primary copies")))
+            }
+            Action::Restart { server } => match self.server_with_id(*server)?.status() {
+                Status::Crashed => Ok(()),
+                _ => Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not crashed"))),
+            },
+            Action::Resume { server } => match self.server_with_id(*server)?.status() {
+                Status::Paused => Ok(()),
+                _ => Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not paused"))),
+            },
+            Action::ClientWrite { server, .. }
+            | Action::ClientAppend { server, .. }
+            | Action::ClientCas { server, .. }
+            | Action::ClientDelete { server, .. }
+            | Action::ClientRead { server, .. }
+            | Action::ClientRetry { server, .. } => {
+                server.map_or(Ok(()), |server| self.network.check_server(server))?;
+                manual::check(&self.clients, action)
+            }
+            Action::Note { text } => check_length(text),
+            // Unsupported actions were rejected above.
+            _ => self.network.check(action),
+        }
+    }
+
+    /// Carries out an action that [`ContrastWorld::check_action`] allows.
+    pub(super) fn carry_out_action(&mut self, action: &Action) -> ActOutcome {
+        let server = action.server().map(NodeId);
+        let event = self.event(server, self.trigger, ContrastKind::Acted(action.to_string().into()));
+        self.trigger = Some(event);
+        let now = self.now;
+        let mut outcome = ActOutcome { event, ..ActOutcome::default() };
+        match action {
+            Action::Deliver { .. }
+            | Action::Drop { .. }
+            | Action::Duplicate { .. }
+            | Action::Delay { .. }
+            | Action::Hold { .. }
+            | Action::Release { .. }
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::Partition { .. }
+            | Action::Heal
+            | Action::HoldLink { .. }
+            | Action::ReleaseLink { .. }
+            | Action::SetLatency { .. }
+            | Action::SetLoss { .. }
+            | Action::SetDuplication { .. }
+            | Action::Flap { .. } => outcome.message = self.act_on_network(action, event).map(|id| id.0),
+            Action::Crash { server, .. } => self.crash(NodeId(*server)),
+            Action::Restart { server } => {
+                let id = NodeId(*server);
+                self.server_mut(id).is_crashed = false;
+                self.server_mut(id).node.restart(now);
+                self.event(Some(id), self.trigger, ContrastKind::Restarted);
+            }
+            Action::Pause { server } => self.server_mut(NodeId(*server)).is_paused = true,
+            Action::Resume { server } => {
+                self.server_mut(NodeId(*server)).is_paused = false;
+                requests::open_door(self, NodeId(*server));
+                if !self.config.network.manual {
+                    for slot in self.network.waiting_at(NodeId(*server)) {
+                        self.reschedule(slot, Some(now));
+                    }
+                }
+            }
+            Action::Timeout { server } => self.with_node(NodeId(*server), |node, out| node.promote(now, out)),
+            Action::Heartbeat { server } => self.with_node(NodeId(*server), |node, out| node.copy(now, out)),
+            Action::ClientWrite { .. }
+            | Action::ClientAppend { .. }
+            | Action::ClientCas { .. }
+            | Action::ClientDelete { .. }
+            | Action::ClientRead { .. }
+            | Action::ClientRetry { .. } => outcome.operation = manual::act(self, action).map(|(id, _)| id),
+            _ => {}
+        }
+        outcome
+    }
+
+    fn crash(&mut self, id: NodeId) {
+        let server = self.server_mut(id);
+        server.is_crashed = true;
+        server.is_paused = false;
+        server.node.crash();
+        self.event(Some(id), self.trigger, ContrastKind::Crashed);
+        self.drop_waiting(id, self.trigger);
+        requests::disconnect(self, id);
+    }
+
+    fn server_mut(&mut self, id: NodeId) -> &mut ContrastServer {
+        &mut self.servers[id.0 as usize - 1]
+    }
+
+    fn up(&self, id: u64) -> Result<&ContrastServer, SimError> {
+        let server = self.server_with_id(id)?;
+        if server.is_crashed {
+            return Err(SimError::new(ErrorCode::ServerCrashed, format!("S{id} is crashed; restart it first")));
+        }
+        Ok(server)
+    }
+
+    fn running(&self, id: u64) -> Result<&ContrastServer, SimError> {
+        let server = self.up(id)?;
+        if server.is_paused {
+            return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
+        }
+        Ok(server)
+    }
+}

@@ -1,0 +1,126 @@
+//! This world as its clients see it: they are the same as those of Raft.
+
+use raft_core::{LogIndex, NodeId};
+
+use super::{ContrastKind, ContrastWorld, Due};
+use crate::base::time::Time;
+use crate::model::config::ClusterConfig;
+use crate::model::event::{EventId, OperationId, Outcome};
+use crate::parts::client::{self, Clients, Note, Reply, Service, Wait, requests};
+use crate::parts::server::Status;
+use crate::world::baseline::node::{Refusal, Request, RequestId};
+
+impl Service for ContrastWorld {
+    fn clients(&self) -> &Clients {
+        &self.clients
+    }
+
+    fn clients_mut(&mut self) -> &mut Clients {
+        &mut self.clients
+    }
+
+    fn settings(&self) -> &ClusterConfig {
+        &self.config
+    }
+
+    fn time(&self) -> Time {
+        self.now
+    }
+
+    fn trigger(&mut self) -> &mut Option<EventId> {
+        &mut self.trigger
+    }
+
+    fn tell(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId {
+        let kind = match what {
+            Note::Called(id) => ContrastKind::Called(id),
+            Note::Asked(id) => ContrastKind::Asked(id),
+            Note::Redirected(id, to) => ContrastKind::Redirected(id, to),
+            Note::Resent(id) => ContrastKind::Resent(id),
+            Note::Returned(id, outcome) => ContrastKind::Returned(id, outcome),
+        };
+        self.event(server, cause, kind)
+    }
+
+    fn plan(&mut self, time: Time, due: client::Due) {
+        self.schedule(time, Due::Client(due));
+    }
+
+    fn server_count(&self) -> u64 {
+        self.servers.len() as u64
+    }
+
+    fn is_up(&self, server: NodeId) -> bool {
+        self.server(server).status() != Status::Crashed
+    }
+
+    fn is_listening(&self, server: NodeId) -> bool {
+        self.server(server).status() == Status::Up
+    }
+
+    /// The primary of the latest reign; where there is none, the first server that runs.
+    fn server_for_clients(&mut self) -> Option<NodeId> {
+        let mut running = self.servers.iter().filter(|server| server.status() == Status::Up);
+        let found = if self.servers.iter().all(|server| server.reign().is_none()) {
+            running.next()
+        } else {
+            running.filter(|server| server.is_primary()).max_by_key(|server| server.reign())
+        };
+        let found = found.map(|server| server.id);
+        if found.is_none() {
+            self.event(None, self.trigger, ContrastKind::Refused(Refusal::Nobody));
+        }
+        found
+    }
+
+    fn take_request(&mut self, server: NodeId, operation: OperationId, number: u32) -> Option<LogIndex> {
+        let asked = self.clients.operation(operation)?;
+        let request = Request { key: asked.key.clone(), kind: asked.kind.clone() };
+        // Who takes a request may answer it at once.
+        self.clients.wait_for(server, operation, number, Wait::Node);
+        let (now, mut refusal) = (self.now, None);
+        match self.server(server).status() {
+            Status::Crashed => refusal = Some(Refusal::Crashed),
+            Status::Paused => refusal = Some(Refusal::Paused),
+            Status::Up => self.with_node(server, |node, effects| {
+                refusal = node.request(RequestId { operation, number }, request, now, effects).err();
+            }),
+        }
+        if let Some(why) = refusal {
+            self.event(Some(server), self.trigger, ContrastKind::Refused(why));
+            let known = self.server(server).reign().filter(|_| self.is_listening(server));
+            let leader = known.map(|reign| reign.primary);
+            requests::reply(self, operation, number, Reply::Refused { leader });
+        }
+        None
+    }
+
+    /// A write that is sent again is another one to them.
+    fn has_sessions(&self) -> bool {
+        false
+    }
+
+    fn was_called(&mut self, id: OperationId) {
+        if let Some(operation) = self.clients.operation(id) {
+            self.freshness.called(id, operation);
+        }
+    }
+
+    fn has_ended(&mut self, id: OperationId, _: Outcome, event: EventId) {
+        let Some(operation) = self.clients.operation(id) else { return };
+        let oldest = self.clients.oldest_call().unwrap_or(event);
+        if let Some(missed) = self.freshness.ended(id, operation, oldest) {
+            self.stale_reads += 1;
+            self.event(None, Some(event), ContrastKind::StaleRead(id, missed));
+        }
+    }
+}
+
+impl ContrastWorld {
+    /// A node answers a client, if that still waits.
+    pub(super) fn answer(&mut self, RequestId { operation, number }: RequestId, reply: Reply, cause: Option<EventId>) {
+        let trigger = std::mem::replace(&mut self.trigger, cause);
+        requests::reply(self, operation, number, reply);
+        self.trigger = trigger;
+    }
+}

@@ -1,0 +1,386 @@
+//! Other designs, for contrast: simpler than Raft, and what that costs.
+//!
+//! Three ways to keep copies of data on several servers, each a small node without input or output of its own. It is told of
+//! requests, messages and time, and says what is to be sent and answered:
+//!
+//! - `write_all`: a fixed primary answers a write when every server has it. One server down stops all writes.
+//! - `async_primary`: the primary answers at once and copies later. A fail-over loses what it had answered.
+//! - `quorum`: no primary; W of N servers take a write, R of N are asked for a read.
+//!
+//! They run in a world of their own, [`ContrastWorld`], beside [`World`](crate::World). Raft's world is about terms, logs,
+//! disks, snapshots and memberships, none of which exist here, and its checker knows no other promises; making each of these
+//! optional would have put a question into every function of the fast path for the sake of three designs of a hundred lines.
+//! What is independent of the design is shared instead of repeated: the network with its links, the random streams, the
+//! actions, the clients with their loads, redirects and retries, the scripts, the judges, the metrics, and the
+//! [`Timeline`](crate::Timeline), which asks of a world only what [`Course`](crate::Course) says; so seeking, branches,
+//! recordings and links work as they do for Raft.
+
+mod act;
+mod async_primary;
+mod clients;
+mod conditions;
+mod event;
+mod node;
+mod quorum;
+mod simulation;
+mod tally;
+mod text;
+mod transport;
+mod write_all;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use raft_core::{NodeId, SharedVec};
+
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::hash::PortableHasher;
+use crate::base::random::Streams;
+use crate::base::time::Time;
+use crate::check::consistency::History;
+use crate::model::config::ClusterConfig;
+pub use crate::model::design::Design;
+use crate::model::event::{Event, EventId, MessageId, OperationId};
+use crate::parts::client::{self, ClientTally, Clients, Operation, load, requests};
+use crate::parts::network::{InFlight, Link, Network, Slot};
+use crate::parts::server::Status;
+use crate::parts::transport::Transport;
+use crate::scenario::Scenario;
+use crate::world::metrics::Metrics;
+use crate::world::script_runner::{self, Cursor};
+pub use event::{ContrastEnvelope, ContrastKind, ContrastMessage, MessageName};
+use node::{Effects, Node};
+pub use node::{Happening, Refusal, Reign, Version};
+use tally::Freshness;
+pub use tally::{Tally, missed_writes};
+
+/// Servers of another design and their world at one moment.
+///
+/// Disks write at once and lose nothing, and clocks are exact: what these designs get wrong has other reasons.
+#[derive(Clone)]
+pub struct ContrastWorld {
+    config: Arc<ClusterConfig>,
+    now: Time,
+    step: u32,
+    next_event: u32,
+    servers: Vec<ContrastServer>,
+    network: Network<ContrastMessage>,
+    /// Messages by when they arrive.
+    arrivals: BTreeMap<(Time, MessageId), Slot>,
+    streams: Streams,
+    /// What clients and links will do, by when; of several at the same time, what was planned first.
+    agenda: BTreeMap<(Time, u32), Due>,
+    planned: u32,
+    clients: Clients,
+    script: Cursor,
+    freshness: Freshness,
+    stale_reads: u32,
+    /// Every write that was lost to another one that had not seen it.
+    lost_writes: BTreeSet<(Arc<str>, Version)>,
+    /// Measures the run, if the scenario has a condition on a metric.
+    metrics: Option<Box<Metrics>>,
+    trace: PortableHasher,
+    /// The event that the present step follows from.
+    trigger: Option<EventId>,
+    out: Vec<Event<ContrastKind>>,
+}
+
+/// One server of another design.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ContrastServer {
+    id: NodeId,
+    node: Node,
+    is_crashed: bool,
+    is_paused: bool,
+}
+
+/// Something that was planned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Due {
+    Client(client::Due),
+    /// A flapping link breaks or recovers, as it does since this event.
+    Flap(NodeId, NodeId, EventId),
+}
+
+/// What the next step is.
+enum Next {
+    Script,
+    Arrival(Slot),
+    Agenda,
+    GiveUp(OperationId),
+    Timer(NodeId),
+}
+
+impl ContrastWorld {
+    /// The start of a scenario. Refused if its servers follow Raft.
+    pub fn new(scenario: &Scenario) -> Result<Self, SimError> {
+        let config = Arc::new(scenario.cluster.clone());
+        config.validate()?;
+        if config.design.is_raft() {
+            let message = "these servers follow Raft, which has a world of its own";
+            return Err(SimError::new(ErrorCode::UnsupportedByDesign, message).at("design").at("cluster"));
+        }
+        let count = config.servers as u64;
+        let server =
+            |id| ContrastServer { id, node: Node::new(id, count, &config.design), is_crashed: false, is_paused: false };
+        let mut world = Self {
+            now: Time(0),
+            step: 0,
+            next_event: 0,
+            servers: (1..=count).map(NodeId).map(server).collect(),
+            network: Network::new(config.servers),
+            arrivals: BTreeMap::new(),
+            streams: Streams::new(config.seed.unwrap_or_default()),
+            agenda: BTreeMap::new(),
+            planned: 0,
+            clients: Clients::new(&config, config.seed.unwrap_or_default()),
+            script: Cursor::new(scenario.script.clone().into(), scenario.rule),
+            freshness: Freshness::default(),
+            stale_reads: 0,
+            lost_writes: BTreeSet::new(),
+            metrics: scenario.is_measured().then(|| Box::new(Metrics::of_contrast(Metrics::WINDOW))),
+            trace: PortableHasher::default(),
+            trigger: None,
+            out: Vec::new(),
+            config,
+        };
+        load::start(&mut world);
+        script_runner::update(&mut world);
+        Ok(world)
+    }
+
+    fn next(&self) -> Option<(Time, Next)> {
+        let script = self.script.due().map(|time| (time, Next::Script));
+        let arrival = self.arrivals.first_key_value().map(|((time, _), slot)| (*time, Next::Arrival(*slot)));
+        let agenda = self.agenda.first_key_value().map(|((time, _), _)| (*time, Next::Agenda));
+        let give_up = self.clients.first_deadline().map(|(time, id)| (time, Next::GiveUp(id)));
+        let timers = self.servers.iter().filter(|server| server.status() == Status::Up);
+        let timers = timers.filter_map(|server| Some((server.node.deadline()?, Next::Timer(server.id))));
+        // Of several at the same time the first one counts.
+        [script, arrival, agenda, give_up].into_iter().flatten().chain(timers).min_by_key(|(time, _)| *time)
+    }
+
+    fn take_step(&mut self, next: &Next) {
+        match *next {
+            Next::Script => script_runner::run(self),
+            Next::Arrival(slot) => {
+                self.arrivals.pop_first();
+                self.arrive(slot);
+            }
+            Next::Agenda => match self.agenda.pop_first() {
+                Some((_, Due::Client(due))) => client::happen(self, due),
+                Some((_, Due::Flap(from, to, _))) => self.flap(from, to),
+                None => {}
+            },
+            Next::GiveUp(id) => requests::give_up(self, id),
+            Next::Timer(id) => {
+                let now = self.now;
+                self.with_node(id, |node, effects| node.tick(now, effects));
+            }
+        }
+    }
+
+    fn begin_step(&mut self, time: Time) {
+        self.now = self.now.max(time);
+        self.step += 1;
+        self.trigger = None;
+    }
+
+    fn finish_step(&mut self, out: &mut Vec<Event<ContrastKind>>) {
+        if let Some(mut metrics) = self.metrics.take() {
+            metrics.observe_contrast(self, &self.out);
+            self.metrics = Some(metrics);
+        }
+        if self.script.is_waiting() {
+            script_runner::update(self);
+        }
+        while self.agenda.first_key_value().is_some_and(|(_, due)| !self.is_live(due)) {
+            self.agenda.pop_first();
+        }
+        out.append(&mut self.out);
+    }
+
+    /// Whether what was planned still means anything.
+    fn is_live(&self, due: &Due) -> bool {
+        match due {
+            Due::Client(due) => self.clients.is_live(due),
+            Due::Flap(from, to, since) => self.network.link(*from, *to).flap.is_some_and(|flap| flap.since == *since),
+        }
+    }
+
+    fn schedule(&mut self, time: Time, due: Due) {
+        self.planned += 1;
+        self.agenda.insert((time, self.planned), due);
+    }
+
+    fn server(&self, id: NodeId) -> &ContrastServer {
+        &self.servers[id.0 as usize - 1]
+    }
+
+    /// Lets a node do something and carries out what it wants done.
+    fn with_node(&mut self, id: NodeId, call: impl FnOnce(&mut Node, &mut Effects)) {
+        let mut effects = Effects::default();
+        call(&mut self.servers[id.0 as usize - 1].node, &mut effects);
+        let mut cause = self.trigger;
+        for happening in effects.happenings {
+            if let Happening::Conflict { key, lost, .. } = &happening
+                && !self.lost_writes.insert((key.clone(), *lost))
+            {
+                // Others came upon it before.
+                continue;
+            }
+            cause = Some(self.event(Some(id), self.trigger, ContrastKind::Happened(happening)));
+        }
+        for (to, body) in effects.messages {
+            self.send(ContrastMessage { from: id, to, body }, cause);
+        }
+        for (request, reply) in effects.answers {
+            self.answer(request, reply, cause);
+        }
+    }
+
+    /// Appends to the event stream; returns the id of the new event.
+    fn event(&mut self, server: Option<NodeId>, cause: Option<EventId>, kind: ContrastKind) -> EventId {
+        let event = Event::new(self.now, self.step, cause, server, kind);
+        event.hash(&mut self.trace);
+        self.out.push(event);
+        let id = EventId(self.next_event);
+        self.next_event += 1;
+        id
+    }
+}
+
+/// What can be seen of it.
+impl ContrastWorld {
+    /// What the run started from.
+    pub const fn config(&self) -> &Arc<ClusterConfig> {
+        &self.config
+    }
+
+    /// The present moment.
+    pub const fn now(&self) -> Time {
+        self.now
+    }
+
+    /// Number of steps so far.
+    pub const fn steps(&self) -> u32 {
+        self.step
+    }
+
+    /// Number of events so far.
+    pub const fn events(&self) -> u32 {
+        self.next_event
+    }
+
+    /// The servers, in the order of their ids.
+    pub fn servers(&self) -> &[ContrastServer] {
+        &self.servers
+    }
+
+    /// The server with an id.
+    pub fn server_with_id(&self, id: u64) -> Result<&ContrastServer, SimError> {
+        self.network.check_server(id)?;
+        Ok(self.server(NodeId(id)))
+    }
+
+    /// The messages in flight, oldest first.
+    pub fn messages(&self) -> Vec<&InFlight<ContrastMessage>> {
+        self.network.in_order()
+    }
+
+    /// The state of the link from one server to another.
+    pub fn link(&self, from: NodeId, to: NodeId) -> &Link {
+        self.network.link(from, to)
+    }
+
+    /// The operations of all clients, in the order of their calls.
+    pub const fn operations(&self) -> &SharedVec<Operation> {
+        self.clients.operations()
+    }
+
+    /// What clients saw up to now.
+    pub fn history(&self) -> History {
+        History::of("run", self.operations().iter())
+    }
+
+    /// How often clients had to go out of their way so far.
+    pub const fn client_tally(&self) -> &ClientTally {
+        self.clients.tally()
+    }
+
+    /// What was measured up to the last step, if the scenario has a condition on a metric.
+    fn metrics(&self) -> Option<&Metrics> {
+        self.metrics.as_deref()
+    }
+
+    /// What went wrong so far, in numbers.
+    pub fn tally(&self) -> Tally {
+        Tally { stale_reads: self.stale_reads, conflicts: self.lost_writes.len() as u32 }
+    }
+
+    /// The script and how far it is.
+    pub const fn script(&self) -> &Cursor {
+        &self.script
+    }
+
+    /// A hash of everything that happened; equal on every machine.
+    pub fn trace_hash(&self) -> u64 {
+        self.trace.finish()
+    }
+
+    /// A hash of everything that can still make a difference; equal on every machine.
+    pub fn state_hash(&self) -> u64 {
+        let mut hasher = PortableHasher::default();
+        (self.now, self.step, self.next_event, self.network.next_id).hash(&mut hasher);
+        self.servers.hash(&mut hasher);
+        for message in self.network.in_order() {
+            message.hash(&mut hasher);
+        }
+        let ids = || self.servers.iter().map(|server| server.id);
+        ids().flat_map(|a| ids().map(move |b| (a, b))).for_each(|(a, b)| self.network.link(a, b).hash(&mut hasher));
+        self.streams.hash(&mut hasher);
+        let live = self.agenda.iter().filter(|(_, due)| self.is_live(due));
+        live.for_each(|((time, _), due)| (time, due).hash(&mut hasher));
+        self.clients.hash(&mut hasher);
+        (self.script.position(), self.stale_reads).hash(&mut hasher);
+        self.lost_writes.hash(&mut hasher);
+        hasher.finish()
+    }
+}
+
+impl ContrastServer {
+    /// The identity of the server.
+    pub const fn id(&self) -> NodeId {
+        self.id
+    }
+
+    /// Whether it runs.
+    pub const fn status(&self) -> Status {
+        match (self.is_crashed, self.is_paused) {
+            (true, _) => Status::Crashed,
+            (_, true) => Status::Paused,
+            _ => Status::Up,
+        }
+    }
+
+    /// The keys and values that it has, in order.
+    pub fn state(&self) -> impl Iterator<Item = (Arc<str>, Arc<str>)> {
+        self.node.values().into_iter()
+    }
+
+    /// The value that it has of a key.
+    pub fn value(&self, key: &str) -> Option<Arc<str>> {
+        self.node.values().remove(key)
+    }
+
+    /// Who it takes for the primary; none where there is no such thing.
+    pub const fn reign(&self) -> Option<Reign> {
+        self.node.reign()
+    }
+
+    /// Whether it runs and takes itself for the primary.
+    pub fn is_primary(&self) -> bool {
+        !self.is_crashed && self.reign().is_some_and(|reign| reign.primary == self.id)
+    }
+}

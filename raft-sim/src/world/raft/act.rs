@@ -1,0 +1,312 @@
+//! What a reader, a script or a fault does to the world.
+
+use raft_core::NodeId;
+
+use super::World;
+use super::snapshots::knows_cluster;
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::time::Time;
+use crate::model::action::{ActOutcome, Action};
+use crate::model::event::{Deed, Event, EventKind};
+use crate::model::rules::RuleName;
+use crate::parts::client::manual::{self, check_length};
+use crate::parts::client::requests;
+use crate::parts::disk::Ending;
+use crate::parts::server::Server;
+use crate::parts::transport::Transport;
+
+impl World {
+    /// Carries out an action as a step of its own, at `time` if that is later than now. A refused action changes nothing.
+    pub fn act(&mut self, action: &Action, time: Time, out: &mut Vec<Event>) -> Result<ActOutcome, SimError> {
+        self.check(action)?;
+        self.now = self.now.max(time);
+        self.step += 1;
+        self.trigger = None;
+        let outcome = self.carry_out_action(action);
+        self.finish_step(out);
+        Ok(outcome)
+    }
+
+    /// Whether an action is possible now.
+    pub fn check(&self, action: &Action) -> Result<(), SimError> {
+        action.check_ranges()?;
+        match action {
+            Action::Deliver { message } => {
+                let slot = self.network.select(message)?;
+                let to = self.network.get(slot).map(|message| message.message.to);
+                to.map_or(Ok(()), |to| self.up(to.0).map(drop))
+            }
+            Action::Drop { .. }
+            | Action::Duplicate { .. }
+            | Action::Delay { .. }
+            | Action::Hold { .. }
+            | Action::Release { .. }
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::HoldLink { .. }
+            | Action::ReleaseLink { .. }
+            | Action::Flap { .. }
+            | Action::Partition { .. }
+            | Action::SetLatency { .. }
+            | Action::SetLoss { .. }
+            | Action::SetDuplication { .. } => self.network.check(action),
+            Action::Heal | Action::SetRule { .. } => Ok(()),
+            Action::Crash { server, .. }
+            | Action::Tear { server, .. }
+            | Action::Pause { server }
+            | Action::JumpClock { server, .. } => self.up(*server).map(drop),
+            Action::Timeout { server } | Action::Heartbeat { server } => self.running(*server).map(drop),
+            Action::Restart { server } => self.check_restart(self.server_with_id(*server)?),
+            Action::Resume { server } => {
+                if self.server_with_id(*server)?.is_paused {
+                    return Ok(());
+                }
+                Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not paused")))
+            }
+            Action::Propose { server, command } => self.check_proposal(*server, command),
+            Action::ClientWrite { server, .. }
+            | Action::ClientAppend { server, .. }
+            | Action::ClientCas { server, .. }
+            | Action::ClientDelete { server, .. }
+            | Action::ClientRead { server, .. }
+            | Action::ClientSync { server, .. }
+            | Action::ClientRetry { server, .. } => {
+                server.map_or(Ok(()), |server| self.network.check_server(server))?;
+                manual::check(&self.clients, action)
+            }
+            Action::Snapshot { server } => self.check_snapshot(*server),
+            Action::ChangeMembership { server, change } => {
+                server.map_or(Ok(()), |server| self.running(server).map(drop))?;
+                change.servers().into_iter().try_for_each(|id| self.server_with_id(id).map(drop))
+            }
+            Action::TransferLeadership { server, target } => {
+                server.map_or(Ok(()), |server| self.running(server).map(drop))?;
+                self.server_with_id(*target).map(drop)
+            }
+            Action::SetClockRate { server, .. }
+            | Action::SetDiskLatency { server, .. }
+            | Action::SetDiskLies { server, .. }
+            | Action::SetApplyLatency { server, .. } => self.server_with_id(*server).map(drop),
+            Action::Note { text } => check_length(text),
+        }
+    }
+
+    /// Carries out an action that [`World::check`] allows.
+    pub(crate) fn carry_out_action(&mut self, action: &Action) -> ActOutcome {
+        let server = action.server().map(NodeId);
+        let event = self.event(server, self.trigger, EventKind::Acted(Deed::of(action)));
+        self.trigger = Some(event);
+        let mut outcome = ActOutcome { event, ..ActOutcome::default() };
+        match action {
+            Action::Deliver { .. }
+            | Action::Drop { .. }
+            | Action::Duplicate { .. }
+            | Action::Delay { .. }
+            | Action::Hold { .. }
+            | Action::Release { .. }
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::Partition { .. }
+            | Action::Heal
+            | Action::HoldLink { .. }
+            | Action::ReleaseLink { .. }
+            | Action::SetLatency { .. }
+            | Action::SetLoss { .. }
+            | Action::SetDuplication { .. }
+            | Action::Flap { .. } => outcome.message = self.act_on_network(action, event).map(|id| id.0),
+            Action::Crash { server, lose_unsynced } => {
+                self.crash(NodeId(*server), if *lose_unsynced { Ending::PowerLoss } else { Ending::Finish });
+            }
+            Action::Tear { server, entries } => self.crash(NodeId(*server), Ending::Torn(*entries)),
+            Action::Restart { server } => self.restart(NodeId(*server)),
+            Action::Pause { server } => self.set_paused(NodeId(*server), true),
+            Action::Resume { server } => self.set_paused(NodeId(*server), false),
+            Action::Timeout { server } => self.with_node(NodeId(*server), raft_core::Node::campaign),
+            Action::Heartbeat { server } => self.with_node(NodeId(*server), raft_core::Node::fire_heartbeat),
+            Action::Propose { server, command } => {
+                outcome.index = self.propose_at(NodeId(*server), command.as_bytes()).map(|index| index.0);
+                self.settle(NodeId(*server));
+            }
+            Action::ClientWrite { .. }
+            | Action::ClientAppend { .. }
+            | Action::ClientCas { .. }
+            | Action::ClientDelete { .. }
+            | Action::ClientRead { .. }
+            | Action::ClientSync { .. }
+            | Action::ClientRetry { .. } => {
+                if let Some((operation, index)) = manual::act(self, action) {
+                    (outcome.operation, outcome.index) = (Some(operation), index.map(|index| index.0));
+                }
+            }
+            Action::Snapshot { server } => self.take_snapshot(NodeId(*server)),
+            Action::ChangeMembership { server, change } => {
+                outcome.index = self.change_membership(server.map(NodeId), change).map(|index| index.0);
+            }
+            Action::TransferLeadership { server, target } => {
+                self.transfer_leadership(server.map(NodeId), NodeId(*target));
+            }
+            Action::SetClockRate { server, permille } => {
+                self.set_clock(NodeId(*server), |clock, now| clock.set_rate(now, *permille));
+            }
+            Action::JumpClock { server, ms } => self.set_clock(NodeId(*server), |clock, now| clock.jump(now, *ms)),
+            Action::SetDiskLatency { server, ms, max_ms } => {
+                self.server_mut(NodeId(*server)).disk.set_latency((*ms, max_ms.unwrap_or(*ms)));
+            }
+            Action::SetDiskLies { server, on } => self.server_mut(NodeId(*server)).disk.set_lying(*on),
+            Action::SetApplyLatency { server, ms } => self.server_mut(NodeId(*server)).applying.latency = *ms,
+            Action::SetRule { rule, on } => {
+                if *rule == RuleName::ClientSessions && *on && !self.rules.has(*rule) {
+                    self.checker.lose_state();
+                }
+                self.rules = self.rules.set(*rule, *on);
+                let rules = self.rules.raft;
+                self.servers
+                    .iter_mut()
+                    .filter_map(|server| server.node.as_mut())
+                    .for_each(|node| node.set_rules(rules));
+                self.servers.iter_mut().for_each(Server::plan_timer);
+                // A leader may commit now what it could not before.
+                let leads = |server: &&Server| {
+                    server.is_attentive() && server.node().is_some_and(|node| node.role().is_leader())
+                };
+                let leaders: Vec<_> = self.servers.iter().filter(leads).map(Server::id).collect();
+                for id in leaders {
+                    self.with_node(id, raft_core::Node::commit_by_present_rules);
+                }
+            }
+            Action::Note { .. } => {}
+        }
+        outcome
+    }
+
+    fn crash(&mut self, id: NodeId, ending: Ending) {
+        let losses = self.end_disk(id, ending);
+        let server = self.server_mut(id);
+        server.node = None;
+        server.is_paused = false;
+        server.taking = None;
+        server.applying.clear();
+        server.unheard_write = None;
+        server.machine = crate::parts::state_machine::Machine::default();
+        server.timer_at = None;
+        self.checker.crashed(id);
+        self.log_version += 1;
+        let crashed = self.event(Some(id), self.trigger, EventKind::Crashed(losses.waiting));
+        self.tell_losses(id, crashed, losses);
+        self.drop_waiting(id, self.trigger);
+        requests::disconnect(self, id);
+    }
+
+    fn restart(&mut self, id: NodeId) {
+        self.spoil_disk(id);
+        let (now, options, rules, seed) = (self.now, self.options, self.rules.raft, self.seed);
+        self.server_mut(id).start(now, options, rules, seed);
+        self.event(Some(id), self.trigger, EventKind::Restarted);
+        if self.config.unchecked {
+            return;
+        }
+        let in_flight = self.network.iter().map(|message| &message.message);
+        self.checker.restarted(&self.servers[id.0 as usize - 1], in_flight, &self.servers);
+    }
+
+    fn set_paused(&mut self, id: NodeId, is_paused: bool) {
+        let now = self.now;
+        let server = self.server_mut(id);
+        server.catch_up(now);
+        server.clock.set_stopped(now, is_paused);
+        server.is_paused = is_paused;
+        if self.server(id).is_attentive() {
+            self.wake(id);
+        } else {
+            self.settle(id);
+        }
+        if !is_paused {
+            self.end_overdue_snapshot(id);
+        }
+    }
+
+    /// Lets a server that was paused or busy take in what has happened meanwhile.
+    pub(super) fn wake(&mut self, id: NodeId) {
+        let now = self.now;
+        let server = self.server_mut(id);
+        server.catch_up(now);
+        if let (Some(number), Some(node)) = (server.unheard_write.take(), &mut server.node) {
+            node.on_persisted(number);
+        }
+        if let Some(node) = &mut self.server_mut(id).node {
+            // A rule may have been switched.
+            node.commit_by_present_rules();
+        }
+        self.settle(id);
+        self.end_overdue_apply(id);
+        requests::open_door(self, id);
+        if self.config.network.manual {
+            return;
+        }
+        // What waited at the door comes in.
+        for slot in self.network.waiting_at(id) {
+            self.release(slot);
+        }
+    }
+
+    pub(super) fn with_node(&mut self, id: NodeId, call: impl FnOnce(&mut raft_core::Node)) {
+        let now = self.now;
+        let server = self.server_mut(id);
+        server.catch_up(now);
+        if let Some(node) = &mut server.node {
+            call(node);
+        }
+        self.settle(id);
+    }
+
+    fn up(&self, id: u64) -> Result<&Server, SimError> {
+        let server = self.server_with_id(id)?;
+        if server.node.is_none() {
+            return Err(SimError::new(ErrorCode::ServerCrashed, format!("S{id} is crashed; restart it first")));
+        }
+        Ok(server)
+    }
+
+    fn running(&self, id: u64) -> Result<&Server, SimError> {
+        let server = self.up(id)?;
+        if server.is_paused {
+            return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
+        }
+        if !server.is_attentive() {
+            let message = format!("S{id} does nothing but take a snapshot; wait until it is taken");
+            return Err(SimError::new(ErrorCode::Refused, message));
+        }
+        Ok(server)
+    }
+
+    fn check_restart(&self, server: &Server) -> Result<(), SimError> {
+        let id = server.id();
+        if server.node.is_some() {
+            return Err(SimError::new(ErrorCode::ServerRunning, format!("S{id} is not crashed")));
+        }
+        let refused = |error| SimError::new(ErrorCode::Refused, format!("S{id} does not start: {error}"));
+        server.boot(self.options, self.rules.raft, self.seed).map(drop).map_err(refused)
+    }
+
+    fn check_snapshot(&self, id: u64) -> Result<(), SimError> {
+        let server = self.running(id)?;
+        let refused = |why: String| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {why}")));
+        if let Some(index) = server.snapshot_begun() {
+            return refused(format!("it is taking a snapshot up to {index} already"));
+        }
+        if !server.node().is_some_and(knows_cluster) {
+            return refused("it does not know yet who belongs to the cluster".into());
+        }
+        // The node itself knows best; ask a copy.
+        let refusal = server.node.clone().and_then(|mut node| node.compact(node.last_applied(), Vec::new()).err());
+        refusal.map_or(Ok(()), |error| refused(error.to_string()))
+    }
+
+    fn check_proposal(&self, id: u64, command: &str) -> Result<(), SimError> {
+        check_length(command)?;
+        let server = self.running(id)?;
+        // The node itself knows best whether it would take the command; ask a copy.
+        let refusal = server.node.clone().and_then(|mut node| node.propose(command.into()).err());
+        refusal.map_or(Ok(()), |error| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {error}"))))
+    }
+}

@@ -1,0 +1,525 @@
+//! A cluster and its world at one moment, and how the next moment follows.
+//!
+//! The world moves in numbered steps: a delivery, a timer, a disk, a client, a line of the script, or an action from
+//! outside. A step is a function of the world alone, so a run is a function of its configuration and the actions.
+
+mod act;
+mod blocks;
+mod clients;
+pub(crate) mod conditions;
+mod expected_violation;
+mod faults;
+pub(crate) mod health_monitor;
+mod injected_bugs;
+mod service;
+mod settle;
+mod simulation;
+mod snapshots;
+mod transport;
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use raft_core::{Configuration, LogIndex, Node, NodeId, Options, QuorumRule, Ready, SharedVec, Term};
+
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::hash::PortableHasher;
+use crate::base::limits::MAX_VIOLATIONS;
+use crate::base::random::Streams;
+use crate::base::time::Time;
+use crate::check::consistency::History;
+use crate::check::invariants::{Checker, Violation};
+use crate::model::config::ClusterConfig;
+use crate::model::event::{Event, EventId, EventKind, MessageId, OperationId};
+use crate::model::rules::RuleSet;
+use crate::parts::client::{self, ClientTally, Clients, Operation, Wait, load, requests};
+use crate::parts::disk::Sync;
+use crate::parts::network::{InFlight, Link, Network, Slot};
+use crate::parts::server::Server;
+use crate::parts::transport::Transport;
+use crate::scenario::Scenario;
+use crate::world::metrics::Metrics;
+use crate::world::script_runner::{self, Cursor};
+use health_monitor::{Conduct, Lapse};
+pub use injected_bugs::Sabotage;
+
+/// A cluster and its world at one moment.
+#[derive(Clone)]
+pub struct World {
+    config: Arc<ClusterConfig>,
+    options: Options,
+    rules: RuleSet,
+    seed: u64,
+    now: Time,
+    step: u32,
+    next_event: u32,
+    /// How often a log changed.
+    log_version: u32,
+    losses: u32,
+    servers: Vec<Server>,
+    network: Network,
+    streams: Streams,
+    agenda: BinaryHeap<Reverse<(Time, u64, Due)>>,
+    agenda_number: u64,
+    clients: Clients,
+    script: Cursor,
+    checker: Checker,
+    violations: SharedVec<FoundViolation>,
+    /// Watches for broken habits, if the scenario is about one.
+    conduct: Option<Box<Conduct>>,
+    /// Measures the run, if the scenario has a condition on a metric.
+    metrics: Option<Box<Metrics>>,
+    /// A bug that was planted.
+    spoils: Option<Box<injected_bugs::Spoils>>,
+    trace: PortableHasher,
+    /// The event that the present step follows from.
+    trigger: Option<EventId>,
+    /// Memory for the output of nodes; boxed, for it is taken and put back in every step.
+    ready: Option<Box<Ready>>,
+    out: Vec<Event>,
+}
+
+/// A violation and the event at which it was found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FoundViolation {
+    /// What contradicts what.
+    pub violation: Violation,
+    /// The event that reports it.
+    pub event: EventId,
+    /// The step in which it was found.
+    pub step: u32,
+    /// When.
+    pub time: Time,
+}
+
+/// Something that will happen at a known time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Due {
+    Deliver(Slot, MessageId),
+    Synced(NodeId, u32, u64),
+    Snapshot(NodeId, u32),
+    Applied(NodeId, u32, LogIndex),
+    Flap(NodeId, NodeId, EventId),
+    Client(client::Due),
+}
+
+/// What the next step is.
+enum Next {
+    Script,
+    Agenda,
+    Timer(usize),
+    GiveUp(OperationId),
+}
+
+impl World {
+    /// The start of a scenario: a cluster whose servers have never run.
+    pub fn new(scenario: &Scenario) -> Result<Self, SimError> {
+        let config = Arc::new(scenario.cluster.clone());
+        let seed = config.seed.unwrap_or_default();
+        config.validate()?;
+        if !config.design.is_raft() {
+            let message = format!("this world is of Raft; the design {} has one of its own", config.design.name());
+            return Err(SimError::new(ErrorCode::UnsupportedByDesign, message).at("design").at("cluster"));
+        }
+        let options = config.options();
+        let rules = config.rules();
+        let voters = (1..=config.servers as u64).map(NodeId);
+        let configuration = Configuration::of_voters(voters.clone());
+        let spares = (config.servers + 1..=config.total()).map(|id| (NodeId(id as u64), Configuration::default()));
+        let servers = voters
+            .map(|id| (id, configuration.clone()))
+            .chain(spares)
+            .map(|(id, configuration)| Server::new(id, &configuration, options, rules.raft, seed, config.disk.range()))
+            .collect::<Vec<_>>();
+        let mut world = Self {
+            options,
+            rules,
+            seed,
+            now: Time(0),
+            step: 0,
+            next_event: 0,
+            log_version: 0,
+            losses: 0,
+            network: Network::new(servers.len()),
+            streams: Streams::new(seed),
+            agenda: BinaryHeap::new(),
+            agenda_number: 0,
+            clients: Clients::new(&config, seed),
+            script: Cursor::new(scenario.script.clone().into(), scenario.rule),
+            checker: Checker::new(servers.len()),
+            violations: SharedVec::new(),
+            conduct: None,
+            metrics: scenario.is_measured().then(|| Box::new(Metrics::new(Metrics::WINDOW))),
+            spoils: None,
+            trace: PortableHasher::default(),
+            trigger: None,
+            ready: None,
+            out: Vec::new(),
+            servers,
+            config,
+        };
+        load::start(&mut world);
+        if scenario.is_about_habits() {
+            world.conduct = Some(Box::new(Conduct::new(&world)));
+        }
+        script_runner::update(&mut world);
+        Ok(world)
+    }
+
+    /// Executes the next step and appends what happened to `out`. `false`: nothing is left to happen.
+    pub fn step(&mut self, out: &mut Vec<Event>) -> bool {
+        self.step_until(Time(u64::MAX), out)
+    }
+
+    /// Executes the next step if it is due by `limit`, like [`World::step`].
+    pub(crate) fn step_until(&mut self, limit: Time, out: &mut Vec<Event>) -> bool {
+        let Some((time, next)) = self.next() else { return false };
+        if time.max(self.now) > limit {
+            return false;
+        }
+        self.now = self.now.max(time);
+        self.step += 1;
+        self.trigger = None;
+        match next {
+            Next::Timer(at) => self.fire_timers(at),
+            Next::Script => script_runner::run(self),
+            Next::GiveUp(operation) => requests::give_up(self, operation),
+            Next::Agenda => {
+                if let Some(Reverse((_, _, due))) = self.agenda.pop() {
+                    self.handle(due);
+                }
+            }
+        }
+        self.finish_step(out);
+        true
+    }
+
+    /// When the next step happens; `None` if nothing is left to happen.
+    pub fn next_time(&self) -> Option<Time> {
+        self.next().map(|(time, _)| time.max(self.now))
+    }
+
+    /// Whether the next step comes before whatever is done at `time`: it is due earlier, or overdue.
+    pub(crate) fn has_step_before(&self, time: Time) -> bool {
+        self.next().is_some_and(|(next, _)| next < time)
+    }
+
+    fn next(&self) -> Option<(Time, Next)> {
+        let mut best = self.script.due().map(|time| (time, Next::Script));
+        let mut consider = |time: Time, next: Next| {
+            if best.as_ref().is_none_or(|(earliest, _)| time < *earliest) {
+                best = Some((time, next));
+            }
+        };
+        if let Some(Reverse((time, _, _))) = self.agenda.peek() {
+            consider(*time, Next::Agenda);
+        }
+        if let Some((deadline, operation)) = self.clients.first_deadline() {
+            consider(deadline, Next::GiveUp(operation));
+        }
+        for (at, server) in self.servers.iter().enumerate() {
+            if let Some(time) = server.timer_at() {
+                consider(time, Next::Timer(at));
+            }
+        }
+        best
+    }
+
+    fn finish_step(&mut self, out: &mut Vec<Event>) {
+        self.record_violations();
+        if let Some(mut conduct) = self.conduct.take() {
+            conduct.observe(self, &self.out);
+            self.conduct = Some(conduct);
+        }
+        if let Some(mut metrics) = self.metrics.take() {
+            metrics.observe(self, &self.out);
+            self.metrics = Some(metrics);
+        }
+        if self.script.is_waiting() {
+            script_runner::update(self);
+        }
+        self.prune_agenda();
+        if out.is_empty() {
+            std::mem::swap(out, &mut self.out);
+        } else {
+            out.append(&mut self.out);
+        }
+    }
+
+    fn handle(&mut self, due: Due) {
+        match due {
+            Due::Deliver(slot, _) => self.arrive(slot),
+            Due::Synced(server, epoch, upto) => {
+                self.end_sync(server, Sync { epoch, upto: raft_core::WriteNumber(upto) });
+            }
+            Due::Snapshot(server, _) => self.end_snapshot(server),
+            Due::Applied(server, ..) => self.end_apply(server),
+            Due::Flap(from, to, _) => self.flap(from, to),
+            Due::Client(due) => client::happen(self, due),
+        }
+    }
+
+    /// Removes entries of the agenda that no longer mean anything, so that the first one always does.
+    fn prune_agenda(&mut self) {
+        while self.agenda.peek().is_some_and(|Reverse(first)| !self.is_live(first)) {
+            self.agenda.pop();
+        }
+    }
+
+    fn is_live(&self, (time, _, due): &(Time, u64, Due)) -> bool {
+        match *due {
+            Due::Deliver(slot, id) => {
+                self.network.get(slot).is_some_and(|message| message.id == id && message.arrives_at == Some(*time))
+            }
+            Due::Synced(server, epoch, _) => self.server(server).is_syncing(epoch),
+            Due::Client(ref due) => self.clients.is_live(due),
+            Due::Snapshot(server, life) => {
+                let server = self.server(server);
+                server.taking.is_some() && server.life == life
+            }
+            Due::Applied(server, life, index) => {
+                let server = self.server(server);
+                server.life == life && server.applying.is_next(index)
+            }
+            Due::Flap(from, to, since) => self.network.link(from, to).flap.is_some_and(|flap| flap.since == since),
+        }
+    }
+
+    fn schedule(&mut self, time: Time, due: Due) {
+        self.agenda_number += 1;
+        self.agenda.push(Reverse((time, self.agenda_number, due)));
+    }
+
+    /// Appends to the event stream; returns the id of the new event.
+    fn event(&mut self, server: Option<NodeId>, cause: Option<EventId>, kind: EventKind) -> EventId {
+        self.losses += u32::from(matches!(kind, EventKind::Lost(..)));
+        // Hashed where it lies, which spares a copy.
+        self.out.push(Event::new(self.now, self.step, cause, server, kind));
+        self.out.last().expect("an event was just pushed").hash(&mut self.trace);
+        let id = EventId(self.next_event);
+        self.next_event += 1;
+        id
+    }
+
+    fn record_violations(&mut self) {
+        if !self.checker.has_found() {
+            return;
+        }
+        for violation in self.checker.take_found() {
+            if self.violations.len() >= MAX_VIOLATIONS {
+                return;
+            }
+            let server = violation.servers.last().copied();
+            let number = self.violations.len() as u32;
+            let cause = EventId(self.next_event.saturating_sub(1));
+            let event = self.event(server, Some(cause), EventKind::Violated(number));
+            self.violations.push(FoundViolation { violation, event, step: self.step, time: self.now });
+        }
+    }
+
+    fn server(&self, id: NodeId) -> &Server {
+        &self.servers[id.0 as usize - 1]
+    }
+
+    fn server_mut(&mut self, id: NodeId) -> &mut Server {
+        &mut self.servers[id.0 as usize - 1]
+    }
+}
+
+/// What can be seen of a world.
+impl World {
+    /// What the run started from.
+    pub const fn config(&self) -> &Arc<ClusterConfig> {
+        &self.config
+    }
+
+    /// The seed of everything random.
+    pub const fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    /// The rules that are on.
+    pub const fn rules(&self) -> RuleSet {
+        self.rules
+    }
+
+    /// The present moment.
+    pub const fn now(&self) -> Time {
+        self.now
+    }
+
+    /// Number of steps so far.
+    pub const fn steps(&self) -> u32 {
+        self.step
+    }
+
+    /// Number of events so far.
+    pub const fn events(&self) -> u32 {
+        self.next_event
+    }
+
+    /// A number that changes whenever a log does.
+    pub const fn log_version(&self) -> u32 {
+        self.log_version
+    }
+
+    /// Number of messages that were lost so far.
+    pub const fn losses(&self) -> u32 {
+        self.losses
+    }
+
+    /// The servers, in the order of their ids.
+    pub fn servers(&self) -> &[Server] {
+        &self.servers
+    }
+
+    /// The server with an id.
+    pub fn server_with_id(&self, id: u64) -> Result<&Server, SimError> {
+        self.network.check_server(id)?;
+        Ok(self.server(NodeId(id)))
+    }
+
+    /// The nodes that are not crashed.
+    pub fn nodes(&self) -> impl Iterator<Item = &Node> {
+        self.servers.iter().filter_map(Server::node)
+    }
+
+    /// The messages in flight, oldest first.
+    pub fn messages(&self) -> Vec<&InFlight> {
+        self.network.in_order()
+    }
+
+    /// Number of messages in flight.
+    pub const fn messages_in_flight(&self) -> usize {
+        self.network.len()
+    }
+
+    /// The state of the link from one server to another.
+    pub fn link(&self, from: NodeId, to: NodeId) -> &Link {
+        self.network.link(from, to)
+    }
+
+    /// The state of every link, those from a server to itself included, which nothing ever travels over.
+    pub(crate) fn links(&self) -> impl Iterator<Item = &Link> {
+        self.network.links()
+    }
+
+    /// The operations of all clients, in the order of their calls.
+    pub const fn operations(&self) -> &SharedVec<Operation> {
+        self.clients.operations()
+    }
+
+    /// What clients saw up to now.
+    pub fn history(&self) -> History {
+        History::of("run", self.operations().iter())
+    }
+
+    /// How often clients had to go out of their way so far.
+    pub const fn client_tally(&self) -> &ClientTally {
+        self.clients.tally()
+    }
+
+    /// The last write of a client, if the client does not know what became of it.
+    pub(crate) fn unanswered_write(&self, client: &str) -> Result<OperationId, SimError> {
+        self.clients.unanswered_write(client)
+    }
+
+    /// The contradictions that the checker found, first one first.
+    pub const fn violations(&self) -> &SharedVec<FoundViolation> {
+        &self.violations
+    }
+
+    /// The habits that were broken, each the first time. Watched for only if the scenario is about habits.
+    pub fn lapses(&self) -> &[Lapse] {
+        self.conduct.as_ref().map_or(&[], |conduct| conduct.lapses())
+    }
+
+    /// What was measured up to the last step, if the scenario has a condition on a metric.
+    pub fn metrics(&self) -> Option<&Metrics> {
+        self.metrics.as_deref()
+    }
+
+    /// The script and how far it is.
+    pub const fn script(&self) -> &Cursor {
+        &self.script
+    }
+
+    /// The highest-term leader that runs.
+    pub fn leader(&self) -> Option<&Node> {
+        self.nodes().filter(|node| node.role().is_leader()).max_by_key(|node| node.current_term())
+    }
+
+    /// Who belongs to the cluster, as far as an onlooker can tell: what the leader says, or else the server that knows most to
+    /// be committed.
+    pub fn configuration(&self) -> Option<&Configuration> {
+        self.leader().or_else(|| self.furthest()).map(|node| &**node.configuration())
+    }
+
+    /// How many clients wait for an answer of a server to a read.
+    pub fn waiting_reads(&self, server: NodeId) -> usize {
+        let waiting = self.clients.pending().iter();
+        waiting.filter(|pending| pending.server == Some(server) && pending.wait == Wait::Node).count()
+    }
+
+    /// The entry that a majority of the voters, crashed ones included, know to be committed. Who votes is what the server
+    /// says that knows most to be committed.
+    pub fn committed_by_majority(&self) -> LogIndex {
+        let Some(configuration) = self.furthest().map(Node::configuration) else { return LogIndex(0) };
+        let commit_of = |id: NodeId| self.servers.get(id.0 as usize - 1).and_then(Server::node).map(Node::commit_index);
+        LogIndex(configuration.reached(QuorumRule::Majority, |id| commit_of(id).unwrap_or_default().0))
+    }
+
+    /// The running member that knows most to be committed.
+    pub(crate) fn furthest(&self) -> Option<&Node> {
+        let members = self.nodes().filter(|node| !node.configuration().voters().is_empty());
+        members.max_by_key(|node| (node.commit_index(), node.current_term()))
+    }
+
+    /// A hash of everything that happened; equal on every machine.
+    pub fn trace_hash(&self) -> u64 {
+        self.trace.finish()
+    }
+
+    /// A hash of everything that can still make a difference; equal on every machine.
+    pub fn state_hash(&self) -> u64 {
+        let mut hasher = PortableHasher::default();
+        (self.now, self.step, self.next_event, self.network.next_id, self.rules).hash(&mut hasher);
+        self.servers.hash(&mut hasher);
+        for message in self.network.in_order() {
+            message.hash(&mut hasher);
+        }
+        self.servers.iter().flat_map(|a| self.servers.iter().map(move |b| (a.id(), b.id()))).for_each(|(a, b)| {
+            self.network.link(a, b).hash(&mut hasher);
+        });
+        self.streams.hash(&mut hasher);
+        let mut agenda: Vec<_> = self.agenda.iter().map(|Reverse(entry)| entry).filter(|e| self.is_live(e)).collect();
+        agenda.sort_unstable();
+        for (time, _, due) in agenda {
+            match due {
+                // The slot is only where it lies.
+                Due::Deliver(_, id) => (time, 0_u8, id).hash(&mut hasher),
+                Due::Synced(server, epoch, upto) => (time, 1_u8, server, epoch, upto).hash(&mut hasher),
+                Due::Snapshot(server, life) => (time, 4_u8, server, life).hash(&mut hasher),
+                Due::Applied(server, life, index) => (time, 5_u8, server, life, index).hash(&mut hasher),
+                Due::Flap(from, to, since) => (time, 6_u8, from, to, since.0).hash(&mut hasher),
+                Due::Client(due) => (time, due).hash(&mut hasher),
+            }
+        }
+        self.clients.hash(&mut hasher);
+        self.script.position().hash(&mut hasher);
+        self.violations.len().hash(&mut hasher);
+        hasher.finish()
+    }
+
+    /// Compares what the checker remembers with what is there. Expensive; for tests.
+    pub fn audit(&self) -> Result<(), String> {
+        self.checker.audit(&self.servers)
+    }
+}
+
+/// The term of the entry at `index` in a node's log.
+fn term_at(node: &Node, index: LogIndex) -> Option<Term> {
+    node.log().term_at(index)
+}

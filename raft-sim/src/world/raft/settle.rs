@@ -1,0 +1,165 @@
+//! What happens by itself: time, disks, and the consequences until every node is quiet.
+
+use raft_core::{LogIndex, NodeId, Ready};
+
+use super::{Due, World};
+use crate::model::event::EventKind;
+use crate::model::rules::WorldRule;
+use crate::parts::disk::Sync;
+use crate::parts::transport::Transport;
+
+impl World {
+    pub(super) fn fire_timers(&mut self, at: usize) {
+        let now = self.now;
+        self.servers[at].catch_up(now);
+        let id = self.servers[at].id();
+        self.settle(id);
+    }
+
+    /// Lets what is due at this very moment happen before the server is told something else: it does not follow from that.
+    pub(super) fn fire_due_timers(&mut self, id: NodeId) {
+        let at = id.0 as usize - 1;
+        if self.servers[at].timer_at().is_some_and(|time| time <= self.now) {
+            let trigger = self.trigger.take();
+            self.fire_timers(at);
+            self.trigger = trigger;
+        }
+    }
+
+    pub(super) fn end_sync(&mut self, id: NodeId, sync: Sync) {
+        let Sync { upto, .. } = sync;
+        self.fire_due_timers(id);
+        let now = self.now;
+        let server = self.server_mut(id);
+        if !server.disk.end_sync(sync) {
+            return;
+        }
+        let started = server.disk.sync_event.take();
+        server.catch_up(now);
+        if !server.is_attentive() {
+            // The disk goes on without the server, which will hear of it later.
+            server.unheard_write = Some(upto);
+        } else if let Some(node) = &mut server.node {
+            node.on_persisted(upto);
+        }
+        self.trigger = Some(self.event(Some(id), started, EventKind::WriteDurable(upto.0)));
+        self.settle(id);
+        // What was written meanwhile shares the next sync.
+        self.start_sync(id);
+    }
+
+    /// Carries out everything that a node asks for, until it asks for nothing.
+    pub(super) fn settle(&mut self, id: NodeId) {
+        let at = id.0 as usize - 1;
+        let mut ready = self.ready.take().unwrap_or_default();
+        let mut changed_from: Option<LogIndex> = None;
+        let compacts = self.config.options.compact_every.is_some();
+        let applied_before = self.servers[at].node.as_ref().filter(|_| compacts).map(raft_core::Node::last_applied);
+        while let Some(node) = &mut self.servers[at].node {
+            node.drain_into(&mut ready);
+            if ready.is_empty() {
+                break;
+            }
+            if let Some(append) = ready.write.as_ref().and_then(|write| write.append.as_ref()) {
+                changed_from = Some(changed_from.map_or(append.first_index, |first| first.min(append.first_index)));
+            }
+            if !self.carry_out(id, &mut ready) {
+                debug_assert!(self.is_quiet(at), "a node that was told nothing has nothing more to say");
+                break;
+            }
+        }
+        self.ready = Some(ready);
+        self.log_version += u32::from(changed_from.is_some());
+        self.servers[at].plan_timer();
+        if !self.config.unchecked {
+            self.checker.look(&self.servers[at], changed_from, &self.servers);
+        }
+        if compacts {
+            self.compact_if_due(id, applied_before);
+        }
+    }
+
+    /// Carries out what a node asked for. Whether the node was told something in turn.
+    fn carry_out(&mut self, id: NodeId, ready: &mut Ready) -> bool {
+        let mut cause = self.trigger;
+        let mut was_told = false;
+        for event in ready.events.drain(..) {
+            if !self.config.unchecked {
+                self.checker.happened(id, &event);
+            }
+            let begins = matches!(event, raft_core::Event::ElectionTimeout);
+            let event = self.event(Some(id), self.trigger, EventKind::Node(event));
+            // What a node says follows from the last thing that it did.
+            cause = Some(event);
+            if begins {
+                self.trigger = cause;
+            }
+        }
+        if let Some(write) = ready.write.take() {
+            let number = write.number;
+            let is_spoilt = self.spoils_durability(&write);
+            self.note_truncation(id, &write);
+            let server = self.server_mut(id);
+            if server.disk.write(write, cause) {
+                if let Some(node) = &mut server.node {
+                    node.on_persisted(number);
+                    was_told = true;
+                }
+            } else {
+                self.start_sync(id);
+                if let Some(node) = self.server_mut(id).node.as_mut().filter(|_| is_spoilt) {
+                    node.on_persisted(number);
+                    was_told = true;
+                }
+            }
+        }
+        for message in ready.messages.drain(..) {
+            if !self.config.unchecked {
+                self.checker.sent(&message, &self.servers[message.from.0 as usize - 1]);
+            }
+            self.send(message, cause);
+        }
+        // They are servable by what was applied before; what comes now may be in the answer or not.
+        for read in ready.reads.drain(..) {
+            self.end_read(id, read);
+        }
+        if let Some(snapshot) = ready.restore.take() {
+            let index = snapshot.last_included_index;
+            self.event(Some(id), cause, EventKind::Restored(index));
+            if !self.config.unchecked {
+                self.checker.restores(id, index);
+            }
+            let restores = self.restores();
+            let server = self.server_mut(id);
+            if restores {
+                server.machine = crate::parts::state_machine::Machine::from_bytes(&snapshot.data);
+            }
+            if let Some(node) = &mut server.node {
+                node.on_applied(index);
+                was_told = true;
+            }
+            self.answer_clients(id, &[]);
+        }
+        self.take_committed(id, cause, &mut ready.committed) || was_told
+    }
+
+    /// Whether a node asks for nothing. Expensive; for debug builds.
+    fn is_quiet(&self, at: usize) -> bool {
+        let mut ready = Ready::default();
+        if let Some(mut node) = self.servers[at].node.clone() {
+            node.drain_into(&mut ready);
+        }
+        ready.is_empty()
+    }
+
+    pub(super) fn start_sync(&mut self, id: NodeId) {
+        let (now, is_shared) = (self.now, self.rules.has(WorldRule::GroupCommit));
+        let server = self.server_mut(id);
+        if let Some((sync, cause)) = server.disk.start_sync(is_shared) {
+            let latency = self.servers[id.0 as usize - 1].disk.draw_latency(self.streams.disk());
+            let started = self.event(Some(id), cause, EventKind::WriteStarted(sync.upto.0));
+            self.server_mut(id).disk.sync_event = Some(started);
+            self.schedule(now.after(latency), Due::Synced(id, sync.epoch, sync.upto.0));
+        }
+    }
+}
