@@ -27,8 +27,9 @@ export default defineConfig({
   cacheDir: 'node_modules/.vite',
   test: {
     tags: [
-      { name: 'firefox', description: 'What `npm test` also runs in Firefox: each part of the playground once.' },
-      { name: 'program', description: 'What needs the program `raft-sim` beside the page.' },
+      { name: 'quick', description: 'Runs in `npm test`: one path through each feature.' },
+      { name: 'full', description: 'A unit test for `npm run test:full` only: it is slow, or needs the release build.' },
+      { name: 'chromium', description: 'Needs Chromium, for example its DevTools protocol.' },
     ],
     projects: [
       {

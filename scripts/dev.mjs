@@ -11,7 +11,7 @@ import { buildWasm } from './lib/wasm.mjs';
 const QUIET_MS = 200;
 
 main(async () => {
-  const toolchain = await setUp();
+  const toolchain = await setUp({ quick: true });
   await buildFonts();
   const { createServer } = await import('vite');
   const server = await createServer({ configFile: at('vite.config.ts') });
@@ -21,7 +21,9 @@ main(async () => {
   let timer;
   let building = Promise.resolve();
   const rebuild = () => {
-    building = building.then(() => buildWasm(toolchain)).catch((error) => console.error(explanation(error)));
+    building = building
+      .then(() => buildWasm(toolchain, { quick: true }))
+      .catch((error) => console.error(explanation(error)));
   };
   for (const room of ['raft-core/src', 'raft-sim/src', 'raft-wasm/src', 'scenarios']) {
     watch(at(room), { recursive: true }, () => {

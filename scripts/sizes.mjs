@@ -14,12 +14,7 @@ function row(name, files) {
 }
 
 console.log('| | kB | kB gz |\n|---|---|---|');
-for (const { name, stem, inParts } of MODULES) {
-  row(`${name} (wasm)`, [join(generated, `${stem}_bg.wasm`)]);
-  if (!inParts) continue;
-  row('its first part', [join(generated, `${stem}_first.wasm`)]);
-  row('the rest of it', [join(generated, `${stem}_rest.wasm`)]);
-}
+for (const { name, stem } of MODULES) row(`${name} (wasm)`, [join(generated, `${stem}_bg.wasm`)]);
 if (existsSync(dist)) {
   const files = readdirSync(dist, { recursive: true })
     .map((name) => join(dist, name))

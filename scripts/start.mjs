@@ -7,7 +7,7 @@ import { Missing, main } from './lib/step.mjs';
 const port = Number(process.env.PORT ?? 4173);
 
 main(async () => {
-  await setUp();
+  await setUp({ quick: true });
   await buildSite();
   try {
     const { url } = await serveSite({ port, host: process.env.HOST });

@@ -1,7 +1,7 @@
-// npm test: sets up what is missing, then runs every check there is.
+// npm test: sets up what is missing, then runs the quick tier. `npm run test:full` runs every check there is.
 //
-// `node scripts/test.mjs rust web` runs only the checks of these groups: lint, rust, web, e2e, and firefox, which is
-// asked for by name alone: it repeats all end-to-end tests in Firefox, where e2e has each part of the playground once.
+// `node scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, firefox. `--full` selects the full tier.
+// Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed".
 
 import { ensureBrowser } from './lib/browsers.mjs';
@@ -13,68 +13,55 @@ import { explanation, together } from './lib/step.mjs';
 import { Tally } from './lib/tally.mjs';
 import { buildWasm, fetchCrates } from './lib/wasm.mjs';
 import { wasmToolchain } from './lib/wasm-toolchain.mjs';
-import * as javascript from './lib/web-checks.mjs';
+import * as web from './lib/web-checks.mjs';
 
-const BROWSERS = ['e2e', 'firefox'];
-const USUAL = ['lint', 'rust', 'web', 'e2e'];
-const GROUPS = [...USUAL, 'firefox'];
-const asked = process.argv.slice(2);
-const chosen = asked.length > 0 ? asked : USUAL;
+const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e'];
+const GROUPS = [...QUICK_GROUPS, 'firefox'];
+const full = process.argv.includes('--full');
+const asked = process.argv.slice(2).filter((argument) => argument !== '--full');
+const chosen = asked.length > 0 ? asked : full ? GROUPS : QUICK_GROUPS;
+/** @param {string[]} groups */
 const wanted = (...groups) => groups.some((group) => chosen.includes(group));
 
 const tally = new Tally();
 
-/** What needs no module and no browser. */
+/** @typedef {import('./lib/wasm-toolchain.mjs').WasmToolchain} WasmToolchain */
+
+/** @param {WasmToolchain} toolchain */
+async function lint(toolchain) {
+  await tally.check('Cargo.lock is up to date', rust.lockFile);
+  await tally.check('cargo fmt', rust.format);
+  await tally.check('biome', web.lint);
+  await tally.check('clippy', () => rust.clippyHost(full));
+  await tally.check('clippy for xtask', rust.clippyXtask);
+  await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+}
+
 async function native() {
-  if (wanted('lint')) {
-    await tally.check('Cargo.lock is up to date', rust.lockFile);
-    await tally.check('cargo fmt', rust.format);
-    await tally.check('clippy', rust.clippyHost);
-  }
-  if (wanted('rust')) {
-    await tally.check('raft-core without std', rust.noStd);
-    await tally.check('Rust tests', rust.tests);
-    await tally.check('ten thousand seeds of chaos', rust.chaos);
-    await tally.check('leaders stay without the others', rust.outsiders);
-    await tally.check('Rust doc tests', rust.docTests);
-    await tally.check('Rust documentation', rust.documentation);
-  }
+  await tally.check('raft-core without std', rust.noStd);
+  await tally.check('Rust tests', () => rust.tests(full));
+  await tally.check('chaos', () => rust.chaos(full ? 10_000 : 300));
+  if (!full) return;
+  await tally.check('leaders stay without the others', rust.outsiders);
+  await tally.check('Rust doc tests', rust.docTests);
+  await tally.check('Rust documentation', rust.documentation);
+  await tally.check('fuzz targets', rust.fuzzTargets);
+  if (rust.hasSemverChecks()) await tally.check('Rust API against the last release', rust.semver);
+  else console.log('- Rust API against the last release: skipped, cargo-semver-checks is not installed');
 }
 
-/** The modules, and what is made of them: the site, and what it does in browsers. */
-async function web(toolchain) {
-  if (wanted('lint')) {
-    await tally.check('biome', javascript.lint);
-    await tally.check('clippy for xtask', rust.clippyXtask);
-  }
-  if (wanted('web', ...BROWSERS)) await buildWasm(toolchain);
-  if (wanted('web')) {
-    await tally.check('TypeScript types', javascript.types);
-    await tally.check('unit tests', javascript.unitTests);
-  }
-  if (wanted(...BROWSERS)) await endToEnd();
-  // These fill what the Rust tests leave of the processors when the browsers are done.
-  if (wanted('rust')) await tally.check('fuzz targets', rust.fuzzTargets);
-  if (wanted('lint')) await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
-}
-
-/** The site in real browsers. Chromium keeps the processors busy, Firefox mostly waits. */
-async function endToEnd() {
+async function browsers() {
   await buildSite();
-  if (wanted('firefox')) await rust.buildRaftSim();
-  if (wanted('e2e')) await ensureBrowser('chromium');
-  await ensureBrowser('firefox');
-  await together(
-    async () => wanted('e2e') && tally.check('end-to-end tests in Chromium', javascript.inChromium),
-    () =>
-      wanted('firefox')
-        ? tally.check('end-to-end tests in Firefox', javascript.inFirefox)
-        : tally.check('each part once in Firefox', javascript.onceInFirefox),
-  );
-  if (!wanted('e2e')) return;
-  // By now the Rust tests have built it.
-  await rust.buildRaftSim();
-  await tally.check('the page beside the program raft-sim', javascript.besideProgram);
+  // Some tests compare the page with the command-line program.
+  await rust.buildRaftSim(full);
+  if (wanted('e2e')) {
+    await ensureBrowser('chromium');
+    await tally.check('end-to-end tests in Chromium', () => web.inChromium(full));
+  }
+  if (wanted('firefox')) {
+    await ensureBrowser('firefox');
+    await tally.check('end-to-end tests in Firefox', web.inFirefox);
+  }
 }
 
 async function checks() {
@@ -84,8 +71,19 @@ async function checks() {
   await installPackages();
   const toolchain = await wasmToolchain();
   await fetchCrates();
-  // The browsers come last and take longest: everything on the way to them goes first, and `native` takes what is left.
-  await together(native, () => web(toolchain));
+  // Compilers often keep only one core busy, so two of them run side by side.
+  await together(
+    async () => wanted('rust') && native(),
+    async () => {
+      if (wanted('web', 'e2e', 'firefox')) await buildWasm(toolchain, { quick: !full });
+      if (wanted('lint')) await lint(toolchain);
+    },
+  );
+  if (wanted('web')) {
+    await tally.check('TypeScript types', web.types);
+    await tally.check('unit tests', () => web.unitTests(full));
+  }
+  if (wanted('e2e', 'firefox')) await browsers();
 }
 
 const unknown = chosen.filter((group) => !GROUPS.includes(group));

@@ -27,19 +27,6 @@ pub use workshop::{
     ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, export_recording, replay_trace, scenario_runs,
 };
 
-#[wasm_bindgen]
-extern "C" {
-    /// Has the rest of a module brought that a page loads in two parts (`xtask split`); in one that is whole it does nothing.
-    #[wasm_bindgen(js_name = loadRest)]
-    fn load_rest();
-}
-
-/// Makes the module whole before anything asks for what is not there yet.
-#[wasm_bindgen]
-pub fn complete() {
-    load_rest();
-}
-
 /// Stops the module where it stands, as a bug would; for tests of what a page does then.
 #[wasm_bindgen(js_name = panicForTest)]
 pub fn panic_for_test() {

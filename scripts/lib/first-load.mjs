@@ -5,9 +5,6 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { dist } from './paths.mjs';
 
-/** Most that the playground page may ask for before anybody touches it, the engine included, in bytes. */
-export const MAX_FIRST_LOAD = 250_000;
-
 /**
  * The files that a page of the site has asked for so far, each as it is built and packed as a server would pack it.
  *

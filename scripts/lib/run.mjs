@@ -2,7 +2,6 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { setPriority } from 'node:os';
 import { at, root } from './paths.mjs';
 
 /** A program that ended badly; `output` is everything it said. */
@@ -20,17 +19,13 @@ export class CommandFailed extends Error {
  * @param {string} program
  * @param {string[]} args
  * @param {{
- *   env?: Record<string, string>, cwd?: string, timeoutMs?: number, inherit?: boolean, title?: string, patient?: boolean,
+ *   env?: Record<string, string>, cwd?: string, timeoutMs?: number, inherit?: boolean, title?: string,
  * }} options
  *   `env` is added to this process's; `inherit` shows the output at once instead of keeping it;
- *   `title` is what a failure calls the command; what is `patient` takes the processor only when nobody else needs it.
+ *   `title` is what a failure calls the command.
  * @returns {Promise<string>}
  */
-export function run(
-  program,
-  args = [],
-  { env = {}, cwd = root, timeoutMs, inherit = false, title, patient = false } = {},
-) {
+export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inherit = false, title } = {}) {
   const command = title ?? [program, ...args].join(' ');
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
@@ -39,7 +34,6 @@ export function run(
       stdio: inherit ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       timeout: timeoutMs,
     });
-    if (patient && child.pid !== undefined) yieldToOthers(child.pid);
     const chunks = [];
     child.stdout?.on('data', (chunk) => chunks.push(chunk));
     child.stderr?.on('data', (chunk) => chunks.push(chunk));
@@ -50,15 +44,6 @@ export function run(
       else reject(new CommandFailed(command, signal ? `ended by ${signal}` : `exit code ${code}`, output));
     });
   });
-}
-
-/** What the program starts from now on does the same. */
-function yieldToOthers(pid) {
-  try {
-    setPriority(pid, 10);
-  } catch {
-    // It may be over by now, and then there is nothing to yield.
-  }
 }
 
 /** Runs a program that an npm package brings along. */

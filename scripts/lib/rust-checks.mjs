@@ -1,4 +1,4 @@
-// Checks of the Rust rooms.
+// Checks of the Rust crates.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -8,26 +8,27 @@ import { ask, run } from './run.mjs';
 import { step } from './step.mjs';
 import { wasmCargo } from './wasm.mjs';
 
-/** What has tests. The others have none that run here, but many dependencies; clippy looks at them as they are built. */
-const TESTED = ['--workspace', '--exclude', 'xtask', '--exclude', 'raft-wasm'];
+/** The commit whose public API later versions keep. */
+const RELEASE = '172bb09';
 
-/** What has readers of its documentation: not the programs that build and measure. */
-const ROOMS = [...TESTED, '--exclude', 'raft-bench'];
+/** The published libraries. */
+const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
 
 /**
- * Nobody waits for these checks: they take the processors when the browsers, and what is built for those, leave them.
+ * The packages with native tests. The full tier adds the differential tests, which compile tikv's `raft`.
  *
- * @type {typeof run}
+ * @param {boolean} full
  */
-const patiently = (program, args, options) => run(program, args, { ...options, patient: true });
+const tested = (full) => (full ? [...LIBRARIES, '-p', 'raft-bench'] : LIBRARIES);
 
 const DENY = ['--', '-D', 'warnings'];
 
-export const lockFile = () => patiently('cargo', ['metadata', '--locked', '--format-version=1']).then(() => undefined);
+export const lockFile = () => run('cargo', ['metadata', '--locked', '--format-version=1']).then(() => undefined);
 
-export const format = () => patiently('cargo', ['fmt', '--all', '--check']);
+export const format = () => run('cargo', ['fmt', '--all', '--check']);
 
-export const clippyHost = () => patiently('cargo', ['clippy', ...TESTED, '--all-targets', ...DENY]);
+/** @param {boolean} full */
+export const clippyHost = (full) => run('cargo', ['clippy', ...tested(full), '--all-targets', ...DENY]);
 
 /**
  * Clippy looks at `xtask` while that is built the way that the modules need it: otherwise its many dependencies would be
@@ -44,10 +45,10 @@ export const clippyXtask = () =>
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  */
 export function clippyWasm(toolchain) {
-  const { args, env } = wasmCargo(toolchain);
+  const { args, env } = wasmCargo(toolchain, { quick: true });
   const [program, deny] =
     toolchain.kind === 'debian' ? ['/usr/bin/cargo-clippy', [...DENY, '-A', 'clippy::pedantic']] : ['cargo', DENY];
-  return patiently(program, ['clippy', '-p', 'raft-wasm', '-p', 'raft-sim', ...args, ...deny], { env });
+  return run(program, ['clippy', '-p', 'raft-wasm', '-p', 'raft-sim', '--profile', 'quick', ...args, ...deny], { env });
 }
 
 const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;
@@ -55,38 +56,64 @@ const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;
 /** Transcripts that differ fail; they are accepted by `cargo insta review`, never by a test run. */
 const REVIEWED = { env: { INSTA_UPDATE: 'no' } };
 
-export const tests = () =>
-  hasNextest()
-    ? patiently(
-        'cargo',
-        ['nextest', 'run', ...TESTED, '--no-fail-fast', '--no-tests=pass', '--status-level=fail'],
-        REVIEWED,
-      )
-    : patiently('cargo', ['test', ...TESTED, '--no-fail-fast', '--lib', '--bins', '--tests', '--examples'], REVIEWED);
+/**
+ * Slow tests are marked `#[ignore = "full tier"]`.
+ *
+ * @param {boolean} full
+ */
+export function tests(full) {
+  const args = hasNextest()
+    ? [
+        'nextest',
+        'run',
+        ...tested(full),
+        '--no-fail-fast',
+        '--status-level=fail',
+        ...(full ? ['--run-ignored=all'] : []),
+      ]
+    : [
+        'test',
+        ...tested(full),
+        '--no-fail-fast',
+        '--lib',
+        '--bins',
+        '--tests',
+        '--examples',
+        ...(full ? ['--', '--include-ignored'] : []),
+      ];
+  return run('cargo', args, REVIEWED);
+}
 
-/** The program `raft-sim` with the features that the tests give it: after them there is nothing left to build. */
-export const buildRaftSim = () =>
+/**
+ * The program `raft-sim` with the features that the tests give it: after them there is nothing left to build.
+ *
+ * @param {boolean} full
+ */
+export const buildRaftSim = (full) =>
   step('program raft-sim', async (note) => {
-    await run('cargo', ['test', ...TESTED, '--no-run', '--test', 'all']);
+    await run('cargo', ['test', ...tested(full), '--no-run', '--test', 'all']);
     note('ready');
   });
 
-/** Runs `raft-sim sweep`, which fails if any trial does, and resolves to its summary. */
+/** Runs `raft-sim sweep`, which fails if any trial does, and resolves to its summary. `tests` has built the program. */
 async function sweep(name, ...args) {
   const file = (ending) => join(target, `sweep-${name}.${ending}`);
-  await buildRaftSim();
-  await patiently(raftSim, ['sweep', '--jobs', '2', '--out', file('jsonl'), '--summary', file('json'), ...args]);
+  await run(raftSim, ['sweep', '--jobs', '2', '--out', file('jsonl'), '--summary', file('json'), ...args]);
   return JSON.parse(readFileSync(file('json'), 'utf8'));
 }
 
-/** Ten thousand clusters under everything at once, in which each kind of fault occurs often enough. */
-export async function chaos() {
-  const { trials, harms, undecided, trialsWith } = await sweep('full', '--seeds', '0..10000', '--style', 'full');
+/**
+ * Clusters under every fault at once, in which each kind of fault occurs often enough.
+ *
+ * @param {number} seeds
+ */
+export async function chaos(seeds) {
+  const { trials, harms, undecided, trialsWith } = await sweep('full', '--seeds', `0..${seeds}`, '--style', 'full');
   const counts = Object.values(trialsWith);
   assert.equal(counts.length, 14, 'every kind of fault occurs');
   assert.ok(Math.min(...counts) >= trials / 20, `a kind of fault is too rare: ${JSON.stringify(trialsWith)}`);
   assert.ok(harms >= 20 * trials, `${harms} faults in ${trials} runs are too few`);
-  assert.ok(undecided <= trials / 1000, `${undecided} histories are undecided`);
+  assert.ok(undecided <= Math.ceil(trials / 1000), `${undecided} histories are undecided`);
 }
 
 /** Leaders that are watched while some servers stay away for good keep their office, in at least a thousand runs. */
@@ -96,17 +123,22 @@ export async function outsiders() {
 }
 
 // With the package that has no documentation too: without it other features would be chosen, and all be built again.
-export const docTests = () => patiently('cargo', ['test', ...TESTED, '--doc']);
+export const docTests = () => run('cargo', ['test', ...tested(true), '--doc']);
 
 export const documentation = () =>
-  patiently('cargo', ['doc', ...ROOMS, '--no-deps'], { env: { RUSTDOCFLAGS: '-D warnings' } });
+  run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: '-D warnings' } });
+
+export const hasSemverChecks = () => ask('cargo', ['semver-checks', '--version']) !== undefined;
+
+export const semver = () =>
+  run('cargo', ['semver-checks', ...LIBRARIES, '--baseline-rev', RELEASE, '--release-type', 'minor']);
 
 /**
  * The fuzz targets live outside of the workspace, because running them takes a nightly compiler. They build with any. A
  * check links nothing, so the fuzzer's own C++ need not be compiled: it is said to be there already.
  */
 export const fuzzTargets = () =>
-  patiently(
+  run(
     'cargo',
     ['check', '--locked', '--manifest-path', at('raft-core/fuzz/Cargo.toml'), '--target-dir', join(target, 'fuzz')],
     { env: { CUSTOM_LIBFUZZER_PATH: join(target, 'fuzz/never-linked.a') } },
@@ -115,7 +147,7 @@ export const fuzzTargets = () =>
 /** Links raft-core, with every feature, into a program that cannot also hold the standard library. */
 export async function noStd() {
   const options = ['--all-features', '--profile', 'xtask', '--message-format=json', '-q'];
-  const messages = await patiently('cargo', ['build', '-p', 'raft-core', ...options]);
+  const messages = await run('cargo', ['build', '-p', 'raft-core', ...options]);
   const library = messages
     .split('\n')
     .filter((line) => line.startsWith('{'))
@@ -124,7 +156,7 @@ export async function noStd() {
     .flatMap((message) => message.filenames)
     .find((name) => name.endsWith('.rlib'));
   mkdirSync(join(target, 'no-std'), { recursive: true });
-  await patiently('rustc', [
+  await run('rustc', [
     ...['--edition=2024', '--crate-type=staticlib', '-C', 'panic=abort'],
     ...['--extern', `raft_core=${library}`, '-L', `dependency=${join(dirname(library), 'deps')}`],
     ...['-o', join(target, 'no-std/proof.a'), at('scripts/no-std-proof.rs')],

@@ -5,13 +5,17 @@ import { requireNode, requireRust } from './prerequisites.mjs';
 import { buildWasm, fetchCrates } from './wasm.mjs';
 import { wasmToolchain } from './wasm-toolchain.mjs';
 
-/** Packages and the engine; what is there already is left alone. */
-export async function setUp() {
+/**
+ * Packages and the engine; what is there already is left alone.
+ *
+ * @param {import('./wasm.mjs').BuildOptions} [options]
+ */
+export async function setUp(options) {
   requireNode();
   requireRust();
   await installPackages();
   const toolchain = await wasmToolchain();
   await fetchCrates();
-  await buildWasm(toolchain);
+  await buildWasm(toolchain, options);
   return toolchain;
 }

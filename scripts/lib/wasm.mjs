@@ -1,6 +1,6 @@
 // The engine and the workshop: Rust to wasm, wasm to glue, glue and optimised wasm to www/src/generated.
 
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -20,10 +20,8 @@ const INPUTS = [
   'raft-wasm/Cargo.toml',
   'raft-wasm/src',
   'xtask',
-  'scenarios',
   'scripts/lib/wasm.mjs',
   'scripts/lib/wasm-toolchain.mjs',
-  'scripts/lib/first-minute.mjs',
 ];
 
 /**
@@ -31,8 +29,6 @@ const INPUTS = [
  * the profiles of cargo and the passes of wasm-opt say whether it is to be small or fast.
  *
  * In the workshop there is an engine, too: one with the judges of histories, for the few clusters that need them.
- *
- * What is `inParts` comes whole and in two parts: pages load what their first minute needs, and the rest when somebody acts.
  */
 export const MODULES = [
   {
@@ -43,7 +39,6 @@ export const MODULES = [
     features: 'engine',
     stem: 'raft_wasm',
     glue: 'glue',
-    inParts: true,
   },
   {
     name: 'workshop',
@@ -56,10 +51,7 @@ export const MODULES = [
   },
 ];
 
-const outputsOf = ({ stem, glue, inParts }) => [
-  ...[`${stem}_bg.wasm`, `${stem}.d.ts`, `${glue}.js`, `${glue}.d.ts`],
-  ...(inParts ? [`${stem}_first.wasm`, `${stem}_rest.wasm`] : []),
-];
+const outputsOf = ({ stem, glue }) => [`${stem}_bg.wasm`, `${stem}.d.ts`, `${glue}.js`, `${glue}.d.ts`];
 
 /** Paths of this machine that panic messages would otherwise carry, and what stands there instead. */
 function remapping(toolchain) {
@@ -73,12 +65,18 @@ function remapping(toolchain) {
   return pairs.map(([from, to]) => `--remap-path-prefix=${from}=${to}`);
 }
 
-/** The arguments and environment with which `cargo <subcommand>` builds for wasm. */
-export function wasmCargo(toolchain) {
+/**
+ * The arguments and environment with which `cargo <subcommand>` builds for wasm.
+ *
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {BuildOptions} [options]
+ */
+export function wasmCargo(toolchain, { quick = false } = {}) {
   const user = (process.env.RUSTFLAGS ?? '').split(' ').filter(Boolean);
   // Nothing recurses deeply; the default stack of 1 MiB would be most of what a small cluster needs.
-  const stack = ['-C', 'link-arg=-zstack-size=262144'];
-  const flags = [...user, ...toolchain.rustflags, ...stack, ...remapping(toolchain)];
+  // Less optimised code has larger stack frames.
+  const stack = quick ? [] : ['-C', 'link-arg=-zstack-size=262144'];
+  const flags = [...user, ...toolchain.rustflags, ...stack, ...(quick ? [] : remapping(toolchain))];
   return {
     args: ['--target', TRIPLE, '--target-dir', toolchain.targetDir, ...toolchain.args],
     env: { ...toolchain.env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') },
@@ -93,24 +91,36 @@ export const fetchCrates = () =>
   });
 
 /**
- * Builds both modules at the same time: most of the way each is a single crate, which keeps one core busy.
+ * @typedef {object} BuildOptions
+ * @property {boolean} [quick] Build with the `quick` profile and without wasm-opt, and compile only once: the engine is then a
+ *   copy of the workshop, which contains it. Runs are the same, and the modules are larger and slower.
+ */
+
+/**
+ * Builds every module.
  *
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {BuildOptions} [options]
  */
-export async function buildWasm(toolchain) {
-  const print = fingerprint(INPUTS, [toolchain.kind, toolchain.version]);
-  await together(...MODULES.map((module) => () => buildModule(toolchain, module, print)));
+export async function buildWasm(toolchain, { quick = false } = {}) {
+  const print = fingerprint(INPUTS, [toolchain.kind, toolchain.version, quick]);
+  const builds = MODULES.map((module) => () => buildModule(toolchain, module, print, quick));
+  // Link-time optimisation keeps one core busy per module. Quick builds use all cores.
+  if (quick) for (const build of builds) await build();
+  else await together(...builds);
 }
 
-const buildModule = (toolchain, module, print) =>
+const buildModule = (toolchain, module, print, quick) =>
   step(`${module.name} (wasm)`, async (note) => {
-    const { name, profile, passes, features, stem, glue } = module;
+    const { name, passes, stem, glue } = module;
+    const features = quick ? 'engine,workshop' : module.features;
+    const profile = quick ? 'quick' : module.profile;
     const outputs = outputsOf(module);
     const published = outputs.map((name) => join(generated, name));
-    const sizes = () => sizeOf(join(generated, `${stem}_bg.wasm`));
+    const sizes = () => (quick ? 'quick profile' : sizeOf(join(generated, `${stem}_bg.wasm`)));
     if (isCurrent(name, print, published)) return note(`ready, ${sizes()}`);
 
-    const { args, env } = wasmCargo(toolchain);
+    const { args, env } = wasmCargo(toolchain, { quick });
     const chosen = ['--no-default-features', '--features', features];
     await run(toolchain.cargo, ['build', '--profile', profile, '-p', 'raft-wasm', ...chosen, ...args], { env });
 
@@ -120,8 +130,7 @@ const buildModule = (toolchain, module, print) =>
     await xtask('bindgen', built, draft, stem, glue);
 
     const wasm = join(draft, `${stem}_bg.wasm`);
-    await runTool('wasm-opt', [...passes, wasm, '-o', wasm], { from: 'binaryen' });
-    if (module.inParts) await takeApart(module, draft, wasm);
+    if (!quick) await runTool('wasm-opt', [...passes, wasm, '-o', wasm], { from: 'binaryen' });
 
     mkdirSync(generated, { recursive: true });
     for (const file of outputs) publish(join(draft, file), join(generated, file));
@@ -130,15 +139,6 @@ const buildModule = (toolchain, module, print) =>
   });
 
 const xtask = (...args) => run('cargo', ['run', '--profile', 'xtask', '-p', 'xtask', '--', ...args]);
-
-/** Splits a module by what `first-minute.mjs` finds in use. */
-async function takeApart({ stem, glue }, draft, wasm) {
-  const [marked, entered] = [join(draft, 'marked.wasm'), join(draft, 'entered.txt')];
-  await xtask('mark', wasm, marked);
-  const script = join(import.meta.dirname, 'first-minute.mjs');
-  writeFileSync(entered, await run(process.execPath, [script, join(draft, `${glue}.js`), marked]));
-  await xtask('split', wasm, entered, join(draft, `${stem}_first.wasm`), join(draft, `${stem}_rest.wasm`));
-}
 
 /** "812 kB, 240 kB gz": as a file, and as it travels. */
 export function sizeOf(file) {

@@ -1,4 +1,4 @@
-// Checks of the JavaScript and TypeScript rooms.
+// Checks of the JavaScript and TypeScript code.
 
 import { runTool } from './run.mjs';
 
@@ -10,15 +10,17 @@ export const types = () => runTool('tsc', ['--noEmit'], { from: 'typescript' }).
 export const lint = () =>
   runTool('biome', ['ci', '--colors=off', '--error-on-warnings', '.'], { from: '@biomejs/biome' }).then(silent);
 
-export const unitTests = () => runTool('vitest', ['run', '--project', 'unit']);
+/** @param {boolean} full */
+export const unitTests = (full) =>
+  runTool('vitest', ['run', '--project', 'unit', ...(full ? [] : ['--tags-filter', 'not full'])]);
 
 const endToEnd = (...args) => runTool('vitest', ['run', '--project', ...args]);
 
-export const inChromium = () => endToEnd('e2e', '--tags-filter', 'not program');
+/**
+ * The quick tier takes one path through each feature: the tests with the tag `quick`.
+ *
+ * @param {boolean} full
+ */
+export const inChromium = (full) => endToEnd('e2e', ...(full ? [] : ['--tags-filter', 'quick']));
 
-/** What compares a page with the program `raft-sim`. */
-export const besideProgram = () => endToEnd('e2e', '--tags-filter', 'program');
-
-export const inFirefox = () => endToEnd('e2e-firefox');
-
-export const onceInFirefox = () => endToEnd('e2e-firefox', '--tags-filter', 'firefox');
+export const inFirefox = () => endToEnd('e2e-firefox', '--tags-filter', 'not chromium');

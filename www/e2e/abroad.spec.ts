@@ -30,7 +30,7 @@ async function embed() {
   return { page, problems, element };
 }
 
-test('it is as light or dark as the page around it, unless it has a theme', { tags: 'firefox' }, async () => {
+test('it is as light or dark as the page around it, unless it has a theme', { tags: 'quick' }, async () => {
   const [light, dark] = ['rgb(255, 255, 255)', 'rgb(26, 29, 35)'];
   const { page, element } = await embed();
   const paper = () => element.locator('.playground').evaluate((node) => getComputedStyle(node).backgroundColor);

@@ -100,7 +100,7 @@ const hostile = () =>
   ]);
 
 test('what was recorded is saved, and what is opened from it ends in the same state as the preview', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   await record();

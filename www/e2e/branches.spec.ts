@@ -135,7 +135,7 @@ test('the same with the keyboard alone', async () => {
 });
 
 test('two branches side by side: the first difference, the events around it, the servers', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   await rows().nth(1).click();

@@ -29,7 +29,7 @@ const hits = () => element.locator('.breakpoint .hits').allTextContents();
 const add = () => element.locator('.breakpoint-form [data-do="add"]').click();
 
 test('a run at full speed stops at the very step, and acting there is not acting in the past', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   await field('kind').selectOption('becomeLeader');

@@ -40,7 +40,7 @@ async function shrinkOne(): Promise<void> {
 }
 
 test('a failure is found without the rule that is off in the run, shrinks, opens, plays to what it breaks, and lets go', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   const longest = await watchTasks(page);

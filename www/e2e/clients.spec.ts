@@ -269,7 +269,7 @@ test('the judges find an order for a good history, and show it as points on the 
 });
 
 test('a history that breaks a promise shows on which rung, by which operations, and leads to them', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open('#scenario=consistency-ladder');
   await element.evaluate((node: Element) => {

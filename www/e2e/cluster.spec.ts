@@ -93,7 +93,7 @@ describe('five servers', () => {
   });
 
   test('a stroke from one server to another opens their link, which becomes slow and lossy one way', {
-    tags: 'firefox',
+    tags: 'quick',
   }, async () => {
     await drag([await centre(2), { x: 400, y: 500 }, await centre(4)]);
     const form = element.locator('.link-form');

@@ -120,7 +120,7 @@ test('in a pause, painted messages become elements a part at a time', async () =
   expect(Math.max(...parts)).toBeLessThan(200);
 });
 
-test('a message that flies is pointed at and chosen with a click', { tags: 'firefox' }, async () => {
+test('a message that flies is pointed at and chosen with a click', { tags: 'quick' }, async () => {
   await open();
   await play();
   const { x, y } = await between(1, 5);

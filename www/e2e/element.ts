@@ -15,24 +15,14 @@ export interface Position {
   hash: string;
 }
 
-/** Waits until the element has its cluster, and the page no more than it fetches by itself. */
-export async function arrived(page: Page, selector = 'raft-playground'): Promise<Locator> {
+/** Waits until the element has its cluster. */
+export async function ready(page: Page, selector = 'raft-playground'): Promise<Locator> {
   const element = page.locator(selector);
   await element.scrollIntoViewIfNeeded();
   // A cluster needs no picture, so it is not looked for only when the browser makes one.
   await page.waitForFunction((wanted) => document.querySelector<RaftPlayground>(wanted)?.cluster != null, selector, {
     polling: 20,
   });
-  return element;
-}
-
-/** Also waits for the rest of the engine: from then on, whatever is asked for is done at once. */
-export async function ready(page: Page, selector = 'raft-playground'): Promise<Locator> {
-  const element = await arrived(page, selector);
-  // As text, since the test runner rewrites `import` in functions.
-  await page.evaluate(`
-    import(performance.getEntriesByType('resource').find(({ name }) => name.endsWith('/engine.js'))?.name ?? './engine.js')
-      .then((engine) => engine.completeEngine())`);
   return element;
 }
 

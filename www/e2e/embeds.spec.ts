@@ -32,7 +32,7 @@ test('ids are unique across embeds, and one engine serves both', async () => {
   const fetched = await page.evaluate(() =>
     performance.getEntriesByType('resource').flatMap(({ name }) => /raft_wasm_([a-z]+).*\.wasm$/.exec(name)?.[1] ?? []),
   );
-  expect(fetched.sort()).toEqual(['first', 'rest']);
+  expect(fetched).toEqual(['bg']);
 });
 
 test('an element that is moved keeps its cluster, one that is removed gives it up', async () => {

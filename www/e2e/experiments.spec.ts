@@ -86,7 +86,7 @@ test('split brain: two leaders in different terms, one of which can commit; all 
 });
 
 test('every experiment and variant, with and without its rule, is the same run in the browser as natively', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   const folder = new URL('../../scenarios/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
@@ -119,7 +119,7 @@ test('every experiment and variant, with and without its rule, is the same run i
   expect(problems).toEqual([]);
 });
 
-test('figure 8 is the same run by the program that cargo builds', { tags: 'program' }, async () => {
+test('figure 8 is the same run by the program that cargo builds', { tags: 'quick' }, async () => {
   const native = await runNatively('figure-8', 'off');
   const { page } = await site.visit('#scenario=figure-8&rule=off');
   const element = await ready(page);
@@ -131,7 +131,7 @@ test('figure 8 is the same run by the program that cargo builds', { tags: 'progr
 });
 
 test('an experiment is chosen from the list, also after a reload, and a variant by its name in the address', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   const { page, problems } = await site.visit();
   await page.selectOption('#experiments', 'scenario=two-f-plus-one');

@@ -122,7 +122,7 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
 });
 
 test('why is nothing happening: no quorum names who is missing, and the way out is a button', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   const leader = (await roles()).indexOf(3) + 1;
   const down = [1, 2, 3, 4, 5].filter((id) => id !== leader).slice(0, 3);

@@ -29,7 +29,7 @@ const fact = (name: string) =>
     .locator('dd')
     .textContent();
 
-test('the shortest way to two leaders is found, told step by step, and played', { tags: 'firefox' }, async () => {
+test('the shortest way to two leaders is found, told step by step, and played', { tags: 'quick' }, async () => {
   await open();
   // The second one breaks another promise at the first step, which is not what is looked for.
   for (const rule of ['majority', 'persistVote'] as const) await withoutRule(element, rule);

@@ -58,7 +58,7 @@ const TARGETS = [
 ];
 
 test('the tour goes through six real things, forwards and backwards, with the keyboard alone', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   const { page, problems, element, card } = await firstVisit();
   await comes(card);

@@ -227,7 +227,7 @@ test('hostile addresses are refused in words, and the next good one opens', asyn
 
 for (const where of ['header', 'page'] as const) {
   test(`text becomes neither markup nor a worker, and the own workers start: the policy in the ${where} alone`, {
-    tags: 'firefox',
+    tags: 'quick',
   }, async () => {
     const { page, problems } = await site.visit('about:blank', { reducedMotion: 'reduce' });
     await page.route('**/*', async (route) => {

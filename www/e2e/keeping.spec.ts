@@ -46,7 +46,7 @@ async function advance(on: Locator, ms: number): Promise<void> {
 }
 
 test('a reload changes nothing: run, branches, names, moment, selection, tab, speed and breakpoints', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   await advance(element, 900);

@@ -46,7 +46,7 @@ test('keys work at once, before anything has the focus; those that scroll still 
 });
 
 test('one experiment: choose, play, crash the leader, go back, cut apart, heal, write, fork', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await tabTo(page, '[data-server]');
   await page.keyboard.press('k');

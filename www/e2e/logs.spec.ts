@@ -67,7 +67,7 @@ const lastIndex = () =>
   element.evaluate((node: Element) => Math.max(...(node.cluster?.frame().servers ?? []).map((one) => one.lastIndex)));
 
 test('10,000 entries are a few cells, and the scrollbar reaches the first and the last', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await openLong();
   const last = await lastIndex();

@@ -128,7 +128,7 @@ for (const width of [360, 1280]) {
   });
 }
 
-test('with reduced motion nothing plays by itself and messages stand still', { tags: 'firefox' }, async () => {
+test('with reduced motion nothing plays by itself and messages stand still', { tags: 'quick' }, async () => {
   const { page } = await site.visit('', { reducedMotion: 'reduce' });
   const element = await ready(page);
   expect(await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing)).toBe(false);

@@ -57,7 +57,7 @@ test('plots name what they show and its unit, and their lines are what the engin
 });
 
 test('the crosshair moves by key and by pointer in all plots at once, and Enter or a click goes to its moment', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open();
   const slider = plot('throughput').locator('[role="slider"]');

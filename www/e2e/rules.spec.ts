@@ -74,7 +74,7 @@ test('every switch names its rule, what that protects and where it is written; t
 });
 
 test('a switch changes the run, which is modified Raft from then on: on the page, in the link and in files', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open('#servers=3&seed=3');
   expect(await mark().count()).toBe(0);

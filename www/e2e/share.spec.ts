@@ -57,7 +57,7 @@ async function drop(name: string, text: string, size = 0): Promise<void> {
 const notice = () => element.locator('.notice');
 
 test('the copied link says its length and opens the run at its moment with what was selected', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   await open(undefined, { permissions: ['clipboard-read', 'clipboard-write'] });
   await element.locator('[data-server="4"]').first().click();

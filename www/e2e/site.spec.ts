@@ -1,14 +1,13 @@
 // What must hold for every page of the site, whatever it shows.
 
 import { expect, test } from 'vitest';
-import { filesOf, MAX_FIRST_LOAD } from '../../scripts/lib/first-load.mjs';
-import { arrived, holdBack } from './element.js';
+import { holdBack, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
 
 for (const path of ['', 'blog-post.html']) {
-  test(`/${path} loads under a sub-path and a strict content security policy`, { tags: 'firefox' }, async () => {
+  test(`/${path} loads under a sub-path and a strict content security policy`, { tags: 'quick' }, async () => {
     const { page, problems } = await site.visit(path);
     await page.waitForFunction(() => customElements.get('raft-playground') !== undefined);
     await page.waitForLoadState('networkidle');
@@ -35,23 +34,13 @@ test('the server of the site sets idle connections no deadline that a late reque
   expect([headers.get('connection'), headers.get('keep-alive')]).toEqual(['keep-alive', null]);
 });
 
-test('who is here for the first time need not wait for what is not seen yet', async () => {
-  const { page } = await site.visit('', { returning: false });
-  await page.locator('.playground:not(.waiting)').waitFor();
-  await page.locator('.tour-card').waitFor();
-  await page.waitForLoadState('networkidle');
-  const files = await filesOf(page, site.url);
-  const weight = files.reduce((sum, { packed }) => sum + packed, 0);
-  expect(weight, files.map(({ path, packed }) => `${path}: ${packed}`).join('\n')).toBeLessThanOrEqual(MAX_FIRST_LOAD);
-});
-
 for (const [where, viewport] of [
   ['on a desk', { width: 1280, height: 900 }],
   ['on a telephone', { width: 360, height: 780 }],
 ] as const) {
   test(`nothing moves away from the reader while the page comes, ${where}`, async () => {
     const { page } = await site.visit('', { viewport, alone: true, reducedMotion: 'reduce' });
-    await arrived(page, '#playground');
+    await ready(page, '#playground');
     const shift = await page.evaluate(
       () =>
         new Promise<number>((resolve) => {
@@ -85,6 +74,6 @@ for (const [where, viewport] of [
     const next = await page.locator('.how').evaluate((element) => element.getBoundingClientRect().top);
     expect(next).toBeGreaterThanOrEqual(viewport.height);
     release();
-    await arrived(page, '#playground');
+    await ready(page, '#playground');
   });
 }

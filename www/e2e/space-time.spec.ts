@@ -82,7 +82,7 @@ test('its code is fetched when it is first shown', async () => {
 });
 
 test('a click on an event chooses it, lights its past and future, and goes to its moment', {
-  tags: 'firefox',
+  tags: 'quick',
 }, async () => {
   const { element, stage, problems } = await open('#servers=5&seed=11', 900);
   await element.locator('[data-do="fit"]').click();

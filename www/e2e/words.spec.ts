@@ -36,7 +36,7 @@ test('the language follows the browser, then the reader, and the choice is kept 
   expect(problems).toEqual([]);
 });
 
-test('a run goes on in the other language: same step, same selection, same panel', { tags: 'firefox' }, async () => {
+test('a run goes on in the other language: same step, same selection, same panel', { tags: 'quick' }, async () => {
   const { page, problems } = await site.visit('#servers=5&seed=11', { reducedMotion: 'reduce' });
   const element = await ready(page);
   await element.evaluate((node: Node) => {

@@ -36,7 +36,7 @@ test('the first load of the playground and of an article fetches nothing of the 
     await page.goto(new URL(path, site.url).href);
     await ready(page, element);
     await page.waitForLoadState('networkidle');
-    expect(asked.some((url) => /raft_wasm_first.*\.wasm$/.test(url))).toBe(true);
+    expect(asked.some((url) => /raft_wasm_bg\.wasm$/.test(url))).toBe(true);
     expect(asked.filter((url) => /workshop|worker/.test(url))).toEqual([]);
     expect(page.workers()).toEqual([]);
   }
@@ -67,7 +67,7 @@ test('a history of ten thousand operations is judged in a worker, and the page d
 });
 
 test('a sweep tells how far it is while frames are drawn, is the native sweep, and stops when it is told to', {
-  tags: 'program',
+  tags: 'quick',
 }, async () => {
   const { page, problems } = await site.visit('blog-post.html');
   const library = await modules(page);

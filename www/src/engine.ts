@@ -30,8 +30,7 @@ export type {
   ViolationView,
 } from './engine/happenings.js';
 export type { EngineSource } from './engine/instance.js';
-export type { WasmSource } from './engine/module.js';
-export { completeEngine, isEngineComplete } from './engine/parts.js';
+export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
 export { MESSAGE_KINDS } from './engine/shapes.js';
 export type {
   Action,

@@ -7,12 +7,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 /// The object that the generated script defines.
 const GLOBAL: &str = "wasm_bindgen";
-const CREATE: &str = "\
-/**
- * Instantiates the module; the classes returned belong to this instance alone. Of a module in two parts it takes the first, and
- * `rest` gives the other when it is needed, at once.
- */
-";
+const CREATE: &str = "/** Instantiates the module; the classes returned belong to this instance alone. */\n";
 
 /// Turns the compiler's `input` into the files that the site imports from `out_dir`, named after `stem` and `glue`.
 pub(crate) fn generate(input: &Path, out_dir: &Path, stem: &str, glue: &str) -> Result<()> {
@@ -37,15 +32,13 @@ pub(crate) fn generate(input: &Path, out_dir: &Path, stem: &str, glue: &str) -> 
     write(out_dir, &format!("{glue}.d.ts"), declarations(stem))
 }
 
-/// Wraps the script, unchanged, in an ES module. What it calls `loadRest` is found in the function around it.
+/// Wraps the script, unchanged, in an ES module.
 fn module_around(script: &str) -> String {
     format!(
         "// Generated from raft-wasm; do not edit.\n\
-         {CREATE}export function createGlue(module, rest) {{\n\
-         let first, added;\n\
-         const loadRest = () => {{ if (rest) added ??= new WebAssembly.Instance(rest(), {{ first }}); }};\n\
+         {CREATE}export function createGlue(module) {{\n\
          {script}\n\
-         first = {GLOBAL}.initSync({{ module }});\n\
+         {GLOBAL}.initSync({{ module }});\n\
          return {GLOBAL};\n\
          }}\n"
     )
@@ -61,7 +54,7 @@ fn declarations(stem: &str) -> String {
          /** The classes of one instance: they share memory with each other and with nobody else. */\n\
          export type Glue = Omit<typeof module, 'default' | 'initSync'>;\n\
          \n\
-         {CREATE}export function createGlue(module: WebAssembly.Module, rest?: () => WebAssembly.Module): Glue;\n"
+         {CREATE}export function createGlue(module: WebAssembly.Module): Glue;\n"
     )
 }
 

@@ -3,7 +3,6 @@ import { createGlue } from '../generated/glue.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { Frame } from './frame.js';
 import { arriving, engineModule, type WasmSource, workshopModule } from './module.js';
-import { completeEngine, engineParts, IS_PAGE } from './parts.js';
 import { pause } from './pause.js';
 import { CallRecorder } from './recording.js';
 
@@ -16,10 +15,7 @@ export interface EngineSource extends WasmSource {
   judges?: boolean;
   /** Where that one comes from when the default, a file beside this one, cannot be fetched. */
   workshop?: WasmSource['wasm'];
-  /**
-   * In a page: begins with half of the engine, which is enough until somebody acts on the cluster. The first call that needs the rest
-   * waits for its download, unless `completeEngine()` was called before.
-   */
+  /** @deprecated Has no effect: the engine is one module. */
   eager?: boolean;
 }
 
@@ -29,13 +25,6 @@ type Make = (glue: Glue) => Simulation | Promise<Simulation>;
 /** Before and after a text of so many characters is read, a page has its turn. */
 const LONG_TEXT = 100_000;
 
-/** A fresh instance of the engine. */
-async function engine(source: EngineSource): Promise<Glue> {
-  if (!IS_PAGE || source.wasm !== undefined) return createGlue(await engineModule(source));
-  const [{ first, rest }] = await Promise.all([engineParts(), source.eager || completeEngine()]);
-  return createGlue(first, rest);
-}
-
 /** One instance of the compiled engine with one simulation in it. Keeps what is needed to tell how it died, if it does. */
 export class Instance {
   #simulation: Simulation | undefined;
@@ -43,15 +32,12 @@ export class Instance {
   readonly #frame: Frame;
   /** Whether the frame was read before the last change. */
   #stale = true;
-  /** Brings the rest of an engine of which only the first part is there. */
-  #complete: (() => void) | null;
   readonly #calls: CallRecorder;
   readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
 
-  private constructor({ Simulation, complete }: Glue, simulation: Simulation, scenario: Scenario, calls: CallRecorder) {
+  private constructor({ Simulation }: Glue, simulation: Simulation, scenario: Scenario, calls: CallRecorder) {
     this.#simulation = simulation;
-    this.#complete = complete;
     this.#calls = calls;
     this.#frame = new Frame(Simulation.frameLayout());
     this.vocabularies = Simulation.vocabularies();
@@ -78,7 +64,7 @@ export class Instance {
   /** Makes a simulation in a fresh instance: in one with judges if it needs them. */
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
     if (!source.judges) {
-      const glue = await engine(source);
+      const glue = createGlue(await engineModule(source));
       try {
         return await Instance.#of(glue, made, make);
       } catch (error) {
@@ -102,11 +88,6 @@ export class Instance {
   }
 
   change<T>(method: string, args: unknown[], call: (simulation: Simulation) => T): T {
-    // The first part is enough to play on. For the rest it could not wait in the middle of a call that then fails.
-    if (method !== 'advanceTo' && this.#simulation && !this.#dead) {
-      this.#complete?.();
-      this.#complete = null;
-    }
     this.#calls.add([method, ...args]);
     try {
       return this.look(call);
@@ -137,13 +118,11 @@ export class Instance {
     // This tells the glue not to do that later, either.
     (this.#simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();
     this.#simulation = undefined;
-    this.#complete = null;
   }
 
   #translate(error: unknown): RaftError {
     const known = translate(error, this.#calls, this.seed);
-    // What the engine needed to go on could not be loaded, or it is broken: either way it stopped in the middle of a call.
-    if (known.code === 'loadFailed' || known.code === 'panic') this.#dead = known;
+    if (known.code === 'panic') this.#dead = known;
     return known;
   }
 }

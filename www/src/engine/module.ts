@@ -6,21 +6,34 @@ export interface WasmSource {
 }
 
 /** The engine of a cluster. */
-export const engineModule = (source: WasmSource) =>
-  wasmModule(source, new URL('../generated/raft_wasm_bg.wasm', import.meta.url), compile);
+export async function engineModule(source: WasmSource): Promise<WebAssembly.Module> {
+  const module = await wasmModule(source, new URL('../generated/raft_wasm_bg.wasm', import.meta.url));
+  isEngineLoaded ||= source.wasm === undefined;
+  return module;
+}
 
 /** The workshop, in which there is also an engine that judges histories. */
 export const workshopModule = (source: WasmSource) =>
-  wasmModule(source, new URL('../generated/raft_workshop_bg.wasm', import.meta.url), compileApart);
+  wasmModule(source, new URL('../generated/raft_workshop_bg.wasm', import.meta.url));
+
+let isEngineLoaded = false;
+
+/** Downloads and compiles the engine ahead of the first cluster. */
+export async function completeEngine(): Promise<void> {
+  await engineModule({});
+}
+
+/** Whether creating a cluster needs no download. Outside a page it never does. */
+export const isEngineComplete = (): boolean => isEngineLoaded || typeof document === 'undefined';
 
 const shared = new Map<string, Promise<WebAssembly.Module>>();
 
 /** The compiled module. The default one is compiled once and shared by everybody in the page. */
-function wasmModule({ wasm }: WasmSource, defaultUrl: URL, make: typeof compile): Promise<WebAssembly.Module> {
+function wasmModule({ wasm }: WasmSource, defaultUrl: URL): Promise<WebAssembly.Module> {
   if (wasm === undefined) {
     let module = shared.get(defaultUrl.href);
     if (!module) {
-      module = make(defaultUrl).catch((error: unknown) => {
+      module = compile(defaultUrl).catch((error: unknown) => {
         // A failed download may work the next time.
         shared.delete(defaultUrl.href);
         throw error;
@@ -30,19 +43,16 @@ function wasmModule({ wasm }: WasmSource, defaultUrl: URL, make: typeof compile)
     return module;
   }
   if (wasm instanceof WebAssembly.Module) return Promise.resolve(wasm);
-  return make(typeof wasm === 'string' ? new URL(wasm, globalThis.location?.href ?? 'file:///') : wasm);
+  return compile(typeof wasm === 'string' ? new URL(wasm, globalThis.location?.href ?? 'file:///') : wasm);
 }
 
-/** For a large module. What is compiled while it arrives is read by the page itself, and what comes from a cache arrives at once. */
-const compileApart = (source: URL | BufferSource) => compile(source, { isStreamed: false });
-
-export async function compile(source: URL | BufferSource, { isStreamed = true } = {}): Promise<WebAssembly.Module> {
+export async function compile(source: URL | BufferSource): Promise<WebAssembly.Module> {
   try {
     if (!(source instanceof URL)) return await WebAssembly.compile(source);
     if (source.protocol === 'file:') return await WebAssembly.compile(await readFile(source));
     const response = await fetch(source);
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
-    if (isStreamed && response.headers.get('content-type')?.startsWith('application/wasm')) {
+    if (response.headers.get('content-type')?.startsWith('application/wasm')) {
       return await WebAssembly.compileStreaming(response);
     }
     return await WebAssembly.compile(await response.arrayBuffer());

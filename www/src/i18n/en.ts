@@ -258,7 +258,6 @@ export const en = {
   copied: 'Copied',
   help: 'Keyboard shortcuts',
   loading: 'Starting the cluster …',
-  waiting: 'One moment …',
   longRun: (steps: number, full: boolean): string =>
     `${decimal(steps)} steps are recorded. ${full ? 'That is all a page can keep: start over, or go back and act there.' : 'Press play to go on.'}`,
   ended: 'The experiment is over. Press play to see what happens next.',

@@ -252,7 +252,6 @@ export const zh: Strings = {
   copied: '已复制',
   help: '键盘快捷键',
   loading: '正在启动集群……',
-  waiting: '请稍候……',
   longRun: (steps: number, full: boolean): string =>
     `已记录 ${decimal(steps)} 步。${full ? '一个页面最多只能保存这么多：请重新开始，或回到过去再操作。' : '按播放键继续。'}`,
   ended: '实验结束。按播放键看接下来会发生什么。',

@@ -280,7 +280,6 @@ export class Playground {
   }
 
   #close(keeps = false): void {
-    this.#inputs.forget();
     this.#player?.dispose();
     if (!keeps) this.#cluster?.dispose();
     this.#player = null;
@@ -343,7 +342,6 @@ export class Playground {
       fulfil: (wish) => this.#fulfil(wish),
       showPanel: (panel) => this.#showPanel(panel),
       expect: (drawer) => this.#cluster && void this.#panes.expect(drawer, this.#sight),
-      onWaiting: (isWaiting) => this.#say(isWaiting ? this.#t.waiting : ''),
       fail: (error) => this.#fail(error),
     });
   }

@@ -36,7 +36,7 @@ export async function openSource(source: Source): Promise<Cluster> {
   const { servers = DEFAULT_SERVERS, seed } = source;
   // Cast, not checked: that is what the engine does, in words of its own.
   const config = { servers, ...(seed === undefined ? {} : { seed }) } as Parameters<typeof Cluster.create>[0];
-  return Cluster.create(config, { eager: true });
+  return Cluster.create(config);
 }
 
 async function openBuiltIn(name: string, source: Source): Promise<Cluster> {
