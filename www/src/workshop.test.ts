@@ -271,10 +271,14 @@ test('a scenario that judges histories gets an engine with judges; the small one
   using again = await Cluster.load(cluster.save());
   expect(again.traceHash()).toBe(cluster.traceHash());
   const condition = { type: 'history', level: 'linearizable' } as const;
-  using small = await Cluster.create({ servers: 3, seed: 1 });
-  expect(await error(async () => small.runUntil(condition))).toMatchObject({ code: 'needsJudges' });
   using large = await Cluster.create({ servers: 3, seed: 1 }, { judges: true });
   expect(large.runUntil(condition)).toMatchObject({ held: true });
+});
+
+test('the engine that ships has no consistency checkers, and says so', { tags: 'full' }, async () => {
+  using small = await Cluster.create({ servers: 3, seed: 1 });
+  const condition = { type: 'history', level: 'linearizable' } as const;
+  expect(await error(async () => small.runUntil(condition))).toMatchObject({ code: 'needsJudges' });
 });
 
 test('a scenario of another design is played, and no cluster is made of it', async () => {
