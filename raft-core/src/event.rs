@@ -2,7 +2,7 @@
 
 use core::fmt;
 
-use crate::{LogIndex, MessageKind, NodeId, ProgressState, ReadBlock, Term, Ticks};
+use crate::{LogIndex, MessageKind, NodeId, ProgressState, ReadBlock, Term, Ticks, Vocabulary};
 
 /// Something that happened in a node, in the order in which it happened.
 ///
@@ -348,6 +348,115 @@ pub enum IgnoreReason {
     Busy,
     /// It says something that no correct server can say.
     Impossible,
+}
+
+/// One line for a log. Its subject is the node that reported the event.
+impl fmt::Display for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let vote = |pre_vote| if pre_vote { "pre-vote" } else { "vote" };
+        match *self {
+            Self::ElectionTimeout => f.write_str("election timeout elapsed"),
+            Self::ElectionTimeoutDrawn { timeout } => write!(f, "reset the election timeout to {timeout} ticks"),
+            Self::BecameFollower { term, leader: Some(leader), .. } => write!(f, "follows S{leader} in term {term}"),
+            Self::BecameFollower { term, reason, .. } => write!(f, "became follower in term {term}: {reason}"),
+            Self::BecamePreCandidate { term } => write!(f, "started a pre-vote for term {term}"),
+            Self::BecameCandidate { term } => write!(f, "became candidate in term {term}"),
+            Self::BecameLeader { term } => write!(f, "became leader in term {term}"),
+            Self::VoteGranted { candidate, term, pre_vote } => {
+                write!(f, "granted S{candidate} a {} for term {term}", vote(pre_vote))
+            }
+            Self::VoteDenied { candidate, term, pre_vote, reason } => {
+                write!(f, "denied S{candidate} a {} for term {term}: {reason}", vote(pre_vote))
+            }
+            Self::VoteCounted { voter, granted, pre_vote } => {
+                let answer = if granted { "granted" } else { "denied" };
+                write!(f, "counted the {} of S{voter}: {answer}", vote(pre_vote))
+            }
+            Self::EntriesAppended { first, last, term } => write!(f, "appended {} (term {term})", Range(first, last)),
+            Self::EntriesTruncated { first, last, committed } => {
+                write!(f, "truncated {}{}", Range(first, last), if committed { ", losing committed data" } else { "" })
+            }
+            Self::AppendAccepted { leader, match_index } => {
+                write!(f, "matches the log of S{leader} up to index {match_index}")
+            }
+            Self::AppendRejected { leader, prev_log_index, prev_log_term, .. } => {
+                write!(f, "rejected AppendEntries from S{leader}: no entry {prev_log_index} of term {prev_log_term}")
+            }
+            Self::NextIndexMovedBack { follower, next_index } => {
+                write!(f, "lowered nextIndex of S{follower} to {next_index}")
+            }
+            Self::ProgressChanged { follower, state } => {
+                write!(f, "replication to S{follower}: {}", Vocabulary::Paper.progress(state))
+            }
+            Self::CommitAdvanced { from, to } => write!(f, "committed {}", Range(from.next(), to)),
+            Self::CommitBlocked(block) => write!(f, "cannot commit: {block}"),
+            Self::LogCompacted { last_included_index } => {
+                write!(f, "compacted the log up to index {last_included_index}")
+            }
+            Self::SnapshotReceived { last_included_index, bytes } => {
+                write!(f, "received {bytes} bytes of the snapshot at index {last_included_index}")
+            }
+            Self::SnapshotInstalled { last_included_index, kept_suffix } => {
+                let suffix = if kept_suffix { " and kept the entries after it" } else { "" };
+                write!(f, "installed the snapshot at index {last_included_index}{suffix}")
+            }
+            Self::ConfigurationChanged { index, joint } => {
+                write!(f, "uses the {}configuration at index {index}", if joint { "joint " } else { "" })
+            }
+            Self::CaughtUp { learner, rounds } => write!(f, "learner S{learner} caught up in round {rounds}"),
+            Self::TransferStarted { target } => write!(f, "started a leadership transfer to S{target}"),
+            Self::TransferRequested { target } => write!(f, "sent TimeoutNow to S{target}"),
+            Self::TransferAborted { target } => write!(f, "aborted the leadership transfer to S{target}"),
+            Self::ReadWaiting(block) => write!(f, "a read waits: {block}"),
+            Self::ReadsConfirmed { read_index, reads: 1 } => write!(f, "confirmed 1 read at index {read_index}"),
+            Self::ReadsConfirmed { read_index, reads } => write!(f, "confirmed {reads} reads at index {read_index}"),
+            Self::MessageIgnored { from, kind, reason } => write!(f, "ignored {} from S{from}: {reason}", kind.name()),
+        }
+    }
+}
+
+/// Consecutive entries, by first and last index.
+struct Range(LogIndex, LogIndex);
+
+impl fmt::Display for Range {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(first, last) = self;
+        if first == last { write!(f, "entry {first}") } else { write!(f, "entries {first} to {last}") }
+    }
+}
+
+impl fmt::Display for FollowerReason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::HigherTerm { from } => write!(f, "S{from} has a higher term"),
+            Self::LeaderHeard => f.write_str("heard from the leader"),
+            Self::NoQuorum => f.write_str("no majority replied within an election timeout"),
+            Self::VotesDenied => f.write_str("a majority denied its vote"),
+            Self::NotAVoter => f.write_str("not a voter in the committed configuration"),
+        }
+    }
+}
+
+impl fmt::Display for CommitBlock {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoQuorum { index, have, need } => write!(f, "entry {index} is on {have} of {need} required voters"),
+            Self::OlderTerm { index, entry_term } => write!(f, "entry {index} is from the earlier term {entry_term}"),
+        }
+    }
+}
+
+impl fmt::Display for ReadBlock {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NothingCommitted { term } => write!(f, "no entry of term {term} is committed yet"),
+            Self::NoQuorum { have, need } => write!(f, "{have} of {need} required voters confirmed the leader"),
+            Self::NoAnswer { leader } => write!(f, "leader S{leader} has not replied"),
+            Self::NotApplied { read_index, last_applied } => {
+                write!(f, "lastApplied is {last_applied} and must reach {read_index}")
+            }
+        }
+    }
 }
 
 impl fmt::Display for VoteDenial {

@@ -1,6 +1,7 @@
 //! The messages between servers, by the names of the paper's Figure 2.
 
 use alloc::sync::Arc;
+use core::fmt;
 
 use crate::{Configuration, Entries, EntryKind, LogIndex, NodeId, Payload, ReadPosition, Round, Term};
 
@@ -318,9 +319,9 @@ impl Message {
 }
 
 impl Message {
-    /// Whether a correct server can have said this, as far as the message alone shows. Whatever passes is safe to
-    /// compute with.
-    pub(crate) fn is_possible(&self) -> bool {
+    /// Whether a correct server can have sent this, as far as the message alone shows. [`crate::Node::step`] ignores a
+    /// message that fails this check.
+    pub fn is_possible(&self) -> bool {
         let is_index = |index| index <= LogIndex::MAX;
         let is_content_possible = match &self.rpc {
             Rpc::RequestVote(request) => is_index(request.last_log_index) && request.last_log_term <= self.term,
@@ -345,6 +346,53 @@ impl Message {
             | Rpc::ReadIndex { .. } => true,
         };
         is_content_possible && self.term <= Term::MAX && self.from != self.to
+    }
+}
+
+/// One line for a log, with the paper's field names. Commands and snapshot data are left out.
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "S{} -> S{} {} term={}", self.from, self.to, self.kind().name(), self.term)?;
+        match &self.rpc {
+            Rpc::RequestVote(RequestVote { last_log_index, last_log_term, leadership_transfer, .. }) => {
+                let transfer = if *leadership_transfer { " leadershipTransfer=true" } else { "" };
+                write!(f, " lastLogIndex={last_log_index} lastLogTerm={last_log_term}{transfer}")
+            }
+            Rpc::RequestVoteReply { granted, .. } => write!(f, " voteGranted={granted}"),
+            Rpc::AppendEntries(AppendEntries { prev_log_index, prev_log_term, leader_commit, entries, .. }) => {
+                write!(f, " prevLogIndex={prev_log_index} prevLogTerm={prev_log_term}")?;
+                write!(f, " entries={} leaderCommit={leader_commit}", entries.len())
+            }
+            Rpc::AppendEntriesReply { outcome, .. } => match outcome {
+                AppendOutcome::Accepted { match_index } => write!(f, " success=true matchIndex={match_index}"),
+                AppendOutcome::Conflict { prev_log_index, conflict_index, conflict_term } => {
+                    write!(f, " success=false prevLogIndex={prev_log_index} conflictIndex={conflict_index}")?;
+                    conflict_term.map_or(Ok(()), |term| write!(f, " conflictTerm={term}"))
+                }
+                AppendOutcome::StaleTerm => f.write_str(" success=false (stale term)"),
+            },
+            Rpc::InstallSnapshot(InstallSnapshot {
+                last_included_index,
+                last_included_term,
+                offset,
+                data,
+                done,
+                ..
+            }) => {
+                write!(f, " lastIncludedIndex={last_included_index} lastIncludedTerm={last_included_term}")?;
+                write!(f, " offset={offset} bytes={} done={done}", data.len())
+            }
+            Rpc::InstallSnapshotReply { outcome, .. } => match outcome {
+                SnapshotOutcome::Received { last_included_index, next_offset } => {
+                    write!(f, " lastIncludedIndex={last_included_index} nextOffset={next_offset}")
+                }
+                SnapshotOutcome::Installed { match_index } => write!(f, " matchIndex={match_index}"),
+                SnapshotOutcome::StaleTerm => f.write_str(" (stale term)"),
+            },
+            Rpc::TimeoutNow => Ok(()),
+            Rpc::ReadIndex { upto } => write!(f, " upto={upto}"),
+            Rpc::ReadIndexReply { upto, read_index } => write!(f, " upto={upto} readIndex={read_index}"),
+        }
     }
 }
 

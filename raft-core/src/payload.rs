@@ -1,6 +1,8 @@
 //! The bytes of a command, cheap to copy.
 
+use alloc::string::String;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 use core::fmt;
 
 /// Longest payload that is stored without an allocation. Chosen so that an entry is 32 bytes on 64-bit machines.
@@ -65,6 +67,18 @@ impl From<&str> for Payload {
     }
 }
 
+impl From<String> for Payload {
+    fn from(source: String) -> Self {
+        source.as_bytes().into()
+    }
+}
+
+impl From<Vec<u8>> for Payload {
+    fn from(source: Vec<u8>) -> Self {
+        source.as_slice().into()
+    }
+}
+
 impl fmt::Debug for Payload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "\"{}\"", self.as_bytes().escape_ascii())
@@ -102,7 +116,7 @@ impl<'de> serde::de::Visitor<'de> for BytesVisitor {
 
     /// For formats without bytes of their own, such as JSON.
     fn visit_seq<A: serde::de::SeqAccess<'de>>(self, mut source: A) -> Result<Payload, A::Error> {
-        let mut bytes = alloc::vec::Vec::new();
+        let mut bytes = Vec::new();
         while let Some(byte) = source.next_element()? {
             bytes.push(byte);
         }
