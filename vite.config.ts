@@ -68,7 +68,8 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'pause', test: /\/engine\/pause\.ts$|after-picture|preload-helper/ },
-            { name: 'export', test: /\/engine\/(error|module|arguments|shapes|export)\.ts$/ },
+            { name: 'boundary', test: /\/engine\/(error|load|arguments)\.ts$/ },
+            { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },
             { name: 'drawing', test: DRAWING },
           ],

@@ -54,7 +54,7 @@ const loaded = (requestsPerSecond, unchecked = false) => ({
   ...(unchecked && { unchecked }),
 });
 
-for (const { name, stem, glue } of MODULES) {
+for (const { name, stem, glue } of MODULES.filter(({ crate }) => crate === 'raft-wasm')) {
   const { createGlue } = await import(pathToFileURL(join(generated, `${glue}.js`)));
   const module = await WebAssembly.compile(await readFile(join(generated, `${stem}_bg.wasm`)));
   console.log(`\nModule ${name}:\n`);

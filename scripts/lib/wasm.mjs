@@ -25,23 +25,26 @@ const INPUTS = [
 ];
 
 /**
- * The two modules that crate raft-wasm becomes. `stem` names the wasm file and its types, `glue` the script that instantiates it;
- * the profiles of cargo and the passes of wasm-opt say whether it is to be small or fast.
+ * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; the cargo profile and the
+ * wasm-opt passes say whether it is to be small or fast. A quick build uses `quickFeatures`, if given, instead of `features`.
  *
  * In the workshop there is an engine, too: one with the judges of histories, for the few clusters that need them.
  */
 export const MODULES = [
   {
     name: 'engine',
+    crate: 'raft-wasm',
     profile: 'engine',
     // What is inlined where it is called from stands among what it does not resemble, and no longer packs well.
     passes: ['-Oz', '--one-caller-inline-max-function-size=30'],
     features: 'engine',
+    quickFeatures: 'engine,workshop',
     stem: 'raft_wasm',
     glue: 'glue',
   },
   {
     name: 'workshop',
+    crate: 'raft-wasm',
     profile: 'release',
     // The compiler has made it fast: after higher levels, which take much longer, simulator and explorer ran no faster.
     passes: ['-O1'],
@@ -112,8 +115,8 @@ export async function buildWasm(toolchain, { quick = false } = {}) {
 
 const buildModule = (toolchain, module, print, quick) =>
   step(`${module.name} (wasm)`, async (note) => {
-    const { name, passes, stem, glue } = module;
-    const features = quick ? 'engine,workshop' : module.features;
+    const { name, crate, passes, stem, glue } = module;
+    const features = (quick && module.quickFeatures) || module.features;
     const profile = quick ? 'quick' : module.profile;
     const outputs = outputsOf(module);
     const published = outputs.map((name) => join(generated, name));
@@ -122,9 +125,9 @@ const buildModule = (toolchain, module, print, quick) =>
 
     const { args, env } = wasmCargo(toolchain, { quick });
     const chosen = ['--no-default-features', '--features', features];
-    await run(toolchain.cargo, ['build', '--profile', profile, '-p', 'raft-wasm', ...chosen, ...args], { env });
+    await run(toolchain.cargo, ['build', '--profile', profile, '-p', crate, ...chosen, ...args], { env });
 
-    const built = join(toolchain.targetDir, TRIPLE, profile, 'raft_wasm.wasm');
+    const built = join(toolchain.targetDir, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
     const draft = join(target, 'glue', name);
     rmSync(draft, { recursive: true, force: true });
     await xtask('bindgen', built, draft, stem, glue);
