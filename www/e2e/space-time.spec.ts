@@ -2,11 +2,11 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { EventView } from '../src/model.js';
-import { Axis } from '../src/views/space-time/axis.js';
-import { Geometry } from '../src/views/space-time/geometry.js';
-import { History } from '../src/views/space-time/history.js';
-import { fitted } from '../src/views/space-time/viewport.js';
+import type { EventView } from '../src/model/index.js';
+import { Axis } from '../src/panels/diagram/axis.js';
+import { Geometry } from '../src/panels/diagram/geometry.js';
+import { History } from '../src/panels/diagram/history.js';
+import { fitted } from '../src/panels/diagram/viewport.js';
 import { faults } from './axe.js';
 import { drawn, position, ready } from './element.js';
 import { useSite } from './harness.js';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { CONTRASTS, PARTS, titlesIn } from '../app/experiments.js';
-import { scenarioNames } from './playground/scenarios.js';
+import { scenarioNames } from './state/scenarios.js';
 
 test('every built-in scenario has its place in one part, and a title', async () => {
   const listed = PARTS.flatMap(({ ids }) => ids);

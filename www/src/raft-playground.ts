@@ -1,7 +1,7 @@
 import { pause } from './engine/pause.js';
 import type { Cluster } from './engine.js';
 import type { Playground } from './playground/playground.js';
-import type { Notify, PlaygroundEvents } from './playground/watcher.js';
+import type { Notify, PlaygroundEvents } from './state/run-monitor.js';
 
 /**
  * A real Raft cluster in a page.

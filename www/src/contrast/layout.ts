@@ -1,7 +1,7 @@
 import { html, nothing, render } from 'lit';
 import type { ContrastWords } from '../i18n/en-contrast.js';
 import type { Strings } from '../i18n/index.js';
-import type { Scenario } from '../model.js';
+import type { Scenario } from '../model/index.js';
 
 /** Where the views of other designs stand. */
 export interface Slots {

@@ -1,5 +1,5 @@
 import type { ContrastCluster } from '../engine/contrast.js';
-import type { Holdings, Recalled } from '../views/history/values.js';
+import type { Holdings, Recalled } from '../panels/history/values.js';
 
 /** What the running servers had at a moment. These runs are short: the servers go there and come back before anybody looks. */
 export function recall(cluster: ContrastCluster, timeMs: number): Recalled | null {

@@ -1,5 +1,5 @@
 import type { ContrastCluster } from '../engine/contrast.js';
-import type { ContrastEvent, Marker, OperationView } from '../model.js';
+import type { ContrastEvent, Marker, OperationView } from '../model/index.js';
 import type { Playable } from '../player.js';
 
 /** Servers of another design as the player sees them: they only move in time. Remembers what has been seen to happen. */

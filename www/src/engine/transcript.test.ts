@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { BranchBook } from '../playground/branches.js';
+import { BranchBook } from '../state/branches.js';
 import { Workshop } from '../workshop.js';
 import { LETTERS } from './replay.js';
 import { PIECE } from './transcript.js';

@@ -1,6 +1,6 @@
-import type { Condition } from '../model.js';
-import type { Trouble } from '../views/author/author.js';
-import type { Wrong } from '../views/author/problem.js';
+import type { Condition } from '../model/index.js';
+import type { Trouble } from '../panels/author/author.js';
+import type { Wrong } from '../panels/author/problem.js';
 import { decimal } from './numbers.js';
 
 const n = (value: number): string => decimal(value);

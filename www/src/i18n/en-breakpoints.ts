@@ -1,5 +1,5 @@
-import type { Condition } from '../model.js';
-import type { Bound, BreakWhen, EventGroup, EventKindName } from '../views/breakpoints/when.js';
+import type { Condition } from '../model/index.js';
+import type { Bound, BreakWhen, EventGroup, EventKindName } from '../model/breakpoints.js';
 
 const KINDS: Record<EventKindName, string> = {
   becomeLeader: 'becomes leader',

@@ -1,6 +1,6 @@
-import type { Commit, Election } from '../views/ring/facts.js';
-import type { WayState } from '../views/ring/link-mark.js';
-import type { Membership } from '../views/ring/server-mark.js';
+import type { Commit, Election } from '../model/stage-facts.js';
+import type { WayState } from '../panels/stage/link-mark.js';
+import type { Membership } from '../panels/stage/server-mark.js';
 import { ranges, span } from './ranges.js';
 
 /** What the picture of the cluster says, in English. */

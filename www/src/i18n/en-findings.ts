@@ -1,4 +1,4 @@
-import type { Absence, Finding, Missing } from '../views/explain/stalls.js';
+import type { Absence, Finding, Missing } from '../panels/why/stalls.js';
 import { englishBlock } from './en-events.js';
 
 /** Why a cluster does not get on, in English. */

@@ -1,6 +1,6 @@
-import type { Style } from '../model.js';
-import type { Bound } from '../views/explorer/explorer.js';
-import { contradiction } from '../views/lab/format.js';
+import type { Style } from '../model/index.js';
+import type { Bound } from '../panels/explorer/explorer.js';
+import { contradiction } from '../ui/lab/format.js';
 import { decimal } from './numbers.js';
 
 const number = (value: number): string => decimal(value);

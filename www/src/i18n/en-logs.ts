@@ -1,4 +1,4 @@
-import type { Cell, Mark, Reference } from '../views/logs/rows.js';
+import type { Cell, Mark, Reference } from '../panels/logs/rows.js';
 
 /** The words of the logs. */
 export const logs = {

@@ -1,5 +1,5 @@
-import type { Fact } from '../model.js';
-import type { Finding } from '../views/explain/stalls.js';
+import type { Fact } from '../model/index.js';
+import type { Finding } from '../panels/why/stalls.js';
 import { en } from './en.js';
 import { branches } from './en-branches.js';
 import { breakpoints } from './en-breakpoints.js';

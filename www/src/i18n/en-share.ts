@@ -1,5 +1,5 @@
-import type { ExportFormat } from '../model.js';
-import type { MarkKind } from '../views/transport/marks.js';
+import type { ExportFormat } from '../model/index.js';
+import type { MarkKind } from '../model/timeline-marks.js';
 import { decimal } from './numbers.js';
 
 /** The words of the panel that takes a run along and brings one back. */

@@ -11,9 +11,9 @@ import type {
   RuleView,
   ServerView,
   Words,
-} from '../model.js';
-import type { Hit } from '../views/breakpoints/when.js';
-import type { Mark } from '../views/transport/marks.js';
+} from '../model/index.js';
+import type { Hit } from '../model/breakpoints.js';
+import type { Mark } from '../model/timeline-marks.js';
 import { client } from './en-client.js';
 import { cluster } from './en-cluster.js';
 import { englishEvent, englishMessage } from './en-events.js';

@@ -1,5 +1,5 @@
 import type { Wanted, Wants } from '../engine/arguments.js';
-import type { Failure } from '../model.js';
+import type { Failure } from '../model/index.js';
 import { first, type Phrase } from './phrases.js';
 import { DOCUMENTS } from './zh-documents.js';
 

@@ -1,4 +1,4 @@
-import type { Level, OperationView } from '../model.js';
+import type { Level, OperationView } from '../model/index.js';
 import { serverList } from './en-actions.js';
 import type { PanelWords } from './index.js';
 import { tenths } from './numbers.js';

@@ -1,5 +1,5 @@
-import type { Fact } from '../model.js';
-import type { Finding } from '../views/explain/stalls.js';
+import type { Fact } from '../model/index.js';
+import type { Finding } from '../panels/why/stalls.js';
 import type { PanelWords } from './index.js';
 import { decimal } from './numbers.js';
 import { zh } from './zh.js';

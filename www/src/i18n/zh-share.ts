@@ -1,4 +1,4 @@
-import type { ExportFormat } from '../model.js';
+import type { ExportFormat } from '../model/index.js';
 import type { PanelWords } from './index.js';
 import { decimal } from './numbers.js';
 

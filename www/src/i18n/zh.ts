@@ -9,9 +9,9 @@ import type {
   RuleView,
   ServerView,
   Words,
-} from '../model.js';
-import type { Hit } from '../views/breakpoints/when.js';
-import type { Mark } from '../views/transport/marks.js';
+} from '../model/index.js';
+import type { Hit } from '../model/breakpoints.js';
+import type { Mark } from '../model/timeline-marks.js';
 import type { Strings } from './index.js';
 import { decimal, tenths } from './numbers.js';
 import { client } from './zh-client.js';

@@ -1,12 +1,12 @@
 import { type Strings, withPanelWords } from '../i18n/index.js';
-import type { PanelHost } from '../views/view.js';
-import type { Desk } from './author/desk.js';
-import type { ChaosLab } from './chaos-pane.js';
-import type { ExplorerLab } from './explorer-pane.js';
-import type { PaneHooks } from './lab-pane.js';
+import type { PanelHost } from '../ui/view.js';
+import type { Desk } from '../state/author-state.js';
+import type { ChaosLab } from '../panels/chaos/panel.js';
+import type { ExplorerLab } from '../panels/explorer/panel.js';
+import type { PaneHooks } from '../ui/lab/job-panel.js';
 import type { Slots } from './layout.js';
 import { Lazy } from './lazy.js';
-import type { Shelf } from './shelf.js';
+import type { Shelf } from '../state/panel-state.js';
 
 /** Long work in the background; it goes on when the views are made anew for another language. */
 export interface Labs {
@@ -59,62 +59,62 @@ export function drawers(
   return {
     help: drawer(
       'help',
-      () => import('../views/help/help.js'),
+      () => import('../panels/help/help.js'),
       ({ HelpView }, host) => new HelpView(host),
     ),
     violations: drawer(
       'violations',
-      () => import('../views/violations/violations.js'),
+      () => import('../panels/violations/violations.js'),
       ({ ViolationsView }, host) => new ViolationsView(host),
     ),
     deeds: drawer(
       'deeds',
-      () => import('../views/deeds/deeds.js'),
+      () => import('../panels/inspector/deeds.js'),
       ({ DeedsView }, host) => new DeedsView(host),
     ),
     link: drawer(
       'link',
-      () => import('../views/faults/link-form.js'),
+      () => import('../panels/inspector/link-form.js'),
       ({ LinkForm }, host) => new LinkForm(host),
     ),
     messages: drawer(
       'messages',
-      () => import('../views/message-list/message-list.js'),
+      () => import('../panels/inspector/message-list.js'),
       ({ MessageListView }, host) => new MessageListView(host),
     ),
     events: drawer(
       'events',
-      () => import('../views/event-list/event-list.js'),
+      () => import('../panels/events/event-list.js'),
       ({ EventListView }, host) => new EventListView(host),
     ),
     why: drawer(
       'why',
-      () => import('./why-pane.js'),
+      () => import('../panels/why/panel.js'),
       ({ WhyPane }, host) => new WhyPane(host),
     ),
     diagram: drawer(
       'diagram',
-      () => import('./diagram-pane.js'),
+      () => import('../panels/diagram/panel.js'),
       ({ DiagramPane }, host) => shelf.resume('diagram', new DiagramPane(host, onChange)),
     ),
     rules: drawer(
       'rules',
-      () => import('../views/rules/rules.js'),
+      () => import('../panels/rules/rules.js'),
       ({ RulesView }, host) => new RulesView(host),
     ),
     history: drawer(
       'history',
-      () => import('./history-pane.js'),
+      () => import('../panels/history/panel.js'),
       ({ HistoryPane }, host) => shelf.resume('history', new HistoryPane(host, onChange)),
     ),
     metrics: drawer(
       'metrics',
-      () => import('./metrics-pane.js'),
+      () => import('../panels/metrics/panel.js'),
       ({ MetricsPane }, host) => shelf.resume('metrics', new MetricsPane(host, onChange)),
     ),
     chaos: drawer(
       'chaos',
-      () => import('./chaos-pane.js'),
+      () => import('../panels/chaos/panel.js'),
       ({ ChaosLab, ChaosPane }, host) => {
         const labs = has.labs();
         labs.chaos ??= shelf.resume('chaos', new ChaosLab());
@@ -123,7 +123,7 @@ export function drawers(
     ),
     explorer: drawer(
       'explorer',
-      () => import('./explorer-pane.js'),
+      () => import('../panels/explorer/panel.js'),
       ({ ExplorerLab, ExplorerPane }, host) => {
         const labs = has.labs();
         labs.explorer ??= shelf.resume('explorer', new ExplorerLab());
@@ -132,23 +132,23 @@ export function drawers(
     ),
     branches: drawer(
       'branches',
-      () => import('./branches-pane.js'),
+      () => import('../panels/branches/panel.js'),
       ({ BranchesPane }, host) => shelf.resume('branches', new BranchesPane(host)),
     ),
     breakpoints: drawer(
       'breakpoints',
-      () => import('./breakpoints-pane.js'),
+      () => import('../panels/breakpoints/panel.js'),
       ({ BreakpointsPane }, host) => new BreakpointsPane(host),
     ),
     author: drawer(
       'author',
-      () => Promise.all([import('./author-pane.js'), t.author()]),
+      () => Promise.all([import('../panels/author/panel.js'), t.author()]),
       ([{ AuthorPane }, words], host) => new AuthorPane(host, words, has.desk(), hooks),
     ),
     share: drawer(
       'share',
       // The first thing that it shows is a link.
-      () => Promise.all([import('./share-pane.js'), import('./words-of-links.js')]),
+      () => Promise.all([import('../panels/share/panel.js'), import('../state/link-text.js')]),
       ([{ SharePane }], host) => new SharePane(host, hooks),
     ),
   };

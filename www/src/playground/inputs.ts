@@ -1,8 +1,8 @@
-import type { Wish } from '../views/view.js';
-import { holdFocus } from './focus.js';
+import type { Wish } from '../ui/view.js';
+import { holdFocus } from '../ui/focus.js';
 import { INTENTS } from './intents.js';
 import type { Panel } from './layout.js';
-import { pressOf, type Situation, wishesFor } from './shortcuts.js';
+import { pressOf, type Situation, wishesFor } from '../shell/keyboard.js';
 import type { Tabs } from './tabs.js';
 
 /** Who does what the reader asks for. */

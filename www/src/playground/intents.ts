@@ -1,4 +1,4 @@
-import type { Intents } from '../views/view.js';
+import type { Intents } from '../ui/view.js';
 
 const EVERY: Record<keyof Intents, true> = {
   act: true,

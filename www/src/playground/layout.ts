@@ -1,6 +1,6 @@
 import { html, nothing, render } from 'lit';
 import type { Strings } from '../i18n/index.js';
-import { icon } from '../views/icons.js';
+import { icon } from '../ui/icons.js';
 
 export const PANELS = [
   'inspect',

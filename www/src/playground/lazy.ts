@@ -1,5 +1,5 @@
 import { pause } from '../engine/pause.js';
-import { part } from './failure.js';
+import { part } from '../state/failure.js';
 
 /** So long after a failed download another one makes sense. */
 const RETRY_MS = 1_000;

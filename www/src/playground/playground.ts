@@ -1,31 +1,31 @@
 import { pause } from '../engine/pause.js';
 import { type Cluster, type PanicDetails, RaftError } from '../engine.js';
 import { loadStrings, type Strings, withPanelWords } from '../i18n/index.js';
-import type { Action, Selection } from '../model.js';
+import type { Action, Selection } from '../model/index.js';
 import { type Going, Player } from '../player.js';
-import type { Hit } from '../views/breakpoints/when.js';
-import type { FigureWish } from '../views/figure/wish.js';
-import type { Wish } from '../views/view.js';
-import { Announcer } from './announcer.js';
-import type { Breakpoints } from './breakpoints.js';
-import { part, wordsOf } from './failure.js';
-import { FileDrop } from './file-drop.js';
-import { holdFocus } from './focus.js';
+import type { Hit } from '../model/breakpoints.js';
+import type { FigureWish } from '../model/figure-command.js';
+import type { Wish } from '../ui/view.js';
+import { Announcer } from '../shell/announcer.js';
+import type { Breakpoints } from '../state/breakpoints.js';
+import { part, wordsOf } from '../state/failure.js';
+import { FileDrop } from '../shell/file-drop.js';
+import { holdFocus } from '../ui/focus.js';
 import { Inputs } from './inputs.js';
-import { Journey } from './journey.js';
+import { Journey } from '../state/run-loader.js';
 import { type Controls, layOut, type Panel, type Slots } from './layout.js';
 import { Panes } from './panes.js';
 import { forkedNotice, takeRoute } from './routes.js';
-import { Run } from './run.js';
-import { linkOf } from './shortcuts.js';
+import { Run } from '../state/playable.js';
+import { linkOf } from '../shell/keyboard.js';
 import { Showing } from './showing.js';
 import { newSight, ofNewRun, type Sight } from './sight.js';
-import type { Source } from './source.js';
-import { styles } from './styles.js';
+import type { Source } from '../state/source.js';
+import { styles } from '../shell/styles.js';
 import { Tabs } from './tabs.js';
-import { TourPane } from './tour-pane.js';
-import { Visits } from './visits.js';
-import { type Notify, Watcher } from './watcher.js';
+import { TourPane } from '../panels/tour/panel.js';
+import { Visits } from '../state/run-stack.js';
+import { type Notify, Watcher } from '../state/run-monitor.js';
 
 /** Puts an empty playground into an element, between two parts of which the page can answer; `null` if by then it is not wanted. */
 export async function furnish(
@@ -484,14 +484,14 @@ export class Playground {
 
   async #copyLink(cluster: Cluster): Promise<string> {
     const [{ addressOf, copyAddress }, t] = await Promise.all([
-      part(import('./addresses.js')),
+      part(import('../state/addresses.js')),
       withPanelWords(this.#t),
     ]);
     return copyAddress(await addressOf(cluster, this.#sight), t);
   }
 
   async #saveFigure(cluster: Cluster, wish: FigureWish): Promise<string> {
-    const [{ saveFigure }, t] = await Promise.all([import('./figures.js'), withPanelWords(this.#t)]);
+    const [{ saveFigure }, t] = await Promise.all([import('../shell/figure-export.js'), withPanelWords(this.#t)]);
     const sight = this.#sight;
     const studio = {
       root: this.#root,

@@ -1,12 +1,12 @@
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Player } from '../player.js';
-import { nextMark } from '../views/transport/marks.js';
-import type { Wish } from '../views/view.js';
-import type { BranchBook } from './branches.js';
-import type { Breakpoints } from './breakpoints.js';
-import { feedOf } from './marker-feed.js';
-import type { Trail } from './trail.js';
+import { nextMark } from '../model/timeline-marks.js';
+import type { Wish } from '../ui/view.js';
+import type { BranchBook } from '../state/branches.js';
+import type { Breakpoints } from '../state/breakpoints.js';
+import { feedOf } from '../state/marker-feed.js';
+import type { Trail } from '../state/undo-stack.js';
 
 /** The playground, as far as it takes to go somewhere else in a run. */
 export interface Traveller {

@@ -1,7 +1,7 @@
 import { pause } from '../engine/pause.js';
 import type { Cluster } from '../engine.js';
 import type { Player } from '../player.js';
-import { afterPicture } from '../views/after-picture.js';
+import { afterPicture } from '../ui/after-picture.js';
 import type { Panes } from './panes.js';
 import type { Sight } from './sight.js';
 

@@ -1,9 +1,9 @@
-import type { Selection } from '../model.js';
-import { Desk } from './author/desk.js';
-import { BranchBook } from './branches.js';
-import { Breakpoints } from './breakpoints.js';
+import type { Selection } from '../model/index.js';
+import { Desk } from '../state/author-state.js';
+import { BranchBook } from '../state/branches.js';
+import { Breakpoints } from '../state/breakpoints.js';
 import type { Panel } from './layout.js';
-import { Trail } from './trail.js';
+import { Trail } from '../state/undo-stack.js';
 
 /** What the panes show besides the state of the cluster. */
 export interface Sight {

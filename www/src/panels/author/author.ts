@@ -1,0 +1,310 @@
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { AuthorWords } from '../../i18n/en-author.js';
+import type { Condition, Scenario, Words } from '../../model/index.js';
+import { Portions } from '../../ui/portions.js';
+import { adopt } from '../../ui/sheet.js';
+import { type PanelHost, PanelView } from '../../ui/view.js';
+import css from './author.css?inline';
+import { type Gift, give } from './give.js';
+import type { Problem } from './problem.js';
+import { linesOf, type Row, stepList, textOf } from './steps.js';
+import type { AuthorWish } from '../../model/author-command.js';
+
+export interface AuthorState {
+  /** The moment of the run that is shown. */
+  nowMs: number;
+  isRecording: boolean;
+  /** What the run that is shown consists of, as long as it is no scenario yet. */
+  recorded: { rows: Row[]; scriptLines: number };
+  draft: Draft | null;
+  /** What is true at the moment that is shown. */
+  claims: readonly Condition[];
+  canUndo: boolean;
+}
+
+/** A scenario that is being written. */
+export interface Draft {
+  scenario: Scenario;
+  rows: Row[];
+  trial: Trial;
+  gift: Gift;
+  editor: { isOpen: boolean; isLoading: boolean; problems: readonly Problem[] };
+}
+
+/** What does not go as a scenario says: in English, and what it is about if that is a claim or an invariant. */
+export interface Trouble {
+  text: string;
+  claim?: Condition;
+  invariant?: string;
+}
+
+/** What came of running it. */
+export type Trial =
+  | { is: 'running' }
+  | { is: 'refused'; problem: Problem }
+  | {
+      is: 'done';
+      endMs: number | null;
+      claims: { held: number; all: number };
+      problems: readonly Trouble[];
+      isOtherwise: boolean;
+    };
+
+/** Lines of a script that are added at a time. */
+const NEXT_ROWS = 20;
+
+/** Makes a scenario of a run: recorded, put into words, previewed and given away. */
+export class AuthorView extends PanelView {
+  /** Where the editor is, once it has been opened. */
+  readonly code = document.createElement('div');
+  readonly #words: AuthorWords;
+  readonly #portions = new Portions(NEXT_ROWS, () => this.#state && this.update(this.#state));
+  #state: AuthorState | null = null;
+  /** A step whose caption is to be written next. */
+  #writing: number | null = null;
+  /** Whether the reader has just opened the editor. */
+  #isOpening = false;
+
+  constructor(host: PanelHost, words: AuthorWords) {
+    super(host);
+    this.#words = words;
+    this.code.className = 'author-code';
+    adopt(this.root, css);
+    this.root.addEventListener('keydown', (event) => this.#onKey(event));
+  }
+
+  update(state: AuthorState): void {
+    this.#state = state;
+    const { draft } = state;
+    render(
+      html`
+        ${draft || state.isRecording ? nothing : this.#intro()}
+        ${this.#bar(state)}
+        ${draft && !state.isRecording ? this.#draft(draft) : this.#recorded(state)}
+      `,
+      this.root,
+    );
+    if (this.#isOpening && draft?.editor.isOpen && !draft.editor.isLoading) {
+      this.#isOpening = false;
+      const text = this.code.querySelector<HTMLElement>('[contenteditable]');
+      this.code.scrollIntoView({ block: 'center' });
+      text?.focus({ preventScroll: true });
+    }
+    if (this.#writing !== null) {
+      const field = this.root.querySelector<HTMLElement>(`[data-step="${this.#writing}"] textarea`);
+      if (field) this.#writing = null;
+      field?.focus();
+    }
+  }
+
+  /** Puts the focus into the caption of a step as soon as it is there. */
+  write(at: number): void {
+    this.#writing = at;
+  }
+
+  #intro(): TemplateResult {
+    const words = this.#words;
+    return html`
+      <p class="author-intro">${words.intro}</p>
+      <ol class="author-how">${words.how.map(([what, text]) => html`<li><b>${what}</b> ${text}</li>`)}</ol>`;
+  }
+
+  #bar(state: AuthorState): TemplateResult {
+    const words = this.#words;
+    const { isRecording, draft, nowMs, recorded, canUndo } = state;
+    const button = (name: string, label: string | TemplateResult, hint: string, wish: AuthorWish, isMain = false) =>
+      html`<button type="button" class=${isMain ? 'primary' : ''} data-do=${name} title=${hint} @click=${() => this.#wish(wish)}>${label}</button>`;
+    const record = html`<span class="record-mark" aria-hidden="true"></span> ${draft ? words.recordAnew : words.record} <kbd>R</kbd>`;
+    return html`
+      <div class="buttons author-bar">
+        ${
+          isRecording
+            ? html`<span class="author-live"><span class="record-mark" aria-hidden="true"></span> <b>${words.recording}</b> ${words.recorded(linesOf(recorded.rows))}</span>
+              ${button('stop-recording', html`<span class="stop-mark" aria-hidden="true"></span> ${words.stop} <kbd>R</kbd>`, words.stopHint, { do: 'stop' }, true)}`
+            : draft
+              ? button('preview', `▶ ${words.preview}`, words.previewHint, { do: 'preview' }, true)
+              : html`${button('record', record, words.recordHint, { do: 'record' }, true)}${button('use-run', words.use, words.useHint, { do: 'use' })}`
+        }
+        ${isRecording || draft ? html`${button('caption-here', html`+ ${words.caption(nowMs)} <kbd>A</kbd>`, words.captionHint, { do: 'captionHere' })}${this.#claim(state)}` : nothing}
+        ${draft && !isRecording ? html`${button('record', record, words.recordAnewHint, { do: 'record' })}` : nothing}
+        ${canUndo && !isRecording ? button('undo', words.undo, `${words.undo} (Ctrl+Z)`, { do: 'undo' }) : nothing}
+        ${
+          isRecording
+            ? nothing
+            : html`<button type="button" data-do="open-json" @click=${() => this.root.querySelector<HTMLInputElement>('input[type="file"]')?.click()}>${words.openJson}</button>
+              <input type="file" hidden accept=".json,application/json" aria-label=${words.openJson} @change=${this.#onFile} />`
+        }
+      </div>`;
+  }
+
+  #claim({ claims, nowMs }: AuthorState): TemplateResult {
+    const words = this.#words;
+    const add = (event: Event) => {
+      const details = (event.target as HTMLElement).closest('details');
+      const claim = claims[details?.querySelector('select')?.selectedIndex ?? 0];
+      if (details) details.open = false;
+      if (claim) this.#wish({ do: 'claimHere', claim });
+    };
+    return html`
+      <details class="author-claim">
+        <summary>+ ${words.claim}</summary>
+        <div class="author-menu">
+          ${
+            claims.length === 0
+              ? html`<p class="quiet">${words.claimNone}</p>`
+              : html`<label>${words.claimTitle(nowMs)} <select>${claims.map((claim) => html`<option>${words.condition(claim) ?? JSON.stringify(claim)}</option>`)}</select></label>
+                <button type="button" data-do="add-claim" @click=${add}>${words.addClaim}</button>`
+          }
+        </div>
+      </details>`;
+  }
+
+  #recorded({ recorded }: AuthorState): TemplateResult {
+    const words = this.#words;
+    const { rows, scriptLines } = recorded;
+    return html`
+      ${scriptLines > 0 ? html`<p class="quiet">${words.ofScript(scriptLines)}</p>` : nothing}
+      ${rows.length === 0 ? html`<p class="quiet">${words.noSteps}</p>` : stepList(rows, this.#host)}`;
+  }
+
+  #draft(draft: Draft): TemplateResult {
+    const words = this.#words;
+    const { scenario, rows, gift } = draft;
+    return html`
+      ${this.#trial(draft.trial)}
+      <section aria-labelledby="${this.id}-about">
+        <h3 id="${this.id}-about">${words.about}</h3>
+        <div class="author-about">
+          ${this.#field('title-en', words.title, 'en', scenario.title.en, (en) => ({ do: 'title', title: both(scenario.title, { en }) }))}
+          ${this.#field('title-zh', words.titleZh, 'zh-Hans', scenario.title.zh ?? '', (zh) => ({ do: 'title', title: both(scenario.title, { zh }) }))}
+          ${this.#field('question-en', words.question, 'en', scenario.question?.en ?? '', (en) => ({ do: 'question', question: both(scenario.question, { en }) }))}
+          ${this.#field('question-zh', words.questionZh, 'zh-Hans', scenario.question?.zh ?? '', (zh) => ({ do: 'question', question: both(scenario.question, { zh }) }))}
+        </div>
+      </section>
+      <section aria-labelledby="${this.id}-steps">
+        <h3 id="${this.id}-steps">${words.steps}</h3>
+        ${rows.length === 0 ? html`<p class="quiet">${words.noSteps}</p>` : stepList(rows, this.#host)}
+      </section>
+      ${give(gift, this.#host)}
+      ${this.#editor(draft)}`;
+  }
+
+  #trial(trial: Trial): TemplateResult {
+    const words = this.#words;
+    switch (trial.is) {
+      case 'running':
+        return html`<p class="author-trial quiet">${words.rehearsing}</p>`;
+      case 'refused':
+        return html`<p class="author-trial broken">${words.refused} ${this.#told(trial.problem)}</p>`;
+      case 'done': {
+        const { endMs, claims, problems, isOtherwise } = trial;
+        const isFine = problems.length === 0 && !isOtherwise && endMs !== null;
+        return html`
+          <div class="author-trial ${isFine ? 'fine' : 'broken'}">
+            <p>${isFine ? '✓ ' : ''}${endMs === null ? words.endless : words.runs(endMs, claims)}</p>
+            ${isOtherwise ? html`<p>${words.otherwise}</p>` : nothing}
+            ${problems.length > 0 ? html`<p>${words.goesWrong}</p><ul>${problems.slice(0, 5).map((problem) => html`<li>${words.trouble(problem)}</li>`)}</ul>` : nothing}
+          </div>`;
+      }
+    }
+  }
+
+  #field(
+    name: string,
+    label: string,
+    lang: string,
+    value: string,
+    wish: (value: string) => AuthorWish,
+  ): TemplateResult {
+    const isChinese = lang !== 'en';
+    return html`<label lang=${isChinese ? 'zh-Hans' : nothing}>${label}
+      <input type="text" name=${name} lang=${lang} maxlength="300" autocomplete="off" .value=${value} @input=${(event: Event) => this.#wish(wish(textOf(event)))} /></label>`;
+  }
+
+  #editor({ editor }: Draft): TemplateResult {
+    const words = this.#words;
+    const { isOpen, isLoading, problems } = editor;
+    return html`
+      <section class="author-editor">
+        <button type="button" data-do="edit-json" aria-expanded=${String(isOpen)} @click=${() => {
+          this.#isOpening = !isOpen;
+          this.#wish({ do: 'edit', open: !isOpen });
+        }}>${isOpen ? words.editHide : words.edit}</button>
+        ${isLoading ? html`<p class="quiet">${words.loadingEditor}</p>` : nothing}
+        <div ?hidden=${!isOpen || isLoading}>
+          ${this.code}
+          <p class="quiet">${problems.length === 0 ? `✓ ${words.fine}` : `⚠ ${words.mistakes(problems.length)}`} ${words.editHint}</p>
+          ${
+            problems.length === 0
+              ? nothing
+              : html`<ol class="author-problems" aria-label=${words.mistakesLabel}>
+                  ${problems.map((problem) => html`<li><button type="button" class="plain" data-at=${problem.from} @click=${() => this.#goTo(problem)}>${this.#told(problem)}</button></li>`)}
+                </ol>`
+          }
+        </div>
+      </section>`;
+  }
+
+  #told({ line, path, wrong }: Problem): TemplateResult {
+    const words = this.#words;
+    const own = words.wrong(wrong) ?? (wrong.kind === 'engine' ? this.t.lab.refused(wrong.message) : null);
+    return html`<b>${words.place(line, path)}</b>: <span lang=${own === null ? 'en' : nothing}>${own ?? (wrong.kind === 'engine' ? wrong.message : '')}</span>`;
+  }
+
+  #goTo({ from }: Problem): void {
+    this.code.dispatchEvent(new CustomEvent('go-to', { detail: from }));
+  }
+
+  #onKey(event: KeyboardEvent): void {
+    const isUndo =
+      event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
+    const target = event.target as HTMLElement;
+    // While a run is recorded, what was done to it is taken back.
+    if (!isUndo || this.#state?.isRecording || target.closest('input, textarea, .author-code')) return;
+    event.preventDefault();
+    this.#wish({ do: 'undo' });
+  }
+
+  readonly #wish = (wish: AuthorWish): void => this.emit('author', wish);
+
+  get #host() {
+    return {
+      t: this.t,
+      words: this.#words,
+      id: this.id,
+      portions: this.#portions,
+      wish: this.#wish,
+      remove: this.#remove,
+      move: this.#move,
+    };
+  }
+
+  /** The focus goes on to the next step, or to what adds one. */
+  readonly #remove = (at: number): void => {
+    this.#wish({ do: 'remove', at });
+    const rows = linesOf(this.#state?.draft?.rows ?? []);
+    const next = this.root.querySelector<HTMLElement>(`[data-step="${Math.min(at, rows - 1)}"] [data-do="remove"]`);
+    (next ?? this.root.querySelector<HTMLElement>('[data-do="caption-here"]'))?.focus();
+  };
+
+  readonly #move = (at: number, by: -1 | 1): void => {
+    this.#wish({ do: 'move', at, by });
+    const button = (name: string) =>
+      this.root.querySelector<HTMLElement>(`[data-step="${at + by}"] [data-do="${name}"]`);
+    const [same, back] = by < 0 ? ['up', 'down'] : ['down', 'up'];
+    (button(same) ?? button(back))?.focus();
+  };
+
+  readonly #onFile = (event: Event): void => {
+    const input = event.target as HTMLInputElement;
+    const files = [...(input.files ?? [])];
+    // The same file may be chosen again.
+    input.value = '';
+    if (files.length > 0) this.#wish({ do: 'open', files });
+  };
+}
+
+function both(before: Words | undefined, change: Partial<Words>): Words {
+  const { en, zh = '' } = { en: '', ...before, ...change };
+  return zh === '' ? { en } : { en, zh };
+}

@@ -1,0 +1,156 @@
+import { type OutputUnit, type Schema, Validator } from '@cfworker/json-schema';
+import schema from '../../../../schemas/scenario.schema.json';
+import { inSlices } from '../../engine/slices.js';
+import { RaftError } from '../../engine.js';
+import type { Problem, Wrong } from './problem.js';
+import { discriminating } from './discriminating.js';
+import { MAX_SCENARIO } from './draft.js';
+import { type Path, Places, pathIn, pathText } from './locate.js';
+
+/** Of longer texts the engine names the first mistake, and the schema is not asked: the page has to answer meanwhile. */
+const MAX_CHECKED = 300_000;
+/** Whoever has made more mistakes corrects these first. */
+export const MAX_PROBLEMS = 30;
+
+type Check = (document: unknown, prefix: Path) => Found[];
+
+/** They take a while to be made. A script may be long, so it is checked line by line. */
+let ofScenario: Check | undefined;
+let ofLine: Check | undefined;
+
+function checkOf(rules: Schema): Check {
+  const validator = new Validator(rules, '2020-12', false);
+  return (document, prefix) => collect(validator, rules, document, prefix);
+}
+
+/** What is wrong with the text of a scenario, before the engine is asked. */
+export async function mistakesIn(text: string): Promise<Problem[]> {
+  const bytes = text.length > MAX_SCENARIO ? text.length : new TextEncoder().encode(text).length;
+  if (bytes > MAX_SCENARIO) {
+    return [{ path: '', line: 1, from: 0, to: 0, wrong: { kind: 'tooLarge', bytes, max: MAX_SCENARIO } }];
+  }
+  let document: unknown;
+  try {
+    document = JSON.parse(text);
+  } catch {
+    const places = await Places.in(text);
+    const place = places.error ?? { from: 0, to: 0 };
+    return [{ ...place, path: '', line: places.lineOf(place), wrong: { kind: 'json' } }];
+  }
+  if (text.length > MAX_CHECKED) return [];
+  const found = await inSlices(wrongs(document));
+  if (found.length === 0) return [];
+  const places = await Places.in(text);
+  return found.map(([path, wrong]) => at(places, path, wrong)).sort((a, b) => a.from - b.from);
+}
+
+function* wrongs(document: unknown): Generator<void, Found[]> {
+  ofScenario ??= checkOf(discriminating(schema) as Schema);
+  yield;
+  ofLine ??= checkOf({ $defs: (discriminating(schema) as Schema).$defs, $ref: '#/$defs/ScriptStep' });
+  yield;
+  const script = (document as { script?: unknown } | null)?.script;
+  const isLong = Array.isArray(script);
+  const found = ofScenario(isLong ? { ...(document as object), script: [] } : document, []);
+  for (const [i, line] of (isLong ? script : []).entries()) {
+    if (found.length >= MAX_PROBLEMS) break;
+    found.push(...ofLine(line, ['script', String(i)]));
+    yield;
+  }
+  return found.slice(0, MAX_PROBLEMS);
+}
+
+type Found = [path: Path, wrong: Wrong];
+
+function collect(validator: Validator, schema: Schema, document: unknown, prefix: Path): Found[] {
+  const { valid, errors } = validator.validate(document);
+  if (valid) return [];
+  const found = errors.flatMap((error): Found[] => {
+    const wrong = wrongOf(error, document, schema);
+    return wrong ? [[[...prefix, ...pathOf(error.instanceLocation)], wrong]] : [];
+  });
+  // Several rules may want the same.
+  const unique = new Map(found.map((one) => [keyOf(one), one]));
+  return [...unique.values()].filter(([path, { kind }]) => kind !== 'shape' || !isTold(path, found));
+}
+
+function keyOf([path, wrong]: Found): string {
+  return `${pathText(path)} ${wrong.kind} ${'field' in wrong ? wrong.field : ''}`;
+}
+
+/** Whether something more exact is said about a place. */
+function isTold(path: Path, found: readonly Found[]): boolean {
+  return found.some(([other, { kind }]) => kind !== 'shape' && pathText(other).startsWith(pathText(path)));
+}
+
+/** What the engine says, which has the last word. */
+export async function mistakeOf(error: unknown, text: string): Promise<Problem> {
+  const message = error instanceof Error ? error.message : String(error);
+  const { path = '' } = (error instanceof RaftError ? (error.details ?? {}) : {}) as { path?: string };
+  const rest = path !== '' && message.startsWith(path) ? message.slice(path.length).replace(/^:?\s+/, '') : message;
+  return at(await Places.in(text), pathIn(path), { kind: 'engine', message: rest });
+}
+
+function at(places: Places, path: Path, wrong: Wrong): Problem {
+  const place = places.of(path);
+  return { ...place, path: pathText(path), line: places.lineOf(place), wrong };
+}
+
+/** `null`: it only says that something further in is wrong. */
+function wrongOf(
+  { keyword, keywordLocation, instanceLocation, error }: OutputUnit,
+  document: unknown,
+  schema: Schema,
+): Wrong | null {
+  // What none of several shapes fits is told once, at the top of them.
+  if (/\/(anyOf|oneOf)\/\d+/.test(keywordLocation) && keyword !== 'false') return null;
+  const path = pathOf(instanceLocation);
+  const value = valueAt(document, path);
+  const rule = ruleAt(keywordLocation, schema);
+  switch (keyword) {
+    case 'false':
+      return { kind: 'unknown', field: path.at(-1) ?? '' };
+    case 'required':
+      return { kind: 'missing', field: /"(.*)"\.$/s.exec(error)?.[1] ?? '' };
+    case 'type':
+      return { kind: 'type', wanted: [rule ?? ''].flat().map(String), found: kindOf(value) };
+    case 'const':
+    case 'enum':
+      return { kind: 'oneOf', values: [rule].flat().map((one) => JSON.stringify(one)) };
+    case 'minimum':
+      return { kind: 'least', limit: Number(rule) };
+    case 'maximum':
+      return { kind: 'most', limit: Number(rule) };
+    case 'minItems':
+    case 'maxItems':
+      return { kind: 'items', limit: Number(rule) };
+    case 'anyOf':
+    case 'oneOf':
+      return { kind: 'shape' };
+    default:
+      return null;
+  }
+}
+
+function pathOf(pointer: string): Path {
+  const keys = pointer.split('/').slice(1);
+  return keys.map((key) => decodeURI(key).replaceAll('~1', '/').replaceAll('~0', '~'));
+}
+
+function valueAt(document: unknown, path: Path): unknown {
+  return path.reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], document);
+}
+
+/** What the schema says at the place of a keyword. */
+function ruleAt(location: string, schema: Schema): unknown {
+  let rule: unknown = schema;
+  for (const key of pathOf(location)) {
+    rule = (rule as Record<string, unknown> | undefined)?.[key];
+    if (key === '$ref') rule = valueAt(schema, pathOf(String(rule)));
+  }
+  return rule;
+}
+
+function kindOf(value: unknown): string {
+  return value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
+}

@@ -1,0 +1,144 @@
+import type { Condition, Scenario, ScriptStep, Words } from '../../model/index.js';
+
+/** The engine reads no longer scenarios, in bytes. */
+export const MAX_SCENARIO = 4 << 20;
+
+/** When each line of a script was done in a run of it, in simulated milliseconds; `null`: it was not, or nobody knows yet. */
+export type Times = readonly (number | null)[];
+
+/** What an author says about a moment. */
+export type Said = { caption: Words } | { expect: Condition } | { expectOff: Condition };
+
+/** A scenario whose author has named nothing yet. */
+export function named(scenario: Scenario, title: Words): Scenario {
+  return scenario.id === 'free' ? { ...scenario, id: idOf(title.en), title } : scenario;
+}
+
+export function titled(scenario: Scenario, title: Words): Scenario {
+  // A name that somebody has thought of stays.
+  const id = scenario.id === idOf(scenario.title.en) ? idOf(title.en) : scenario.id;
+  return { ...scenario, id, title };
+}
+
+export function asking({ version, id, title, question: _, ...rest }: Scenario, question: Words): Scenario {
+  return { version, id, title, ...(isBlank(question) ? {} : { question }), ...rest };
+}
+
+/** `null` takes the caption away, and the line with it if it says nothing else. */
+export function captioned(scenario: Scenario, at: number, caption: Words | null, times: Times): Scenario {
+  const { caption: _, ...line } = scenario.script[at] ?? {};
+  if (caption) return changed(scenario, at, { ...line, caption });
+  const says = Object.keys(line).some((key) => key !== 'atMs' && key !== 'afterMs');
+  return says ? changed(scenario, at, line) : without(scenario, at, times);
+}
+
+/** A line that follows one that is taken away waits as long as it did. */
+export function without(scenario: Scenario, at: number, times: Times): Scenario {
+  const script = [...scenario.script];
+  script.splice(at, 1);
+  const next = script[at];
+  const from = at === 0 ? 0 : times[at - 1];
+  const to = times[at];
+  if (next?.afterMs !== undefined && typeof from === 'number' && typeof to === 'number') {
+    script[at] = { ...next, afterMs: exact(next.afterMs + to - from) };
+  }
+  return { ...scenario, script };
+}
+
+/** A line changes places with the one before it or after it: each happens when the other did. */
+export function moved(scenario: Scenario, at: number, by: -1 | 1): Scenario {
+  const { script } = scenario;
+  const [line, other] = [script[at], script[at + by]];
+  if (!line || !other || !canMove(scenario, at, by)) return scenario;
+  return { ...scenario, script: script.with(at, inPlaceOf(line, other)).with(at + by, inPlaceOf(other, line)) };
+}
+
+/** A line that only waits has nothing to say at another time. */
+export function canMove({ script }: Scenario, at: number, by: -1 | 1): boolean {
+  return [script[at], script[at + by]].every((line) => line !== undefined && !isMoment(line));
+}
+
+/** What `other` says, at the time of `line`. */
+function inPlaceOf({ atMs, afterMs, when, withinMs }: ScriptStep, other: ScriptStep): ScriptStep {
+  const { atMs: _at, afterMs: _after, when: _when, withinMs: _within, ...what } = other;
+  const time = Object.entries({ atMs, afterMs, when, withinMs }).filter(([, value]) => value !== undefined);
+  return { ...Object.fromEntries(time), ...what };
+}
+
+/** Puts a line where a run of the scenario is at a moment; what follows happens when it did. */
+export function inserted(
+  scenario: Scenario,
+  atMs: number,
+  what: Said,
+  times: Times,
+): { scenario: Scenario; at: number } {
+  const script = isMoment(scenario.script.at(-1)) ? withoutEnd(scenario.script, atMs) : scenario.script;
+  const later = script.findIndex(({ atMs: line }, i) => (times[i] ?? line ?? 0) > atMs);
+  const at = later === -1 ? script.length : later;
+  const next = script[at];
+  const since = at === 0 ? 0 : times[at - 1];
+  const lines: ScriptStep[] = [{ atMs: exact(atMs), ...what }];
+  if (next) {
+    const { afterMs, ...rest } = next;
+    const isKnown = afterMs !== undefined && typeof since === 'number';
+    lines.push(isKnown ? { ...rest, atMs: Math.max(rest.atMs ?? 0, exact(since + afterMs)) } : next);
+  }
+  return { scenario: { ...scenario, script: [...script.slice(0, at), ...lines, ...script.slice(at + 1)] }, at };
+}
+
+/** A line that only says how long the run goes on. */
+function isMoment(line: ScriptStep | undefined): boolean {
+  return line !== undefined && Object.keys(line).every((key) => key === 'atMs');
+}
+
+/** A moment at which nothing is said matters only to a line that waits from there on, and at the end, which it puts off. */
+function isIdle({ atMs = 0 }: ScriptStep, next: ScriptStep | undefined): boolean {
+  return next !== undefined && next.afterMs === undefined && next.atMs !== undefined && next.atMs >= atMs;
+}
+
+/** What is said at the end or after it says how long the run goes on. */
+function withoutEnd(script: ScriptStep[], atMs: number): ScriptStep[] {
+  return (script.at(-1)?.atMs ?? 0) <= atMs ? script.slice(0, -1) : script;
+}
+
+/** As it is given away: who wrote in one language only is read in the other as well, and what is empty is left out. */
+export function finished(scenario: Scenario): Scenario {
+  const { version, id, title, question, script = [], ...rest } = scenario;
+  const lines = script.flatMap(({ caption, ...line }, i) => {
+    if (caption && !isBlank(caption)) return [{ ...line, caption: filled(caption) }];
+    return isMoment(line) && isIdle(line, script[i + 1]) ? [] : [line];
+  });
+  return {
+    version,
+    id,
+    title: isBlank(title) ? { en: id } : filled(title),
+    ...(question && !isBlank(question) ? { question: filled(question) } : {}),
+    ...rest,
+    script: lines,
+  };
+}
+
+export function isBlank({ en, zh = '' }: Words): boolean {
+  return en.trim() === '' && zh.trim() === '';
+}
+
+/** A name for links and files. */
+export function idOf(title: string): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  return words.join('-').slice(0, MAX_ID) || 'scenario';
+}
+
+const MAX_ID = 60;
+
+function filled({ en, zh }: Words): Words {
+  const text = en.trim() === '' ? (zh ?? '') : en;
+  return zh === undefined || zh.trim() === '' ? { en: text } : { en: text, zh };
+}
+
+function changed(scenario: Scenario, at: number, line: ScriptStep): Scenario {
+  return { ...scenario, script: scenario.script.with(at, line) };
+}
+
+function exact(ms: number): number {
+  return Math.round(ms * 1_000) / 1_000;
+}

@@ -1,0 +1,66 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { AuthorWords } from '../../i18n/en-author.js';
+import { fieldFor } from '../../ui/field.js';
+import { lengthOf } from '../../ui/length.js';
+import type { AuthorWish, Embedding } from '../../model/author-command.js';
+
+/** What a scenario is given away as. */
+export interface Gift {
+  /** The address of its start; `null` as long as it cannot be run. */
+  link: string | null;
+  longLink: number;
+  maxLink: number;
+  embed: string | null;
+  embedding: Embedding;
+  /** What the file is called. */
+  file: string;
+}
+
+export interface GiveHost {
+  words: AuthorWords;
+  id: string;
+  wish: (wish: AuthorWish) => void;
+}
+
+/** A scenario as a file, a link and HTML. */
+export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, host: GiveHost): TemplateResult {
+  const { words, id, wish } = host;
+  const isUnready = link === null;
+  const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
+  const field = fieldFor(embed);
+  return html`
+    <section aria-labelledby="${id}-give">
+      <h3 id="${id}-give">${words.give}</h3>
+      <div class="buttons">
+        <button type="button" class=${isLong ? 'primary' : ''} data-do="save-scenario" ?disabled=${isUnready} @click=${() => wish({ do: 'save' })}>${words.save}</button>
+        <button type="button" data-do="copy-scenario-link" aria-describedby="${id}-length" ?disabled=${isUnready || isTooLong} @click=${() => wish({ do: 'link' })}>${words.copyLink}</button>
+        <span class="quiet link-length ${isLong ? 'long' : ''}" id="${id}-length">${isUnready ? '' : `${isLong ? '⚠ ' : ''}${said}`}</span>
+      </div>
+      <div class="author-embed">
+        <h4>${words.embed}</h4>
+        <div class="buttons">
+          ${choice(words.embedIn, 'from', embedding.from, { link: words.embedInLink, file: words.embedInFile }, host)}
+          ${choice(words.embedAs, 'controls', embedding.controls, { full: words.embedFull, mini: words.embedMini }, host)}
+        </div>
+        <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
+        <div class="buttons">
+          <button type="button" data-do="copy-scenario-embed" ?disabled=${embed === null} @click=${() => wish({ do: 'embed' })}>${words.copyEmbed}</button>
+          ${embedding.from === 'file' ? html`<span class="quiet">${words.embedFileHint(file)}</span>` : nothing}
+        </div>
+      </div>
+    </section>`;
+}
+
+function choice<K extends keyof Embedding>(
+  label: string,
+  name: K,
+  value: Embedding[K],
+  options: Record<Embedding[K], string>,
+  { wish }: GiveHost,
+): TemplateResult {
+  const change = (event: Event) =>
+    wish({ do: 'embedding', embedding: { [name]: (event.target as HTMLSelectElement).value } });
+  return html`<label class="author-choice">${label} <select name=${name} @change=${change}>
+    ${Object.entries<string>(options).map(([key, text]) => html`<option value=${key} .selected=${key === value}>${text}</option>`)}
+  </select></label>`;
+}

@@ -1,0 +1,351 @@
+import { MAX_LINES } from '../../engine/shapes.js';
+import type { Cluster } from '../../engine.js';
+import type { AuthorWords } from '../../i18n/en-author.js';
+import type { Condition, RuleView, Scenario, Words } from '../../model/index.js';
+import { AuthorView, type Draft } from './author.js';
+import { lastRows, type Row } from './steps.js';
+import type { AuthorWish } from '../../model/author-command.js';
+import { download } from '../../util/download.js';
+import type { PanelHost } from '../../ui/view.js';
+import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
+import { claimsNow, isTrue } from './claims.js';
+import type { Desk } from '../../state/author-state.js';
+import {
+  asking,
+  canMove,
+  captioned,
+  finished,
+  inserted,
+  moved,
+  named,
+  type Said,
+  titled,
+  without,
+} from './draft.js';
+import { layOut } from './layout-json.js';
+import { Recorder } from './recorder.js';
+import { Stage } from './stage.js';
+import { isTooLong } from '../../state/author-marks.js';
+import { after, type Ending, write } from './writing.js';
+import { embedOf } from '../../state/embedding.js';
+import { wordsOf } from '../../state/failure.js';
+import { fileName } from '../../util/file-name.js';
+import type { PaneHooks } from '../../ui/lab/job-panel.js';
+import { beginsModified } from '../../state/modified.js';
+import type { Moment } from '../../state/undo-stack.js';
+
+/** Earlier drafts that are kept for Undo. */
+const MAX_PAST = 100;
+
+/** Makes a scenario of a run: knows the run and the draft, and does what the author wants with them. */
+export class AuthorPane {
+  readonly #host: PanelHost;
+  readonly #words: AuthorWords;
+  readonly #hooks: PaneHooks & { onChange: () => void };
+  readonly #desk: Desk;
+  readonly #view: AuthorView;
+  readonly #recorder: Recorder;
+  readonly #stage: Stage;
+  #cluster: Cluster | null = null;
+  #rules: readonly RuleView[] = [];
+  /** A long run takes a while to become a draft; what is asked for meanwhile is about that draft. */
+  #writing: Promise<void> | null = null;
+  #isPlaying = false;
+  #undone: Moment | null = null;
+  /** What was changed last: typing on in the same field is one change. */
+  #lastChange = '';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(host: PanelHost, words: AuthorWords, desk: Desk, hooks: PaneHooks & { onChange: () => void }) {
+    this.#host = host;
+    this.#words = words;
+    this.#hooks = hooks;
+    this.#desk = desk;
+    this.#view = new AuthorView(host, words);
+    this.#recorder = new Recorder(desk);
+    this.#stage = new Stage(desk, this.#view, words, {
+      onChange: hooks.onChange,
+      onDraft: (draft) => this.#keep(draft, 'text'),
+      onFail: (error) => hooks.remark(wordsOf(error, host.t), true),
+      say: (text) => hooks.say('author', text),
+    });
+    if (desk.draft) this.#stage.rehearse(desk.draft, null);
+    if (desk.text !== null) void this.#stage.open(true);
+  }
+
+  /** What follows from `undone` was taken back. */
+  update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean, undone: Moment | null): void {
+    this.#cluster = cluster;
+    this.#undone = undone;
+    this.#rules = rules;
+    this.#isPlaying = isPlaying;
+    this.#draw();
+  }
+
+  async fulfil(wish: AuthorWish): Promise<void> {
+    try {
+      if (this.#writing) await this.#writing;
+      await this.#do(wish);
+    } catch (error) {
+      this.#hooks.remark(wordsOf(error, this.#host.t), true);
+    }
+    this.#hooks.onChange();
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timer);
+    this.#stage.dispose();
+  }
+
+  async #do(wish: AuthorWish): Promise<void> {
+    const desk = this.#desk;
+    const cluster = this.#cluster;
+    switch (wish.do) {
+      case 'record':
+        return this.#record();
+      case 'toggle':
+        return desk.isRecording ? this.#stop() : this.#record();
+      case 'stop':
+      case 'use':
+        return this.#stop();
+      case 'captionHere':
+        if (cluster) this.#captionHere(cluster);
+        return;
+      case 'claimHere':
+        if (cluster && isTrue(cluster, wish.claim)) this.#say(cluster, this.#claim(wish.claim), this.#words.claimAdded);
+        return;
+      case 'edit':
+        return this.#stage.open(wish.open);
+      case 'open':
+        return this.#open(wish.files);
+      case 'undo':
+        return this.#undo();
+      case 'embedding':
+        Object.assign(desk.embedding, wish.embedding);
+        return;
+      case 'caption':
+      case 'remove':
+        if (desk.isRecording && cluster) return this.#recorder.change(cluster, wish.at, wish);
+        break;
+    }
+    if (desk.draft) await this.#give(wish, desk.draft);
+  }
+
+  /** Without the rule that the experiment is about other things are true. */
+  #claim(claim: Condition): Said {
+    const { draft, isRecording } = this.#desk;
+    const { rule } = (isRecording ? null : draft) ?? this.#cluster?.experiment ?? {};
+    const isOff = this.#rules.some(({ name, on }) => name === rule && !on);
+    return isOff ? { expectOff: claim } : { expect: claim };
+  }
+
+  /** What is wanted of a draft. */
+  async #give(wish: AuthorWish, draft: Scenario): Promise<void> {
+    const { t } = this.#host;
+    const { remark } = this.#hooks;
+    const { times } = this.#stage;
+    switch (wish.do) {
+      case 'title':
+        return this.#change(titled(draft, wish.title), `title ${changedIn(draft.title, wish.title)}`);
+      case 'question':
+        return this.#change(asking(draft, wish.question), `question ${changedIn(draft.question, wish.question)}`);
+      case 'caption':
+        if (!draft.script[wish.at]?.caption) this.#view.write(wish.at);
+        this.#change(
+          captioned(draft, wish.at, wish.caption, times),
+          `caption ${wish.at} ${changedIn(draft.script[wish.at]?.caption, wish.caption)}`,
+        );
+        if (this.#lines() < draft.script.length) this.#stage.times = times.toSpliced(wish.at, 1);
+        return;
+      case 'remove':
+        this.#change(without(draft, wish.at, times), '');
+        // The times of the others are known before the draft has been tried again: the next line may go at once.
+        this.#stage.times = times.toSpliced(wish.at, 1);
+        return remark(this.#words.removed(wish.at + 1));
+      case 'move':
+        this.#change(moved(draft, wish.at, wish.by), '');
+        return remark(this.#words.moved(wish.at + 1, wish.at + 1 + wish.by));
+      case 'preview': {
+        const detail = { scenario: finished(draft), breaks: null, play: true, leftFor: 'preview' };
+        this.#host.root.dispatchEvent(new CustomEvent('raft-visit', { detail, bubbles: true }));
+        return;
+      }
+      case 'save': {
+        const name = this.#fileOf(draft);
+        download(new Blob([`${await layOut(finished(draft))}\n`], { type: 'application/json' }), name);
+        return remark(t.share.saved(name));
+      }
+      case 'link':
+        if (this.#stage.link) remark(await copyAddress(addressWith(this.#stage.link, false), t));
+        return;
+      case 'embed': {
+        const { embed } = this.#gift(draft);
+        if (embed) await copy(embed, t);
+        return remark(t.share.embedCopied);
+      }
+    }
+  }
+
+  #lines(): number {
+    return this.#desk.draft?.script.length ?? 0;
+  }
+
+  #record(): void {
+    this.#desk.isRecording = true;
+    this.#lastChange = '';
+    this.#hooks.remark(this.#words.saysRecording);
+  }
+
+  /** The run as it is now becomes the draft. */
+  #stop(): Promise<void> {
+    this.#writing = this.#write().finally(() => {
+      this.#writing = null;
+    });
+    return this.#writing;
+  }
+
+  async #write(): Promise<void> {
+    if (!this.#cluster) return;
+    if (isTooLong(this.#cluster)) {
+      this.#desk.isRecording = false;
+      throw new Error(this.#words.tooLong(MAX_LINES));
+    }
+    const { scenario, ending } = await write(this.#recorder.take(this.#cluster, this.#undone));
+    this.#desk.isRecording = false;
+    const draft = named(scenario, this.#words.firstTitle);
+    this.#change(draft, '', ending);
+    this.#hooks.remark(this.#words.saysStopped(draft.script.length));
+  }
+
+  #captionHere(cluster: Cluster): void {
+    if (!this.#desk.draft && !this.#desk.isRecording) this.#record();
+    this.#say(cluster, { caption: { en: '' } }, this.#words.captionAdded(cluster.frame().header.timeMs));
+  }
+
+  /** Says something about the moment that is shown. */
+  #say(cluster: Cluster, what: Said, remark: string): void {
+    const { draft, isRecording } = this.#desk;
+    const { timeMs, step } = cluster.frame().header;
+    let at: number;
+    if (isRecording || !draft) {
+      at = this.#recorder.add(cluster, what);
+    } else {
+      const { times } = this.#stage;
+      const atMs = after(timeMs, step, cluster);
+      const put = inserted(draft, atMs, what, times);
+      this.#change(put.scenario, '');
+      this.#stage.times = times.toSpliced(put.at, 0, atMs);
+      at = put.at;
+    }
+    if ('caption' in what) this.#view.write(at);
+    this.#hooks.remark(remark);
+  }
+
+  async #open([file]: readonly File[]): Promise<void> {
+    const { t } = this.#host;
+    if (!file) return;
+    const text = await this.#stage.read(file, t.share);
+    // The editor needs a draft to stand in.
+    if (!this.#desk.draft && this.#cluster && isTooLong(this.#cluster)) {
+      this.#desk.isRecording = false;
+      this.#change(this.#cluster.experiment, '');
+    }
+    if (!this.#desk.draft) await this.#stop();
+    await this.#stage.open(true);
+    // Each file is a change of its own.
+    this.#lastChange = '';
+    this.#stage.type(text);
+    this.#hooks.remark(t.share.opened(file.name));
+  }
+
+  #undo(): void {
+    const { past, isRecording } = this.#desk;
+    // The draft before is there again when nothing is recorded any more.
+    if (isRecording) return;
+    // What was typed last is no draft yet.
+    const before = this.#stage.isAhead ? this.#desk.draft : past.pop();
+    this.#lastChange = '';
+    if (before === undefined) {
+      this.#hooks.remark(this.#words.nothingToUndo);
+      return;
+    }
+    this.#desk.draft = before;
+    this.#stage.show(before, null);
+    this.#hooks.remark(this.#words.undone);
+  }
+
+  /** `what` names the field that is typed into. */
+  #change(draft: Scenario, what: string, ending: Ending | null = null): void {
+    this.#keep(draft, what);
+    this.#stage.show(draft, ending);
+  }
+
+  #keep(draft: Scenario, what: string): void {
+    const { past } = this.#desk;
+    if (what === '' || what !== this.#lastChange) past.push(this.#desk.draft);
+    past.splice(0, past.length - MAX_PAST);
+    this.#lastChange = what;
+    this.#desk.draft = draft;
+  }
+
+  #draw(): void {
+    const cluster = this.#cluster;
+    if (!cluster) return;
+    const { isRecording, draft, past } = this.#desk;
+    const { header } = cluster.frame();
+    this.#markTab(isRecording);
+    const showsRun = isRecording || !draft;
+    clearTimeout(this.#timer);
+    if (showsRun && !this.#recorder.catchUp(cluster)) {
+      this.#timer = setTimeout(this.#hooks.onChange);
+      return;
+    }
+    this.#view.update({
+      nowMs: header.timeMs,
+      isRecording,
+      recorded: showsRun ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
+      draft: draft && this.#drawn(draft),
+      claims: (isRecording || draft) && !this.#isPlaying ? claimsNow(cluster) : [],
+      canUndo: past.length > 0 || this.#stage.isAhead,
+    });
+  }
+
+  #drawn(draft: Scenario): Draft {
+    const { times, trial, editor } = this.#stage;
+    const rows = lastRows(draft.script, (step, at): Row => {
+      const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
+      return { at, step, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
+    });
+    return { scenario: draft, rows, trial, gift: this.#gift(draft), editor };
+  }
+
+  #gift(draft: Scenario): Draft['gift'] {
+    const { embedding } = this.#desk;
+    const { link } = this.#stage;
+    const file = this.#fileOf(draft);
+    const src = embedding.from === 'file' ? encodeURIComponent(file) : link;
+    return {
+      link: link && addressWith(link, false),
+      longLink: LONG_LINK,
+      maxLink: MAX_LINK,
+      embed: link && src && embedOf(src, embedding.controls),
+      embedding,
+      file,
+    };
+  }
+
+  /** The name of a file tells when the run is not Raft as published. */
+  #fileOf(scenario: Scenario): string {
+    return fileName(scenario.id, beginsModified(scenario, this.#rules), 'json');
+  }
+
+  #markTab(isRecording: boolean): void {
+    const scope = this.#host.root.getRootNode() as ShadowRoot;
+    scope.querySelector('[data-panel="author"]')?.classList.toggle('recording', isRecording);
+  }
+}
+
+/** The language in which something was typed: each can be undone alone. */
+function changedIn(before: Words | undefined, now: Words | null): string {
+  return before?.en === now?.en ? 'zh' : 'en';
+}

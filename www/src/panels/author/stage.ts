@@ -1,0 +1,243 @@
+import { pause } from '../../engine/pause.js';
+import { inSlices } from '../../engine/slices.js';
+import { RaftError } from '../../engine.js';
+import type { AuthorWords } from '../../i18n/en-author.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { Scenario } from '../../model/index.js';
+import type { Draft, Trial } from './author.js';
+import type { JsonEditor } from './editor.js';
+import type { Problem } from './problem.js';
+import type { Desk } from '../../state/author-state.js';
+import { finished, MAX_SCENARIO, type Times } from './draft.js';
+import { layOut } from './layout-json.js';
+import { linkTo, rehearse } from './rehearsal.js';
+import type { Ending } from './writing.js';
+
+/** So long nobody types before the text is looked at. */
+const QUIET_MS = 250;
+
+/** Whom the stage tells what comes of a draft. */
+export interface StageHooks {
+  /** There is something else to be shown, and to be kept. */
+  onChange: () => void;
+  /** Somebody has typed another scenario. */
+  onDraft: (draft: Scenario) => void;
+  onFail: (error: unknown) => void;
+  say: (text: string) => void;
+}
+
+type Editing = typeof import('./editing.js');
+
+/** Where a draft is tried: every version of it is run to its end by the engine, which has the last word on what is typed, too. */
+export class Stage {
+  trial: Trial = { is: 'running' };
+  times: Times = [];
+  readonly #desk: Desk;
+  readonly #code: HTMLElement;
+  readonly #root: ShadowRoot;
+  readonly #words: AuthorWords;
+  readonly #hooks: StageHooks;
+  #isOpen = false;
+  #isOver = false;
+  #editing: Promise<void> | null = null;
+  #tools: Editing | null = null;
+  #editor: JsonEditor | null = null;
+  #problems: readonly Problem[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #turn = 0;
+  /** Leads to the start of the draft; `null`: it cannot be run, or is being tried. */
+  #link: string | null = null;
+  /** Nobody has looked at what was typed last. */
+  #isTyped = false;
+  /** What the editor says is no draft, or not yet. */
+  #isAhead = false;
+
+  constructor(
+    desk: Desk,
+    { code, root }: { code: HTMLElement; root: HTMLElement },
+    words: AuthorWords,
+    hooks: StageHooks,
+  ) {
+    this.#desk = desk;
+    this.#code = code;
+    this.#root = root.getRootNode() as ShadowRoot;
+    this.#words = words;
+    this.#hooks = hooks;
+    code.addEventListener('go-to', (event) => this.#editor?.goTo((event as CustomEvent<number>).detail));
+  }
+
+  /** The hash of a link to the start of the draft; `null` as long as there is nothing to be given away. */
+  get link(): string | null {
+    return this.#isTyped ? null : this.#link;
+  }
+
+  get isAhead(): boolean {
+    return this.#isAhead;
+  }
+
+  get editor(): Draft['editor'] {
+    return { isOpen: this.#isOpen, isLoading: this.#isOpen && !this.#editor, problems: this.#problems };
+  }
+
+  /** Tries a draft that was not typed; `ending` is how the run ended that it was made of. */
+  show(draft: Scenario | null, ending: Ending | null): void {
+    this.#desk.text = null;
+    this.#isTyped = this.#isAhead = false;
+    this.#problems = [];
+    if (draft) this.rehearse(draft, ending);
+    else this.#turn++;
+    if (this.#editor && draft) void this.#put(draft, this.#editor);
+  }
+
+  async #put(draft: Scenario, editor: JsonEditor): Promise<void> {
+    const turn = this.#turn;
+    // A long one takes a moment, in which a key would bring back the draft before.
+    editor.outdate();
+    const text = await layOut(draft);
+    if (turn !== this.#turn) return;
+    editor.text = text;
+    editor.mark([]);
+  }
+
+  /** Runs a draft when nobody has changed it for a moment. */
+  rehearse(draft: Scenario, ending: Ending | null): void {
+    const turn = ++this.#turn;
+    this.#link = null;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#rehearse(draft, ending, turn), ending ? 0 : QUIET_MS);
+  }
+
+  async #rehearse(draft: Scenario, ending: Ending | null, turn: number): Promise<void> {
+    const isWanted = () => turn === this.#turn;
+    try {
+      const result = await rehearse(draft, isWanted);
+      const link = result && (await linkTo(finished(draft)));
+      if (!result || !link || !isWanted()) return;
+      const { times, endMs, claims, problems, servers } = result;
+      const isComparable = ending !== null && endMs !== null && Math.abs(endMs - ending.timeMs) < 0.002;
+      const isOtherwise = isComparable && servers !== ending.servers;
+      this.#link = link;
+      Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, isOtherwise } });
+    } catch (error) {
+      if (!isWanted()) return;
+      this.trial = { is: 'refused', problem: this.#refusal(error) };
+      if (!(error instanceof RaftError)) this.#hooks.onFail(error);
+    }
+    this.#hooks.onChange();
+  }
+
+  /** Opens the editor, which is fetched then, or closes it. */
+  async open(isOpen: boolean): Promise<void> {
+    this.#isOpen = isOpen;
+    this.#hooks.onChange();
+    if (!isOpen || this.#editor) return;
+    this.#editing ??= this.#makeEditor();
+    try {
+      await this.#editing;
+    } catch (error) {
+      // A failed download may work the next time.
+      this.#editing = null;
+      this.#isOpen = false;
+      throw error;
+    }
+  }
+
+  /** To read its code, to make it, to fill it and to show it take their time each. */
+  async #makeEditor(): Promise<void> {
+    this.#tools = await import('./editing.js');
+    await pause();
+    const words = { label: this.#words.editor, phrases: this.#words.phrases };
+    const editor = new this.#tools.JsonEditor(this.#code, this.#root, words, (text) => this.#onInput(text));
+    await pause();
+    await this.#fill(editor);
+    if (this.#isOver) return editor.dispose();
+    editor.show();
+    this.#editor = editor;
+    if (this.#desk.text !== null) this.#onInput(editor.text);
+    await pause();
+    this.#hooks.onChange();
+  }
+
+  /** Puts a text into the editor, as if somebody had typed it. */
+  type(text: string): void {
+    if (!this.#editor) return;
+    this.#editor.text = text;
+    // It has line ends of its own, from which places in it are counted.
+    this.#onInput(this.#editor.text);
+  }
+
+  /** The text of a file. Throws why it cannot be had, in words. */
+  async read(file: File, words: PanelStrings['share']): Promise<string> {
+    const { name, size } = file;
+    if (size > MAX_SCENARIO) throw new Error(words.tooLarge(name, size, MAX_SCENARIO));
+    return file.text().catch(() => {
+      throw new Error(words.unreadable(name));
+    });
+  }
+
+  dispose(): void {
+    this.#isOver = true;
+    this.#turn++;
+    clearTimeout(this.#timer);
+    this.#editor?.dispose();
+  }
+
+  async #fill(editor: JsonEditor): Promise<void> {
+    const { text, draft } = this.#desk;
+    await inSlices(editor.begin(text ?? (draft ? await layOut(draft) : '')));
+    if (draft !== this.#desk.draft || text !== this.#desk.text) await this.#fill(editor);
+  }
+
+  #onInput(text: string): void {
+    this.#desk.text = text;
+    this.#isTyped = this.#isAhead = true;
+    const turn = ++this.#turn;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#check(text, turn), QUIET_MS);
+    // It is kept from now on, also for somebody who leaves before it has been looked at.
+    this.#hooks.onChange();
+  }
+
+  async #check(text: string, turn: number): Promise<void> {
+    const tools = this.#tools;
+    if (!tools) return;
+    const isWanted = () => turn === this.#turn;
+    let problems = await tools.mistakesIn(text);
+    if (!isWanted()) return;
+    try {
+      const result = problems.length === 0 ? await rehearse(text, isWanted) : null;
+      if (!isWanted()) return;
+      if (result) {
+        const { scenario, times, endMs, claims, problems } = result;
+        this.#hooks.onDraft(scenario);
+        this.#isAhead = false;
+        this.#link = null;
+        const link = await linkTo(finished(scenario));
+        if (!isWanted()) return;
+        this.#link = link;
+        Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, isOtherwise: false } });
+      }
+    } catch (error) {
+      problems = [await tools.mistakeOf(error, text)];
+      if (!isWanted()) return;
+    }
+    if (problems.length !== this.#problems.length) this.#hooks.say(this.#words.saysMistakes(problems.length));
+    this.#problems = problems;
+    this.#editor?.mark(problems.map((problem) => ({ ...problem, message: this.#told(problem) })));
+    this.#isTyped = false;
+    this.#hooks.onChange();
+    // The draft is still there, and may not have been tried before the mistake was made.
+    const { draft } = this.#desk;
+    if (problems.length > 0 && this.#link === null && draft) await this.#rehearse(draft, null, turn);
+  }
+
+  #told({ path, wrong }: Problem): string {
+    const text = this.#words.wrong(wrong) ?? (wrong.kind === 'engine' ? wrong.message : '');
+    return path === '' ? text : `${path}: ${text}`;
+  }
+
+  #refusal(error: unknown): Problem {
+    const message = error instanceof Error ? error.message : String(error);
+    return { path: '', line: 0, from: 0, to: 0, wrong: { kind: 'engine', message } };
+  }
+}

@@ -1,0 +1,85 @@
+import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
+import { Links } from './links.js';
+import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js';
+
+/** As much of an event as it takes. */
+type Told = Happening & { term: number | null };
+
+/** What a server is at a moment. */
+export interface Post {
+  /** `null`: not known yet, where a run is not known from its start. */
+  term: number | null;
+  /** 0 follower, 1 pre-candidate, 2 candidate, 3 leader. */
+  role: number;
+  /** 0 up, 1 crashed, 2 paused. */
+  status: number;
+}
+
+const ROLES: Record<string, number> = { becomeFollower: 0, becomePreCandidate: 1, becomeCandidate: 2, becomeLeader: 3 };
+/** What somebody sends tells what they are. */
+const SENDERS: Partial<Record<MessageKind, number>> = { RequestVote: 2, AppendEntries: 3, InstallSnapshot: 3 };
+
+/** What holds for servers and links after some events. */
+export class Standing {
+  readonly #posts: Post[];
+  readonly #links: Links;
+  /** Which links are cut, in a few letters. */
+  cuts: string;
+
+  constructor(posts: readonly Post[], links: Links) {
+    this.#posts = [...posts];
+    this.#links = links;
+    this.cuts = links.label();
+  }
+
+  static atStart(servers: number): Standing {
+    return new Standing(Array(servers).fill({ term: 0, role: 0, status: 0 }), new Links(servers));
+  }
+
+  /** What holds at an event of which only the markers before it are known: they do not tell terms, nor who follows again. */
+  static from(markers: readonly Marker[], firstId: number, servers: number): Standing {
+    const past = markers.filter(({ id, kind }) => id < firstId && kind !== 'commit');
+    const standing = new Standing(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
+    const leader = past.findLast(({ event }) => event === 'becomeLeader');
+    for (const marker of past) {
+      const isElection = marker.event === 'becomeCandidate' || marker.event === 'becomeLeader';
+      if (!isElection || marker === leader) standing.follow({ ...happeningOf(marker), term: marker.term }, null);
+    }
+    for (const [i, post] of standing.#posts.entries()) standing.#posts[i] = { ...post, term: null };
+    return standing;
+  }
+
+  copy(): Standing {
+    return new Standing(this.#posts, this.#links.copy());
+  }
+
+  /** The same object as long as it is the same. */
+  of(server: number): Post | undefined {
+    return this.#posts[server - 1];
+  }
+
+  follow(event: Told, envelope: Envelope | null): void {
+    const links = linkChangeOf(event);
+    if (links) {
+      this.#links.change(links);
+      this.cuts = this.#links.label();
+    }
+    const now = event.server === null ? undefined : this.of(event.server);
+    if (!now) return;
+    const next = after(event, envelope, now);
+    const isSame = next.term === now.term && next.role === now.role && next.status === now.status;
+    if (!isSame) this.#posts[(event.server as number) - 1] = next;
+  }
+}
+
+function after(event: Told, envelope: Envelope | null, now: Post): Post {
+  const role = ROLES[event.kind];
+  // Who only asks whether it would be elected has not begun that term.
+  if (role !== undefined) return { ...now, role, term: role === 1 ? now.term : event.term };
+  if (event.kind === 'crashed') return { ...now, status: 1, role: 0 };
+  if (event.kind === 'restarted') return { ...now, status: 0, role: 0 };
+  const paused = pauseOf(event);
+  if (paused !== null) return { ...now, status: paused ? 2 : 0 };
+  if (event.kind !== 'sent' || !envelope || envelope.kind.startsWith('PreVote')) return now;
+  return { ...now, term: envelope.term, role: now.term === null ? (SENDERS[envelope.kind] ?? 0) : now.role };
+}

@@ -1,0 +1,48 @@
+import * as is from '../../engine/arguments.js';
+import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../model/index.js';
+import { COUNTS, type ExplorerForm, type Search, SIZES } from './explorer.js';
+import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
+
+/** What survives of searches when the page is loaded again. */
+export interface ExplorerNotes {
+  form: Omit<ExplorerForm, 'without'>;
+  without: readonly RuleName[] | null;
+  search: Search | null;
+}
+
+const progress = {
+  states: count,
+  depth: count,
+  frontier: count,
+  bytes: count,
+  tableBytes: count,
+  perDepth: is.list(count, 100_000),
+  verdict: is.oneOf('exhausted', 'violated', 'depthReached', 'statesReached'),
+};
+const always = Object.keys(progress).filter((name) => name !== 'verdict');
+const counterexample = having<Counterexample>({
+  invariants: is.list(having({ id: is.text, name: is.text, statement: text })),
+  steps: count,
+  scenario,
+});
+const search = having<Search>({
+  status: is.oneOf('running', 'ended', 'cancelled'),
+  perSecond: orNull(amount),
+  progress: having<ExplorerProgress>(progress, always),
+  result: orNull(having<Exploration>({ ...progress, counterexample: orNull(counterexample) }, always)),
+});
+
+export const explorerNotes = having<ExplorerNotes>({
+  form: having({
+    servers: is.text,
+    spares: is.text,
+    begin: is.oneOf('start', 'led'),
+    promise: is.text,
+    slowDisks: is.boolean,
+    symmetry: is.boolean,
+    dropStale: is.boolean,
+    bounds: having(Object.fromEntries([...COUNTS, ...SIZES].map((name) => [name, is.text]))),
+  }),
+  without: orNull(rules),
+  search: orNull(search),
+});

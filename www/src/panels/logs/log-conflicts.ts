@@ -1,0 +1,56 @@
+import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine.js';
+
+/**
+ * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one
+ * among the running servers that vote, or among all if none of them runs.
+ */
+export function referenceOf(servers: readonly FrameServer[]): FrameServer | undefined {
+  const running = servers.filter(({ status }) => status === STATUS.up);
+  const leaders = running.filter(({ role }) => role === ROLE.leader);
+  if (leaders.length > 0) return leaders.reduce((best, server) => (server.term > best.term ? server : best));
+  const voting = running.filter(({ member }) => (member & (MEMBER.voter | MEMBER.outgoingVoter)) > 0);
+  const eligible = voting.length > 0 ? voting : servers;
+  return [...eligible].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex || a.id - b.id)[0];
+}
+
+/** A log as far as it takes to compare it. */
+export interface Comparable {
+  /** The first index whose term is known. */
+  first: number;
+  last: number;
+  termAt(index: number): number | undefined;
+}
+
+/** How many entries are looked at one by one, where a rule that keeps the logs alike is off. */
+const MAX_SCAN = 512;
+
+/**
+ * The first entry of a log that is not in the one it is compared with, `null` if there is none that can be compared.
+ *
+ * Entries up to `agreed` are known to be equal. Two logs that agree at an index agree up to there (§5.3), so the place
+ * is found by halves. If that property may not hold (`matching` is false), the latest entries are looked at one by one.
+ */
+export function firstConflict(
+  reference: Comparable,
+  own: Comparable,
+  agreed: number,
+  matching: boolean,
+): number | null {
+  const differs = (index: number) => reference.termAt(index) !== own.termAt(index);
+  const last = Math.min(reference.last, own.last);
+  const behind = Math.max(reference.last + 1, own.first);
+  const extra = behind <= own.last ? behind : null;
+  const first = Math.max(reference.first, own.first, matching ? agreed + 1 : 1);
+  if (!matching) {
+    for (let index = Math.max(first, last - MAX_SCAN + 1); index <= last; index++) if (differs(index)) return index;
+    return extra;
+  }
+  if (first > last || !differs(last)) return extra;
+  let [low, high] = [first, last];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (differs(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,0 +1,144 @@
+import { type Cluster, ROLE, STATUS } from '../../engine.js';
+import { appearance, type Frame, type FrameServer, type LogWindow, type Selection } from '../../model/index.js';
+import { extentOf } from './axis.js';
+import { LogsView } from './logs.js';
+import type { LogRow } from './rows.js';
+import type { ViewHost } from '../../ui/view.js';
+import { whileAlive } from '../../state/failure.js';
+import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
+
+/** Asks the cluster for the part of the logs that is seen, and where they differ. */
+export class LogsPane {
+  readonly #view: LogsView;
+  #cluster: Cluster | null = null;
+  #selection: Selection | null = null;
+  #conflicts = new Map<number, number | null>();
+  #conflictsOf = '';
+  #shown = '';
+
+  constructor(host: ViewHost) {
+    this.#view = new LogsView(host, () => this.#move());
+  }
+
+  refresh(cluster: Cluster, selection: Selection | null): void {
+    if (cluster !== this.#cluster) {
+      this.#cluster = cluster;
+      this.#conflictsOf = '';
+      this.#shown = '';
+      this.#view.reset();
+    }
+    this.#selection = selection;
+    // Between two writes there is nothing new to be read, however much is sent about.
+    if (keyOf(cluster.frame(), selection) !== this.#shown) this.#show(cluster);
+  }
+
+  /** The first time, the logs come in parts. Returns whether there was another one. */
+  grow(): boolean {
+    return this.#view.grow();
+  }
+
+  /** The table for a figure. */
+  pose(): Generator<void, Element | null> {
+    return this.#view.pose();
+  }
+
+  relax(): Generator<void, void> {
+    return this.#view.relax();
+  }
+
+  dispose(): void {
+    this.#view.dispose();
+  }
+
+  /** Another part is to be seen, or the first one, if there was no room before. */
+  #move(): void {
+    whileAlive(() => {
+      if (this.#cluster) this.#show(this.#cluster);
+      while (this.#view.grow());
+    });
+  }
+
+  #show(cluster: Cluster): void {
+    const frame = cluster.frame();
+    const window = this.#view.place(extentOf(frame.servers));
+    const reference = referenceOf(frame.servers);
+    if (!window || !reference) return;
+    this.#shown = keyOf(frame, this.#selection);
+    this.#compare(cluster, frame, reference);
+    const row = (server: FrameServer) =>
+      this.#row(frame, server, reference, cluster.log(server.id, window.first, window.count));
+    this.#view.update({
+      rows: frame.servers.map(row),
+      reference: row(reference),
+      chosen: this.#selection?.kind === 'server' ? this.#selection.id : null,
+    });
+  }
+
+  #row(frame: Frame, server: FrameServer, reference: FrameServer, log: LogWindow): LogRow {
+    const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
+    const known = leads(reference) && reference.id !== id ? frame.progress(reference.id, id) : undefined;
+    return {
+      id,
+      look: appearance(server),
+      commitIndex,
+      lastApplied,
+      durableIndex,
+      lastIndex,
+      // Of a server that the leader does not know it knows nothing.
+      progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
+      firstConflict: this.#conflicts.get(id) ?? null,
+      log,
+    };
+  }
+
+  /** Looks for the first conflicts, once for each state of the logs. */
+  #compare(cluster: Cluster, frame: Frame, reference: FrameServer): void {
+    const { branch, logVersion, rulesOff, violations } = frame.header;
+    const matching = rulesOff === 0 && violations === 0;
+    const compacted = frame.servers.map(({ lastIncludedIndex }) => lastIncludedIndex);
+    const key = `${branch} ${logVersion} ${matching} ${reference.id} ${reference.term} ${compacted}`;
+    if (key === this.#conflictsOf) return;
+    this.#conflictsOf = key;
+    this.#conflicts = new Map();
+    // Of the last entry that it has compacted it still knows the term.
+    const compared = { ...comparable(cluster, reference), first: reference.lastIncludedIndex || 1 };
+    for (const server of frame.servers) {
+      if (server.id === reference.id) continue;
+      const { matchIndex, state } = frame.progress(reference.id, server.id);
+      // Where a later leader has written, what this one knows no longer holds.
+      const holds = leads(reference) && state > 0 && server.term === reference.term;
+      const agreed = holds ? Math.min(matchIndex, server.lastIndex) : 0;
+      this.#conflicts.set(server.id, firstConflict(compared, comparable(cluster, server), agreed, matching));
+    }
+  }
+}
+
+/** All that the view depends on, besides which part of the logs is seen. */
+function keyOf(frame: Frame, selection: Selection | null): string {
+  const { branch, logVersion, rulesOff, violations } = frame.header;
+  const reference = referenceOf(frame.servers);
+  const servers = frame.servers.map((server) => {
+    const { id, status, role, term, commitIndex, lastApplied, durableIndex, lastIndex, lastIncludedIndex } = server;
+    const known = reference && frame.progress(reference.id, id);
+    const progress = [known?.state, known?.matchIndex, known?.nextIndex];
+    return [status, role, term, commitIndex, lastApplied, durableIndex, lastIndex, lastIncludedIndex, ...progress];
+  });
+  const chosen = selection?.kind === 'server' ? selection.id : 0;
+  return [branch, logVersion, rulesOff, violations, chosen, reference?.id, ...servers].join(' ');
+}
+
+function comparable(cluster: Cluster, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {
+  return {
+    first: lastIncludedIndex + 1,
+    last: lastIndex,
+    termAt: (index) => {
+      if (index === lastIndex) return lastTerm;
+      const { lastIncludedTerm, entries } = cluster.log(id, index, 1);
+      return index === lastIncludedIndex ? lastIncludedTerm : entries[0]?.term;
+    },
+  };
+}
+
+function leads({ role, status }: FrameServer): boolean {
+  return role === ROLE.leader && status === STATUS.up;
+}

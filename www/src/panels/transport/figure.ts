@@ -1,0 +1,46 @@
+import { scaleLinear } from 'd3-scale';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { Picture } from '../../ui/figure/caption.js';
+import { type Mark, path, text } from '../../ui/figure/marks.js';
+import { pictured } from '../../ui/figure/portrait.js';
+import { widthOf } from '../../ui/figure/letters.js';
+import type { MarkKind } from '../../model/timeline-marks.js';
+
+const SIZE = 11;
+/** Times stand about so far apart at least, in pixels. */
+const TIMES_APART = 90;
+const AXIS = 14;
+const LEGEND = 40;
+const BELOW = 50;
+
+/** The scrubber as a figure, which stands alone: with times below it, and with what its marks mean. */
+export function timelineFigure(scrubber: Element, t: PanelStrings): Picture | null {
+  const picture = pictured(scrubber);
+  const track = scrubber.querySelector('.track');
+  const seek = scrubber.querySelector<HTMLInputElement>('.seek');
+  if (!picture || !track || !seek) return null;
+  const { left: begin } = scrubber.getBoundingClientRect();
+  const { left, right } = track.getBoundingClientRect();
+  const { color: fill, fontFamily: font } = getComputedStyle(scrubber);
+  const look = { fill, font, size: SIZE };
+  const endMs = Number(seek.max);
+  const x = scaleLinear([0, endMs], [left - begin, right - begin]);
+  const { height } = picture;
+  const marks: Mark[] = [...picture.marks];
+  for (const time of x.ticks(Math.min(7, (right - left) / TIMES_APART))) {
+    const anchor = time === 0 ? 'start' : x(time) > right - begin - 30 ? 'end' : 'middle';
+    marks.push(text(t.diagram.tick(time), x(time), height + AXIS, { ...look, anchor }));
+  }
+  let at = left - begin;
+  for (const mark of track.querySelectorAll('.mark')) {
+    const { stroke, strokeWidth, strokeDasharray } = getComputedStyle(mark);
+    const name = t.share.marks[mark.classList.item(1) as MarkKind | 'commit'];
+    const dash = strokeDasharray === 'none' ? [] : [2, 2];
+    const size = mark.classList.contains('commit') ? 4 : 13;
+    const foot = height + LEGEND + 2;
+    marks.push(path(`M${at + 2} ${foot}v${-size}`, { stroke, strokeWidth: Number.parseFloat(strokeWidth), dash }));
+    marks.push(text(name, at + 8, height + LEGEND, look));
+    at += widthOf(name, SIZE) + 28;
+  }
+  return { ...picture, height: height + BELOW, marks };
+}

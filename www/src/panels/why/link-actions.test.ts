@@ -1,0 +1,93 @@
+// Why a link is as it is: what was done to it last, or what has stopped it; and what became of the last messages over it.
+
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Cluster } from '../../engine.js';
+import type { Action } from '../../model/index.js';
+import { deedBehind, lastMessages } from './link-actions.js';
+
+let cluster: Cluster;
+beforeEach(async () => {
+  cluster = await Cluster.create({ servers: 4, seed: 1 });
+  cluster.runUntil({ type: 'leader' });
+  cluster.advance(100);
+});
+afterEach(() => cluster.dispose());
+
+const link = (a: number, b: number) => ({ kind: 'link', a, b }) as const;
+
+/** The chain of causes of a link, in English. */
+function why(a: number, b: number): string[] {
+  const event = deedBehind(cluster, link(a, b), cluster.markers());
+  return event === null ? [] : cluster.explain(event).map(({ text }) => text);
+}
+
+test('a link that nothing was done to has no deed behind it, whatever was done elsewhere', () => {
+  cluster.cut(1, 3);
+  cluster.partition([[1, 2], [3], [4]]);
+  cluster.crash(2);
+  cluster.heal();
+  expect(why(1, 2)).toEqual([]);
+  expect(why(1, 3)).toEqual(['mend all links']);
+});
+
+test.each<[Action, string]>([
+  [{ type: 'cut', a: 2, b: 1 }, 'cut the link between S2 and S1'],
+  [{ type: 'cut', a: 2, b: 1, oneWay: true }, 'cut the link from S2 to S1'],
+  [{ type: 'partition', groups: [[1], [2, 3, 4]] }, 'partition: S1 | S2 S3 S4'],
+  // Whoever is in no group is alone.
+  [{ type: 'partition', groups: [[3, 4]] }, 'partition: S3 S4'],
+  [{ type: 'holdLink', a: 1, b: 2 }, 'keep the messages between S1 and S2'],
+  [{ type: 'setLatency', a: 1, b: 2, minMs: 5, maxMs: 9 }, 'latency 5.000 ms to 9.000 ms between S1 and S2'],
+  [{ type: 'setLoss', permille: 30 }, 'lose 30 ‰ of the messages everywhere'],
+  [{ type: 'setDuplication', a: 1, b: 2, permille: 30 }, 'deliver 30 ‰ of the messages between S1 and S2 twice'],
+])('%j is what a link is explained by', (action, text) => {
+  cluster.act(action);
+  cluster.advance(50);
+  expect(why(1, 2).at(-1)).toBe(text);
+});
+
+test('of a link that is cut the cut is told, though something else was done to it since; once mended, the last deed', () => {
+  cluster.cut(1, 2, { oneWay: true });
+  cluster.act({ type: 'setLoss', a: 1, b: 2, permille: 300 });
+  cluster.mend(2, 1, { oneWay: true });
+  expect(why(1, 2)).toEqual(['cut the link from S1 to S2']);
+  cluster.mend(1, 2);
+  expect(why(1, 2)).toEqual(['mend the link between S1 and S2']);
+});
+
+test('a flapping link leads from its last change to whoever made it flap', () => {
+  cluster.act({ type: 'flap', a: 1, b: 2, upMs: 20, downMs: 30 });
+  expect(why(1, 2)).toHaveLength(1);
+  cluster.advance(25);
+  expect(why(1, 2).map((text) => text.replace(/S1 to S2|S2 to S1/, '…'))).toEqual([
+    'let the link between S1 and S2 work for 20.000 ms and be cut for 30.000 ms, again and again',
+    'the link from … breaks',
+  ]);
+});
+
+test('back in time a link is explained by what had been done to it by then', () => {
+  const { step } = cluster.frame().header;
+  cluster.cut(1, 2);
+  const cut = cluster.frame().header.step;
+  cluster.advance(20);
+  cluster.heal();
+  cluster.seek(cut);
+  expect(why(1, 2)).toEqual(['cut the link between S1 and S2']);
+  cluster.seek(step);
+  expect(why(1, 2)).toEqual([]);
+});
+
+test('of the last messages over a link the last thing known is told, the newest first', () => {
+  const leader = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 0;
+  const other = (leader % 4) + 1;
+  cluster.cut(leader, other);
+  cluster.advance(200);
+  const told = lastMessages(cluster, link(leader, other));
+  expect(told.length).toBe(4);
+  expect(new Set(told.map(({ message }) => message)).size).toBe(4);
+  expect(told.map(({ id }) => id)).toEqual(told.map(({ id }) => id).sort((a, b) => b - a));
+  const lost = told.find(({ kind }) => kind === 'lost');
+  expect(lost?.text).toMatch(new RegExp(`S${leader}→S${other} .* does not arrive: the link is cut$`));
+  const all = cluster.events({ limit: 100_000 });
+  for (const event of told) expect(all.findLast(({ message }) => message === event.message)?.id).toBe(event.id);
+});

@@ -1,4 +1,0 @@
-// What only the editor needs, fetched when it is opened.
-
-export { JsonEditor } from '../../views/author/editor.js';
-export { mistakeOf, mistakesIn } from './checking.js';

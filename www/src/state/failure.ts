@@ -1,0 +1,37 @@
+import { RaftError } from '../engine/error.js';
+import type { Strings } from '../i18n/index.js';
+import type { Failure } from '../model/index.js';
+
+/** What went wrong, as plain data. */
+export function failureOf(error: unknown): Failure {
+  if (error instanceof RaftError) return { code: error.code, message: error.message, details: error.details };
+  return { code: '', message: error instanceof Error ? error.message : String(error) };
+}
+
+/** What went wrong, in the reader's language. */
+export function wordsOf(error: unknown, t: Strings): string {
+  return t.error(failureOf(error));
+}
+
+/** Code or data of this page that is on its way: if it does not come, that is told as a download that has failed. */
+export async function part<T>(coming: Promise<T>): Promise<T> {
+  try {
+    return await coming;
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new RaftError('loadFailed', `a part of this page could not be loaded: ${reason}`);
+  }
+}
+
+/** Whether something went wrong only because a download did: it may work the next time. */
+export const isMissing = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
+
+/** Asks a cluster that can still be seen, but may be gone; `null` if it is. Whoever steers it says what has happened. */
+export function whileAlive<T>(ask: () => T): T | null {
+  try {
+    return ask();
+  } catch (error) {
+    if (error instanceof RaftError && (error.code === 'disposed' || error.code === 'panic')) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,46 @@
+import type { Cluster } from '../engine.js';
+import type { Marker, RuleView, Scenario } from '../model/index.js';
+import { markersOf } from './marker-feed.js';
+
+/** What a run is asked for to tell whether it is Raft. */
+interface Known {
+  scenario: Scenario;
+  rules: readonly RuleView[];
+  /** At least those that switch a rule off. */
+  markers: readonly Marker[];
+}
+
+/**
+ * The safeguards of Raft that were off at any time up to the shown moment, if only for a while: what happened without them stays.
+ * Without a rule of the world it is still Raft.
+ */
+export function rulesEverOff(cluster: Cluster, known?: Known): RuleView[] {
+  return rulesOffBefore(cluster.frame().header.events, known ?? ask(cluster));
+}
+
+/** Those that were off at any time of the shown branch, also later than the shown moment. */
+export function rulesEverOffOnBranch(cluster: Cluster, known?: Known): RuleView[] {
+  return rulesOffBefore(Number.POSITIVE_INFINITY, known ?? ask(cluster));
+}
+
+function rulesOffBefore(events: number, known: Known): RuleView[] {
+  const atStart = known.scenario.cluster.rules;
+  const switched = new Set(known.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
+  return known.rules.filter(
+    ({ name, kind, on }) => kind === 'raft' && (!on || atStart?.[name] === false || switched.has(name)),
+  );
+}
+
+/** The rule that a marker tells to have been switched off. */
+export function ruleOff({ event, data }: Marker): string | null {
+  return event === 'acted' && data.type === 'setRule' && !data.on ? data.rule : null;
+}
+
+/** Whether a scenario begins without a safeguard of Raft. */
+export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]): boolean {
+  return rules.some(({ name, kind }) => kind === 'raft' && cluster.rules?.[name] === false);
+}
+
+function ask(cluster: Cluster): Known {
+  return { scenario: cluster.experiment, rules: cluster.rules(), markers: markersOf(cluster) };
+}

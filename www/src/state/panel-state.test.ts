@@ -1,0 +1,43 @@
+// Where panels were: what comes back, for which run, and what becomes of what is damaged.
+
+import { expect, test } from 'vitest';
+import { Cluster } from '../engine.js';
+import { type Notes, type Resumable, Shelf } from './panel-state.js';
+
+const [shown, other] = await Promise.all([Cluster.create({ servers: 3 }), Cluster.create({ servers: 3 })]);
+
+/** A panel that only remembers. */
+class Part implements Resumable {
+  its: Notes | null = null;
+
+  notes(): Notes {
+    return this.its ?? {};
+  }
+
+  resume(notes: Notes): void {
+    if (notes.always === 'damaged') throw new Error('damaged');
+    this.its = notes;
+  }
+}
+
+test('a panel that nobody has opened again keeps what it was at, but not what was about another run', () => {
+  const shelf = new Shelf();
+  shelf.fill({ metrics: { always: 'pins', ofRun: 'overlay' } }, shown);
+  const open = new Part();
+  open.its = { ofRun: 'zoom' };
+  expect(shelf.collect({ metrics: undefined, diagram: open }, shown)).toEqual({
+    metrics: { always: 'pins', ofRun: 'overlay' },
+    diagram: { ofRun: 'zoom' },
+  });
+  expect(shelf.collect({ metrics: undefined }, other)).toEqual({ metrics: { always: 'pins' } });
+  expect(shelf.resume('metrics', new Part()).its).toEqual({ always: 'pins', ofRun: 'overlay' });
+});
+
+test('what is damaged is lost, and the panel opens', () => {
+  const shelf = new Shelf();
+  const ring: { always?: unknown } = {};
+  ring.always = ring;
+  shelf.fill({ metrics: { always: 'damaged' }, diagram: ring, history: 7 as Notes, branches: null as never }, shown);
+  for (const name of ['metrics', 'diagram', 'branches', 'chaos']) expect(shelf.resume(name, new Part()).its).toBeNull();
+  expect(() => shelf.collect({ history: undefined, branches: undefined }, shown)).not.toThrow();
+});

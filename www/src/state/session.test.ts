@@ -1,0 +1,77 @@
+// What of a playground is kept for a reload, when there is too much of it, and when what was kept is damaged.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { Cluster } from '../engine.js';
+import { scenario } from './stored-shapes.js';
+import { reopen } from './session-restore.js';
+import { MAX_SESSION, type Session, sessionOf } from './session.js';
+import { newSight } from '../playground/sight.js';
+
+const sight = () => newSight({ speed: 1, compact: false, still: true });
+
+/** A run whose recording is so long. */
+async function run(length: number) {
+  const cluster = await Cluster.create({ servers: 3, seed: length });
+  cluster.save = () => ' '.repeat(length);
+  return { cluster, source: { servers: 3, seed: length }, sight: sight(), leftFor: 'file' as const };
+}
+
+test('of too many runs the shown one is kept first, then those that were left first', async () => {
+  const part = MAX_SESSION / 4;
+  const [shown, first, second, third] = await Promise.all([run(part), run(2 * part), run(part + 1), run(part)]);
+  const { session, tooLong } = sessionOf({ origin: {}, shown, stays: [first, second, third], panels: {} });
+  expect(tooLong).toEqual([second.cluster]);
+  expect(session.runs.map(({ source }) => source.seed)).toEqual([2 * part, part, part]);
+});
+
+test('a shown run that is too long begins anew, without what was noted of it, and the others stay', async () => {
+  const [shown, left] = await Promise.all([run(MAX_SESSION + 1), run(7)]);
+  left.cluster.save = Cluster.prototype.save;
+  const { session, tooLong } = sessionOf({ origin: {}, shown, stays: [left], panels: {} });
+  expect(tooLong).toEqual([shown.cluster]);
+  const again = await reopen(structuredClone(session), sight());
+  expect(again?.isAnew).toBe(true);
+  expect(again?.shown.cluster.seed).toBe(MAX_SESSION + 1);
+  expect(again?.stays.map(({ cluster }) => cluster.seed)).toEqual([7]);
+});
+
+test('a text that is too long itself is not begun anew: the page opens what it asks for', async () => {
+  const shown = { ...(await run(MAX_SESSION + 1)), source: { text: ' '.repeat(MAX_SESSION + 1) } };
+  const { session } = sessionOf({ origin: { servers: 5 }, shown, stays: [], panels: {} });
+  expect(session.runs).toMatchObject([{ recording: null, source: { servers: 5 } }]);
+});
+
+test('what is damaged in a run is lost alone', async () => {
+  const shown = await run(3);
+  shown.cluster.save = Cluster.prototype.save;
+  const { session } = sessionOf({ origin: {}, shown, stays: [], panels: {} });
+  const [kept] = session.runs;
+  const damage = {
+    selection: { kind: 'server', id: 9 },
+    explained: [1],
+    subject: 'S1',
+    marks: [{}],
+    notes: { names: 4 },
+  };
+  const damaged = {
+    ...session,
+    runs: [null, { ...kept, ...damage }],
+    breakpoints: [null, { when: {} }],
+    author: { draft: {} },
+  };
+  const its = sight();
+  const again = await reopen(damaged as unknown as Session, its);
+  expect(again?.stays).toEqual([]);
+  expect(again?.shown).toMatchObject({ sight: { selection: null, explained: null, subject: null } });
+  expect(its.author.draft).toBeNull();
+  expect(again && its.branches.list(again.shown.cluster).map(({ name }) => name)).toEqual(['main']);
+});
+
+test('every scenario there is counts as sound', () => {
+  const folder = new URL('../../../scenarios/', import.meta.url);
+  const names = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
+  expect(names.length).toBeGreaterThan(50);
+  for (const name of names)
+    expect(() => scenario(JSON.parse(readFileSync(new URL(name, folder), 'utf8')), name)).not.toThrow();
+});

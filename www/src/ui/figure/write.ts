@@ -1,0 +1,101 @@
+import { type Drawing, type Mark, n, type Rectangle } from './marks.js';
+import { paint } from './paint.js';
+import type { FigureWish } from '../../model/figure-command.js';
+
+/** Dots of a picture for each unit. */
+export const PICTURE_SCALE = 2;
+
+/** A figure that is to become a file. */
+export interface Order {
+  drawing: Drawing;
+  title: string;
+  format: FigureWish['format'];
+}
+
+export async function toFile({ drawing, title, format }: Order): Promise<Blob> {
+  return format === 'png' ? toPng(drawing) : new Blob([toSvg(drawing, title)], { type: 'image/svg+xml' });
+}
+
+/** The figure as a document of its own, with a title for who cannot see it. */
+export function toSvg({ width, height, background, marks }: Drawing, title: string): string {
+  const clips: Rectangle[] = [];
+  const drawn = marks.map((mark) => clipped(mark, element(mark), clips)).join('\n');
+  const defined = clips.map((clip, i) => {
+    const [x, y, w, h] = clip.map(n);
+    return `<clipPath id="clip-${i}"><rect x="${x}" y="${y}" width="${w}" height="${h}"/></clipPath>`;
+  });
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${n(width)} ${n(height)}" width="${n(width)}" height="${n(height)}" role="img">
+<title>${escaped(title)}</title>
+${defined.join('')}<rect width="100%" height="100%" fill="${escaped(background)}"/>
+${drawn}
+</svg>
+`;
+}
+
+/** The figure in dots. */
+async function toPng({ width, height, background, marks }: Drawing): Promise<Blob> {
+  const canvas = new OffscreenCanvas(Math.ceil(width * PICTURE_SCALE), Math.ceil(height * PICTURE_SCALE));
+  const pen = canvas.getContext('2d');
+  if (!pen) throw new Error('this browser paints no pictures');
+  pen.scale(PICTURE_SCALE, PICTURE_SCALE);
+  pen.fillStyle = background;
+  pen.fillRect(0, 0, width, height);
+  paint(pen, marks);
+  return canvas.convertToBlob({ type: 'image/png' });
+}
+
+function clipped({ clip }: Mark, drawn: string, clips: Rectangle[]): string {
+  if (!clip) return drawn;
+  let at = clips.findIndex((known) => known.every((value, i) => value === clip[i]));
+  if (at < 0) at = clips.push(clip) - 1;
+  return `<g clip-path="url(#clip-${at})">${drawn}</g>`;
+}
+
+function element(mark: Mark): string {
+  const attributes: Record<string, string | number | null> = {
+    transform:
+      mark.matrix.join(' ') === '1 0 0 1 0 0'
+        ? null
+        : `matrix(${mark.matrix.map((one) => Number(one.toFixed(5))).join(' ')})`,
+    fill: mark.fill ?? 'none',
+    'fill-opacity': mark.fillOpacity === 1 ? null : mark.fillOpacity,
+    stroke: mark.stroke,
+    'stroke-width': mark.stroke === null ? null : n(mark.strokeWidth),
+    'stroke-opacity': mark.stroke === null || mark.strokeOpacity === 1 ? null : mark.strokeOpacity,
+    opacity: mark.opacity === 1 ? null : n(mark.opacity),
+  };
+  if (mark.kind === 'path') {
+    Object.assign(attributes, {
+      'stroke-dasharray': mark.dash.length > 0 ? mark.dash.map(n).join(' ') : null,
+      'stroke-linecap': mark.stroke === null || mark.cap === 'butt' ? null : mark.cap,
+      'stroke-linejoin': mark.stroke !== null && mark.cap === 'round' ? 'round' : null,
+    });
+    return `<path d="${escaped(mark.d)}"${written(attributes)}/>`;
+  }
+  Object.assign(attributes, {
+    x: n(mark.x),
+    y: n(mark.y),
+    'font-size': n(mark.size),
+    'font-weight': mark.weight,
+    'font-family': mark.font,
+    'text-anchor': mark.anchor === 'start' ? null : mark.anchor,
+    'dominant-baseline': mark.baseline === 'central' ? 'central' : null,
+    'paint-order': mark.stroke === null ? null : 'stroke',
+    'stroke-linejoin': mark.stroke === null ? null : 'round',
+  });
+  return `<text${written(attributes)}>${escaped(mark.text)}</text>`;
+}
+
+function written(attributes: Record<string, string | number | null>): string {
+  return Object.entries(attributes)
+    .filter(([, value]) => value !== null)
+    .map(([name, value]) => ` ${name}="${escaped(String(value))}"`)
+    .join('');
+}
+
+/** What XML does not allow at all becomes a sign that says so. */
+function escaped(words: string): string {
+  return words
+    .replace(/[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD')
+    .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+}

@@ -1,0 +1,67 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { Scenario } from '../../model/index.js';
+import { type Step, stepsOf } from './actions.js';
+
+/** A run that was found, and whether it plays at once. */
+export interface Visit {
+  scenario: Scenario;
+  /** What is broken in it, by number; a playing run stops there. */
+  breaks: string | null;
+  play: boolean;
+  /** Why the present run is left, if not for one that was found. */
+  leftFor?: 'found' | 'preview';
+}
+
+/** More lines than these are read in the playground. */
+const MAX_LINES = 120;
+
+/** What is done in a run that was found, line by line. */
+export function steps(scenario: Scenario, t: PanelStrings): TemplateResult | typeof nothing {
+  const all = stepsOf(scenario);
+  if (all.length === 0) return nothing;
+  // What comes after a caption is a part of its own: the faults are over.
+  const end = all.findIndex(({ caption }) => caption);
+  const [faults, rest] = end < 0 ? [all, []] : [all.slice(0, end), all.slice(end)];
+  const caption = rest[0]?.caption;
+  return html`
+    ${list(faults, t)}
+    ${caption ? html`<details class="more-steps"><summary>${t.words(caption)} (${rest.length})</summary>${list(rest, t)}</details>` : nothing}`;
+}
+
+function list(all: readonly Step[], t: PanelStrings): TemplateResult {
+  const more = all.length - MAX_LINES;
+  return html`
+    <ol class="steps">${all.slice(0, MAX_LINES).map((step) => line(step, t))}</ol>
+    ${more > 0 ? html`<p class="quiet">${t.lab.moreSteps(more)}</p>` : nothing}`;
+}
+
+function line({ timeMs, action }: Step, t: PanelStrings): TemplateResult {
+  return html`<li><div class="step">
+    ${timeMs === null ? nothing : html`<span class="when">${t.ms(timeMs)}</span>`}
+    <span>${t.happened({ kind: 'acted', data: action, server: null })}</span>
+  </div></li>`;
+}
+
+/** Takes a run that was found along. */
+export interface TakeWish {
+  do: 'take';
+  as: 'link' | 'file';
+  scenario: Scenario;
+}
+
+/** What can be done with a run that was found. */
+export interface Takes {
+  open: (() => void) | null;
+  play: (() => void) | null;
+  take: (as: TakeWish['as']) => void;
+}
+
+export function takes({ open, play, take }: Takes, t: PanelStrings): TemplateResult {
+  return html`<div class="buttons takes">
+    ${play ? html`<button type="button" class="primary" data-do="play-found" title=${t.lab.openHint} @click=${play}>${t.lab.play}</button>` : nothing}
+    ${open ? html`<button type="button" class=${play ? '' : 'primary'} data-do="open-found" title=${t.lab.openHint} @click=${open}>${t.lab.open}</button>` : nothing}
+    <button type="button" data-do="link-found" @click=${() => take('link')}>${t.lab.copyLink}</button>
+    <button type="button" data-do="save-found" @click=${() => take('file')}>${t.lab.saveJson}</button>
+  </div>`;
+}

@@ -1,0 +1,11 @@
+import type { Workshop } from '../../workshop.js';
+import { part } from '../../state/failure.js';
+
+/** Fetches what searches, unless that is cancelled first. */
+export async function openWorkshop(signal: AbortSignal): Promise<Workshop> {
+  const cancelled = new Promise<never>((_, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+  });
+  const { Workshop } = await Promise.race([part(import('../../workshop.js')), cancelled]);
+  return Workshop.shared();
+}
