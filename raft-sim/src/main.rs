@@ -1,18 +1,17 @@
-//! `raft-sim`: runs of a Raft cluster from the command line.
+//! `raft-sim`: simulates and checks Raft clusters from the command line.
 
+#[cfg(not(target_family = "wasm"))]
 mod cli;
 
-use std::process::ExitCode;
-
-fn main() -> ExitCode {
-    // Whoever reads no further ends the program, as with any other.
-    #[cfg(not(target_family = "wasm"))]
+#[cfg(not(target_family = "wasm"))]
+fn main() -> std::process::ExitCode {
+    // A closed pipe ends the program silently, as in `raft-sim run figure-8 --detail | head`.
     sigpipe::reset();
-    match cli::run(lexopt::Parser::from_env()) {
-        Ok(code) => code,
-        Err(error) => {
-            eprintln!("raft-sim: {error}");
-            ExitCode::from(cli::BAD_INPUT)
-        }
-    }
+    cli::main()
+}
+
+/// Only the library is built for WebAssembly; the program's dependencies are not.
+#[cfg(target_family = "wasm")]
+fn main() -> Result<(), &'static str> {
+    Err("the raft-sim program does not run on WebAssembly")
 }

@@ -1,25 +1,26 @@
-//! `raft-sim bench`: how fast the world turns.
+//! `raft-sim bench`: the speed of the simulator.
 
-use std::error::Error;
 use std::process::ExitCode;
 use std::time::Instant;
 
 use raft_sim::{ClusterConfig, LoadConfig, Time, Timeline};
 
+use super::CliResult;
+
 const ROUNDS: usize = 5;
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    let mut is_about_growth = false;
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            lexopt::Arg::Long("growth") => is_about_growth = true,
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    if is_about_growth { growth() } else { speed() }
+#[derive(clap::Args)]
+pub(super) struct Args {
+    /// Print the cost of a step by cluster size and log length, as CSV
+    #[arg(long)]
+    growth: bool,
 }
 
-fn speed() -> Result<ExitCode, Box<dyn Error>> {
+pub(super) fn run(args: &Args) -> CliResult {
+    if args.growth { growth() } else { speed() }
+}
+
+fn speed() -> CliResult {
     println!("| run | steps | events | ms | steps/s | events/s |\n|---|---|---|---|---|---|");
     for (name, seconds, requests_per_second, unchecked) in [
         ("60 s at 10 requests/s", 60.0, 10.0, false),
@@ -62,7 +63,7 @@ fn speed() -> Result<ExitCode, Box<dyn Error>> {
 }
 
 /// What a step costs in larger clusters and with longer logs, as comma-separated values.
-fn growth() -> Result<ExitCode, Box<dyn Error>> {
+fn growth() -> CliResult {
     println!("what,size,steps,events,ns per step,ns per event");
     for servers in [3, 5, 7, 9, 13, 17, 21, 25] {
         let rounds = (0..ROUNDS).map(|_| {

@@ -1,6 +1,5 @@
-//! `raft-sim bugs`: who finds planted bugs, and after how many schedules.
+//! `raft-sim bugs`: which property detects each injected bug, and after how many schedules.
 
-use std::error::Error;
 use std::ops::Range;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -12,63 +11,51 @@ use raft_sim::chaos::{Bug, Chaos, Failure, Style, schedule_of};
 use raft_sim::limits::MAX_SEED;
 use raft_sim::shrink::Shrinker;
 
-use super::output::{Partial, check};
+use super::names::Names;
+use super::{CliResult, output};
 
-/// Schedules that are tried unless the command line says otherwise.
-const SCHEDULES: u64 = 100_000;
-/// Runs that are tried to make a failure shorter, unless the command line says otherwise.
-const SHRINK_RUNS: u64 = 4_000;
+#[derive(clap::Args)]
+#[command(after_help = "Exit codes: 0 all bugs were found, 1 some were missed, 2 bad input.")]
+pub(super) struct Args {
+    /// The first schedule
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    from: u64,
+    /// Random schedules to try for each bug, across all styles
+    #[arg(long, value_name = "N", default_value_t = 100_000)]
+    schedules: u64,
+    /// Choose faults by coverage, as in a guided sweep
+    #[arg(long)]
+    guided: bool,
+    /// Inject only this bug, such as no:persist-vote (repeatable)
+    #[arg(long, value_name = "BUG", hide_possible_values = true)]
+    #[arg(value_parser = Names::new("bug", Bug::all().map(|bug| (bug.name(), bug))))]
+    only: Vec<Bug>,
+    /// Number of threads
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..=1_024))]
+    jobs: u16,
+    /// Runs to spend on shrinking each failure
+    #[arg(long, value_name = "RUNS", default_value_t = 4_000)]
+    budget: u64,
+    /// Write the table to a file instead of stdout
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+}
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    use lexopt::Arg::Long;
-    use lexopt::ValueExt;
-    let (mut from, mut schedules, mut guided, mut budget) = (0, SCHEDULES, false, SHRINK_RUNS);
-    let (mut jobs, mut bugs) = (1_usize, Vec::new());
-    let mut out: Option<PathBuf> = None;
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Long("schedules") => schedules = arguments.value()?.parse()?,
-            Long("from") => from = arguments.value()?.parse()?,
-            Long("guided") => guided = true,
-            Long("budget") => budget = arguments.value()?.parse()?,
-            Long("jobs") => jobs = arguments.value()?.parse()?,
-            Long("only") => bugs.push(bug(&arguments.value()?.string()?)?),
-            Long("out") => out = Some(arguments.value()?.into()),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    out.as_deref().map(check).transpose()?;
-    if !(1..=1_024).contains(&jobs) {
-        return Err("--jobs is 1 to 1024".into());
-    }
-    let end = schedules.checked_add(from).filter(|&end| end <= MAX_SEED);
+pub(super) fn run(args: &Args) -> CliResult {
+    output::check(args.out.as_deref())?;
+    let end = args.schedules.checked_add(args.from).filter(|&end| end <= MAX_SEED);
     let end = end.ok_or_else(|| format!("schedules go up to {MAX_SEED}"))?;
-    let hunt = Hunt { schedules: from..end, guided, budget };
-    if bugs.is_empty() {
-        bugs.extend(Bug::all());
-    }
-    let rows = hunt.all(&bugs, jobs);
+    let search = Search { schedules: args.from..end, guided: args.guided, budget: args.budget };
+    let bugs = if args.only.is_empty() { Bug::all().collect() } else { args.only.clone() };
+    let rows = search.all(&bugs, args.jobs.into());
     let missed: Vec<_> = bugs.iter().zip(&rows).filter(|(_, row)| row.is_none()).map(|(bug, _)| bug.name()).collect();
-    let table = table(&bugs, &rows);
-    match out {
-        Some(path) => {
-            Partial::beside(&path).write(table.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))?;
-        }
-        None => print!("{table}"),
-    }
+    output::write(args.out.as_deref(), &table(&bugs, &rows))?;
     let found = bugs.len() - missed.len();
-    eprintln!("{found} of {} bugs found within {schedules} schedules; missed: {missed:?}", bugs.len());
+    eprintln!("{found} of {} bugs found within {} schedules; missed: {missed:?}", bugs.len(), args.schedules);
     Ok(if missed.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn bug(name: &str) -> Result<Bug, String> {
-    Bug::named(name).ok_or_else(|| {
-        let known: Vec<_> = Bug::all().map(Bug::name).collect();
-        format!("there is no bug {name}: they are {}", known.join(", "))
-    })
-}
-
-/// What was found of a bug.
+/// How a bug was detected.
 struct Found {
     /// How many schedules it took.
     schedules: u64,
@@ -78,16 +65,16 @@ struct Found {
     shrunk: usize,
 }
 
-/// Where bugs are looked for, and how.
-struct Hunt {
+/// The search for a schedule that exposes a bug.
+struct Search {
     schedules: Range<u64>,
-    /// Whether coverage leads the trouble.
+    /// Whether coverage guides the choice of faults.
     guided: bool,
-    /// Runs that may be tried to make a failure shorter.
+    /// Runs to spend on shrinking a failure.
     budget: u64,
 }
 
-impl Hunt {
+impl Search {
     fn all(&self, bugs: &[Bug], jobs: usize) -> Vec<Option<Found>> {
         let next = AtomicUsize::new(0);
         let rows = Mutex::new(bugs.iter().map(|_| None).collect::<Vec<_>>());

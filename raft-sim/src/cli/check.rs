@@ -1,6 +1,5 @@
-//! `raft-sim check`: whether histories of clients can be explained.
+//! `raft-sim check`: checks client histories against consistency levels.
 
-use std::error::Error;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -9,55 +8,48 @@ use raft_sim::judge::{DEFAULT_BUDGET, Expected, History, Level, Verdict};
 use raft_sim::{ErrorCode, SimError, limits};
 use serde_json::json;
 
-use super::{BAD_INPUT, input};
+use super::{BAD_INPUT, input, names};
 
-/// Exit code of a history that cannot be explained.
+/// Exit code of a history that violates a level.
 const VIOLATED: u8 = 1;
 /// Exit code of a search that used up its budget.
 const EXHAUSTED: u8 = 3;
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    use lexopt::Arg::{Long, Value};
-    use lexopt::ValueExt;
-    let mut files = Vec::new();
-    let mut options =
-        Options { levels: vec![Level::Linearizable], budget: DEFAULT_BUDGET, witness: false, json: false };
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Long("level") => options.levels = arguments.value()?.parse_with(levels)?,
-            Long("budget") => options.budget = arguments.value()?.parse()?,
-            Long("witness") => options.witness = true,
-            Long("json") => options.json = true,
-            Value(path) => files.push(PathBuf::from(path)),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    if files.is_empty() {
-        return Err("name the histories to check".into());
-    }
-    let codes: Vec<_> = files.iter().map(|file| check(file, &options)).collect();
-    // What is certain counts first: a file that cannot be read says nothing, and a search that gave up says little.
-    let worst = [BAD_INPUT, VIOLATED, EXHAUSTED].into_iter().find(|code| codes.contains(code));
-    Ok(ExitCode::from(worst.unwrap_or_default()))
-}
+/// An alias, so that clap takes the list for one value and not for a repeated option.
+type Levels = Vec<Level>;
 
-struct Options {
-    levels: Vec<Level>,
+#[derive(clap::Args)]
+#[command(after_help = "Exit codes: 0 every level holds for every file, 1 a level is violated, 2 bad input, \
+    3 a search gave up.\nWith several results, 2 takes precedence, then 1, then 3. The verdict that a file's header expects \
+    is compared\nand reported, but does not change the exit code.")]
+pub(super) struct Args {
+    /// Histories as JSON lines or Jepsen's EDN, or - for stdin
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// The consistency level to check
+    #[arg(long = "level", value_name = "LEVEL", default_value = "linearizable")]
+    #[arg(value_parser = names::one_or_all("level", &Level::ALL, Level::name))]
+    levels: Levels,
+    /// Give up after this many search steps; a step places one operation
+    #[arg(long, value_name = "STEPS", default_value_t = DEFAULT_BUDGET)]
     budget: u64,
+    /// Print a legal order of the operations, or the longest legal prefix
+    #[arg(long)]
     witness: bool,
+    /// Print one line of JSON for each file
+    #[arg(long)]
     json: bool,
 }
 
-fn levels(name: &str) -> Result<Vec<Level>, String> {
-    if name == "all" {
-        return Ok(Level::ALL.to_vec());
-    }
-    Level::named(name).map(|level| vec![level]).map_err(|error| format!("{error}, all"))
+pub(super) fn run(args: &Args) -> ExitCode {
+    let codes: Vec<_> = args.files.iter().map(|file| check(file, args)).collect();
+    let worst = [BAD_INPUT, VIOLATED, EXHAUSTED].into_iter().find(|code| codes.contains(code));
+    ExitCode::from(worst.unwrap_or_default())
 }
 
-/// Judges a file, prints what is to be said about it, and returns its exit code.
-fn check(file: &Path, options: &Options) -> u8 {
-    let name = file.display().to_string();
+/// Checks a file, prints its verdicts and returns its exit code.
+fn check(file: &Path, options: &Args) -> u8 {
+    let name = input::name(file);
     let history = match read(file) {
         Ok(history) => history,
         Err(error) if options.json => {
@@ -120,7 +112,7 @@ fn read(file: &Path) -> Result<History, SimError> {
     }
 }
 
-fn sentence(level: Level, verdict: &Verdict, options: &Options) -> String {
+fn sentence(level: Level, verdict: &Verdict, options: &Args) -> String {
     let name = level.name();
     match verdict {
         Verdict::Holds { witness } => {
@@ -155,7 +147,7 @@ fn surprise(history: &History, level: Level, verdict: &Verdict) -> Option<&'stat
     }
 }
 
-fn as_json(level: Level, verdict: &Verdict, options: &Options) -> serde_json::Value {
+fn as_json(level: Level, verdict: &Verdict, options: &Args) -> serde_json::Value {
     let level = level.name();
     match verdict {
         Verdict::Holds { witness } if options.witness => {

@@ -1,25 +1,70 @@
-//! Files that are read whole, up to a limit.
+//! Text from a file or from stdin, up to a size limit.
 
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-/// Reads a text of at most so many bytes. No more than that is ever held: pipes do not say beforehand how long they are.
-pub(super) fn read(file: &Path, most: usize) -> io::Result<String> {
+/// Whether a path is `-`, which means stdin or stdout.
+pub(super) fn is_stdio(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+/// What messages call an input.
+pub(super) fn name(path: &Path) -> String {
+    if is_stdio(path) { "stdin".into() } else { path.display().to_string() }
+}
+
+/// Reads UTF-8, or UTF-16 with a byte order mark. More than `max_bytes` is [`ErrorKind::FileTooLarge`]; the limit also holds
+/// for pipes, whose size is not known in advance.
+pub(super) fn read(path: &Path, max_bytes: usize) -> io::Result<String> {
+    let too_large = || io::Error::new(ErrorKind::FileTooLarge, format!("more than {max_bytes} bytes, the size limit"));
+    let limit = max_bytes as u64;
     let mut bytes = Vec::new();
-    File::open(file)?.take(most as u64 + 1).read_to_end(&mut bytes)?;
-    if bytes.len() > most {
-        let message = format!("more than {most} bytes, the most that are allowed");
-        return Err(io::Error::new(ErrorKind::FileTooLarge, message));
+    if is_stdio(path) {
+        io::stdin().take(limit + 1).read_to_end(&mut bytes)?;
+    } else {
+        let file = File::open(path)?;
+        let size = file.metadata()?.len();
+        if size > limit {
+            return Err(too_large());
+        }
+        bytes.try_reserve_exact(size as usize)?;
+        file.take(limit + 1).read_to_end(&mut bytes)?;
     }
-    let text = String::from_utf8(bytes).map_err(|error| {
-        let good = error.utf8_error().valid_up_to();
-        let line = error.as_bytes()[..good].split(|&byte| byte == b'\n').count();
-        io::Error::new(
-            ErrorKind::InvalidData,
-            format!("line {line}: this is no text in UTF-8 (byte {good} of the file)"),
-        )
+    if bytes.len() > max_bytes {
+        return Err(too_large());
+    }
+    match bytes.as_slice() {
+        [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes),
+        [0xFE, 0xFF, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
+        _ => decode_utf8(bytes),
+    }
+}
+
+fn decode_utf8(bytes: Vec<u8>) -> io::Result<String> {
+    let mut text = String::from_utf8(bytes).map_err(|error| {
+        let offset = error.utf8_error().valid_up_to();
+        invalid(&error.as_bytes()[..offset], &format!("UTF-8 at byte {offset}"))
     })?;
     // Some editors begin a file with a byte order mark.
-    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
+    if text.starts_with('\u{feff}') {
+        text.remove(0);
+    }
+    Ok(text)
+}
+
+fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> io::Result<String> {
+    let (pairs, odd) = bytes.as_chunks();
+    let mut text = String::with_capacity(pairs.len());
+    for character in char::decode_utf16(pairs.iter().copied().map(unit)) {
+        let character = character.map_err(|_| invalid(text.as_bytes(), "UTF-16"))?;
+        text.push(character);
+    }
+    if odd.is_empty() { Ok(text) } else { Err(invalid(text.as_bytes(), "UTF-16: the last character is incomplete")) }
+}
+
+/// The error for bad bytes that follow `valid`.
+fn invalid(valid: &[u8], what: &str) -> io::Error {
+    let line = valid.split(|&byte| byte == b'\n').count();
+    io::Error::new(ErrorKind::InvalidData, format!("line {line}: invalid {what}"))
 }

@@ -1,24 +1,67 @@
-//! The standard output, and files that appear when they are whole.
+//! Stdout, stderr, and files that are written atomically.
 
-use std::fmt::Arguments;
+use std::fmt::Write as _;
 use std::fs::File;
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use super::BAD_INPUT;
+use super::input::is_stdio;
 
-/// Writes to the standard output, or ends the program if that takes no more.
-pub(super) fn print(said: Arguments<'_>) {
-    let mut out = io::stdout().lock();
-    if let Err(error) = out.write_fmt(said).and_then(|()| out.flush()) {
-        eprintln!("raft-sim: standard output: {error}");
+/// Writes to stdout, or ends the program if that fails.
+pub(super) fn print(text: &str) {
+    if let Err(error) = write_stream(io::stdout().lock(), text) {
+        eprintln!("raft-sim: stdout: {error}");
         std::process::exit(BAD_INPUT.into());
     }
 }
 
-/// Refuses a path at which no file can be made, before any work is done for it. Returns where the file will be; `None` for
-/// what is no file, such as a device.
-pub(super) fn check(path: &Path) -> Result<Option<PathBuf>, String> {
+/// Writes to stderr. A failure there cannot be reported anywhere.
+pub(super) fn eprint(text: &str) {
+    _ = write_stream(io::stderr().lock(), text);
+}
+
+fn write_stream(mut stream: impl Write + IsTerminal, text: &str) -> io::Result<()> {
+    if stream.is_terminal() {
+        stream.write_all(escape(text).as_bytes())?;
+    } else {
+        stream.write_all(text.as_bytes())?;
+    }
+    stream.flush()
+}
+
+/// Replaces control characters other than newline and tab, and bidirectional overrides, so that text from a file cannot
+/// control the terminal. The escapes are those of JSON, so JSON stays valid.
+pub(super) fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for character in text.chars() {
+        let is_override = matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if is_override || (character.is_control() && !matches!(character, '\n' | '\t')) {
+            _ = write!(escaped, "\\u{:04x}", u32::from(character));
+        } else {
+            escaped.push(character);
+        }
+    }
+    escaped
+}
+
+/// The file that an `--out` option names; `None` means stdout.
+pub(super) fn file(out: Option<&Path>) -> Option<&Path> {
+    out.filter(|path| !is_stdio(path))
+}
+
+/// Writes a text to the file that `out` names, atomically, or to stdout.
+pub(super) fn write(out: Option<&Path>, text: &str) -> Result<(), String> {
+    let Some(path) = file(out) else {
+        print(text);
+        return Ok(());
+    };
+    Partial::beside(path).write(text.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// Fails early if `out` names a file that cannot be created. Returns its resolved path; `None` for stdout, a pipe or a device.
+pub(super) fn check(out: Option<&Path>) -> Result<Option<PathBuf>, String> {
+    let Some(path) = file(out) else { return Ok(None) };
     let partial = Partial::beside(path);
     if !partial.is_replaced() {
         return Ok(None);
@@ -27,15 +70,14 @@ pub(super) fn check(path: &Path) -> Result<Option<PathBuf>, String> {
     Ok(Some(partial.path.clone()))
 }
 
-/// A file that is being written. Unless it is finished, nothing of it remains.
+/// A temporary file that replaces its destination when it is finished, and is deleted otherwise.
 pub(super) struct Partial {
     partial: PathBuf,
     path: PathBuf,
 }
 
 impl Partial {
-    /// A file that will be at `path`, or where a link there leads; until then it lies beside it. What is no file, such as a pipe or
-    /// a device, is not replaced but written to.
+    /// A temporary file next to `path`, after following symbolic links. A pipe or device is written to directly.
     pub(super) fn beside(path: &Path) -> Self {
         let path = path.canonicalize().or_else(|_| new_path(path)).unwrap_or_else(|_| path.to_owned());
         if path.exists() && !path.is_file() {
@@ -46,18 +88,17 @@ impl Partial {
         Self { partial: path.with_file_name(name), path }
     }
 
-    /// Opens it.
+    /// Creates the temporary file.
     pub(super) fn create(&self) -> io::Result<File> {
         File::create(&self.partial)
     }
 
-    /// Writes all of it at once.
-    pub(super) fn write(self, bytes: &[u8]) -> io::Result<()> {
+    fn write(self, bytes: &[u8]) -> io::Result<()> {
         std::fs::write(&self.partial, bytes)?;
         self.finish()
     }
 
-    /// Gives it its name, in place of what had it before.
+    /// Renames the temporary file to its destination.
     pub(super) fn finish(self) -> io::Result<()> {
         if self.is_replaced() { std::fs::rename(&self.partial, &self.path) } else { Ok(()) }
     }
@@ -70,14 +111,22 @@ impl Partial {
 impl Drop for Partial {
     fn drop(&mut self) {
         if self.is_replaced() {
-            // After `finish` it is not there any more.
+            // This fails after `finish`, which has renamed the file.
             let _ = std::fs::remove_file(&self.partial);
         }
     }
 }
 
-/// The whole path of a file that is not there yet.
+/// The canonical path of a file that does not exist yet.
 fn new_path(path: &Path) -> io::Result<PathBuf> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     Ok(folder.canonicalize()?.join(path.file_name().unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn control_characters_are_escaped() {
+        assert_eq!(super::escape("\u{1b}[2J\r\u{9b}\u{202e}任期\t\n"), "\\u001b[2J\\u000d\\u009b\\u202e任期\t\n");
+    }
 }

@@ -1,98 +1,185 @@
-//! `raft-sim run`: a scenario from the first event to the last.
+//! `raft-sim run`: runs a scenario to its end.
 
-use std::error::Error;
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use raft_sim::limits::MAX_SCENARIO_BYTES;
-use raft_sim::{Lab, Level, Metrics, MetricsReport, Scenario, Total};
+use raft_sim::{Lab, Level, Metrics, MetricsReport, Scenario, SimError, Total};
+use serde_json::{Value, json};
 
-use super::finish::run_script;
-use super::input::read;
+use super::limited_run::run_script;
+use super::{CliResult, input};
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    use lexopt::Arg::{Long, Value};
-    let (mut file, mut variant, mut without_rule, mut all, mut least) = (None, None, false, false, None);
-    let (mut shows_totals, mut shows_series) = (false, false);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Long("variant") => variant = Some(lexopt::ValueExt::string(arguments.value()?)?),
-            Long("without-rule") => without_rule = true,
-            Long("all") => all = true,
-            Long("transcript") => least = Some(Level::Normal),
-            Long("detail") => least = Some(Level::Detail),
-            Long("metrics") => shows_totals = true,
-            Long("metrics-csv") => shows_series = true,
-            Value(path) if file.is_none() => file = Some(PathBuf::from(path)),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    let file = file.ok_or("name the scenario file to run")?;
-    let name = file.display();
-    let json = read(&file, MAX_SCENARIO_BYTES).map_err(|error| format!("{name}: {error}"))?;
-    let mut scenario = Scenario::parse(&json).map_err(|error| format!("{name}: {error}"))?;
-    if all {
-        if variant.is_some() || without_rule || least.is_some() || shows_totals || shows_series {
-            return Err("--all runs everything and prints a table; it takes no other option".into());
-        }
-        return run_all(&scenario);
-    }
-    if let Some(id) = variant {
-        scenario = scenario.variant(&id).map_err(|error| format!("{name}: {error}"))?;
-    }
-    if without_rule {
-        scenario = scenario.without_rule();
-    }
-    let mut lab = Lab::new(scenario)?;
-    run_script(&mut lab).map_err(|error| format!("{name}: {error}"))?;
-    if let Some(least) = least {
-        lab.transcript(least).iter().for_each(|line| println!("{line}"));
-    }
-    if shows_totals || shows_series {
-        let measured = lab.metrics(Metrics::WINDOW);
-        if shows_series {
-            print!("{}", measured.to_csv());
-        }
-        if shows_totals {
-            print_totals(&measured);
-        }
-    }
-    let (report, code) = report(&lab);
-    // What is measured is for a program; it gets nothing else.
-    if shows_series {
-        eprint!("{report}");
-    } else {
-        print!("{report}");
-    }
-    Ok(code)
+#[derive(clap::Args)]
+#[command(after_help = "Exit codes: 0 the run went as the scenario expects, 1 it did not, 2 bad input.")]
+#[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
+pub(super) struct Args {
+    /// A scenario file, or - for stdin
+    scenario: PathBuf,
+    #[command(flatten)]
+    variant: VariantArgs,
+    /// Run every variant, with and without the rule, and print a table
+    #[arg(long, conflicts_with_all = ["variant", "without_rule", "transcript", "detail", "metrics", "metrics_csv"])]
+    all: bool,
+    /// Print one line for each event
+    #[arg(long, overrides_with = "detail")]
+    transcript: bool,
+    /// Print the transcript with every message and disk write
+    #[arg(long)]
+    detail: bool,
+    /// Print totals: throughput, latency, messages, syncs, sizes, downtime
+    #[arg(long)]
+    metrics: bool,
+    /// Print the metrics in windows of 100 ms as CSV; the report goes to stderr
+    #[arg(long, conflicts_with = "json")]
+    metrics_csv: bool,
+    /// Print one line of JSON for each run
+    #[arg(long)]
+    json: bool,
 }
 
-/// Runs an experiment with all its variants, with and without its rule.
-fn run_all(scenario: &Scenario) -> Result<ExitCode, Box<dyn Error>> {
-    let mut is_good = true;
-    println!("| run | steps | events | simulated | as it says |\n|---|---|---|---|---|");
+// Selects one run of a scenario. `export` takes the same options.
+#[derive(clap::Args)]
+pub(super) struct VariantArgs {
+    /// Use this variant of the scenario
+    #[arg(long, value_name = "ID")]
+    variant: Option<String>,
+    /// Switch off the rule that the scenario demonstrates
+    #[arg(long)]
+    without_rule: bool,
+}
+
+impl VariantArgs {
+    pub(super) const fn is_given(&self) -> bool {
+        self.variant.is_some() || self.without_rule
+    }
+
+    pub(super) fn select(&self, mut scenario: Scenario) -> Result<Scenario, SimError> {
+        if let Some(id) = &self.variant {
+            scenario = scenario.variant(id)?;
+        }
+        Ok(if self.without_rule { scenario.without_rule() } else { scenario })
+    }
+}
+
+pub(super) fn run(args: &Args) -> CliResult {
+    let is_expected = read_and_run(args).map_err(|error| format!("{}: {error}", input::name(&args.scenario)))?;
+    Ok(if is_expected { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Returns whether everything went as the scenario expects.
+fn read_and_run(args: &Args) -> CliResult<bool> {
+    let scenario = Scenario::parse(&input::read(&args.scenario, MAX_SCENARIO_BYTES)?)?;
+    if args.all {
+        return run_all(&scenario, args.json);
+    }
+    let mut lab = Lab::new(args.variant.select(scenario)?)?;
+    run_script(&mut lab)?;
+    let level = if args.detail { Level::Detail } else { Level::Normal };
+    let transcript = (args.transcript || args.detail).then(|| lab.transcript(level));
+    let metrics = (args.metrics || args.metrics_csv).then(|| lab.metrics(Metrics::WINDOW));
+    if args.json {
+        let mut report = json_report(&lab);
+        if let Some(transcript) = transcript {
+            report["transcript"] = json!(transcript);
+        }
+        if let Some(metrics) = metrics {
+            report["metrics"] = json!(metrics.totals);
+        }
+        println!("{report}");
+    } else {
+        transcript.iter().flatten().for_each(|line| println!("{line}"));
+        if let Some(metrics) = metrics {
+            if args.metrics_csv {
+                print!("{}", metrics.to_csv());
+            }
+            if args.metrics {
+                print_totals(&metrics);
+            }
+        }
+        // Another program reads the CSV, so the report stays out of it.
+        if args.metrics_csv {
+            eprint!("{}", text_report(&lab));
+        } else {
+            print!("{}", text_report(&lab));
+        }
+    }
+    Ok(lab.problems().is_empty())
+}
+
+/// Runs all variants, with and without the rule.
+fn run_all(scenario: &Scenario, as_json: bool) -> CliResult<bool> {
+    let mut is_expected = true;
+    if !as_json {
+        println!("| run | steps | events | simulated | as expected |\n|---|---|---|---|---|");
+    }
     for run in scenario.runs() {
         let mut lab = Lab::new(run.scenario)?;
         run_script(&mut lab).map_err(|error| format!("{}: {error}", run.name))?;
         let problems = lab.problems();
-        let verdict = if problems.is_empty() { "yes".into() } else { format!("NO: {}", problems.join("; ")) };
-        println!("| {} | {} | {} | {} | {verdict} |", run.name, lab.steps(), lab.events(), lab.now());
-        is_good &= problems.is_empty();
+        is_expected &= problems.is_empty();
+        if as_json {
+            let mut report = json_report(&lab);
+            report["run"] = json!(run.name);
+            println!("{report}");
+        } else {
+            let verdict = if problems.is_empty() { "yes".into() } else { format!("NO: {}", problems.join("; ")) };
+            println!("| {} | {} | {} | {} | {verdict} |", run.name, lab.steps(), lab.events(), lab.now());
+        }
     }
-    Ok(if is_good { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(is_expected)
 }
 
-fn print_totals(measured: &MetricsReport) {
+fn json_report(lab: &Lab) -> Value {
+    let problems = lab.problems();
+    let expectations = lab.script().results().iter();
+    let expectations =
+        expectations.map(|result| json!({ "line": result.line + 1, "held": result.held, "problem": result.problem }));
+    let mut report = json!({
+        "scenario": lab.scenario().id,
+        "steps": lab.steps(),
+        "events": lab.events(),
+        "timeMs": lab.now().ms(),
+        "traceHash": format!("{:016x}", lab.trace_hash()),
+        "stateHash": format!("{:016x}", lab.state_hash()),
+        "expectations": expectations.collect::<Value>(),
+        "asExpected": problems.is_empty(),
+        "problems": problems,
+    });
+    match lab {
+        Lab::Raft(timeline) => {
+            let world = timeline.world();
+            report["modified"] = json!(!world.rules().raft.is_safe());
+            report["violations"] = (world.violations().iter())
+                .map(|found| {
+                    let (id, message) = (found.violation.invariant.id(), found.violation.to_string());
+                    json!({ "id": id, "step": found.step, "message": message })
+                })
+                .collect();
+            report["healthViolations"] = (world.lapses().iter())
+                .map(|found| json!({ "id": found.habit.id(), "timeMs": found.time.ms(), "message": found.fact }))
+                .collect();
+        }
+        Lab::Contrast(timeline) => {
+            let tally = timeline.world().tally();
+            report["design"] = json!(timeline.world().config().design.name());
+            report["staleReads"] = json!(tally.stale_reads);
+            report["lostWrites"] = json!(tally.conflicts);
+        }
+    }
+    report
+}
+
+fn print_totals(metrics: &MetricsReport) {
     println!("{:<20} {:>6} {:>12} unit", "metric", "server", "total");
-    for Total { name, unit, server, value } in &measured.totals {
+    for Total { name, unit, server, value } in &metrics.totals {
         let server = server.map_or_else(String::new, |server| format!("S{server}"));
         println!("{:<20} {server:>6} {:>12} {unit}", name.name(), value.to_string());
     }
 }
 
-/// What came of a run, and the exit code that says so.
-fn report(lab: &Lab) -> (String, ExitCode) {
+fn text_report(lab: &Lab) -> String {
     let mut out = String::new();
     let kind = match lab {
         Lab::Raft(timeline) if timeline.world().rules().raft.is_safe() => String::new(),
@@ -115,8 +202,8 @@ fn report(lab: &Lab) -> (String, ExitCode) {
             for found in timeline.world().violations().iter() {
                 _ = writeln!(out, "{} at step {}: {}", found.violation.invariant.id(), found.step, found.violation);
             }
-            for lapse in timeline.world().lapses() {
-                _ = writeln!(out, "{} at {}: {}", lapse.habit.id(), lapse.time, lapse.fact);
+            for found in timeline.world().lapses() {
+                _ = writeln!(out, "{} at {}: {}", found.habit.id(), found.time, found.fact);
             }
         }
         Lab::Contrast(timeline) => {
@@ -124,9 +211,8 @@ fn report(lab: &Lab) -> (String, ExitCode) {
             _ = writeln!(out, "stale reads: {}, writes lost to conflicts: {}", tally.stale_reads, tally.conflicts);
         }
     }
-    let problems = lab.problems();
-    for problem in &problems {
+    for problem in lab.problems() {
         _ = writeln!(out, "NOT as the scenario says: {problem}");
     }
-    (out, if problems.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    out
 }

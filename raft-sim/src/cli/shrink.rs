@@ -1,62 +1,59 @@
-//! `raft-sim shrink`: a failing seed becomes a scenario that holds only what it needs to fail.
+//! `raft-sim shrink`: reduces a failing seed to a minimal scenario.
 
-use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
 
-use raft_sim::chaos::{Chaos, Dials, Trial};
+use raft_sim::chaos::{Chaos, Style, Trial};
+use raft_sim::limits::MAX_SEED;
 use raft_sim::shrink::Shrinker;
 
-use super::output::{Partial, check};
+use super::progress::Progress;
+use super::sweep::TrialArgs;
+use super::{CliResult, names, output};
 
-/// Runs that are tried unless the command line says otherwise.
-const BUDGET: u64 = 20_000;
-/// Time between two lines about the progress.
-const PROGRESS_EVERY: Duration = Duration::from_secs(2);
+/// Runs between two progress updates.
+const BATCH: u64 = 50;
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    use lexopt::Arg::Long;
-    use lexopt::ValueExt;
-    let (mut style, mut seed, mut without, mut budget) = (None, None, Vec::new(), BUDGET);
-    let (mut out, mut dials, mut guided): (Option<PathBuf>, _, _) = (None, Dials::default(), false);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Long("style") => style = Some(super::sweep::style(&arguments.value()?.string()?)?),
-            Long("seed") => seed = Some(arguments.value()?.parse()?),
-            Long("without") => without.push(super::sweep::rule(&arguments.value()?.string()?)?),
-            Long("dial") => dials.turn(&arguments.value()?.string()?)?,
-            Long("guided") => guided = true,
-            Long("budget") => budget = arguments.value()?.parse()?,
-            Long("out") => out = Some(arguments.value()?.into()),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    let style = style.ok_or("name the style: --style swarm")?;
-    let seed = seed.filter(|&seed: &u64| seed <= raft_sim::limits::MAX_SEED).ok_or("name the seed: --seed 42")?;
-    out.as_deref().map(check).transpose()?;
-    let chaos = Chaos::new(style, seed).with_dials(&dials).guided(guided);
-    let failure = Trial::of(chaos, &without).failure();
+#[derive(clap::Args)]
+#[command(
+    after_help = "Pass the same --without, --fault-rate and --guided options as to the sweep that found the failure.\n\
+    Exit codes: 0 shrunk, 2 bad input or the seed does not fail."
+)]
+pub(super) struct Args {
+    /// The fault style of the failing trial
+    #[arg(long, value_parser = names::styles())]
+    style: Style,
+    /// The seed of the failing trial
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=MAX_SEED))]
+    seed: u64,
+    #[command(flatten)]
+    trial: TrialArgs,
+    /// Stop after this many runs
+    #[arg(long, value_name = "RUNS", default_value_t = 20_000)]
+    budget: u64,
+    /// Write the scenario to a file instead of stdout
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+}
+
+pub(super) fn run(args: &Args) -> CliResult {
+    let &Args { style, seed, budget, .. } = args;
+    let chaos = Chaos::new(style, seed).with_dials(&args.trial.fault_rates()?).guided(args.trial.guided);
+    output::check(args.out.as_deref())?;
+    let failure = Trial::of(chaos, &args.trial.without).failure();
     let failure = failure.ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
     let before = failure.len();
     let mut shrinker = Shrinker::new(failure);
-    let mut told_at = Instant::now();
+    let mut progress = Progress::new(None);
     while !shrinker.is_over() && shrinker.attempts() < budget {
-        shrinker.advance(50.min(budget - shrinker.attempts()));
-        if told_at.elapsed() > PROGRESS_EVERY {
-            told_at = Instant::now();
-            eprintln!("{} runs: {} of {before} actions", shrinker.attempts(), shrinker.best().len());
-        }
+        shrinker.advance(BATCH.min(budget - shrinker.attempts()));
+        let runs = shrinker.attempts();
+        progress.update(runs, || format!("{runs} runs: {} of {before} actions", shrinker.best().len()));
     }
+    progress.clear();
     let best = shrinker.best();
     let problem = best.problem();
-    let json = serde_json::to_string_pretty(&best.scenario())? + "\n";
-    match out {
-        Some(path) => {
-            Partial::beside(&path).write(json.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))?;
-        }
-        None => print!("{json}"),
-    }
+    output::write(args.out.as_deref(), &(serde_json::to_string_pretty(&best.scenario())? + "\n"))?;
     eprintln!("{}: {problem}", problem.property());
     eprintln!("{} actions of {before} are enough, found in {} runs", best.len(), shrinker.attempts());
     Ok(ExitCode::SUCCESS)

@@ -1,8 +1,7 @@
-//! `raft-sim sweep`: many seeds, a line of JSON about each.
+//! `raft-sim sweep`: runs many seeds with random faults and writes one line of JSON for each.
 
 use std::collections::BTreeMap;
-use std::error::Error;
-use std::io::{self, BufWriter, Write};
+use std::io::{self, BufWriter, IsTerminal, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -10,95 +9,130 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use raft_sim::RuleName;
-use raft_sim::chaos::Style;
-use raft_sim::sweep::{Sweep, SweepConfig, SweepResult, SweepSummary};
+use raft_sim::chaos::{Dials, Style};
+use raft_sim::sweep::{Shard, Sweep, SweepConfig, SweepResult, SweepSummary};
+use raft_sim::{RuleName, SimError};
 
-use super::output::{Partial, check};
+use super::output::{self, Partial};
+use super::progress::Progress;
+use super::{CliResult, input, names};
 
-/// Time between two lines about the progress.
-const PROGRESS_EVERY: Duration = Duration::from_secs(2);
-/// Results that may wait for a slower one before them, for each thread.
+/// Results per thread that may wait for an earlier, slower trial.
 const MAX_AHEAD: u64 = 64;
-/// Runs that may be tried to shrink a failure.
+/// Runs to spend on shrinking a failure.
 const SHRINK_RUNS: u64 = 4_000;
-/// Failures that are told of while the sweep runs; the rest stands in the results.
-const MAX_TOLD: u64 = 20;
+/// Failures that are also reported on stderr.
+const MAX_REPORTED: u64 = 20;
 
-pub(super) fn run(mut arguments: lexopt::Parser) -> Result<ExitCode, Box<dyn Error>> {
-    use lexopt::Arg::Long;
-    use lexopt::ValueExt;
-    let (mut config, mut seeds, mut jobs) = (SweepConfig::default(), None, 1_u64);
-    let (mut out, mut summary_path, mut fails_fast): (Option<PathBuf>, Option<PathBuf>, bool) = (None, None, false);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Long("seeds") => seeds = Some(range(&arguments.value()?.string()?)?),
-            Long("style") => config.styles = styles(&arguments.value()?.string()?)?,
-            Long("shard") => config.shard = arguments.value()?.parse()?,
-            Long("jobs") => jobs = arguments.value()?.parse()?,
-            Long("without") => config.without.push(rule(&arguments.value()?.string()?)?),
-            Long("dial") => config.dials.turn(&arguments.value()?.string()?)?,
-            Long("out") => out = Some(arguments.value()?.into()),
-            Long("summary") => summary_path = Some(arguments.value()?.into()),
-            Long("shrink") => config.shrink_runs = SHRINK_RUNS,
-            Long("coverage") => config.covers = true,
-            Long("guided") => config.guided = true,
-            Long("outsiders") => config.outsiders = true,
-            Long("fail-fast") => fails_fast = true,
-            other => return Err(other.unexpected().into()),
-        }
+/// An alias, so that clap takes the list for one value and not for a repeated option.
+type Styles = Vec<Style>;
+
+#[derive(clap::Args)]
+#[command(after_help = "Exit codes: 0 all trials passed, 1 a trial failed, 2 bad input or interrupted.")]
+#[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
+pub(super) struct Args {
+    /// The seeds from A to B - 1
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    seeds: Range<u64>,
+    /// The mix of faults; all runs each seed in every style
+    #[arg(long = "style", value_name = "STYLE", default_value = "swarm")]
+    #[arg(value_parser = names::one_or_all("style", Style::ALL, Style::name))]
+    styles: Styles,
+    /// Run part I of N, counted from 0; the outputs of all parts concatenate to the whole
+    #[arg(long, value_name = "I/N", default_value = "0/1")]
+    shard: Shard,
+    /// Number of threads; the output is in seed order regardless
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=1_024))]
+    jobs: u64,
+    #[command(flatten)]
+    trial: TrialArgs,
+    /// Add a minimal scenario to each failure
+    #[arg(long)]
+    shrink: bool,
+    /// Write the results to a file instead of stdout
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Write the totals over all seeds as JSON
+    #[arg(long, value_name = "FILE")]
+    summary: Option<PathBuf>,
+    /// Count the distinct protocol situations reached, per seed and in total
+    #[arg(long)]
+    coverage: bool,
+    /// After the faults, keep some servers away and check that they do not disrupt the leader
+    #[arg(long)]
+    outsiders: bool,
+    /// Stop at the first failure
+    #[arg(long)]
+    fail_fast: bool,
+}
+
+// What defines a trial besides its style and seed. `shrink` takes the same options.
+#[derive(clap::Args)]
+pub(super) struct TrialArgs {
+    /// Switch off a rule, such as persist-vote (repeatable)
+    #[arg(long, value_name = "RULE", value_parser = names::rules(), hide_possible_values = true)]
+    pub(super) without: Vec<RuleName>,
+    /// Fix a fault rate instead of drawing it from the seed (repeatable)
+    ///
+    /// Per 1000 messages, up to 1000: drop, duplicate.
+    ///
+    /// Per simulated minute, up to 6000: delay, oneWayCut, partition, crash, lostWrite, lostFsync, pause, clockJump,
+    /// clockRate, membership, transfer.
+    ///
+    /// The rate off means 0.
+    #[arg(long = "fault-rate", visible_alias = "dial", value_name = "KIND=RATE")]
+    fault_rates: Vec<String>,
+    /// Choose the faults that add most coverage; finds more per seed and takes several times as long
+    #[arg(long)]
+    pub(super) guided: bool,
+}
+
+impl TrialArgs {
+    pub(super) fn fault_rates(&self) -> Result<Dials, SimError> {
+        let mut rates = Dials::default();
+        self.fault_rates.iter().try_for_each(|rate| rates.turn(rate))?;
+        Ok(rates)
     }
-    config.seeds = seeds.ok_or("name the seeds: --seeds 0..1000")?;
-    if !(1..=1_024).contains(&jobs) {
-        return Err("--jobs is 1 to 1024".into());
-    }
-    let sweep = Sweep::new(config)?;
-    // Before there is a file that would be left behind.
-    let is_stopped = stops_at_interrupt();
-    let file = |path: &Option<PathBuf>| path.as_deref().map_or(Ok(None), check);
-    let (out_file, summary_file) = (file(&out)?, file(&summary_path)?);
+}
+
+pub(super) fn run(args: &Args) -> CliResult {
+    let sweep = Sweep::new(SweepConfig {
+        seeds: args.seeds.clone(),
+        styles: args.styles.clone(),
+        without: args.trial.without.clone(),
+        dials: args.trial.fault_rates()?,
+        shard: args.shard,
+        shrink_runs: if args.shrink { SHRINK_RUNS } else { 0 },
+        outsiders: args.outsiders,
+        covers: args.coverage,
+        guided: args.trial.guided,
+    })?;
+    // The handler must be in place before there is a temporary file to leave behind.
+    let is_stopped = stop_on_interrupt();
+    let (out, summary_path) = (output::file(args.out.as_deref()), args.summary.as_deref());
+    let (out_file, summary_file) = (output::check(out)?, output::check(summary_path)?);
     if out_file.is_some() && out_file == summary_file {
         return Err("--out and --summary name the same file".into());
     }
-    let output = Output::new(out.as_deref())?;
+    if out.is_none() && summary_path.is_some_and(input::is_stdio) {
+        return Err("the results and the summary cannot both go to stdout; add --out FILE".into());
+    }
     let start = Instant::now();
-    let summary = carry_out(&sweep, jobs, output, fails_fast, is_stopped)?;
+    let summary = run_trials(&sweep, args.jobs, Output::new(out)?, args.fail_fast, is_stopped)?;
     eprintln!("{} trials in {:.1} s: {summary}", summary.trials, start.elapsed().as_secs_f64());
-    if let Some(path) = summary_path {
-        let json = serde_json::to_string_pretty(&summary)? + "\n";
-        Partial::beside(&path).write(json.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))?;
+    if summary_path.is_some() {
+        output::write(summary_path, &(serde_json::to_string_pretty(&summary)? + "\n"))?;
     }
     Ok(if summary.failures() > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }
 
-/// Seeds as they are written: `A..B`, without B.
-pub(super) fn range(text: &str) -> Result<Range<u64>, String> {
+/// Parses `A..B`, which excludes B.
+fn seeds(text: &str) -> Result<Range<u64>, &'static str> {
     let ends = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    ends.ok_or_else(|| format!("{text} are no seeds: write 0..1000 for the first thousand"))
+    ends.ok_or("expected a range of seeds, such as 0..1000 for the first thousand")
 }
 
-/// The styles with a name, or all.
-pub(super) fn styles(name: &str) -> Result<Vec<Style>, String> {
-    if name == "all" {
-        return Ok(Style::ALL.to_vec());
-    }
-    Ok(vec![style(name)?])
-}
-
-/// The style with a name.
-pub(super) fn style(name: &str) -> Result<Style, String> {
-    let known = || Style::ALL.iter().map(|style| style.name()).collect::<Vec<_>>().join(", ");
-    Style::named(name).ok_or_else(|| format!("there is no style {name}: they are {}", known()))
-}
-
-/// The rule with a name.
-pub(super) fn rule(name: &str) -> Result<RuleName, String> {
-    let known = || RuleName::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ");
-    let rule = RuleName::ALL.iter().copied().find(|rule| rule.name() == name);
-    rule.ok_or_else(|| format!("there is no rule {name}: they are {}", known()))
-}
-
-fn carry_out(
+fn run_trials(
     sweep: &Sweep,
     jobs: u64,
     output: Output,
@@ -115,7 +149,7 @@ fn carry_out(
                 if number >= sweep.len() {
                     return;
                 }
-                // Nobody runs far ahead, so that what waits for its turn stays little.
+                // Bound the number of results that wait to be written.
                 while number > lock().written + jobs * MAX_AHEAD && !is_stopped.load(Ordering::Relaxed) {
                     std::thread::sleep(Duration::from_millis(1));
                 }
@@ -140,10 +174,8 @@ static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 /// No thread takes another seed.
 static STOPPED: AtomicBool = AtomicBool::new(false);
 
-/// A flag that an interrupt raises, too.
-fn stops_at_interrupt() -> &'static AtomicBool {
-    // There is no such key where there is no handler for it.
-    #[cfg(not(target_family = "wasm"))]
+/// Returns the flag that stops the threads, and makes an interrupt set it.
+fn stop_on_interrupt() -> &'static AtomicBool {
     drop(ctrlc::set_handler(|| {
         INTERRUPTED.store(true, Ordering::Relaxed);
         STOPPED.store(true, Ordering::Relaxed);
@@ -151,7 +183,7 @@ fn stops_at_interrupt() -> &'static AtomicBool {
     &STOPPED
 }
 
-/// Brings results into the order of their numbers and writes them.
+/// Writes results in trial order.
 struct Collector {
     waiting: BTreeMap<u64, SweepResult>,
     written: u64,
@@ -160,17 +192,17 @@ struct Collector {
     output: Output,
     problem: Option<io::Error>,
     summary: SweepSummary,
-    told_at: Instant,
+    progress: Progress,
 }
 
 impl Collector {
     fn new(total: u64, output: Output, fails_fast: bool) -> Self {
         let summary = SweepSummary::default();
-        let told_at = Instant::now();
-        Self { waiting: BTreeMap::new(), written: 0, total, fails_fast, output, problem: None, summary, told_at }
+        let progress = Progress::new(Some(total));
+        Self { waiting: BTreeMap::new(), written: 0, total, fails_fast, output, problem: None, summary, progress }
     }
 
-    /// Takes a result. `false`: the sweep is to stop.
+    /// Takes a result and returns whether the sweep continues.
     fn take(&mut self, number: u64, result: SweepResult) -> bool {
         self.waiting.insert(number, result);
         while let Some(result) = self.waiting.remove(&self.written) {
@@ -180,10 +212,8 @@ impl Collector {
             self.written += 1;
             self.write(&result);
         }
-        if self.told_at.elapsed() > PROGRESS_EVERY {
-            self.told_at = Instant::now();
-            eprintln!("{} of {}, {} failed", self.written, self.total, self.summary.failures());
-        }
+        let (done, total, failures) = (self.written, self.total, self.summary.failures());
+        self.progress.update(done, || format!("{done} of {total}, {failures} failed"));
         !self.stops()
     }
 
@@ -192,9 +222,13 @@ impl Collector {
     }
 
     fn write(&mut self, result: &SweepResult) {
+        if self.output.file.is_none() && io::stdout().is_terminal() {
+            self.progress.clear();
+        }
         self.problem = writeln!(self.output.writer, "{}", result.to_json()).err();
         self.summary.add(result);
-        if !result.is_ok() && self.summary.failures() <= MAX_TOLD {
+        if !result.is_ok() && self.summary.failures() <= MAX_REPORTED {
+            self.progress.clear();
             eprintln!("{result}");
         }
     }
@@ -206,7 +240,7 @@ impl Collector {
     }
 }
 
-/// Where the lines go: to the standard output, or to a file that gets its name when it is whole.
+/// Stdout, or a file that is written atomically.
 struct Output {
     writer: Box<dyn Write + Send>,
     file: Option<Partial>,

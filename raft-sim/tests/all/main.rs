@@ -11,6 +11,7 @@ mod campaign;
 mod chaos;
 mod clients;
 mod cluster;
+mod command_line;
 mod contrast;
 mod documents;
 mod experiments;

@@ -91,10 +91,10 @@ fn bad_input_is_refused() {
     let table: &[(&[&str], &str)] = &[
         (&[], "--seeds"),
         (&["--seeds", "9..3"], "seeds go up"),
-        (&["--seeds", "0..99999999999999999999"], "are no seeds"),
+        (&["--seeds", "0..99999999999999999999"], "expected a range of seeds"),
         (&["--seeds", "0..9007199254740993"], "seeds go up"),
         (&["--seeds", "0..9007199254740992"], "more shards"),
-        (&["--seeds", "nine"], "are no seeds"),
+        (&["--seeds", "nine"], "expected a range of seeds"),
         (&["--seeds", "0..3", "--shard", "3/3"], "no shard"),
         (&["--seeds", "0..3", "--shard", "0/0"], "no shard"),
         (&["--seeds", "0..3", "--shard", "-1/3"], "no shard"),

@@ -1,0 +1,231 @@
+//! The command line itself: released flags, defaults and exit codes, names, stdin and stdout, JSON output.
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde_json::Value;
+
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+
+struct Outcome {
+    code: i32,
+    stdout: String,
+    stderr: String,
+}
+
+/// Runs a command line in a folder. `@` stands for the repository's root.
+fn run_in(folder: &Path, line: &str, stdin: &[u8]) -> Outcome {
+    let mut child = Command::new(env!("CARGO_BIN_EXE_raft-sim"))
+        .args(line.split_whitespace().map(|word| word.replace('@', ROOT)))
+        .current_dir(folder)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
+    child.stdin.take().unwrap().write_all(stdin).unwrap();
+    let output = child.wait_with_output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    Outcome { code: output.status.code().unwrap(), stdout: text(output.stdout), stderr: text(output.stderr) }
+}
+
+fn pipe(line: &str, stdin: &[u8]) -> Outcome {
+    run_in(Path::new(env!("CARGO_TARGET_TMPDIR")), line, stdin)
+}
+
+fn run(line: &str) -> Outcome {
+    pipe(line, b"")
+}
+
+fn empty_folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+fn json(outcome: &Outcome) -> Value {
+    serde_json::from_str(&outcome.stdout).unwrap_or_else(|error| panic!("{error}: {}", outcome.stderr))
+}
+
+/// Goal: every flag of version 0.1.0 is accepted, with the exit code that it had there.
+#[test]
+fn released_command_lines_keep_their_exit_codes() {
+    let folder = empty_folder("released");
+    let table = [
+        ("", 0),
+        ("-h", 0),
+        ("--version", 0),
+        ("rnu", 2),
+        ("run", 2),
+        ("run @/scenarios/first-election.json --transcript --detail --metrics --metrics-csv --metrics", 0),
+        ("run --all @/scenarios/first-election.json", 0),
+        ("run @/scenarios/first-election.json --all --detail", 2),
+        ("run @/scenarios/lease-and-clock.json --variant=none --variant beyond --without-rule", 0),
+        ("run @/scenarios/first-election.json @/scenarios/first-election.json", 2),
+        (
+            "explore --servers 2 --spares 1 --timeouts 1 --heartbeats 1 --proposals 1 --reads 1 --crashes 1 --drops 1 \
+             --duplicates 1 --snapshots 1 --changes 1 --transfers 1 --terms 3 --entries 3 --messages 9 --depth 2 \
+             --without no-op --without pre-vote --invariant I1 --invariant I4 --slow-disks --leases --no-symmetry \
+             --keep-stale --jobs 1 --max-states 1000 --out found.json",
+            3,
+        ),
+        ("explore --jobs 65", 2),
+        (
+            "sweep --seeds 0..1 --style calm --shard 0/1 --jobs 2 --without fast-backup --dial crash=off --dial drop=5 \
+             --shrink --out lines --summary sums --coverage --outsiders --fail-fast",
+            0,
+        ),
+        ("sweep --seeds 0..0 --style all --guided", 0),
+        ("sweep --seeds 0..1 --jobs 1025", 2),
+        ("shrink --style calm --seed 0 --without fast-backup --dial crash=off --guided --budget 1 --out small", 2),
+        ("shrink --seed 0", 2),
+        ("export --seed 1 --servers 5 --until-ms 300.5 --format trace-json --out -trace", 0),
+        ("replay -- -trace", 0),
+        ("replay", 2),
+        ("export @/scenarios/lease-and-clock.json --variant beyond --without-rule --format history-jsonl --out ops", 0),
+        ("export @/scenarios/first-election.json --servers 3 --format edn", 2),
+        ("export @/scenarios/first-election.json --seed 1 --format edn", 2),
+        ("export --seed 1 --without-rule --format edn", 2),
+        ("export --seed 1 --servers 26 --format edn", 2),
+        ("export --seed 1 --until-ms -1 --format edn", 2),
+        ("export --seed 1", 2),
+        ("export --format edn", 2),
+        ("check @/raft-sim/tests/histories/stale-read.jsonl --level all --budget 1000 --witness --json", 1),
+        ("bugs --from 5 --schedules 0 --guided --only no:majority --only no:no-op --jobs 2 --budget 1 --out table", 1),
+        ("bench --growth --help", 0),
+    ];
+    for (line, code) in table {
+        let outcome = run_in(&folder, line, b"");
+        assert_eq!(outcome.code, code, "{line}: {}", outcome.stderr);
+        // The one valid line that ends with 2 must have got past the parser.
+        assert!(!line.starts_with("shrink --style") || outcome.stderr.contains("nothing fails"), "{}", outcome.stderr);
+    }
+    assert_eq!(run("--version").stdout, format!("raft-sim {}\n", env!("CARGO_PKG_VERSION")));
+}
+
+/// Goal: the defaults of version 0.1.0 hold.
+#[test]
+fn released_defaults_hold() {
+    for (short, spelled_out) in [
+        ("export --seed 1 --format shiviz", "--servers 3 --until-ms 1000"),
+        ("sweep --seeds 0..1", "--style swarm --shard 0/1"),
+        ("explore --depth 3 --json", "--servers 3 --spares 0 --timeouts 2 --proposals 1 --crashes 0"),
+        ("check @/raft-sim/tests/histories/stale-read.jsonl", "--level linearizable"),
+    ] {
+        let output = run(short).stdout;
+        assert!(!output.is_empty() && output == run(&format!("{short} {spelled_out}")).stdout, "{short}");
+    }
+    for (command, option, default) in [
+        ("check", "--budget", 10_000_000),
+        ("shrink", "--budget", 20_000),
+        ("bugs", "--budget", 4_000),
+        ("bugs", "--schedules", 100_000),
+        ("bugs", "--from", 0),
+        ("bugs", "--jobs", 1),
+        ("sweep", "--jobs", 1),
+    ] {
+        let help = run(&format!("{command} -h")).stdout;
+        let (_, after) = help.split_once(&format!("{option} <")).unwrap();
+        assert!(after.split_once("[default: ").unwrap().1.starts_with(&format!("{default}]")), "{command} {option}");
+    }
+}
+
+#[test]
+fn typos_get_a_suggestion() {
+    for (line, suggestion) in [
+        ("explroe", "'explore'"),
+        ("run x --transcipt", "'--transcript'"),
+        ("explore --without persistVot", "did you mean persist-vote?"),
+        ("sweep --seeds 0..1 --style swram", "did you mean swarm?"),
+        ("export --seed 1 --format mermiad", "did you mean mermaid?"),
+        ("check x --level linearisable", "did you mean linearizable?"),
+        ("bugs --only no:majorty", "did you mean no:majority?"),
+        ("explore --without x", "choose from persist-vote, "),
+    ] {
+        let outcome = run(line);
+        assert!(outcome.code == 2 && outcome.stderr.contains(suggestion), "{line}: {}", outcome.stderr);
+    }
+}
+
+/// Goal: `-` is stdin or stdout and never a file, so commands can be piped into each other.
+#[test]
+fn a_hyphen_is_stdin_or_stdout() {
+    let folder = empty_folder("hyphen");
+    let explore = "explore --servers 4 --proposals 0 --without majority --invariant I1 --out -";
+    let found = run_in(&folder, explore, b"");
+    assert!(found.code == 1 && found.stderr.contains("I1"), "{}", found.stderr);
+    let report = json(&pipe("run - --json", found.stdout.as_bytes()));
+    assert!(report["violations"].as_array().unwrap().iter().any(|violation| violation["id"] == "I1"));
+
+    let trace = run_in(&folder, "export - --format trace-json --out -", found.stdout.as_bytes()).stdout;
+    assert_eq!(json(&pipe("replay - --json", trace.as_bytes()))["same"], true);
+    let history = run("export @/scenarios/normal-operation.json --format history-jsonl").stdout;
+    assert_eq!(pipe("check -", history.as_bytes()).code, 0);
+    assert_eq!(json(&pipe("explore - --json --depth 1", br#"{"servers":2}"#))["verdict"], "depthReached");
+    assert!(run_in(&folder, "sweep --seeds 0..1 --out -", b"").stdout.contains("\"seed\":0"));
+    assert!(run_in(&folder, "bugs --schedules 0 --out -", b"").stdout.starts_with("| bug |"));
+    assert_eq!(run_in(&folder, "sweep --seeds 0..1 --summary -", b"").code, 2);
+    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
+    assert!(pipe("run -", b"{").stderr.starts_with("raft-sim: stdin: "));
+}
+
+#[test]
+fn rules_have_two_spellings() {
+    let explore = |rule| json(&run(&format!("explore --depth 3 --json --without {rule}")));
+    assert_eq!(explore("pre-vote"), explore("preVote"));
+    for &rule in raft_sim::RuleName::ALL {
+        let camel_case = serde_json::to_value(rule).unwrap();
+        let line = format!("sweep --seeds 0..0 --without {} --without {}", rule.name(), camel_case.as_str().unwrap());
+        assert_eq!(run(&line).code, 0, "{line}");
+    }
+}
+
+#[test]
+fn json_reports_agree_with_the_text() {
+    let line = "run @/scenarios/figure-8.json --without-rule";
+    let (text, report) = (run(line).stdout, json(&run(&format!("{line} --json --transcript --metrics"))));
+    assert!(text.contains(&format!("{} steps, {} events", report["steps"], report["events"])));
+    assert!(text.contains(report["traceHash"].as_str().unwrap()));
+    assert!(text.contains(report["violations"][0]["message"].as_str().unwrap()));
+    assert!(report["asExpected"] == true && report["modified"] == true);
+    assert!(report["transcript"][0].is_string() && report["metrics"][0]["name"].is_string());
+    let all = run("run @/scenarios/figure-8.json --all --json").stdout;
+    assert!(all.lines().count() > 1);
+    assert!(all.lines().all(|line| serde_json::from_str::<Value>(line).unwrap()["run"].is_string()));
+
+    let trace = run("export --seed 1 --format trace-json").stdout;
+    let replayed = pipe(
+        "replay - --json",
+        trace.replace("\"seed\": 1", "\"seed\": 2").replace("\"seed\":1", "\"seed\":2").as_bytes(),
+    );
+    assert_eq!((replayed.code, &json(&replayed)["same"]), (1, &Value::Bool(false)));
+    assert!(json(&replayed)["divergence"]["expected"].is_string());
+}
+
+/// Goal: files saved by Windows tools are read, and broken encodings are reported with their line.
+#[test]
+fn utf_16_is_read() {
+    let scenario =
+        "\u{feff}".to_owned() + &std::fs::read_to_string(format!("{ROOT}/scenarios/first-election.json")).unwrap();
+    let expected = pipe("run -", scenario.as_bytes());
+    assert_eq!(expected.code, 0);
+    for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        let bytes: Vec<_> = scenario.encode_utf16().flat_map(to_bytes).collect();
+        assert_eq!(pipe("run -", &bytes).stdout, expected.stdout);
+    }
+    for (bytes, error) in [
+        (&b"\xff\xfe\n\0\0\xd8"[..], "line 2: invalid UTF-16"),
+        (b"\xff\xfe{", "line 1: invalid UTF-16"),
+        (b"\n\n\xc3(", "line 3: invalid UTF-8"),
+    ] {
+        assert!(pipe("run -", bytes).stderr.contains(error), "{error}");
+    }
+}
+
+#[test]
+fn completions_know_commands_and_names() {
+    let script = run("completions bash").stdout;
+    assert!(["explore", "--without-rule", "persist-vote", "chrome-trace"].iter().all(|word| script.contains(word)));
+}
