@@ -1,8 +1,8 @@
 //! raft-sim for JavaScript: coarse classes, typed boundary structs, one error shape.
 //!
-//! Two modules are built from it, so that a page loads only what it needs at once. Feature `engine`: [`Simulation`], a live
+//! Three modules are built from it, so that a page loads only what it needs at once. Feature `engine`: [`Simulation`], a live
 //! cluster. Feature `workshop`: what takes long or is seldom needed, for a worker, such as exports, judges of histories, sweeps
-//! and the explorer.
+//! and the explorer. Feature `debug`: the engine with a few exports for stepping through `raft-core` in a debugger.
 //!
 //! JavaScript pulls: nothing here calls back into it. What is drawn every frame leaves as one flat array of numbers
 //! ([`Simulation::frame`]); everything else as plain objects. Arguments are taken as they come, since wasm turns whatever it
@@ -22,6 +22,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[cfg(feature = "engine")]
 pub use engine::{Replaying, Simulation};
+#[cfg(feature = "debug")]
+pub use engine::{debug_memory, debug_node, debug_select, debug_step};
 #[cfg(feature = "workshop")]
 pub use workshop::{
     ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, export_recording, replay_trace, scenario_runs,

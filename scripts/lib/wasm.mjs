@@ -54,6 +54,21 @@ export const MODULES = [
   },
 ];
 
+/** The engine for a browser's debugger. Visitors download it only when they step into Rust. */
+const DEBUG = { name: 'debug', stem: 'raft_debug', glue: 'debug-glue' };
+
+/**
+ * Optimised code has no call stack to speak of and loses half its lines. The other two crates are unoptimised because that
+ * compiles fastest. These are overrides of the `quick` profile: a profile of its own would compile every dependency again.
+ */
+const DEBUG_OVERRIDES = [
+  'raft-core.opt-level=0',
+  'raft-core.debug="line-tables-only"',
+  'raft-sim.opt-level=0',
+  'raft-wasm.opt-level=0',
+  'raft-wasm.strip=false',
+].flatMap((setting) => ['--config', `profile.quick.package.${setting}`]);
+
 const outputsOf = ({ stem, glue }) => [`${stem}_bg.wasm`, `${stem}.d.ts`, `${glue}.js`, `${glue}.d.ts`];
 
 /** Paths of this machine that panic messages would otherwise carry, and what stands there instead. */
@@ -72,13 +87,13 @@ function remapping(toolchain) {
  * The arguments and environment with which `cargo <subcommand>` builds for wasm.
  *
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
- * @param {BuildOptions} [options]
+ * @param {BuildOptions & { debug?: boolean }} [options] `debug`: for the debug module.
  */
-export function wasmCargo(toolchain, { quick = false } = {}) {
+export function wasmCargo(toolchain, { quick = false, debug = false } = {}) {
   const user = (process.env.RUSTFLAGS ?? '').split(' ').filter(Boolean);
   // Nothing recurses deeply; the default stack of 1 MiB would be most of what a small cluster needs.
   // Less optimised code has larger stack frames.
-  const stack = quick ? [] : ['-C', 'link-arg=-zstack-size=262144'];
+  const stack = quick || debug ? [] : ['-C', 'link-arg=-zstack-size=262144'];
   const flags = [...user, ...toolchain.rustflags, ...stack, ...(quick ? [] : remapping(toolchain))];
   return {
     args: ['--target', TRIPLE, '--target-dir', toolchain.targetDir, ...toolchain.args],
@@ -111,6 +126,7 @@ export async function buildWasm(toolchain, { quick = false } = {}) {
   // Link-time optimisation keeps one core busy per module. Quick builds use all cores.
   if (quick) for (const build of builds) await build();
   else await together(...builds);
+  await buildDebugModule(toolchain, print, quick);
 }
 
 const buildModule = (toolchain, module, print, quick) =>
@@ -139,6 +155,29 @@ const buildModule = (toolchain, module, print, quick) =>
     for (const file of outputs) publish(join(draft, file), join(generated, file));
     remember(name, print);
     note(`built, ${sizes()}`);
+  });
+
+/**
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {string} print The fingerprint of the inputs.
+ * @param {boolean} quick
+ */
+export const buildDebugModule = (toolchain, print, quick) =>
+  step('debug engine (wasm)', async (note) => {
+    const { name, stem, glue } = DEBUG;
+    const outputs = [`${stem}_bg.wasm`, `${stem}_bg.wasm.map`, `${glue}.js`, `${glue}.d.ts`];
+    const published = outputs.map((file) => join(generated, file));
+    if (isCurrent(name, print, published)) return note('ready');
+
+    const { args, env } = wasmCargo(toolchain, { quick, debug: true });
+    const chosen = ['-p', 'raft-wasm', '--no-default-features', '--features', 'debug'];
+    await run(toolchain.cargo, ['build', '--profile', 'quick', ...DEBUG_OVERRIDES, ...chosen, ...args], { env });
+
+    const draft = join(target, 'glue', name);
+    await xtask('bindgen-debug', join(toolchain.targetDir, TRIPLE, 'quick', 'raft_wasm.wasm'), draft, stem, glue);
+    for (const file of outputs) publish(join(draft, file), join(generated, file));
+    remember(name, print);
+    note('built');
   });
 
 const xtask = (...args) => run('cargo', ['run', '--profile', 'xtask', '-p', 'xtask', '--', ...args]);

@@ -5,6 +5,8 @@ use std::{fs, path::Path};
 use anyhow::{Context as _, Result};
 use wasm_bindgen_cli_support::Bindgen;
 
+use crate::source_map;
+
 /// The object that the generated script defines.
 const GLOBAL: &str = "wasm_bindgen";
 const CREATE: &str = "/** Instantiates the module; the classes returned belong to this instance alone. */\n";
@@ -30,6 +32,23 @@ pub(crate) fn generate(input: &Path, out_dir: &Path, stem: &str, glue: &str) -> 
     write(out_dir, &format!("{stem}.d.ts"), types)?;
     write(out_dir, &format!("{glue}.js"), module_around(script.js()))?;
     write(out_dir, &format!("{glue}.d.ts"), declarations(stem))
+}
+
+/// The same for the debug module, with a source map. Deriving types would take a second pass over a large module, so the one
+/// script that imports this glue declares them.
+pub(crate) fn generate_debug(input: &Path, out_dir: &Path, stem: &str, glue: &str) -> Result<()> {
+    fs::create_dir_all(out_dir).with_context(|| format!("cannot create {}", out_dir.display()))?;
+    let mut script = Bindgen::new();
+    script.input_path(input).out_name(stem).keep_debug(true).no_modules(true)?.no_modules_global(GLOBAL)?;
+    let mut script = script.generate_output()?;
+
+    let map_name = format!("{stem}_bg.wasm.map");
+    let (wasm, map) = source_map::extract(&script.wasm_mut().emit_wasm(), &map_name)?;
+    let types = format!("{CREATE}export function createGlue(module: WebAssembly.Module): unknown;\n");
+    write(out_dir, &format!("{stem}_bg.wasm"), wasm)?;
+    write(out_dir, &map_name, map)?;
+    write(out_dir, &format!("{glue}.js"), module_around(script.js()))?;
+    write(out_dir, &format!("{glue}.d.ts"), types)
 }
 
 /// Wraps the script, unchanged, in an ES module.

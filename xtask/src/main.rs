@@ -5,8 +5,12 @@
 //! - `<stem>_bg.wasm`: the module, not yet optimised;
 //! - `<glue>.js`: `createGlue(module)`, one independent instance at each call;
 //! - `<glue>.d.ts` and `<stem>.d.ts`: their types, derived from Rust.
+//!
+//! `xtask bindgen-debug` takes the same arguments and a module with line tables. It writes the module, its glue, and the source
+//! map `<stem>_bg.wasm.map`.
 
 mod bindgen;
+mod source_map;
 
 use std::{env, path::Path, process::ExitCode};
 
@@ -26,6 +30,9 @@ fn main() -> ExitCode {
 fn run(arguments: &[&str]) -> Result<()> {
     match *arguments {
         ["bindgen", input, out_dir, stem, glue] => bindgen::generate(Path::new(input), Path::new(out_dir), stem, glue),
+        ["bindgen-debug", input, out_dir, stem, glue] => {
+            bindgen::generate_debug(Path::new(input), Path::new(out_dir), stem, glue)
+        }
         _ => bail!("unknown arguments: xtask/src/main.rs lists the commands"),
     }
 }

@@ -1,5 +1,7 @@
 //! The engine: a live cluster under the reader's hand.
 
+#[cfg(feature = "debug")]
+mod debug;
 mod frame;
 mod look;
 mod replaying;
@@ -12,6 +14,8 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use crate::act;
 use crate::boundary::{JsResult, json_of, json_text, thrown, time, to_js};
 
+#[cfg(feature = "debug")]
+pub use debug::{debug_memory, debug_node, debug_select, debug_step};
 pub use replaying::Replaying;
 
 /// A cluster and its timeline.

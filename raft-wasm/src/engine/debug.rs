@@ -1,0 +1,76 @@
+//! Exports of the debug module, in which a browser's debugger steps through `raft-core`.
+//!
+//! JavaScript replays a run in one instance and copies its memory into a second one, so that breakpoints are not hit during
+//! the replay. That is why the run waits in a static, and not in an object of the glue.
+#![allow(unsafe_code, reason = "a paused debugger reads the node that the interrupted step has borrowed")]
+
+use std::ptr;
+use std::sync::atomic::{AtomicPtr, Ordering};
+
+use raft_core::{LogIndex, Node};
+use raft_sim::Timeline;
+use serde_json::{Value, json};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+use super::Simulation;
+
+/// How many entries from the end of the log [`debug_node`] shows.
+const LOG_TAIL: u64 = 20;
+
+/// Null, or a leaked box that lives as long as the instance.
+static TIMELINE: AtomicPtr<Timeline> = AtomicPtr::new(ptr::null_mut());
+
+/// Makes this the run that [`debug_step`] and [`debug_node`] use.
+#[wasm_bindgen(js_name = debugSelect)]
+pub fn debug_select(simulation: Simulation) {
+    TIMELINE.store(Box::into_raw(Box::new(simulation.timeline)), Ordering::Relaxed);
+}
+
+/// The memory of this instance.
+#[wasm_bindgen(js_name = debugMemory)]
+pub fn debug_memory() -> JsValue {
+    wasm_bindgen::memory()
+}
+
+/// Executes the next step of the selected run, and returns the state hash after it.
+#[wasm_bindgen(js_name = debugStep)]
+pub fn debug_step() -> Option<String> {
+    // SAFETY: the pointer is null or valid, there is one thread, and JavaScript calls this once per instance.
+    let timeline = unsafe { TIMELINE.load(Ordering::Relaxed).as_mut() }?;
+    timeline.step();
+    Some(format!("{:016x}", timeline.world().state_hash()))
+}
+
+/// The variables of a server's node as JSON text, also in the middle of a step. `None` if the server is down or unknown.
+#[wasm_bindgen(js_name = debugNode)]
+pub fn debug_node(server: usize) -> Option<String> {
+    // SAFETY: the pointer is null or valid. While `debug_step` is paused this aliases its `&mut`, which only a debugger can
+    // bring about. The module is not optimised, so every store is in memory; the caller restores the memory afterwards and
+    // treats a trap as "not readable here".
+    let timeline = unsafe { TIMELINE.load(Ordering::Relaxed).as_ref() }?;
+    let node = timeline.world().servers().get(server.checked_sub(1)?)?.node()?;
+    Some(variables(node).to_string())
+}
+
+fn variables(node: &Node) -> Value {
+    let log = node.log();
+    let first = LogIndex((log.last_index().0 + 1).saturating_sub(LOG_TAIL)).max(log.first_index());
+    let entries = log.iter_from(first).map(|(index, entry)| json!({ "index": index.0, "term": entry.term.0 }));
+    let votes = node.votes().iter().map(|(voter, granted)| json!({ "server": voter.0, "granted": granted }));
+    let progress = node
+        .progress()
+        .iter()
+        .map(|it| json!({ "server": it.id().0, "nextIndex": it.next_index().0, "matchIndex": it.match_index().0 }));
+    json!({
+        "id": node.id().0,
+        "role": raft_sim::RoleName::from(node.role()),
+        "currentTerm": node.current_term().0,
+        "votedFor": node.voted_for().map(|id| id.0),
+        "leader": node.leader().map(|id| id.0),
+        "commitIndex": node.commit_index().0,
+        "lastApplied": node.last_applied().0,
+        "log": entries.collect::<Vec<_>>(),
+        "votes": votes.collect::<Vec<_>>(),
+        "progress": progress.collect::<Vec<_>>(),
+    })
+}
