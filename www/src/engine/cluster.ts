@@ -16,6 +16,7 @@ import type {
 } from '../generated/glue.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
+import { RaftError } from './error.js';
 import type { ExportFormat } from './export.js';
 import type { Frame } from './frame.js';
 import type { EventView, Marker, MessageView, ServerView, ViolationView } from './happenings.js';
@@ -179,6 +180,12 @@ export class Cluster extends Acting {
   }
 
   // ---------------------------------------------------------------- looking
+
+  /** Calls `listener` after every call that steps, seeks, acts or changes the branch. Returns a function that removes it. */
+  onChange(listener: () => void): () => void {
+    if (typeof listener !== 'function') throw new RaftError('invalidArgument', 'listener must be a function');
+    return this.#instance.onChange(listener);
+  }
 
   /** What is drawn every frame. The same object is filled again by the first call after a change. */
   frame(): Frame {

@@ -32,6 +32,9 @@ export class Instance {
   readonly #frame: Frame;
   /** Whether the frame was read before the last change. */
   #stale = true;
+  /** Whether a call is inside wasm. Another call can then only come from the console of a paused debugger. */
+  #isBusy = false;
+  readonly #listeners = new Set<() => void>();
   readonly #calls: CallRecorder;
   readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
@@ -88,28 +91,34 @@ export class Instance {
   }
 
   change<T>(method: string, args: unknown[], call: (simulation: Simulation) => T): T {
-    this.#calls.add([method, ...args]);
-    try {
-      return this.look(call);
-    } finally {
-      this.#stale = true;
-    }
+    const result = this.#change([method, ...args], call);
+    this.#notify();
+    return result;
+  }
+
+  /** Calls `listener` after every change, until the returned function is called. */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
   }
 
   /** Runs every step due up to a moment, at most `max`. */
   advanceTo(timeMs: number, max: number): number {
-    const steps = this.change('advanceTo', [timeMs, max], (simulation) => simulation.advanceTo(timeMs, max));
+    const steps = this.#change(['advanceTo', timeMs, max], (simulation) => simulation.advanceTo(timeMs, max));
     this.#calls.advanced(steps, max);
+    this.#notify();
     return steps;
   }
 
   look<T>(call: (simulation: Simulation) => T): T {
-    if (this.#dead) throw this.#dead;
-    if (!this.#simulation) throw new RaftError('disposed', 'this cluster has been disposed of');
+    const simulation = this.#usable();
+    this.#isBusy = true;
     try {
-      return call(this.#simulation);
+      return call(simulation);
     } catch (error) {
       throw this.#translate(error);
+    } finally {
+      this.#isBusy = false;
     }
   }
 
@@ -118,6 +127,29 @@ export class Instance {
     // This tells the glue not to do that later, either.
     (this.#simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();
     this.#simulation = undefined;
+    this.#listeners.clear();
+  }
+
+  #usable(): Simulation {
+    if (this.#dead) throw this.#dead;
+    if (!this.#simulation) throw new RaftError('disposed', 'this cluster has been disposed of');
+    // Even a call that only reads would overwrite the top of the paused call's stack.
+    if (this.#isBusy) throw new RaftError('engineBusy', 'the engine is paused inside another call: resume it first');
+    return this.#simulation;
+  }
+
+  #change<T>(recorded: RecordedCall, call: (simulation: Simulation) => T): T {
+    this.#usable();
+    this.#calls.add(recorded);
+    try {
+      return this.look(call);
+    } finally {
+      this.#stale = true;
+    }
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
   }
 
   #translate(error: unknown): RaftError {

@@ -55,7 +55,7 @@ export function loadFailure(cause: unknown, url: URL | null): RaftError {
 }
 
 /** Only Node has `file:` URLs for modules; bundlers must not try to resolve its file system. */
-async function readFile(url: URL): Promise<BufferSource> {
+export async function readFile(url: URL): Promise<BufferSource> {
   const specifier = 'node:fs/promises';
   const fs = (await import(/* @vite-ignore */ specifier)) as typeof import('node:fs/promises');
   return fs.readFile(url) as Promise<BufferSource>;

@@ -52,12 +52,22 @@ export const CODES: Record<string, string> = {
   unsupportedLink: '链接来自另一个版本',
   loadFailed: '无法加载',
   disposed: '它已被释放',
+  engineBusy: '引擎正暂停在一次调用中，请先在调试器里继续执行',
+  notReady: '集群尚未就绪',
   internal: '内部错误',
   panic: '引擎停止了，这是 raft-playground 的缺陷',
 };
 
 /** Codes whose messages say nothing more. */
-const WHOLE = new Set(['tooManyBranches', 'needsJudges', 'badLink', 'unsupportedLink', 'disposed']);
+const WHOLE = new Set([
+  'tooManyBranches',
+  'needsJudges',
+  'badLink',
+  'unsupportedLink',
+  'disposed',
+  'engineBusy',
+  'notReady',
+]);
 
 interface ArgumentDetails {
   path: string;
