@@ -1,4 +1,5 @@
 import { defineConfig, type Plugin } from 'vite';
+import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
@@ -14,8 +15,8 @@ const plainImports: Plugin = {
 };
 
 /** Files that embedders name in their own pages keep their names; all others carry a hash. */
-const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop']);
-const STABLE_ASSETS = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm']);
+const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools']);
+const STABLE_ASSETS = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft_debug_bg.wasm']);
 
 /** The words that every page begins with; what they import goes with them. */
 const WORDS = /\/(i18n\/(index|en)|views\/invariants|views\/breakpoints\/when)\.ts$/;
@@ -29,7 +30,7 @@ export default defineConfig({
   base: './',
   appType: 'mpa',
   cacheDir: '../node_modules/.vite',
-  plugins: [policyInPages, leanSchema, scenarioTitles, plainImports],
+  plugins: [policyInPages, leanSchema, scenarioTitles, plainImports, debugModule],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
   build: {
@@ -55,11 +56,18 @@ export default defineConfig({
         'raft-contrast': library('raft-contrast'),
         engine: library('engine'),
         workshop: library('workshop'),
+        devtools: library('devtools'),
       },
       // The library entries keep their exports although pages share their code. Allowing a few more lets
       // the pages use the very files that embedders use, instead of a common part under a third name.
       preserveEntrySignatures: 'allow-extension',
       output: {
+        // For the console API: its `debugger` statements, the variables in scope there, and the class names of its values.
+        minify: {
+          compress: { dropDebugger: false, keepNames: { class: true, function: false } },
+          mangle: { keepNames: { class: true, function: false }, reserved: ['event', 'causes', 'before', 'after'] },
+        },
+        sourcemapIgnoreList: /node_modules|\/generated\//,
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
         chunkFileNames: 'assets/[name]-[hash].js',
         assetFileNames: ({ names }) =>

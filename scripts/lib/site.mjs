@@ -14,6 +14,7 @@ const INPUTS = [
   'schemas',
   'vite.config.ts',
   'scripts/lib/policy.mjs',
+  'scripts/lib/debug-module.mjs',
   'scripts/lib/fonts.mjs',
   'scripts/lib/lean-schema.mjs',
   'scripts/lib/scenario-titles.mjs',

@@ -211,6 +211,8 @@ export class Player {
       if (this.#run.nextTimeMs < 0 || batch <= 0) return true;
       const steps = this.#run.advanceTo(full ? this.#run.timeMs + FULL_STRIDE_MS : target, batch);
       if (steps > 0 && shouldStop?.(how)) return true;
+      // A listener may have paused it meanwhile.
+      if (!this.#wanted) return false;
       if ((!full && steps < batch) || scheduler.now() - now > BUDGET_MS) return false;
     }
   }

@@ -20,6 +20,10 @@ export const panelWords = {
   noEvents: 'Nothing has happened yet.',
   showDetails: 'show every detail',
   whyTitle: 'Why did this happen?',
+  debugThis: 'Debug this',
+  debugLoading: 'Loading the debug engine…',
+  debugDone: (step: number) =>
+    `Step ${step} was repeated in the debug engine. Open the browser's developer tools first to pause in it.`,
   whyHint: 'First cause first. Select a line to go to that moment.',
 
   // ------------------------------------------------------------ space-time diagram

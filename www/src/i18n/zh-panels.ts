@@ -21,6 +21,9 @@ export const panelWords: PanelWords = {
   noEvents: '还没有发生任何事。',
   showDetails: '显示所有细节',
   whyTitle: '为什么会这样？',
+  debugThis: '调试此事件',
+  debugLoading: '正在加载调试版引擎…',
+  debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。先打开浏览器的开发者工具，即可在这一步暂停。`,
   whyHint: '最初的原因在最前。选择一行即可跳到那一刻。',
 
   // ------------------------------------------------------------ space-time diagram

@@ -31,6 +31,8 @@ export interface ListedBreakpoint {
   hits: number;
   /** The run stands at it. */
   here: boolean;
+  /** Set from the console. It carries code, so it is not stored with the session. */
+  scripted?: true;
 }
 
 /** Where and at what a run has stopped. */

@@ -10,15 +10,23 @@ import {
   type ListedBreakpoint,
 } from '../model/breakpoints.js';
 import { INVARIANTS } from '../model/invariants.js';
-import { envelopeOf } from '../model/event-facts.js';
 
 /** Most breakpoints of a playground. */
 export const MAX_BREAKPOINTS = 50;
 /** More than any step brings. */
 const MAX_EVENTS = 100_000;
 
+/** The code of a breakpoint that was set from the console. */
+export interface BreakpointHooks {
+  /** A further test that the event must pass. */
+  test?: ((event: EventView, cluster: Cluster) => boolean) | undefined;
+  /** Called right after the step at which the breakpoint stops the run. */
+  onHit(event: EventView | null, cluster: Cluster): void;
+}
+
 interface Breakpoint {
   id: number;
+  hooks: BreakpointHooks | undefined;
   when: BreakWhen;
   enabled: boolean;
   hits: number;
@@ -46,11 +54,11 @@ export class Breakpoints {
   #untold: Hit | null = null;
 
   /** Adds one that is enabled and returns its number. `hits` are those that it has had before. */
-  add(when: BreakWhen, hits = 0): number {
-    const checked = check(when);
+  add(when: BreakWhen, hits = 0, hooks?: BreakpointHooks): number {
+    const checked = check(when, hooks);
     this.#needRoom();
     const id = ++this.#lastId;
-    this.#all.push({ id, when: checked, enabled: true, hits: is.count()(hits, 'hits'), was: false });
+    this.#all.push({ id, hooks, when: checked, enabled: true, hits: is.count()(hits, 'hits'), was: false });
     return id;
   }
 
@@ -122,7 +130,14 @@ export class Breakpoints {
     const { branch, step } = cluster.frame().header;
     const latest = cluster === this.#cluster ? this.#latest : null;
     const here = latest?.branch === branch && latest.step === step ? latest.ids : [];
-    return this.#all.map(({ id, when, enabled, hits }) => ({ id, when, enabled, hits, here: here.includes(id) }));
+    return this.#all.map(({ id, when, enabled, hits, hooks }) => ({
+      id,
+      when,
+      enabled,
+      hits,
+      here: here.includes(id),
+      ...(hooks && { scripted: true }),
+    }));
   }
 
   /** What was hit last, on this cluster. */
@@ -153,38 +168,39 @@ export class Breakpoints {
     return true;
   }
 
-  /** Like `Cluster.advanceTo`, but stops right after the step at which a breakpoint is hit. */
-  advance(cluster: Cluster, timeMs: number, maxSteps: number): number {
+  /** Like `Cluster.advanceTo`, but stops right after the step at which a breakpoint is hit, or after which `isDone` is true. */
+  advance(cluster: Cluster, timeMs: number, maxSteps: number, isDone?: () => boolean): number {
     const armed = this.#arm(cluster);
-    if (armed.length === 0) return cluster.advanceTo(timeMs, { maxSteps });
+    if (armed.length === 0 && !isDone) return cluster.advanceTo(timeMs, { maxSteps });
     let since = cluster.frame().header.events;
     for (let steps = 0; steps < maxSteps; steps++) {
       // One at a time: what has been run too far could not be taken back, and acting there would be acting in the past.
       if (cluster.advanceTo(timeMs, { maxSteps: 1 }) === 0) return steps;
-      const events = cluster.events({ since, limit: MAX_EVENTS });
+      const events = armed.length > 0 ? cluster.events({ since, limit: MAX_EVENTS }) : [];
       since += events.length;
-      if (this.#look(cluster, armed, events)) return steps + 1;
+      if (this.#look(cluster, armed, events) || isDone?.()) return steps + 1;
     }
     return maxSteps;
   }
 
   /** Counts what is hit by the events of one step. Whether it is to stop. */
   #look(cluster: Cluster, armed: readonly Breakpoint[], events: readonly EventView[]): boolean {
-    const ids: number[] = [];
-    let first: EventView | null = null;
+    const stops: { breakpoint: Breakpoint; event: EventView | null }[] = [];
     for (const breakpoint of armed) {
       const event = hitBy(cluster, breakpoint, events);
       if (event === undefined) continue;
       breakpoint.hits++;
       if (breakpoint.hits <= (breakpoint.when.skip ?? 0)) continue;
-      ids.push(breakpoint.id);
-      first ??= event;
+      stops.push({ breakpoint, event });
     }
-    if (ids.length === 0) return false;
+    if (stops.length === 0) return false;
+    const ids = stops.map(({ breakpoint }) => breakpoint.id);
+    const first = stops.find(({ event }) => event)?.event ?? null;
     const { branch, step, timeMs } = cluster.frame().header;
     this.#latest = { ids, event: first, branch, step, timeMs };
     this.#untold = this.#latest;
     this.#only = null;
+    for (const { breakpoint, event } of stops) breakpoint.hooks?.onHit(event, cluster);
     return true;
   }
 
@@ -192,7 +208,7 @@ export class Breakpoints {
   #arm(cluster: Cluster): Breakpoint[] {
     this.meet(cluster);
     const armed = this.#armed();
-    for (const breakpoint of armed) breakpoint.was = isStateOnly(breakpoint.when) && holds(cluster, breakpoint.when);
+    for (const breakpoint of armed) breakpoint.was = isStateOnly(breakpoint) && holds(cluster, breakpoint.when);
     return armed;
   }
 
@@ -215,17 +231,19 @@ export class Breakpoints {
 /** The event that hits a breakpoint; `null` if its state alone does; `undefined` if it is not hit. */
 function hitBy(cluster: Cluster, breakpoint: Breakpoint, events: readonly EventView[]): EventView | null | undefined {
   const { when } = breakpoint;
-  if (isStateOnly(when)) {
+  if (isStateOnly(breakpoint)) {
     const was = breakpoint.was;
     breakpoint.was = holds(cluster, when);
     return breakpoint.was && !was ? (events[0] ?? null) : undefined;
   }
-  const event = events.find((event) => isMeant(cluster, when, event));
+  const event = events.find(
+    (event) => isMeant(cluster, when, event) && (breakpoint.hooks?.test?.(event, cluster) ?? true),
+  );
   return event && holds(cluster, when) ? event : undefined;
 }
 
-function isStateOnly({ while: condition, skip: _, ...ofEvent }: BreakWhen): boolean {
-  return Object.keys(ofEvent).length === 0;
+function isStateOnly({ when: { while: _, skip: __, ...ofEvent }, hooks }: Breakpoint): boolean {
+  return Object.keys(ofEvent).length === 0 && !hooks?.test;
 }
 
 /** Whether the state is as the breakpoint wants it. */
@@ -245,11 +263,15 @@ function isMeant(cluster: Cluster, when: BreakWhen, event: EventView): boolean {
   return (
     (kind === undefined || event.kind === kind) &&
     (server === undefined || event.server === server) &&
-    (message === undefined || envelopeOf(event)?.kind === message) &&
+    (message === undefined || messageKindOf(event) === message) &&
     (index === undefined || isWithin(event.index, index)) &&
     (term === undefined || isWithin(event.term ?? termAt(cluster, event.server), term)) &&
     (invariant === undefined || invariantOf(cluster, event) === invariant)
   );
+}
+
+function messageKindOf({ kind, data }: EventView): MessageKind | null {
+  return kind === 'sent' || kind === 'delivered' || kind === 'duplicated' || kind === 'lost' ? data.kind : null;
 }
 
 /** Of an event that names no term, the one in which its server is. */
@@ -281,10 +303,10 @@ const shape = is.object({
   skip: is.integer(0, 1_000_000),
 });
 
-function check(value: BreakWhen): BreakWhen {
+function check(value: BreakWhen, hooks?: BreakpointHooks): BreakWhen {
   const when = shape(value, 'when') as BreakWhen;
   const { skip: _, ...rest } = when;
-  if (Object.keys(rest).length === 0)
+  if (Object.keys(rest).length === 0 && !hooks?.test)
     throw new RaftError('invalidArgument', 'a breakpoint must name something to stop at');
   return when;
 }

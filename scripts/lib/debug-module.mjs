@@ -1,0 +1,28 @@
+// Puts the debug engine into the built site.
+
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { generated } from './paths.mjs';
+
+const WASM = 'raft_debug_bg.wasm';
+
+/** @type {import('vite').Plugin} */
+export const debugModule = {
+  name: 'debug-module',
+  apply: 'build',
+  config: () => ({
+    experimental: {
+      // A bundler copies every file that it finds in `new URL(literal, import.meta.url)`. These megabytes are not to end up
+      // in every application that uses the package, so their address is written in a form that bundlers leave alone.
+      renderBuiltUrl(file, { hostId }) {
+        if (file !== WASM) return undefined;
+        const path = JSON.stringify(posix.relative(posix.dirname(hostId), file));
+        return { runtime: `new URL(${path}, new URL(import.meta.url)).href` };
+      },
+    },
+  }),
+  generateBundle() {
+    // The module names its map by a relative address.
+    this.emitFile({ type: 'asset', fileName: `${WASM}.map`, source: readFileSync(join(generated, `${WASM}.map`)) });
+  },
+};

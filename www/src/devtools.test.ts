@@ -1,0 +1,142 @@
+// The console API on a headless cluster.
+
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { attach, type ClusterState, type RaftEvent } from './devtools.js';
+import { Instance } from './engine/instance.js';
+import { Cluster } from './engine.js';
+
+const info = vi.fn();
+beforeEach(() => void vi.spyOn(console, 'info').mockImplementation(info.mockReset()));
+afterEach(() => void vi.restoreAllMocks());
+
+async function start() {
+  const cluster = await Cluster.create({ servers: 3, seed: 4 });
+  return { cluster, raft: attach(cluster) };
+}
+
+async function elected() {
+  const { cluster, raft } = await start();
+  cluster.runUntil({ type: 'leader' });
+  const event = raft.last('becomeLeader') as RaftEvent;
+  return { cluster, raft, event, leader: event.server as number };
+}
+
+test('servers, messages and logs are rows with a few columns', async () => {
+  const { cluster, raft, leader } = await elected();
+  cluster.runUntil({ type: 'message', kind: 'AppendEntries' });
+  expect(raft.messages()).toContainEqual(expect.objectContaining({ kind: 'AppendEntries', from: leader }));
+  cluster.runUntil({ type: 'committed', server: leader, index: 1 });
+  cluster.propose(leader, 'x=1');
+  expect({ ...raft.servers()[leader - 1] }).toEqual({
+    id: leader,
+    role: 'leader',
+    currentTerm: 1,
+    votedFor: leader,
+    lastIndex: 2,
+    commitIndex: 1,
+    lastApplied: 1,
+  });
+  expect(raft.log(leader)).toMatchObject([
+    { index: 1, kind: 'noop', committed: true },
+    { index: 2, text: 'x=1', committed: false },
+  ]);
+});
+
+test('step returns the events of its steps, and why prints their causes', async () => {
+  const { cluster, raft, event } = await elected();
+  const since = cluster.frame().header.events;
+  expect(raft.step(3).map(({ id }) => id)).toEqual(cluster.events({ since }).map(({ id }) => id));
+  expect(cluster.frame().header.step).toBe(event.step + 3);
+  const chain = raft.why(event);
+  expect(chain.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['electionTimeout', 'becomeLeader']));
+  expect(info.mock.lastCall?.[1].split('\n')).toHaveLength(chain.length);
+});
+
+test('diff names what changed and leaves the run where it was', async () => {
+  const { cluster, raft, event, leader } = await elected();
+  cluster.advance(33.5);
+  const saved = cluster.save();
+  expect(raft.diff(event.step - 1, event.step)).toEqual(
+    expect.arrayContaining([
+      { what: `S${leader}.role`, before: 'candidate', after: 'leader' },
+      { what: `S${leader}.lastIndex`, before: 0, after: 1 },
+    ]),
+  );
+  expect(raft.diff(2, 2)).toEqual([]);
+  expect(cluster.save()).toBe(saved);
+});
+
+test('breakOn stops at the step of its event, with the state before and after', async () => {
+  const { event, leader } = await elected();
+  const { cluster, raft } = await start();
+  raft.breakOn({ when: ({ kind }) => kind === 'becomeLeader' });
+  raft.run(5_000);
+  expect(cluster.frame().header).toMatchObject({ step: event.step, headStep: event.step });
+  const scope: { before: ClusterState; after: ClusterState } = info.mock.lastCall?.[1];
+  expect([scope.before, scope.after].map(({ servers }) => servers[leader - 1]?.role)).toEqual(['candidate', 'leader']);
+
+  raft.breakOff();
+  raft.breakOn({ when: { type: 'committed', index: 1 } });
+  expect(raft.step(1_000).map(({ kind }) => kind)).toContain('commitAdvanced');
+  expect(raft.breakpoints()).toMatchObject([{ hits: 1, here: true }]);
+});
+
+test('a predicate that throws is reported and stops the run', async () => {
+  const { cluster, raft } = await start();
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {});
+  raft.breakOn({ when: () => JSON.parse('') });
+  raft.run(5_000);
+  expect([cluster.frame().header.step, error.mock.calls.length]).toEqual([1, 1]);
+});
+
+test('stepInto repeats a step of a run that needs the consistency checkers', async () => {
+  const scenario = JSON.parse(readFileSync(new URL('../../scenarios/split-brain.json', import.meta.url), 'utf8'));
+  scenario.script.push({ expect: { type: 'history', level: 'linearizable' } });
+  const cluster = await Cluster.fromScenario(scenario);
+  const raft = attach(cluster);
+  cluster.runScript();
+  const event = raft.last('becomeLeader') as RaftEvent;
+  const saved = cluster.save();
+  const { stateHash } = await raft.stepInto(event);
+  expect(cluster.save()).toBe(saved);
+  cluster.seek(event.step);
+  expect(stateHash).toBe(cluster.stateHash());
+  expect(raft.node()).toBeUndefined();
+});
+
+test('a wrong argument is refused and changes nothing', async () => {
+  const { cluster, raft } = await elected();
+  const saved = cluster.save();
+  const calls = [
+    () => attach({} as never),
+    () => raft.log(9),
+    () => raft.last('elected' as never),
+    () => raft.step(-1),
+    () => raft.run(Number.NaN),
+    () => raft.why(99_999),
+    () => raft.why(undefined as never),
+    () => raft.diff(0, 99_999),
+    () => raft.breakOn({}),
+    () => raft.breakOn(null as never),
+    () => raft.breakOn({ kind: 'becomeLeader', when: 'x' as never }),
+    () => raft.breakOff(7),
+    () => raft.stepInto(99_999),
+    () => raft.tracks('on' as never),
+  ];
+  for (const call of calls) await expect(async () => call(), String(call)).rejects.toMatchObject({ name: 'RaftError' });
+  expect([cluster.save(), raft.breakpoints()]).toEqual([saved, []]);
+});
+
+test('a call from inside another call is refused, and the instance goes on', async () => {
+  const instance = await Instance.make({}, ['create'], ({ Simulation }) => Simulation.create({ servers: 3, seed: 4 }));
+  const step = () => instance.change('step', [], (simulation) => simulation.step());
+  instance.look(() => expect(step).toThrow(expect.objectContaining({ code: 'engineBusy' })));
+  expect(step()).toBe(true);
+});
+
+test('help has an example of every member', async () => {
+  const { raft } = await start();
+  raft.help();
+  for (const name of Object.keys(raft)) expect(info.mock.lastCall?.[0]).toContain(`raft.${name}(`);
+});

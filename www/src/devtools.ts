@@ -1,0 +1,39 @@
+// The console API, for a `<raft-playground>` or a headless cluster.
+
+import { createConsole, type RaftConsole } from './devtools/console.js';
+import { setDebugWasm } from './devtools/debug-module.js';
+import { installFormatter } from './devtools/formatter.js';
+import { type DebugTarget, headless } from './devtools/target.js';
+import * as is from './engine/arguments.js';
+import { Cluster, RaftError } from './engine.js';
+
+export type { BreakOn } from './devtools/break-on.js';
+export type { RaftConsole } from './devtools/console.js';
+export type { NodeVariables, SteppedInto } from './devtools/step-into.js';
+export type { Change, ClusterState, InFlightMessage, LogEntry, RaftEvent, ServerState } from './devtools/values.js';
+
+export interface AttachOptions {
+  /**
+   * The address of `raft_debug_bg.wasm` for the whole page, if it is not beside `devtools.js`, as in a bundled application.
+   * `raft_debug_bg.wasm.map` must be in the same folder.
+   */
+  debugWasm?: string | URL;
+}
+
+const attached = new WeakMap<object, RaftConsole>();
+
+const optionsShape = is.object({
+  debugWasm: (value, path) => is.text(value instanceof URL ? value.href : value, path),
+});
+
+/** Returns the console API of an element or a cluster, the same object each time: `globalThis.raft = attach(cluster)`. */
+export function attach(subject: Cluster | { debugTarget: DebugTarget }, options: AttachOptions = {}): RaftConsole {
+  const target = subject instanceof Cluster ? headless(subject) : subject?.debugTarget;
+  if (!target) throw new RaftError('invalidArgument', 'attach takes a <raft-playground> element or a Cluster');
+  const { debugWasm } = optionsShape(options, 'options');
+  if (debugWasm !== undefined) setDebugWasm(debugWasm);
+  installFormatter();
+  const api = attached.get(subject) ?? createConsole(target);
+  attached.set(subject, api);
+  return api;
+}
