@@ -1,4 +1,4 @@
-//! What happens to a server, in one word.
+//! An input to a server, encoded in one word.
 
 use raft_core::{LogIndex, NodeId};
 
@@ -30,7 +30,7 @@ impl Code {
         Self(4 << 28 | number as u32)
     }
 
-    /// The number in it: of a message, a command, an index, a change or a server.
+    /// The operand: the number of a message, a command, a log index, a membership change or a server.
     pub(super) const fn number(self) -> u32 {
         self.0 & 0x0FFF_FFFF
     }

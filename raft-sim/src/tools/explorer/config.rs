@@ -1,4 +1,4 @@
-//! What is explored, as data.
+//! The configuration of a search.
 
 use litemap::LiteMap;
 
@@ -16,26 +16,26 @@ use crate::model::action::{Action, Membership, ReadName};
 use crate::model::config::{ClusterConfig, NetworkConfig, OptionsConfig, SwitchedRules};
 use crate::model::rules::{RuleName, RuleSet};
 
-/// Rules about time. Nobody's time runs in an exploration: an election may come at any moment, which is more than any timer
-/// would do, and so these rules are off unless they are switched on.
-const ABOUT_TIME: [Rule; 4] = [Rule::RandomisedTimeout, Rule::PreVote, Rule::VoteStickiness, Rule::CheckQuorum];
+/// Rules that depend on time, which are off by default. No time passes in a search: an election may start at any
+/// moment, which covers everything that a timer could do.
+const TIME_RULES: [Rule; 4] = [Rule::RandomisedTimeout, Rule::PreVote, Rule::VoteStickiness, Rule::CheckQuorum];
 
-/// I36 is about runs. I28 cannot be broken alone: servers tell clients only of what they have applied, and so a later leader
-/// without it breaks I4, and another entry in its place I15.
-const NOT_JUDGED: [Invariant; 2] = [Invariant::AckedDurability, Invariant::RestartEquivalence];
+/// I36 is a property of whole runs. I28 cannot be violated alone: servers acknowledge only applied entries, so a later
+/// leader that lacks such an entry violates I4, and a different entry at its index violates I15.
+const NOT_CHECKED: [Invariant; 2] = [Invariant::AckedDurability, Invariant::RestartEquivalence];
 
-/// What is explored: a cluster, what may happen to it and how often, and what counts as a find.
+/// What to explore: a cluster, what may happen to it and how often, and which invariants to check.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct ExplorerConfig {
     /// Number of servers that vote from the start, numbered from 1. With the spares at most 5.
     pub servers: usize,
-    /// Number of servers besides, that belong to no cluster until they are added to one.
+    /// Number of additional servers that are outside the cluster until they are added.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub spares: usize,
-    /// Rules that are switched. Off by default are those about time: `randomised-timeout`, `pre-vote`, `vote-stickiness`
-    /// and `check-quorum`.
+    /// Rules to switch on or off. The rules that depend on time are off by default: `randomised-timeout`, `pre-vote`,
+    /// `vote-stickiness` and `check-quorum`.
     #[cfg_attr(feature = "ts", tsify(optional, type = "Partial<Record<RuleName, boolean>>"))]
     pub rules: LiteMap<RuleName, bool>,
     /// How often things may happen, and how large a state may become.
@@ -44,37 +44,37 @@ pub struct ExplorerConfig {
     /// The changes of membership that may be asked of a leader. By default each spare may be added, and each other server removed.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub changes: Vec<Membership>,
-    /// Disks take their time: the end of a sync is a thing that happens, and a crash before it loses what was written.
+    /// Makes the completion of a sync a separate step. A crash before that step loses the unsynced writes.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub slow_disks: bool,
-    /// How reads are answered: `readIndex`, which is the default, or `lease`. No time passes here, so no lease runs out, and a
-    /// server that has heard a leader protects it for ever, if the rule `vote-stickiness` is switched on.
+    /// How reads are served: `readIndex` (the default) or `lease`. No time passes in a search, so leases never expire.
+    /// With `vote-stickiness` on, a server that has heard from a leader ignores vote requests indefinitely.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub reads: ReadName,
-    /// States that differ only in the names of servers count as one. On by default.
+    /// States that differ only by a permutation of server ids count as one. On by default.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub symmetry: bool,
-    /// Replies of terms that their receiver knows to be over are lost at once: they would be ignored whenever they came.
-    /// On by default; has no effect with slow disks or without `persist-term`, where a term may come back.
+    /// Drops replies from a term older than the receiver's, which would ignore them anyway. On by default. Has no
+    /// effect with slow disks or without `persist-term`, because a server's term can then decrease.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub drop_stale: bool,
-    /// The invariants that are looked at, by number (`I4`). By default all that [can be](crate::Explorer#what-is-judged).
+    /// The invariants to check, by id (`I4`). Defaults to all that [can be checked](crate::Explorer#what-is-checked).
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub invariants: Vec<String>,
-    /// What happens first, and is not counted.
+    /// Actions to run before the search. They count neither as steps nor against the bounds.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub start: Vec<Opening>,
 }
 
-/// One line of what happens before the exploration begins.
+/// One item of the setup that runs before the search.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(untagged)]
 pub enum Opening {
-    /// Something is done: a timeout, heartbeat, delivery, drop, duplicate, proposal, read, crash, restart, snapshot, change of
-    /// membership or transfer.
+    /// An action: a timeout, heartbeat, delivery, drop, duplicate, proposal, read, crash, restart, snapshot, membership
+    /// change or leadership transfer.
     Do(Action),
-    /// Messages are delivered, oldest first, and disks finish, until nothing is on its way: `{"settle": true}`. Messages to
+    /// `{"settle": true}`: delivers messages, oldest first, and completes syncs until nothing is pending. Messages to
     /// crashed servers are lost.
     Settle {
         /// Always true.
@@ -93,11 +93,11 @@ pub struct Bounds {
     pub heartbeats: u32,
     /// Commands. Default 1.
     pub proposals: u32,
-    /// Linearizable reads, at servers that believe to lead. Default 0.
+    /// Linearizable reads, at servers that consider themselves leader. Default 0.
     pub reads: u32,
     /// Crashes; a crashed server may restart at any time. Default 0.
     pub crashes: u32,
-    /// Lost messages. Default 0: a message may just as well travel for ever.
+    /// Lost messages. Default 0, since a message that is never delivered has the same effect.
     pub drops: u32,
     /// Duplicated messages. Default 0.
     pub duplicates: u32,
@@ -105,19 +105,19 @@ pub struct Bounds {
     pub snapshots: u32,
     /// Changes of membership. Default 0.
     pub changes: u32,
-    /// Hand-overs of leadership. Default 0.
+    /// Leadership transfers. Default 0.
     pub transfers: u32,
     /// Highest term. Default 255.
     pub terms: u32,
-    /// Longest log, the part under a snapshot included. Default 255.
+    /// Maximum log length, including compacted entries. Default 255.
     pub entries: u32,
     /// Most messages in flight. Default 255.
     pub messages: u32,
-    /// Most steps from the start. Default: as many as there are.
+    /// Maximum number of steps from the start. Default: unlimited.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub depth: Option<u32>,
-    /// Most states that are found, up to a block. Default and at most 50,000,000.
+    /// Maximum number of states, checked after each block of states. Default and upper limit 50,000,000.
     pub states: u32,
 }
 
@@ -144,7 +144,7 @@ impl Default for Bounds {
 }
 
 impl Bounds {
-    /// The bounds of what is counted, by name, in the order of [`super::moves::Count`].
+    /// The name and bound of each counter, in the order of [`super::moves::Count`].
     pub(super) const fn counts(&self) -> [(&'static str, u32); 10] {
         [
             ("timeouts", self.timeouts),
@@ -220,7 +220,7 @@ impl ExplorerConfig {
         for (number, name) in self.invariants.iter().enumerate() {
             let message = match Invariant::ALL.iter().find(|invariant| invariant.id() == name) {
                 None => format!("there is no invariant {name}"),
-                Some(known) if NOT_JUDGED.contains(known) => format!("{name} is not judged in an exploration"),
+                Some(known) if NOT_CHECKED.contains(known) => format!("{name} is not judged in an exploration"),
                 Some(_) => continue,
             };
             return refuse(ErrorCode::InvalidScenario, &format!("invariants[{number}]"), message);
@@ -250,15 +250,15 @@ impl ExplorerConfig {
         });
         let done = done.map(|(path, named)| (path, named.into_iter().map(|(_, id)| id).collect::<Vec<_>>()));
         for (path, servers) in named.chain(done) {
-            if let Some(stranger) = servers.iter().find(|id| !is_known(id)) {
-                let message = format!("there is no server {stranger}; they are 1 to {total}");
+            if let Some(unknown) = servers.iter().find(|id| !is_known(id)) {
+                let message = format!("there is no server {unknown}; they are 1 to {total}");
                 return refuse(ErrorCode::UnknownServer, &path, message);
             }
         }
         Ok(())
     }
 
-    /// The same with what is meant where nothing is said.
+    /// Fills in the default membership changes.
     pub(super) fn complete(mut self) -> Self {
         if self.bounds.changes > 0 && self.changes.is_empty() {
             let (voters, total) = (self.servers as u64, (self.servers + self.spares) as u64);
@@ -270,20 +270,20 @@ impl ExplorerConfig {
 
     /// The rules that are on.
     pub(super) fn rule_set(&self) -> RuleSet {
-        let quiet = ABOUT_TIME.iter().fold(RuleSet::default(), |rules, &rule| rules.set(rule.into(), false));
-        self.rules.iter().fold(quiet, |rules, (&name, &on)| rules.set(name, on))
+        let defaults = TIME_RULES.iter().fold(RuleSet::default(), |rules, &rule| rules.set(rule.into(), false));
+        self.rules.iter().fold(defaults, |rules, (&name, &on)| rules.set(name, on))
     }
 
-    /// The invariants that are looked at.
-    pub(super) fn watched(&self) -> Vec<Invariant> {
-        let is_watched = |invariant: &Invariant| {
+    /// The invariants to check.
+    pub(super) fn checked(&self) -> Vec<Invariant> {
+        let is_checked = |invariant: &Invariant| {
             self.invariants.is_empty() || self.invariants.iter().any(|name| invariant.id() == name)
         };
-        let all = Invariant::ALL.iter().copied().filter(|invariant| !NOT_JUDGED.contains(invariant));
-        all.filter(is_watched).collect()
+        let all = Invariant::ALL.iter().copied().filter(|invariant| !NOT_CHECKED.contains(invariant));
+        all.filter(is_checked).collect()
     }
 
-    /// The same cluster for a world: messages by hand, and timers out of the way.
+    /// The equivalent cluster for a world, with manual message delivery and timers that never fire.
     pub(super) fn cluster(&self) -> ClusterConfig {
         const NEVER_MS: u32 = 10_000_000;
         let rules = self.rule_set();
@@ -304,7 +304,7 @@ impl ExplorerConfig {
     }
 }
 
-/// A rule as documents write it.
+/// The JSON name of a rule.
 fn document_name(rule: RuleName) -> String {
     serde_json::to_value(rule).ok().and_then(|name| name.as_str().map(str::to_owned)).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! A run through explored states as a scenario.
+//! Converts a path through the explored states into a scenario.
 
 use super::config::ExplorerConfig;
 use super::walk::{Slot, Walk};
@@ -13,10 +13,10 @@ use crate::scenario::script::{ScriptStep, Text};
 
 /// Time from one step to the next.
 const STEP: Time = Time(10_000);
-/// The latency of a disk that is not to finish.
+/// The latency of a sync that must not complete.
 const NEVER: Time = Time(1_000_000_000);
 
-/// The run as a scenario that ends with what is broken.
+/// Builds a scenario that replays the path and expects the violation at its end.
 pub(super) fn scenario(config: &ExplorerConfig, walk: &Walk, broken: &[Invariant]) -> Scenario {
     let mut cluster = config.cluster();
     if config.slow_disks {
@@ -57,12 +57,12 @@ pub(super) fn scenario(config: &ExplorerConfig, walk: &Walk, broken: &[Invariant
     }
 }
 
-/// When a slot is.
+/// The simulated time of a slot.
 const fn time(at: usize) -> Time {
     Time((at as u64 + 1) * STEP.0)
 }
 
-/// How long the sync takes that begins at a server in a slot.
+/// The duration of the sync that `server` starts in slot `at`.
 fn latency(slots: &[Slot], at: usize, server: usize) -> Time {
     let end = slots.iter().enumerate().skip(at + 1).find(|(_, slot)| {
         let is_crash = matches!(slot.action, Some(Action::Crash { server: id, .. }) if id == server as u64 + 1);
@@ -74,7 +74,7 @@ fn latency(slots: &[Slot], at: usize, server: usize) -> Time {
     }
 }
 
-/// The rule that is off, if it is only one besides those that are off in every exploration.
+/// The disabled rule, if exactly one is off besides those that are off by default.
 fn only_rule_off(plain: RuleSet, rules: RuleSet) -> Option<RuleName> {
     let mut off = rules.off().filter(|&rule| plain.has(rule));
     off.next().filter(|_| off.next().is_none())

@@ -1,78 +1,78 @@
-//! One step from one state: first what it leads to as a fingerprint, and only if that is new as a state.
+//! Computes successors: first only the fingerprint, and the state itself only if the fingerprint is new.
 
 use super::code::Code;
 use super::frontier::Page;
 use super::hash::mix;
-use super::moves::{Menu, Move, State, Step};
-use super::past::{CONCERNS_OTHERS, MAKES_HISTORY};
-use super::search::Find;
+use super::history::{AFFECTS_HISTORY, AFFECTS_OTHERS};
+use super::moves::{Choices, Move, State, Step};
+use super::search::Successor;
 use super::server::flags;
 use super::tables::{Effect, Lookup, Missing, Tables};
 use crate::base::limits::MAX_EXPLORED_SERVERS;
 use crate::check::invariants::Invariant;
 
-/// Sets of servers of which is remembered that they agree.
-const REMEMBERED: usize = 4_096;
-/// Fingerprints of which is remembered that they were found a moment ago. Of all that is found about a third is.
-const RECENT: usize = 2_048;
+/// Size of the cache of server combinations that passed the cluster-wide checks.
+const PASSED_CACHE: usize = 4_096;
+/// Size of the cache of recently generated fingerprints. About a third of all successors hit it.
+const RECENT_CACHE: usize = 2_048;
 
-/// What leads where.
+/// The transition relation.
 pub(super) struct Model {
     pub(super) tables: Tables,
-    pub(super) menu: Menu,
+    pub(super) choices: Choices,
     pub(super) total: usize,
-    /// Whether idle messages are dropped.
-    pub(super) drops_idle: bool,
+    /// Whether stale replies are dropped.
+    pub(super) drops_stale: bool,
 }
 
-/// Memory of one thread that is used again for every state.
+/// Per-thread scratch memory, reused for every state.
 #[derive(Default)]
 pub(super) struct Work {
     pub(super) page: Page,
     pub(super) moves: Vec<Move>,
-    pub(super) found: Vec<Find>,
+    pub(super) found: Vec<Successor>,
     pub(super) words: Vec<u32>,
-    /// The sums of the state that is left, one for each way of naming the servers, and those of the state that is reached.
-    here: Vec<u64>,
-    there: Vec<u64>,
-    /// Where states are sorted, a bit for each of the sums that was needed so far.
+    /// The hash sums of the current state, one per permutation of server ids, and those of its successor.
+    sums_before: Vec<u64>,
+    sums_after: Vec<u64>,
+    /// When servers are sorted by colour: one bit for each sum that has been computed.
     summed: u128,
-    /// Hashes of what was judged together and is fine, each in the only place where it can be.
-    fine: Vec<u64>,
-    /// Fingerprints that this thread has found, likewise. It leaves states in the order of their numbers, so whatever is here
-    /// was reached earlier.
+    /// Direct-mapped cache of the hashes of server combinations that passed the cluster-wide checks.
+    passed: Vec<u64>,
+    /// Direct-mapped cache of the fingerprints that this thread generated. A thread expands states in the order of
+    /// their numbers, so a hit was reached earlier.
     recent: Vec<u64>,
 }
 
-/// What became of a step.
-pub(super) enum Weighed {
-    /// It cannot be said yet.
+/// The result of evaluating a step.
+pub(super) enum Evaluation {
+    /// The tables lack an entry that the step needs.
     Missing,
     /// It is not possible, or changes nothing.
     Refused,
-    /// It leads beyond a bound.
+    /// It exceeds a bound.
     Beyond,
-    /// It breaks something.
+    /// It violates invariants.
     Broken(Vec<Invariant>),
     /// It leads to a state with this fingerprint.
-    There(u64),
+    Successor(u64),
 }
 
 impl Work {
-    /// Whether something was judged and is fine.
-    fn is_fine(&self, hash: u64) -> bool {
-        self.fine.get(hash as usize % REMEMBERED) == Some(&hash)
+    /// Whether this combination of servers is known to pass the checks.
+    fn has_passed(&self, hash: u64) -> bool {
+        self.passed.get(hash as usize % PASSED_CACHE) == Some(&hash)
     }
 
-    fn set_fine(&mut self, hash: u64) {
-        self.fine.resize(REMEMBERED, 0);
-        self.fine[hash as usize % REMEMBERED] = hash;
+    fn set_passed(&mut self, hash: u64) {
+        self.passed.resize(PASSED_CACHE, 0);
+        self.passed[hash as usize % PASSED_CACHE] = hash;
     }
 
-    /// Whether this thread has not just found the same.
+    /// Records a fingerprint. Returns `false` if this thread generated it recently.
     pub(super) fn is_first(&mut self, fingerprint: u64) -> bool {
-        self.recent.resize(RECENT, 0);
-        std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint) != fingerprint
+        self.recent.resize(RECENT_CACHE, 0);
+        std::mem::replace(&mut self.recent[fingerprint as usize % RECENT_CACHE], fingerprint) != fingerprint
     }
 }
 
@@ -81,14 +81,21 @@ impl Model {
         State { words, total: self.total }
     }
 
-    /// Judges a step and works out the fingerprint of what it leads to. `work` was [prepared](Self::prepare) for the state.
-    pub(super) fn weigh(&self, state: State<'_>, one: &Move, work: &mut Work, missing: &mut Vec<Missing>) -> Weighed {
+    /// Checks a step and computes the fingerprint of the successor. `work` must be [prepared](Self::prepare) for the
+    /// state.
+    pub(super) fn evaluate(
+        &self,
+        state: State<'_>,
+        one: &Move,
+        work: &mut Work,
+        missing: &mut Vec<Missing>,
+    ) -> Evaluation {
         let tables = &self.tables;
         let counts = state.counts();
         let counted = one.count.map_or(0, |count| mix(counts.plus(count).0).wrapping_sub(mix(counts.0)));
         let mut in_flight = state.messages().len();
         let (at, code) = match one.step {
-            Step::Turn(at, code) => (usize::from(at), code),
+            Step::Transition(at, code) => (usize::from(at), code),
             Step::Deliver(message) => {
                 in_flight -= 1;
                 (tables.addresses[message as usize].to as usize, Code::deliver(message))
@@ -96,120 +103,132 @@ impl Model {
             Step::Drop(message) => {
                 let row = tables.messages.row(message);
                 let without = |(sum, hash): (u64, u64)| sum.wrapping_sub(hash).wrapping_add(counted);
-                return Weighed::There(match tables.ways(state.servers()) {
-                    None => fingerprint(All.of(&work.here).zip(All.of(row)).map(without)),
-                    Some(ways) => fingerprint(ways.of(self.summed(state, ways, work)).zip(ways.of(row)).map(without)),
+                return Evaluation::Successor(match tables.permutations(state.servers()) {
+                    None => fingerprint(All.of(&work.sums_before).zip(All.of(row)).map(without)),
+                    Some(permutations) => fingerprint(
+                        permutations.of(self.summed(state, permutations, work)).zip(permutations.of(row)).map(without),
+                    ),
                 });
             }
-            Step::Duplicate(_) if in_flight >= self.menu.messages => return Weighed::Beyond,
+            Step::Duplicate(_) if in_flight >= self.choices.messages => return Evaluation::Beyond,
             Step::Duplicate(message) => {
                 let row = tables.messages.row(message);
                 let with = |(sum, hash): (u64, u64)| sum.wrapping_add(hash).wrapping_add(counted);
-                return Weighed::There(match tables.ways(state.servers()) {
-                    None => fingerprint(All.of(&work.here).zip(All.of(row)).map(with)),
-                    Some(ways) => fingerprint(ways.of(self.summed(state, ways, work)).zip(ways.of(row)).map(with)),
+                return Evaluation::Successor(match tables.permutations(state.servers()) {
+                    None => fingerprint(All.of(&work.sums_before).zip(All.of(row)).map(with)),
+                    Some(permutations) => fingerprint(
+                        permutations.of(self.summed(state, permutations, work)).zip(permutations.of(row)).map(with),
+                    ),
                 });
             }
         };
         let server = state.servers()[at];
         let (number, effect) = match tables.effect(server, code) {
             Lookup::Known(number, effect) => (number, effect),
-            Lookup::Refused => return Weighed::Refused,
+            Lookup::Refused => return Evaluation::Refused,
             Lookup::Missing => {
-                missing.push(Missing::Turn(server, code));
-                return Weighed::Missing;
+                missing.push(Missing::Transition(server, code));
+                return Evaluation::Missing;
             }
         };
         if effect.flags & flags::BEYOND != 0 {
-            return Weighed::Beyond;
+            return Evaluation::Beyond;
         }
         let mut broken = Vec::new();
         tables.add_broken(effect.broken, &mut broken);
-        let mut past = state.past();
-        if effect.flags & MAKES_HISTORY != 0 {
-            let Some(memory) = tables.memory(past, number) else {
-                missing.push(Missing::Memory(past, number));
-                return Weighed::Missing;
+        let mut history = state.history();
+        if effect.flags & AFFECTS_HISTORY != 0 {
+            let Some(history_update) = tables.history_update(history, number) else {
+                missing.push(Missing::HistoryUpdate(history, number));
+                return Evaluation::Missing;
             };
-            tables.add_broken(memory.broken, &mut broken);
-            past = memory.past;
+            tables.add_broken(history_update.broken, &mut broken);
+            history = history_update.history;
         }
-        // So many words are copied one by one. To copy as many as there are servers is a call in wasm, and costs more.
+        // A fixed-size copy is inlined. A variable-size copy is a function call in wasm, which is slower.
         let mut servers: [u32; MAX_EXPLORED_SERVERS] =
             std::array::from_fn(|at| state.words.get(at).copied().unwrap_or_default());
         let servers = &mut servers[..self.total];
         servers[at] = effect.server;
-        if effect.flags & CONCERNS_OTHERS != 0 {
-            self.judge_together(servers, past, at, effect.flags, work, &mut broken);
+        if effect.flags & AFFECTS_OTHERS != 0 {
+            self.check_cluster(servers, history, at, effect.flags, work, &mut broken);
         }
         if !broken.is_empty() {
             broken.sort_unstable();
             broken.dedup();
-            return Weighed::Broken(broken);
+            return Evaluation::Broken(broken);
         }
         in_flight += tables.sent(effect).len();
-        let turned = Turned { at, servers, past, number, effect, counted, in_flight };
-        match tables.ways(servers) {
-            None => self.reach(All, state, one, &turned, work),
-            Some(ways) => {
-                self.summed(state, ways, work);
-                self.reach(ways, state, one, &turned, work)
+        let next = AfterTransition { at, servers, history, number, effect, counted, in_flight };
+        match tables.permutations(servers) {
+            None => self.successor(All, state, one, &next, work),
+            Some(permutations) => {
+                self.summed(state, permutations, work);
+                self.successor(permutations, state, one, &next, work)
             }
         }
     }
 
-    /// The fingerprint of what a turn leads to.
-    fn reach(&self, ways: impl Ways, state: State<'_>, one: &Move, turned: &Turned<'_>, work: &mut Work) -> Weighed {
-        let tables = &self.tables;
-        let Work { here, there, .. } = work;
-        let delta = ways.of(tables.delta(turned.number));
-        there.clear();
-        there.extend(ways.of(here).zip(delta).map(|(a, b)| a.wrapping_add(b).wrapping_add(turned.counted)));
-        if turned.past != state.past() {
-            subtract(there, ways.of(tables.pasts.row(state.past())));
-            add(there, ways.of(tables.pasts.row(turned.past)));
-        }
-        let idle = if self.drops_idle { self.take_idle(ways, state, one, turned, there) } else { 0 };
-        if turned.in_flight - idle > self.menu.messages {
-            return Weighed::Beyond;
-        }
-        Weighed::There(fingerprint(there.iter().copied()))
-    }
-
-    /// Takes out of the sums what can do nothing any more. Returns how many messages that is.
-    fn take_idle(
+    /// The fingerprint of the state after a server's transition.
+    fn successor(
         &self,
-        ways: impl Ways,
+        permutations: impl Permutations,
         state: State<'_>,
         one: &Move,
-        &Turned { at, servers, effect, .. }: &Turned<'_>,
-        there: &mut [u64],
+        next: &AfterTransition<'_>,
+        work: &mut Work,
+    ) -> Evaluation {
+        let tables = &self.tables;
+        let Work { sums_before, sums_after, .. } = work;
+        let delta = permutations.of(tables.delta(next.number));
+        sums_after.clear();
+        sums_after
+            .extend(permutations.of(sums_before).zip(delta).map(|(a, b)| a.wrapping_add(b).wrapping_add(next.counted)));
+        if next.history != state.history() {
+            subtract(sums_after, permutations.of(tables.histories.row(state.history())));
+            add(sums_after, permutations.of(tables.histories.row(next.history)));
+        }
+        let stale = if self.drops_stale { self.subtract_stale(permutations, state, one, next, sums_after) } else { 0 };
+        if next.in_flight - stale > self.choices.messages {
+            return Evaluation::Beyond;
+        }
+        Evaluation::Successor(fingerprint(sums_after.iter().copied()))
+    }
+
+    /// Subtracts stale replies from the sums and returns their count.
+    fn subtract_stale(
+        &self,
+        permutations: impl Permutations,
+        state: State<'_>,
+        one: &Move,
+        &AfterTransition { at, servers, effect, .. }: &AfterTransition<'_>,
+        sums_after: &mut [u64],
     ) -> usize {
         let tables = &self.tables;
         let mut taken = 0;
         let mut take = |message: u32| {
-            subtract(there, ways.of(tables.messages.row(message)));
+            subtract(sums_after, permutations.of(tables.messages.row(message)));
             taken += 1;
         };
         if effect.flags & flags::TERM != 0 {
             let delivered = matches!(one.step, Step::Deliver(_)).then_some(usize::from(one.at));
             for (place, &message) in state.messages().iter().enumerate() {
                 let to = tables.addresses[message as usize].to as usize;
-                let is_idle = to == at && tables.is_idle(message, effect.server);
-                if is_idle && delivered != Some(place) {
+                let is_stale = to == at && tables.is_stale(message, effect.server);
+                if is_stale && delivered != Some(place) {
                     take(message);
                 }
             }
         }
         for &message in tables.sent(effect) {
-            if tables.is_idle(message, servers[tables.addresses[message as usize].to as usize]) {
+            if tables.is_stale(message, servers[tables.addresses[message as usize].to as usize]) {
                 take(message);
             }
         }
         taken
     }
 
-    /// Takes a step that was weighed: `words` becomes the state that is reached.
+    /// Applies an evaluated step and writes the successor to `words`.
     pub(super) fn build(&self, state: State<'_>, one: &Move, words: &mut Vec<u32>) {
         let (tables, first) = (&self.tables, self.total + 3);
         words.clear();
@@ -221,7 +240,7 @@ impl Model {
         }
         let place = first + usize::from(one.at);
         let (at, code) = match one.step {
-            Step::Turn(at, code) => (usize::from(at), code),
+            Step::Transition(at, code) => (usize::from(at), code),
             Step::Deliver(message) => {
                 words.remove(place);
                 (tables.addresses[message as usize].to as usize, Code::deliver(message))
@@ -233,16 +252,18 @@ impl Model {
             Step::Duplicate(message) => return words.insert(place, message),
         };
         let Lookup::Known(number, effect) = tables.effect(words[at], code) else { return };
-        if effect.flags & MAKES_HISTORY != 0 {
-            words[self.total] = tables.memory(state.past(), number).map_or(state.past(), |memory| memory.past);
+        if effect.flags & AFFECTS_HISTORY != 0 {
+            words[self.total] = tables
+                .history_update(state.history(), number)
+                .map_or(state.history(), |history_update| history_update.history);
         }
         words[at] = effect.server;
-        if self.drops_idle && effect.flags & flags::TERM != 0 {
+        if self.drops_stale && effect.flags & flags::TERM != 0 {
             let mut kept = first;
             for place in first..words.len() {
                 let message = words[place];
-                let is_his = tables.addresses[message as usize].to as usize == at;
-                if !(is_his && tables.is_idle(message, effect.server)) {
+                let is_addressed = tables.addresses[message as usize].to as usize == at;
+                if !(is_addressed && tables.is_stale(message, effect.server)) {
                     words[kept] = message;
                     kept += 1;
                 }
@@ -250,7 +271,7 @@ impl Model {
             words.truncate(kept);
         }
         for &message in tables.sent(effect) {
-            if self.drops_idle && tables.is_idle(message, words[tables.addresses[message as usize].to as usize]) {
+            if self.drops_stale && tables.is_stale(message, words[tables.addresses[message as usize].to as usize]) {
                 continue;
             }
             let hash = tables.messages.row(message)[0];
@@ -259,113 +280,118 @@ impl Model {
         }
     }
 
-    /// What a server breaks together with the others. Most sets of servers occur with many messages, and are judged once.
-    fn judge_together(
+    /// Checks the cluster-wide invariants. Most combinations of servers occur with many sets of messages, so passes are
+    /// cached.
+    fn check_cluster(
         &self,
         servers: &[u32],
-        past: u32,
+        history: u32,
         at: usize,
-        turn: u16,
+        transition: u16,
         work: &mut Work,
         broken: &mut Vec<Invariant>,
     ) {
         let tables = &self.tables;
-        let turn_word = (at as u64) << 48 | u64::from(turn) << 32 | u64::from(past);
-        let hash = servers.iter().fold(mix(turn_word.wrapping_add(1)), |hash, &it| mix(hash ^ u64::from(it)));
-        if work.is_fine(hash) {
+        let step_word = (at as u64) << 48 | u64::from(transition) << 32 | u64::from(history);
+        let hash = servers.iter().fold(mix(step_word.wrapping_add(1)), |hash, &it| mix(hash ^ u64::from(it)));
+        if work.has_passed(hash) {
             return;
         }
         let servers: Vec<_> = servers.iter().map(|&server| tables.servers.get(server)).collect();
         let mut found = Vec::new();
-        tables.pasts.get(past).judge(&servers, at, turn, &mut found);
-        found.retain(|&invariant| tables.is_watched(invariant));
+        tables.histories.get(history).check(&servers, at, transition, &mut found);
+        found.retain(|&invariant| tables.is_checked(invariant));
         if found.is_empty() {
-            work.set_fine(hash);
+            work.set_passed(hash);
         }
         broken.append(&mut found);
     }
 
-    /// Prepares to weigh the steps from a state.
+    /// Prepares to evaluate the steps from a state.
     pub(super) fn prepare(&self, state: State<'_>, work: &mut Work) {
-        work.here.resize(self.tables.symmetry.ways(), 0);
+        work.sums_before.resize(self.tables.symmetry.permutations(), 0);
         work.summed = 0;
         if !self.tables.symmetry.sorts() {
-            self.sums(state, &mut work.here);
+            self.sums(state, &mut work.sums_before);
         }
     }
 
-    /// The sums of the hashes of everything in a state, under all names.
+    /// Sums the hashes of all parts of a state, for every permutation.
     fn sums(&self, state: State<'_>, sums: &mut [u64]) {
         sums.fill(mix(state.counts().0));
         state.servers().iter().for_each(|&server| add(sums, All.of(self.tables.servers.row(server))));
-        add(sums, All.of(self.tables.pasts.row(state.past())));
+        add(sums, All.of(self.tables.histories.row(state.history())));
         state.messages().iter().for_each(|&message| add(sums, All.of(self.tables.messages.row(message))));
     }
 
-    /// The sums of the state that is left, of which those under some names are worked out.
-    fn summed<'a>(&self, state: State<'_>, ways: &[u8], work: &'a mut Work) -> &'a [u64] {
-        for &way in ways {
-            if work.summed >> way & 1 == 0 {
-                work.summed |= 1 << way;
-                work.here[usize::from(way)] = self.sum(state, way.into());
+    /// The sums of the current state. Only those of the given permutations are guaranteed to be computed.
+    fn summed<'a>(&self, state: State<'_>, permutations: &[u8], work: &'a mut Work) -> &'a [u64] {
+        for &permutation in permutations {
+            if work.summed >> permutation & 1 == 0 {
+                work.summed |= 1 << permutation;
+                work.sums_before[usize::from(permutation)] = self.sum(state, permutation.into());
             }
         }
-        &work.here
+        &work.sums_before
     }
 
-    /// The sum under one way of naming the servers.
-    fn sum(&self, state: State<'_>, way: usize) -> u64 {
-        let Tables { servers, pasts, messages, .. } = &self.tables;
-        let rest = mix(state.counts().0).wrapping_add(pasts.row(state.past())[way]);
-        let servers = state.servers().iter().map(|&server| servers.row(server)[way]);
-        let messages = state.messages().iter().map(|&message| messages.row(message)[way]);
+    /// The sum for one permutation.
+    fn sum(&self, state: State<'_>, permutation: usize) -> u64 {
+        let Tables { servers, histories, messages, .. } = &self.tables;
+        let rest = mix(state.counts().0).wrapping_add(histories.row(state.history())[permutation]);
+        let servers = state.servers().iter().map(|&server| servers.row(server)[permutation]);
+        let messages = state.messages().iter().map(|&message| messages.row(message)[permutation]);
         servers.chain(messages).fold(rest, u64::wrapping_add)
     }
 
     /// The fingerprint of a state.
     pub(super) fn fingerprint_of(&self, words: &[u32]) -> u64 {
         let state = self.state(words);
-        match self.tables.ways(state.servers()) {
-            None => fingerprint((0..self.tables.symmetry.ways()).map(|way| self.sum(state, way))),
-            Some(ways) => fingerprint(ways.iter().map(|&way| self.sum(state, way.into()))),
+        match self.tables.permutations(state.servers()) {
+            None => {
+                fingerprint((0..self.tables.symmetry.permutations()).map(|permutation| self.sum(state, permutation)))
+            }
+            Some(permutations) => {
+                fingerprint(permutations.iter().map(|&permutation| self.sum(state, permutation.into())))
+            }
         }
     }
 }
 
-/// What a turn of a server makes of a state.
-struct Turned<'a> {
-    /// The server, and all servers afterwards.
+/// The parts of a state after a server's transition.
+struct AfterTransition<'a> {
+    /// The server's position, and all servers after the transition.
     at: usize,
     servers: &'a [u32],
-    past: u32,
+    history: u32,
     /// The effect and its number.
     number: u32,
     effect: &'a Effect,
     /// What the counts add to the sums.
     counted: u64,
-    /// Messages in flight, idle ones too.
+    /// Number of messages in flight, including stale replies.
     in_flight: usize,
 }
 
-/// Ways of naming the servers under which a state is looked at.
-pub(super) trait Ways: Copy {
-    /// Their hashes, out of those under all names.
+/// The permutations of server ids under which a state is hashed.
+pub(super) trait Permutations: Copy {
+    /// Selects their hashes from a row that has one hash per permutation.
     fn of(self, row: &[u64]) -> impl Iterator<Item = u64>;
 }
 
-/// Every way.
+/// All permutations.
 #[derive(Clone, Copy)]
 pub(super) struct All;
 
-impl Ways for All {
+impl Permutations for All {
     fn of(self, row: &[u64]) -> impl Iterator<Item = u64> {
         row.iter().copied()
     }
 }
 
-impl Ways for &[u8] {
+impl Permutations for &[u8] {
     fn of(self, row: &[u64]) -> impl Iterator<Item = u64> {
-        self.iter().map(|&way| row[usize::from(way)])
+        self.iter().map(|&permutation| row[usize::from(permutation)])
     }
 }
 
@@ -377,7 +403,7 @@ pub(super) fn subtract(sums: &mut [u64], hashes: impl Iterator<Item = u64>) {
     sums.iter_mut().zip(hashes).for_each(|(sum, hash)| *sum = sum.wrapping_sub(hash));
 }
 
-/// The fingerprint of a state with these sums: the least that it has under the names that count.
+/// The fingerprint of a state, derived from the minimum of its sums.
 fn fingerprint(sums: impl Iterator<Item = u64>) -> u64 {
     mix(sums.min().unwrap_or_default()).max(1)
 }

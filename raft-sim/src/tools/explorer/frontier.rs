@@ -1,12 +1,12 @@
-//! States that wait to be left, first in, first out, each number in as few bytes as it needs.
+//! The FIFO queue of unexpanded states, stored as variable-length integers.
 
 use std::collections::VecDeque;
 
-/// States that a thread leaves at once. Many, so that threads seldom meet; not too many, so that none waits long for the last
-/// ones of a depth.
+/// Number of states that a thread expands at a time. Large enough that threads rarely contend, and small enough that
+/// none waits long at the end of a depth.
 pub(super) const PAGE: usize = 256;
 
-/// The states of one depth, in pages. All of them are full but the last one.
+/// The states of one depth, in pages. All pages but the last are full.
 #[derive(Default)]
 pub(super) struct Layer {
     pages: VecDeque<Box<[u8]>>,
@@ -15,7 +15,7 @@ pub(super) struct Layer {
     bytes: usize,
 }
 
-/// States in words, ready to be left.
+/// A page of decoded states, ready to be expanded.
 #[derive(Default)]
 pub(super) struct Page {
     words: Vec<u32>,
@@ -23,7 +23,7 @@ pub(super) struct Page {
 }
 
 impl Layer {
-    /// Number of states that were not left.
+    /// Number of unexpanded states.
     pub(super) const fn len(&self) -> usize {
         self.len
     }
@@ -39,7 +39,7 @@ impl Layer {
         }
     }
 
-    /// Ends the last page, and hands out all. Their states count until they [were left](Self::leave).
+    /// Closes the last page and returns all pages. Their states count until they are [released](Self::release).
     pub(super) fn close(&mut self) -> VecDeque<Box<[u8]>> {
         let last = std::mem::take(&mut self.open);
         if !last.is_empty() {
@@ -49,8 +49,8 @@ impl Layer {
         std::mem::take(&mut self.pages)
     }
 
-    /// Counts states as left, and their bytes as free.
-    pub(super) const fn leave(&mut self, states: usize, bytes: usize) {
+    /// Records that states were expanded and their bytes freed.
+    pub(super) const fn release(&mut self, states: usize, bytes: usize) {
         self.len -= states;
         self.bytes -= bytes;
     }
@@ -134,7 +134,7 @@ mod tests {
                 assert_eq!(page.len(), layer.len().min(PAGE));
                 (0..page.len() as u16).for_each(|at| assert_eq!(page.get(at), state(first + u32::from(at))));
                 first += page.len() as u32;
-                layer.leave(page.len(), bytes.len());
+                layer.release(page.len(), bytes.len());
             }
             assert_eq!((first, layer.len(), layer.bytes), (states, 0, 0));
         }

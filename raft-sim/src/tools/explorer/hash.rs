@@ -1,4 +1,4 @@
-//! Hashes that are the same on every machine, and tables keyed by numbers.
+//! Platform-independent hashes, and a map with integer keys.
 
 use std::hash::Hasher;
 
@@ -10,8 +10,8 @@ pub(super) const fn mix(word: u64) -> u64 {
     word ^ (word >> 31)
 }
 
-/// A hash of 64 good bits, the same on every machine. Slower than [`crate::PortableHasher`], and better: fingerprints of
-/// states are sums of such hashes, and nothing else tells states apart.
+/// A high-quality, platform-independent 64-bit hash. It is slower than [`crate::PortableHasher`], but states are
+/// distinguished only by sums of these hashes.
 #[derive(Default)]
 pub(super) struct Fingerprinter(u64);
 
@@ -62,7 +62,7 @@ impl Hasher for Fingerprinter {
 /// A map from numbers other than 0 to numbers.
 #[derive(Default)]
 pub(super) struct NumberMap {
-    // A key next to its value: one look at memory finds both.
+    // Each key is stored next to its value, so one memory access finds both.
     slots: Vec<(u64, u32)>,
     len: usize,
 }
@@ -80,7 +80,7 @@ impl NumberMap {
         (found == key).then_some(value)
     }
 
-    /// Sets a value that was not set.
+    /// Inserts a key that is not yet in the map.
     pub(super) fn insert(&mut self, key: u64, value: u32) {
         if self.len * 4 >= self.slots.len() * 3 {
             let size = (self.slots.len() * 2).max(64);

@@ -1,57 +1,57 @@
-//! Things that occur in many states, once.
+//! Interning of values that occur in many states.
 
 use raft_core::NodeId;
 
 use super::hash::{Fingerprinter, NumberMap};
 use super::symmetry::Symmetry;
 
-/// Different things in order of appearance, each with its hashes under all names.
+/// Distinct values in order of first appearance, each with its hash under every permutation of server ids.
 pub(super) struct Interned<T> {
     pub(super) items: Vec<T>,
-    // One hash for each way of naming the servers, item by item. The first one is that of the item as it is.
+    // One row per item, with one hash per permutation. The first hash of a row is that of the unpermuted item.
     hashes: Vec<u64>,
     numbers: NumberMap,
-    ways: usize,
+    permutations: usize,
 }
 
-/// A thing with its hashes under all names, or only the first one if it is known.
-pub(super) struct Named<T> {
+/// A value with its hashes under all permutations, or with only the first hash if it is already interned.
+pub(super) struct Hashed<T> {
     pub(super) item: T,
     hashes: Vec<u64>,
 }
 
 impl<T: Eq + std::hash::Hash> Interned<T> {
-    pub(super) fn new(ways: usize) -> Self {
-        Self { items: Vec::new(), hashes: Vec::new(), numbers: NumberMap::default(), ways }
+    pub(super) fn new(permutations: usize) -> Self {
+        Self { items: Vec::new(), hashes: Vec::new(), numbers: NumberMap::default(), permutations }
     }
 
     /// The hashes of an item.
     pub(super) fn row(&self, number: u32) -> &[u64] {
-        let first = number as usize * self.ways;
-        &self.hashes[first..first + self.ways]
+        let first = number as usize * self.permutations;
+        &self.hashes[first..first + self.permutations]
     }
 
     pub(super) fn get(&self, number: u32) -> &T {
         &self.items[number as usize]
     }
 
-    /// An item with its hashes under all names. This is the costly part, and changes nothing.
-    pub(super) fn named(
+    /// Computes an item's hashes under all permutations. This is the expensive part, and it only reads the table.
+    pub(super) fn hashed(
         &self,
         item: T,
         symmetry: &Symmetry,
         renamed: impl Fn(&T, &dyn Fn(NodeId) -> NodeId) -> T,
-    ) -> Named<T> {
+    ) -> Hashed<T> {
         let mut hashes = vec![Fingerprinter::of(&item)];
         if let Err(_new) = self.find(&item, hashes[0]) {
-            let hash = |way| Fingerprinter::of(&renamed(&item, &|id| symmetry.name(way, id)));
-            hashes.extend((1..self.ways).map(hash));
+            let hash = |permutation| Fingerprinter::of(&renamed(&item, &|id| symmetry.name(permutation, id)));
+            hashes.extend((1..self.permutations).map(hash));
         }
-        Named { item, hashes }
+        Hashed { item, hashes }
     }
 
     /// The number of an item, which is added if it is new.
-    pub(super) fn intern(&mut self, Named { item, hashes }: Named<T>) -> u32 {
+    pub(super) fn intern(&mut self, Hashed { item, hashes }: Hashed<T>) -> u32 {
         let key = match self.find(&item, hashes[0]) {
             Ok(number) => return number,
             Err(key) => key,
@@ -65,7 +65,7 @@ impl<T: Eq + std::hash::Hash> Interned<T> {
 
     /// The number of an item, or the key that it would get.
     fn find(&self, item: &T, hash: u64) -> Result<u32, u64> {
-        // Different things with equal hashes take the keys after it.
+        // On a hash collision, try the following keys.
         let mut key = hash.max(1);
         while let Some(number) = self.numbers.get(key) {
             if self.items[number as usize] == *item {

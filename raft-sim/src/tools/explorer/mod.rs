@@ -1,12 +1,12 @@
-//! Every state that a small cluster can reach, one by one: an exhaustive search over the real nodes.
+//! A model checker: an exhaustive search of the states that a small cluster of real nodes can reach.
 //!
-//! A state is what the nodes hold in memory and on their disks, the messages in flight, and how often things have happened
-//! that are bounded. From each state everything that may happen is tried: an election timeout at any server at any moment,
-//! any message delivered, lost or doubled, a crash, a restart, a command, and so on. The search goes breadth first, so what
-//! it finds is reached by the fewest steps possible, and it comes out as a [`Scenario`] that a [`crate::World`] replays.
+//! A state consists of the nodes' memory and disks, the messages in flight, and the counters of bounded events. From
+//! each state the search tries every enabled step: an election timeout at any server, the delivery, loss or duplication
+//! of any message, a crash, a restart, a command, and so on. It is breadth-first, so a counterexample is as short as
+//! possible. The counterexample is a [`Scenario`] that a [`crate::World`] replays.
 //!
-//! There is no second model of the protocol: every step runs [`raft_core::Node`]. But a node is a function of its state and
-//! its input, and few different nodes occur in many states; so each pair runs once, and its outcome is looked up afterwards.
+//! There is no second model of the protocol: every step runs [`raft_core::Node`]. A node is a function of its state and
+//! its input, and many cluster states share few node states. Each pair therefore runs once, and its result is cached.
 //!
 //! ```
 //! use raft_core::Rule;
@@ -24,49 +24,53 @@
 //!
 //! # What counts as one state
 //!
-//! Left out of states, because nothing that follows depends on it: how many writes there were (writes on their way are
-//! counted from the last durable one), the order in which votes arrived, the positions of timers (no time passes: a timeout
-//! may happen at any moment), and the generator of timeouts (rule `randomised-timeout` is off). The rules `pre-vote`,
-//! `vote-stickiness` and `check-quorum`, which are about time, are off unless they are switched on. Kept in states,
-//! although no node knows it: who ever led a term, what was ever committed, and each server's last vote, for the judges.
+//! A state omits what cannot affect the future: the total number of writes (pending writes are numbered from the last
+//! durable one), the order in which votes arrived, timer values (no time passes, and a timeout may fire at any moment),
+//! and the random generator for timeouts (`randomised-timeout` is off). The rules `pre-vote`, `vote-stickiness` and
+//! `check-quorum` depend on time and are off by default. For the invariant checks, a state also holds history that no
+//! node knows: the leader of each term, every entry ever committed, and each server's last vote.
 //!
-//! States are told apart by 64 bits. Among n states two are taken for one with a probability of about n² / 2⁶⁵: one in
-//! 400,000 for ten million states. What servers are together is judged once for all messages they occur with, and remembered by
-//! 64 bits, too.
+//! States are distinguished by a 64-bit fingerprint. Among n states, the probability of a collision is about n² / 2⁶⁵:
+//! one in 400,000 for ten million states. Each combination of servers is checked once, whatever messages are in flight,
+//! and is also remembered by a 64-bit hash.
 //!
-//! # What is left out, and why that is sound
+//! # Reductions, and why they are sound
 //!
-//! **Symmetry.** Nothing in the protocol prefers one server to another, and neither does what may happen here. So a renaming of
-//! the servers that maps the menu of membership changes onto itself, and spares onto spares, takes every step of a state to a
-//! step of the renamed state; invariants speak of all servers alike. Of states that differ only in such names one is enough: the
-//! fingerprint of a state is the least among those under all names. Five servers have 120 of them, of which those are enough
-//! that put the servers into an order that does not depend on names. Tests compare with brute force over whole states.
+//! **Symmetry.** The protocol, the enabled steps and the invariants treat all servers alike. Take a permutation of
+//! server ids that maps the list of membership changes onto itself and spares onto spares. It maps every step of a
+//! state to a step of the permuted state, so one state per orbit is enough: the fingerprint of a state is the minimum
+//! over all such permutations. Five servers have 120 permutations, and it suffices to try those that sort the servers
+//! by a key that does not depend on ids. Tests compare the result with brute force over whole states.
 //!
-//! **Stale replies.** A reply, a TimeoutNow or a message about reads is ignored by a server that knows a later term, without
-//! any effect: state, disk and network stay as they are. Terms never go back while they are durable before the next thing
-//! happens, crashes included, so such a message will never do anything, and it is taken out of flight at once. Each run
-//! with it is a run without it that leaves its deliveries, losses and copies out, which is no longer, and breaks the same: no
-//! invariant speaks of what is in flight (I13 is judged when a message leaves). Each run without it is one in which it travels
-//! for ever. So neither verdicts nor shortest lengths change; only [`Bounds::messages`] counts less. Where a
-//! term may come back, with slow disks or without `persist-term`, this is off by itself. A test delivers every
-//! such message to every such server that occur in a search, and sees nothing happen.
+//! **Stale replies.** A server with a later term ignores a reply, a TimeoutNow or a ReadIndex message: its state, its
+//! disk and the network do not change. If a term is durable before the next step, it never decreases, even across a
+//! crash. Such a message can then never have an effect, so it is dropped at once.
 //!
-//! **Partial orders.** Stale replies are the one case in which two steps commute for certain and in secret: their delivery
-//! is independent of everything and visible to no invariant, so it need not be interleaved. Of equal messages in flight one is
-//! tried. And nothing is lost by default, because a message that is never delivered is as good as lost; [`Bounds::drops`] only
-//! adds what needs an end to it. More is not used. Deliveries to two different servers do commute, but the invariants
-//! look at several servers at the moment of a step (I3, I4, I6, I16), and at who was first (I1, I15): to leave an order
-//! out could leave the break out, or the shortest way to it. What commuting steps cost is small, since they meet in one state.
+//! Removing the message's deliveries, losses and duplicates from a run gives a run that is no longer and violates the
+//! same invariants, because no invariant refers to messages in flight (I13 is checked when a message is sent).
+//! Conversely, a run without the message equals one in which it is never delivered. Verdicts and shortest lengths
+//! therefore stay the same; only fewer messages count against [`Bounds::messages`]. The reduction is disabled where a
+//! term can decrease: with slow disks or without `persist-term`. A test delivers every stale message of a search to
+//! every state of its receiver and asserts that nothing happens.
 //!
-//! # What is judged
+//! **Partial orders.** Delivering a stale reply is the only step that is independent of all others and invisible to
+//! every invariant, so it need not be interleaved. Of identical messages in flight, only one is tried. By default no
+//! message is dropped, because one that is never delivered has the same effect; [`Bounds::drops`] adds only the cases
+//! in which a message must leave the network. No other partial-order reduction is used. Deliveries to two different
+//! servers commute, but some invariants compare several servers at the moment of a step (I3, I4, I6, I16) or depend on
+//! which server was first (I1, I15). Skipping an order could hide a violation or the shortest path to it. Commuting
+//! steps cost little, since they lead to the same state.
 //!
-//! Independently of the protocol's code and of the [checker](crate::Invariant) of worlds, by the same names: all invariants but
-//! two. I36 is about runs. I28 follows: servers tell clients only of what they have applied, so a leader without it breaks I4,
-//! and another entry in its place I15. Looked at more narrowly than in a world are
+//! # What is checked
 //!
-//! - I3, I14, I16 and I24: on what servers hold at the moment, not on all of history;
-//! - I26: that a leader without a vote stops, not whose answers it counts;
-//! - I30: that entries are applied once and in order, not the sessions of clients, which are a matter of the state machine;
+//! The explorer checks all [invariants](crate::Invariant) but two, with code that is independent of the protocol and of
+//! the world's checker. I36 is a property of whole runs. I28 is implied: servers acknowledge only applied entries, so a
+//! leader that lacks one violates I4, and a different entry at its index violates I15. These checks are narrower than
+//! in a world:
+//!
+//! - I3, I14, I16 and I24: on the servers' current state, not on the whole history;
+//! - I26: that a leader that is not a voter steps down, not whose replies it counts;
+//! - I30: that entries are applied once and in order, not client sessions, which belong to the state machine;
 //! - I31: the last entry that was sent, not those before it, which I3 compares;
 //! - I33: the index and the term of a snapshot, not its bytes.
 
@@ -76,11 +80,11 @@ mod counterexample;
 mod expand;
 mod frontier;
 mod hash;
+mod history;
 mod interned;
+mod local;
 mod moves;
 mod origins;
-mod own;
-mod past;
 mod results;
 mod search;
 mod server;
@@ -101,13 +105,13 @@ use crate::model::command::{Change, Command};
 use crate::scenario::Scenario;
 pub use config::{Bounds, ExplorerConfig, Opening};
 use expand::Model;
-use moves::Menu;
+use moves::Choices;
 use raft_core::Rule;
 use search::Search;
 use tables::Tables;
 use walk::Walk;
 
-/// A search through all states, in slices as long as one likes. Dropping it cancels it.
+/// An exhaustive search that runs in slices of any size. Drop it to cancel the search.
 pub struct Explorer {
     config: ExplorerConfig,
     search: Search,
@@ -119,41 +123,41 @@ pub struct Explorer {
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum Verdict {
-    /// Every state within the bounds was visited, and nothing is broken in any.
+    /// Every state within the bounds was visited, and none violates an invariant.
     Exhausted,
-    /// An invariant is broken: see [`Explorer::counterexample`].
+    /// An invariant is violated: see [`Explorer::counterexample`].
     Violated,
-    /// The deepest steps that [`Bounds::depth`] allows were taken, and nothing was broken up to there.
+    /// The search reached [`Bounds::depth`] without a violation.
     DepthReached,
-    /// As many states were found as [`Bounds::states`] allows, and nothing is broken in them.
+    /// The search reached [`Bounds::states`] without a violation.
     StatesReached,
 }
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct ExplorerProgress {
-    /// Different states found.
+    /// Distinct states found.
     pub states: u64,
     /// Steps taken, to new states and to known ones.
     pub generated: u64,
-    /// Steps not taken because they lead beyond a bound on sizes.
+    /// Steps skipped because they exceed a size bound.
     pub beyond: u64,
-    /// Steps from the start to the states that are being left.
+    /// The depth of the states that are being expanded.
     pub depth: u32,
-    /// States found and not yet left.
+    /// States found but not yet expanded.
     pub frontier: u64,
     /// The states at each depth, from the start on.
     pub per_depth: Vec<u64>,
-    /// Different servers, and different messages, that occur in these states.
+    /// Distinct server states that occur in these states.
     pub servers: u64,
-    /// See `servers`.
+    /// Distinct messages that occur in these states.
     pub messages: u64,
-    /// Bytes for these states: their fingerprints, how they were reached, and those that wait.
+    /// Bytes used for these states: fingerprints, parent links and the frontier.
     pub bytes: u64,
-    /// Bytes of what the states are made of, each different server, message and turn of a server once, without what nodes have
-    /// on the heap. This hardly grows any more where states are many.
+    /// Bytes used for the tables of distinct server states, messages and transitions, excluding the nodes' heap memory.
+    /// In a large search this hardly grows.
     pub table_bytes: u64,
     /// How it ended, if it has.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -161,19 +165,19 @@ pub struct ExplorerProgress {
     pub verdict: Option<Verdict>,
 }
 
-/// The shortest way to a broken invariant.
+/// A shortest path to an invariant violation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Counterexample {
-    /// What is broken, in the order of the numbers.
+    /// The violated invariants, in order of their ids.
     pub invariants: Vec<Invariant>,
     /// Number of steps, without those of the configuration's start.
     pub steps: usize,
-    /// What is done, as a scenario that shows the same to the checker of a world.
+    /// A scenario that replays the path, so that a world's checker reports the same violation.
     pub scenario: Scenario,
 }
 
 impl Explorer {
-    /// Begins a search. Refuses a configuration that makes no sense; the error names the path in it.
+    /// Starts a search. An invalid configuration is an error that names the JSON path.
     pub fn new(config: ExplorerConfig) -> Result<Self, SimError> {
         config.validate()?;
         let config = config.complete();
@@ -181,15 +185,15 @@ impl Explorer {
         Ok(Self { config, search, start })
     }
 
-    /// Lets several threads search. What is found, and every number, stays the same.
+    /// Sets the number of threads. Results and statistics do not depend on it.
     #[must_use]
     pub fn with_threads(mut self, threads: usize) -> Self {
         self.search.set_threads(threads.min(64));
         self
     }
 
-    /// Leaves `states` states, or all that are left, and says how far the search is. States are left 256 at a time, and the search
-    /// ends only after whole blocks of 4,096, so it ends the same in whatever slices it is done.
+    /// Expands up to `states` states and returns the progress. States are expanded 256 at a time, and the search stops
+    /// only after whole blocks of 4,096, so the result does not depend on the slice size.
     pub fn advance(&mut self, states: usize) -> ExplorerProgress {
         self.search.advance(states);
         self.progress()
@@ -197,34 +201,34 @@ impl Explorer {
 
     /// Whether the search has ended.
     pub const fn is_over(&self) -> bool {
-        self.search.ledger.0.verdict.is_some()
+        self.search.results.0.verdict.is_some()
     }
 
-    /// How far it is.
+    /// The progress so far.
     pub fn progress(&self) -> ExplorerProgress {
-        let (ledger, tables) = (&self.search.ledger.0, &self.search.model.tables);
+        let (results, tables) = (&self.search.results.0, &self.search.model.tables);
         ExplorerProgress {
-            states: ledger.states() as u64,
-            generated: ledger.tally.generated,
-            beyond: ledger.tally.beyond,
-            depth: ledger.depth(),
-            frontier: ledger.frontier() as u64,
-            per_depth: ledger.per_depth.clone(),
+            states: results.states() as u64,
+            generated: results.tally.generated,
+            beyond: results.tally.beyond,
+            depth: results.depth(),
+            frontier: results.frontier() as u64,
+            per_depth: results.per_depth.clone(),
             servers: tables.servers.items.len() as u64,
             messages: tables.messages.items.len() as u64,
             bytes: self.search.bytes() as u64,
             table_bytes: tables.bytes() as u64,
-            verdict: ledger.verdict,
+            verdict: results.verdict,
         }
     }
 
-    /// The shortest way to what is broken, if something is.
+    /// A shortest path to the violation, if one was found.
     pub fn counterexample(&mut self) -> Option<Counterexample> {
-        // Until the block is complete an earlier one may be found.
-        let broken = self.search.ledger.0.broken.clone().filter(|_| self.is_over())?;
+        // Until the block is complete, an earlier violation may still be found.
+        let broken = self.search.results.0.broken.clone().filter(|_| self.is_over())?;
         let mut ordinals = vec![broken.ordinal];
         let mut state = broken.from;
-        while let Some((parent, ordinal)) = self.search.ledger.0.parent(state) {
+        while let Some((parent, ordinal)) = self.search.results.0.parent(state) {
             ordinals.push(ordinal);
             state = parent;
         }
@@ -235,15 +239,15 @@ impl Explorer {
         Some(Counterexample { invariants: broken.invariants, steps, scenario })
     }
 
-    /// Goes the way of the numbered steps, from the start.
+    /// Replays the steps with these ordinals from the start.
     fn replay(&mut self, ordinals: &[u16]) -> Option<Walk> {
         let model = &mut self.search.model;
         let mut walk = self.start.clone();
-        let mut words = self.start.words(&model.tables, model.drops_idle);
+        let mut words = self.start.words(&model.tables, model.drops_stale);
         let (mut moves, mut next) = (Vec::new(), Vec::new());
         for &ordinal in ordinals {
             let state = model.state(&words);
-            state.moves(&model.tables, &model.menu, &mut moves);
+            state.moves(&model.tables, &model.choices, &mut moves);
             let one = *moves.get(usize::from(ordinal))?;
             walk.take(one.step, &mut model.tables).ok()?;
             model.build(model.state(&words), &one, &mut next);
@@ -253,7 +257,7 @@ impl Explorer {
     }
 }
 
-/// The search before its first step, and what happened before it.
+/// Runs the configuration's `start`. Returns the initial search and the path to its first state.
 fn begin(config: &ExplorerConfig) -> Result<(Search, Walk), SimError> {
     let mut tables = Tables::new(config);
     let has_clients = config.bounds.reads > 0;
@@ -263,11 +267,11 @@ fn begin(config: &ExplorerConfig) -> Result<(Search, Walk), SimError> {
         Command { session, change: Change::Put { key: "x", value: &value } }.encode()
     };
     let proposals = (1..=config.bounds.proposals).map(|number| tables.command(command(number), has_clients));
-    let menu = Menu::of(&config.bounds, config.changes.len(), proposals.collect());
+    let choices = Choices::of(&config.bounds, config.changes.len(), proposals.collect());
     let start = Walk::new(config, &mut tables)?;
-    // A term that comes back makes old replies new again.
-    let drops_idle = config.drop_stale && !config.slow_disks && config.rule_set().has(Rule::PersistTerm);
-    let words = start.words(&tables, drops_idle);
+    // If a term can decrease, a stale reply can become current again.
+    let drops_stale = config.drop_stale && !config.slow_disks && config.rule_set().has(Rule::PersistTerm);
+    let words = start.words(&tables, drops_stale);
     let total = config.servers + config.spares;
-    Ok((Search::new(Model { tables, menu, total, drops_idle }, &config.bounds, &words), start))
+    Ok((Search::new(Model { tables, choices, total, drops_stale }, &config.bounds, &words), start))
 }

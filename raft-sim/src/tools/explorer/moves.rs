@@ -1,4 +1,4 @@
-//! What may happen in a state, in a fixed order.
+//! The enabled steps of a state, in a fixed order.
 
 use raft_core::NodeId;
 
@@ -6,7 +6,7 @@ use super::code::Code;
 use super::config::Bounds;
 use super::tables::Tables;
 
-/// What is counted. Four bits each, in this order.
+/// The counters of bounded events. Four bits each, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Count {
     Timeouts,
@@ -21,7 +21,7 @@ pub(super) enum Count {
     Transfers,
 }
 
-/// How often what has happened.
+/// The values of all counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Counts(pub(super) u64);
 
@@ -35,20 +35,20 @@ impl Counts {
     }
 }
 
-/// Something that happens.
+/// One step of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
-    /// To a server, numbered from 0.
-    Turn(u8, Code),
+    /// An input to the server at this zero-based position.
+    Transition(u8, Code),
     /// A message arrives.
     Deliver(u32),
     /// A message is lost.
     Drop(u32),
-    /// A message is there twice.
+    /// A message is duplicated.
     Duplicate(u32),
 }
 
-/// A step with what it takes.
+/// A step and the counter that it increments.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Move {
     pub(super) step: Step,
@@ -57,8 +57,8 @@ pub(super) struct Move {
     pub(super) count: Option<Count>,
 }
 
-/// A state: one word for each server, one for the past, two for the counts, and one for each message in flight, in the
-/// order of their hashes.
+/// A state: one word per server, one for the history, two for the counters, and one per message in flight, sorted by
+/// hash.
 #[derive(Clone, Copy)]
 pub(super) struct State<'a> {
     pub(super) words: &'a [u32],
@@ -70,7 +70,7 @@ impl<'a> State<'a> {
         &self.words[..self.total]
     }
 
-    pub(super) const fn past(self) -> u32 {
+    pub(super) const fn history(self) -> u32 {
         self.words[self.total]
     }
 
@@ -82,55 +82,55 @@ impl<'a> State<'a> {
         &self.words[self.total + 3..]
     }
 
-    /// Everything that may happen here, in an order that depends on the state alone.
-    pub(super) fn moves(self, tables: &Tables, menu: &Menu, moves: &mut Vec<Move>) {
+    /// Lists the enabled steps, in an order that depends only on the state.
+    pub(super) fn moves(self, tables: &Tables, choices: &Choices, moves: &mut Vec<Move>) {
         moves.clear();
         let counts = self.counts();
-        let may = |count: Count| counts.get(count) < menu.limits[count as usize];
-        let mut turn = |at: usize, code: Code, count: Option<Count>| {
-            moves.push(Move { step: Step::Turn(at as u8, code), at: 0, count });
+        let may = |count: Count| counts.get(count) < choices.limits[count as usize];
+        let mut transition = |at: usize, code: Code, count: Option<Count>| {
+            moves.push(Move { step: Step::Transition(at as u8, code), at: 0, count });
         };
         for (at, &server) in self.servers().iter().enumerate() {
             let summary = tables.summaries[server as usize];
             if !summary.is_up {
-                turn(at, Code::RESTART, None);
+                transition(at, Code::RESTART, None);
                 continue;
             }
             if summary.is_syncing {
-                turn(at, Code::SYNC, None);
+                transition(at, Code::SYNC, None);
             }
             if summary.is_leader {
-                let proposal = menu.proposals.get(counts.get(Count::Proposals) as usize);
+                let proposal = choices.proposals.get(counts.get(Count::Proposals) as usize);
                 if let Some(&proposal) = proposal {
-                    turn(at, Code::propose(proposal), Some(Count::Proposals));
+                    transition(at, Code::propose(proposal), Some(Count::Proposals));
                 }
                 if may(Count::Heartbeats) {
-                    turn(at, Code::HEARTBEAT, Some(Count::Heartbeats));
+                    transition(at, Code::HEARTBEAT, Some(Count::Heartbeats));
                 }
                 if may(Count::Reads) {
-                    let acknowledged = tables.pasts.get(self.past()).acknowledged;
-                    turn(at, Code::read(acknowledged), Some(Count::Reads));
+                    let acknowledged = tables.histories.get(self.history()).acknowledged;
+                    transition(at, Code::read(acknowledged), Some(Count::Reads));
                 }
                 if may(Count::Changes) {
-                    (0..menu.changes).for_each(|change| turn(at, Code::change(change), Some(Count::Changes)));
+                    (0..choices.changes).for_each(|change| transition(at, Code::change(change), Some(Count::Changes)));
                 }
                 if may(Count::Transfers) {
                     let others = (0..self.total).filter(|&other| other != at).map(|other| NodeId(other as u64 + 1));
-                    others.for_each(|target| turn(at, Code::transfer(target), Some(Count::Transfers)));
+                    others.for_each(|target| transition(at, Code::transfer(target), Some(Count::Transfers)));
                 }
             } else if may(Count::Timeouts) {
-                turn(at, Code::TIMEOUT, Some(Count::Timeouts));
+                transition(at, Code::TIMEOUT, Some(Count::Timeouts));
             }
             if may(Count::Snapshots) {
-                turn(at, Code::SNAPSHOT, Some(Count::Snapshots));
+                transition(at, Code::SNAPSHOT, Some(Count::Snapshots));
             }
             if may(Count::Crashes) {
-                turn(at, Code::CRASH, Some(Count::Crashes));
+                transition(at, Code::CRASH, Some(Count::Crashes));
             }
         }
         let messages = self.messages();
         for (at, &message) in messages.iter().enumerate() {
-            // Of equal messages one is enough.
+            // Identical messages lead to the same state.
             if at > 0 && messages[at - 1] == message {
                 continue;
             }
@@ -149,8 +149,8 @@ impl<'a> State<'a> {
     }
 }
 
-/// What there is to choose from, the same in all states.
-pub(super) struct Menu {
+/// The limits and choices of steps, the same in all states.
+pub(super) struct Choices {
     limits: [u32; 10],
     /// The commands, in the order in which they are proposed.
     proposals: Vec<u32>,
@@ -158,7 +158,7 @@ pub(super) struct Menu {
     pub(super) messages: usize,
 }
 
-impl Menu {
+impl Choices {
     pub(super) fn of(bounds: &Bounds, changes: usize, proposals: Vec<u32>) -> Self {
         let limits = bounds.counts().map(|(_, limit)| limit);
         Self { limits, proposals, changes, messages: bounds.messages as usize }

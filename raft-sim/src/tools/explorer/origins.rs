@@ -1,17 +1,17 @@
-//! How each state was reached. Two or three bytes a state: states are numbered in the order of the states that they come
-//! from, so that the differences are small.
+//! The parent link of each state, in two or three bytes. States are numbered in the order of their parents, so the
+//! links are stored as small deltas.
 
 use super::frontier::{put, take};
 
-/// States that share a starting point.
+/// Number of links that are delta-encoded from one base value.
 const CHUNK: usize = 1_024;
 
-/// For each state but the first, in order: the state that it came from, and the number of the step there.
+/// For each state but the first, in order: its parent, and the ordinal of the step from the parent.
 #[derive(Default)]
 pub(super) struct Origins {
     full: Vec<Box<[u8]>>,
     open: Vec<u8>,
-    /// For each chunk, the state that the first of its states came from.
+    /// For each chunk, the parent of its first state.
     firsts: Vec<u32>,
     last: u32,
     len: usize,
@@ -22,7 +22,7 @@ impl Origins {
         self.len
     }
 
-    /// Adds a state that comes from no earlier one than the state before it.
+    /// Adds a link. `from` must not be less than the parent of the previous state.
     pub(super) fn push(&mut self, from: u32, ordinal: u16) {
         if self.len.is_multiple_of(CHUNK) {
             if self.len > 0 {

@@ -1,4 +1,5 @@
-//! What a search found, in order: what was reached from the states of a page is numbered when all that comes before it is. So no number depends on how many threads there are, or on which of them is quick.
+//! The results of a search. The successors of a page are numbered only after those of all earlier pages, so no number
+//! depends on the thread count or on scheduling.
 
 use std::collections::VecDeque;
 
@@ -10,65 +11,65 @@ use super::visited::Visited;
 use super::{Bounds, Verdict};
 use crate::check::invariants::Invariant;
 
-/// States after which it is decided whether the search ends. Fixed, so that it ends at the same one in whatever slices it is
-/// done.
+/// Number of states between checks of whether to stop. It is fixed, so that the result does not depend on the slice
+/// size.
 const BLOCK: usize = 4_096;
 
-/// The search so far.
-pub(super) struct Ledger {
+/// The results so far.
+pub(super) struct Results {
     pub(super) tally: Tally,
     pub(super) per_depth: Vec<u64>,
     pub(super) verdict: Option<Verdict>,
     pub(super) broken: Option<Broken>,
     origins: Origins,
-    /// The states of the depth that is being left, and those that were found beyond it.
+    /// The states at the depth that is being expanded, and those found at the next depth.
     layer: Layer,
     next: Layer,
-    /// How many states were left.
-    left: usize,
+    /// Number of expanded states.
+    expanded: usize,
     depth_limit: Option<u32>,
     states_limit: usize,
 }
 
-/// How many steps were taken, and how many not because they lead beyond a bound.
+/// The number of steps taken, and the number skipped because they exceed a bound.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Tally {
     pub(super) generated: u64,
     pub(super) beyond: u64,
 }
 
-/// A step that breaks something.
+/// A step that violates invariants.
 #[derive(Clone, Debug)]
 pub(super) struct Broken {
-    /// The state, and the number of the step there.
+    /// The source state, and the ordinal of the step in it.
     pub(super) from: u32,
     pub(super) ordinal: u16,
     pub(super) invariants: Vec<Invariant>,
 }
 
-/// What was found by leaving a page.
+/// The output of expanding one page.
 #[derive(Default)]
-pub(super) struct Harvest {
+pub(super) struct Batch {
     /// How many states the page had, and in how many bytes.
     pub(super) states: usize,
     pub(super) bytes: usize,
     pub(super) tally: Tally,
-    /// The first one.
+    /// The first violation.
     pub(super) broken: Option<Broken>,
-    /// States that may be new, in the order of the steps there, and all of them in bytes.
+    /// The successors that may be new, in step order, and their encoded bytes.
     pub(super) reached: Vec<Reached>,
     pub(super) packed: Vec<u8>,
-    /// What could not be left yet.
-    pub(super) rest: Option<Rest>,
+    /// The states that could not be expanded yet.
+    pub(super) deferred: Option<Deferred>,
 }
 
-/// States that wait for something that the tables do not hold. They learn in the order of the states, or numbers in them would
-/// depend on which thread is quick.
-pub(super) struct Rest {
+/// States that need entries that the tables lack. Entries are added in state order; otherwise their numbers would
+/// depend on thread scheduling.
+pub(super) struct Deferred {
     pub(super) first: u32,
     pub(super) page: Page,
     pub(super) states: Vec<u16>,
-    /// What was worked out in the meantime.
+    /// The missing entries that are already computed.
     pub(super) answers: Vec<(Missing, Answer)>,
 }
 
@@ -77,7 +78,7 @@ pub(super) struct Reached {
     pub(super) fingerprint: u64,
     pub(super) from: u32,
     pub(super) ordinal: u16,
-    /// Where it is among the bytes.
+    /// Its range in the encoded bytes.
     pub(super) start: u32,
     pub(super) end: u32,
 }
@@ -89,7 +90,7 @@ impl Tally {
     }
 }
 
-impl Harvest {
+impl Batch {
     /// Empties it and keeps its memory.
     pub(super) fn clear(&mut self) {
         let Self { reached, packed, .. } = std::mem::take(self);
@@ -104,7 +105,7 @@ impl Harvest {
     }
 }
 
-impl Ledger {
+impl Results {
     /// Begins with one state.
     pub(super) fn new(bounds: &Bounds, start: &[u32]) -> Self {
         let (mut next, mut packed) = (Layer::default(), Vec::new());
@@ -118,28 +119,28 @@ impl Ledger {
             origins: Origins::default(),
             layer: Layer::default(),
             next,
-            left: 0,
+            expanded: 0,
             depth_limit: bounds.depth,
             states_limit: bounds.states as usize,
         }
     }
 
-    /// Number of different states.
+    /// Number of distinct states.
     pub(super) const fn states(&self) -> usize {
         self.origins.len() + 1
     }
 
-    /// Number of states that were found and not left.
+    /// Number of states found but not yet expanded.
     pub(super) const fn frontier(&self) -> usize {
         self.layer.len() + self.next.len()
     }
 
-    /// Steps from the start to the states that are being left.
+    /// The depth of the states that are being expanded.
     pub(super) const fn depth(&self) -> u32 {
         self.per_depth.len() as u32 - 1
     }
 
-    /// How the state with a number was reached.
+    /// A state's parent, and the ordinal of the step from it.
     pub(super) fn parent(&self, state: u32) -> Option<(u32, u16)> {
         self.origins.get(state.checked_sub(1)? as usize)
     }
@@ -148,21 +149,21 @@ impl Ledger {
         self.origins.bytes() + self.layer.bytes() + self.next.bytes()
     }
 
-    /// Goes one step deeper: the number of the first state there, and all of them, unless the search is over.
-    pub(super) fn go_deeper(&mut self) -> (usize, VecDeque<Box<[u8]>>) {
-        self.verdict = self.ending();
+    /// Moves to the next depth. Returns the number of its first state and its pages, or no pages if the search is over.
+    pub(super) fn next_depth(&mut self) -> (usize, VecDeque<Box<[u8]>>) {
+        self.verdict = self.final_verdict();
         if self.verdict.is_some() {
-            return (self.left, VecDeque::new());
+            return (self.expanded, VecDeque::new());
         }
         self.layer = std::mem::take(&mut self.next);
         // The start was counted before.
-        if self.left > 0 {
+        if self.expanded > 0 {
             self.per_depth.push(self.layer.len() as u64);
         }
-        (self.left, self.layer.close())
+        (self.expanded, self.layer.close())
     }
 
-    fn ending(&self) -> Option<Verdict> {
+    fn final_verdict(&self) -> Option<Verdict> {
         if self.states() >= self.states_limit {
             return Some(Verdict::StatesReached);
         }
@@ -173,17 +174,17 @@ impl Ledger {
         is_deepest.then_some(Verdict::DepthReached)
     }
 
-    /// Numbers what is new, and writes it down.
-    pub(super) fn number(&mut self, harvest: &mut Harvest, visited: &Shared<'_, Visited>) {
-        self.tally.add(harvest.tally);
-        self.broken = self.broken.take().or(harvest.broken.take());
+    /// Numbers the new states of a batch and adds them to the frontier.
+    pub(super) fn number(&mut self, batch: &mut Batch, visited: &Shared<'_, Visited>) {
+        self.tally.add(batch.tally);
+        self.broken = self.broken.take().or(batch.broken.take());
         let mut seen = visited.read();
-        seen.fetch(harvest.reached.iter().map(|reached| reached.fingerprint));
-        for reached in &harvest.reached {
+        seen.fetch(batch.reached.iter().map(|reached| reached.fingerprint));
+        for reached in &batch.reached {
             if !seen.insert(reached.fingerprint) {
                 continue;
             }
-            self.next.push(&harvest.packed[reached.start as usize..reached.end as usize]);
+            self.next.push(&batch.packed[reached.start as usize..reached.end as usize]);
             self.origins.push(reached.from, reached.ordinal);
             if let Some(larger) = seen.grown(reached.fingerprint) {
                 drop(seen);
@@ -191,12 +192,12 @@ impl Ledger {
                 seen = visited.read();
             }
         }
-        self.left += harvest.states;
-        self.layer.leave(harvest.states, harvest.bytes);
+        self.expanded += batch.states;
+        self.layer.release(batch.states, batch.bytes);
         self.decide();
     }
 
-    /// After each block it is decided whether the search goes on.
+    /// Decides after each block whether the search continues.
     fn decide(&mut self) {
         let in_layer = *self.per_depth.last().unwrap_or(&0) as usize - self.layer.len();
         if !in_layer.is_multiple_of(BLOCK) && self.layer.len() > 0 {

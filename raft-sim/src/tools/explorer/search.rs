@@ -1,58 +1,58 @@
-//! The search, breadth first, by one thread or several.
+//! The breadth-first search, on one or more threads.
 //!
-//! Each thread takes a page of states, tries everything that may happen in them, and keeps what may be new; then it hands
-//! that in. Whoever finds the [ledger](Ledger) free numbers what is in turn. So threads meet for a moment once a page, and wait for
-//! one another only at the end of a depth.
+//! Each thread takes a page of states, expands them, and submits the successors that may be new as a batch. Any thread
+//! that finds the [`Results`] free numbers the next batch. Threads therefore synchronise briefly once per page, and
+//! wait for each other only at the end of a depth.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 use super::Bounds;
-use super::expand::{Model, Weighed, Work};
+use super::expand::{Evaluation, Model, Work};
 use super::frontier::{Page, pack};
 use super::moves::Move;
-use super::results::{Broken, Harvest, Ledger, Reached, Rest, Tally};
-use super::shared::{Apart, Shared, lock, wait_until};
+use super::results::{Batch, Broken, Deferred, Reached, Results, Tally};
+use super::shared::{CachePadded, Shared, lock, wait_until};
 use super::tables::{Answer, Missing};
 use super::visited::Visited;
-use super::work_queue::{Desk, Next, Order, Orders};
+use super::work_queue::{Next, Pending, Task, WorkQueue};
 
 /// The search so far.
 pub(super) struct Search {
     pub(super) model: Model,
-    pub(super) ledger: Apart<Ledger>,
-    orders: Orders,
+    pub(super) results: CachePadded<Results>,
+    pending: Pending,
     visited: Visited,
     /// One for each thread.
     workers: Vec<Work>,
 }
 
-/// A state that was reached.
+/// A successor state.
 #[derive(Clone, Copy)]
-pub(super) struct Find {
+pub(super) struct Successor {
     fingerprint: u64,
-    /// The state of the page that it was reached from, and the step there.
+    /// The position of its parent in the page, and the step from the parent.
     at: u16,
     ordinal: u16,
     one: Move,
 }
 
-/// The search while threads are at it.
-struct Crew<'a> {
+/// The state that threads share while they search.
+struct Pool<'a> {
     model: Shared<'a, Model>,
     visited: Shared<'a, Visited>,
-    desk: Apart<Mutex<Desk<'a>>>,
+    queue: CachePadded<Mutex<WorkQueue<'a>>>,
     /// How many pages were numbered, or [`ABANDONED`].
-    numbered: Apart<AtomicUsize>,
+    numbered: CachePadded<AtomicUsize>,
 }
 
-/// Stands for pages that will never be numbered, because a thread panicked.
+/// Signals that a thread panicked, so the remaining pages will never be numbered.
 const ABANDONED: usize = usize::MAX;
 
-/// Tells the others if a thread panics, so that they do not wait for ever.
-struct Alarm<'a>(&'a AtomicUsize);
+/// Notifies the other threads of a panic, so that they do not wait forever.
+struct PanicGuard<'a>(&'a AtomicUsize);
 
-impl Drop for Alarm<'_> {
+impl Drop for PanicGuard<'_> {
     fn drop(&mut self) {
         if std::thread::panicking() {
             self.0.store(ABANDONED, Relaxed);
@@ -67,70 +67,70 @@ impl Search {
         visited.insert(model.fingerprint_of(start));
         Self {
             model,
-            ledger: Apart(Ledger::new(bounds, start)),
-            orders: Orders::default(),
+            results: CachePadded(Results::new(bounds, start)),
+            pending: Pending::default(),
             visited,
             workers: vec![Work::default()],
         }
     }
 
-    /// Lets several threads search.
+    /// Sets the number of threads.
     pub(super) fn set_threads(&mut self, threads: usize) {
         self.workers.resize_with(threads.max(1), Work::default);
     }
 
-    /// Bytes that are held for states, without those of the pages that are being left.
+    /// Bytes used for states, excluding the pages that are being expanded.
     pub(super) fn bytes(&self) -> usize {
-        self.visited.bytes() + self.ledger.0.bytes()
+        self.visited.bytes() + self.results.0.bytes()
     }
 
-    /// Leaves so many states, in whole pages, or all that are left.
+    /// Expands up to `states` states, rounded up to whole pages.
     pub(super) fn advance(&mut self, states: usize) {
-        let crew = Crew {
+        let pool = Pool {
             model: Shared::new(&mut self.model),
             visited: Shared::new(&mut self.visited),
-            desk: Apart(Mutex::new(Desk::new(&mut self.orders, &mut self.ledger.0, states))),
-            numbered: Apart(AtomicUsize::new(0)),
+            queue: CachePadded(Mutex::new(WorkQueue::new(&mut self.pending, &mut self.results.0, states))),
+            numbered: CachePadded(AtomicUsize::new(0)),
         };
         let Some((own, others)) = self.workers.split_first_mut() else { return };
         if others.is_empty() {
-            return crew.search(own);
+            return pool.search(own);
         }
         std::thread::scope(|scope| {
             for work in others {
-                scope.spawn(|| crew.search(work));
+                scope.spawn(|| pool.search(work));
             }
-            crew.search(own);
+            pool.search(own);
         });
     }
 }
 
-impl Crew<'_> {
-    /// What each thread does.
+impl Pool<'_> {
+    /// The main loop of each thread.
     fn search(&self, work: &mut Work) {
-        // On the thread's own stack: what changes all the time must not lie next to what another thread uses.
+        // Move the scratch memory to this thread's stack to avoid false sharing.
         let mut own = std::mem::take(work);
-        let _alarm = Alarm(&self.numbered.0);
-        let mut left = None;
+        let _guard = PanicGuard(&self.numbered.0);
+        let mut finished = None;
         loop {
-            let mut desk = lock(&self.desk.0);
-            if let Some(order) = left.take() {
-                desk.take_in(order);
+            let mut queue = lock(&self.queue.0);
+            if let Some(task) = finished.take() {
+                queue.submit(task);
             }
-            while let Some((ledger, mut harvest)) = desk.in_turn() {
-                drop(desk);
-                self.leave_rest(&mut harvest, &mut own);
-                ledger.number(&mut harvest, &self.visited);
-                desk = lock(&self.desk.0);
-                desk.take_back(ledger, harvest);
+            while let Some((results, mut batch)) = queue.take_next_batch() {
+                drop(queue);
+                self.expand_deferred(&mut batch, &mut own);
+                results.number(&mut batch, &self.visited);
+                queue = lock(&self.queue.0);
+                queue.take_back(results, batch);
             }
-            let (next, numbered) = (desk.next(), desk.numbered());
+            let (next, numbered) = (queue.next(), queue.numbered());
             assert_ne!(self.numbered.0.swap(numbered, Relaxed), ABANDONED, "another thread panicked");
-            drop(desk);
+            drop(queue);
             match next {
-                Next::Leave(mut order) => {
-                    self.leave(&mut order, &mut own);
-                    left = Some(order);
+                Next::Expand(mut task) => {
+                    self.expand(&mut task, &mut own);
+                    finished = Some(task);
                 }
                 Next::Wait => wait_until(|| self.numbered.0.load(Relaxed) != numbered),
                 Next::Pause => break,
@@ -139,53 +139,54 @@ impl Crew<'_> {
         *work = own;
     }
 
-    /// Tries everything in the states of a page. Those that something is missing for are put aside, and it is worked out.
-    fn leave(&self, Order { first, states, harvest, .. }: &mut Order, work: &mut Work) {
+    /// Expands the states of a page. Defers those that need missing table entries, and computes these entries.
+    fn expand(&self, Task { first, states, batch, .. }: &mut Task, work: &mut Work) {
         let (first, mut page) = (*first, std::mem::take(&mut work.page));
         page.unpack(states);
-        (harvest.states, harvest.bytes) = (page.len(), states.len());
-        let (states, missing) = self.weigh(&page, first, 0..page.len() as u16, work, harvest);
+        (batch.states, batch.bytes) = (page.len(), states.len());
+        let (states, missing) = self.evaluate(&page, first, 0..page.len() as u16, work, batch);
         let mut found = std::mem::take(&mut work.found);
         found.retain(|find| work.is_first(find.fingerprint));
         work.found = found;
-        self.write(&page, first, work, harvest);
+        self.write(&page, first, work, batch);
         if states.is_empty() {
             work.page = page;
         } else {
-            // What is missing of the past shows in full only when all turns are known.
-            let turns = missing.into_iter().filter(|missing| matches!(missing, Missing::Turn(..)));
-            let answers = self.answer(turns);
-            harvest.rest = Some(Rest { first, page, states, answers });
+            // The missing history updates are fully known only once all transitions are known.
+            let transitions = missing.into_iter().filter(|missing| matches!(missing, Missing::Transition(..)));
+            let answers = self.answer(transitions);
+            batch.deferred = Some(Deferred { first, page, states, answers });
         }
     }
 
-    /// Leaves the states that were put aside, when all that comes before them is numbered.
-    fn leave_rest(&self, harvest: &mut Harvest, work: &mut Work) {
-        let Some(Rest { first, page, mut states, mut answers }) = harvest.rest.take() else { return };
+    /// Expands the deferred states, after all earlier pages have been numbered.
+    fn expand_deferred(&self, batch: &mut Batch, work: &mut Work) {
+        let Some(Deferred { first, page, mut states, mut answers }) = batch.deferred.take() else { return };
         while !states.is_empty() {
             if !answers.is_empty() {
-                self.model.change(|model| answers.drain(..).for_each(|(it, answer)| model.tables.learn(it, answer)));
+                self.model.change(|model| answers.drain(..).for_each(|(it, answer)| model.tables.store(it, answer)));
             }
-            let (again, missing) = self.weigh(&page, first, states.into_iter(), work, harvest);
-            self.write(&page, first, work, harvest);
+            let (again, missing) = self.evaluate(&page, first, states.into_iter(), work, batch);
+            self.write(&page, first, work, batch);
             states = again;
             answers = self.answer(missing.into_iter());
         }
-        harvest.reached.sort_unstable_by_key(|reached| (reached.from, reached.ordinal));
+        batch.reached.sort_unstable_by_key(|reached| (reached.from, reached.ordinal));
     }
 
     fn answer(&self, missing: impl Iterator<Item = Missing>) -> Vec<(Missing, Answer)> {
         missing.map(|missing| (missing, self.model.read().tables.answer(missing))).collect()
     }
 
-    /// Tries everything in some states of a page. Returns those for which something is missing, and what.
-    fn weigh(
+    /// Evaluates all steps of some states of a page. Returns the states that need missing table entries, and those
+    /// entries.
+    fn evaluate(
         &self,
         page: &Page,
         first: u32,
         states: impl Iterator<Item = u16>,
         work: &mut Work,
-        harvest: &mut Harvest,
+        batch: &mut Batch,
     ) -> (Vec<u16>, Vec<Missing>) {
         let (mut deferred, mut all_missing, mut missing) = (Vec::new(), Vec::new(), Vec::new());
         let mut model = self.model.read();
@@ -194,7 +195,7 @@ impl Crew<'_> {
                 drop(model);
                 model = self.model.read();
             }
-            model.leave(page.get(at), (first, at), work, &mut missing, harvest);
+            model.expand(page.get(at), (first, at), work, &mut missing, batch);
             if !missing.is_empty() {
                 deferred.push(at);
                 for missing in missing.drain(..) {
@@ -207,62 +208,62 @@ impl Crew<'_> {
         (deferred, all_missing)
     }
 
-    /// Writes down what was found and may be new.
-    fn write(&self, page: &Page, first: u32, work: &mut Work, harvest: &mut Harvest) {
+    /// Builds the successors that may be new and adds them to the batch.
+    fn write(&self, page: &Page, first: u32, work: &mut Work, batch: &mut Batch) {
         {
             let visited = self.visited.read();
             visited.fetch(work.found.iter().map(|find| find.fingerprint));
             work.found.retain(|find| !visited.contains(find.fingerprint));
         }
-        harvest.reached.reserve(work.found.len());
+        batch.reached.reserve(work.found.len());
         let mut model = self.model.read();
-        for Find { fingerprint, at, ordinal, one } in work.found.drain(..) {
+        for Successor { fingerprint, at, ordinal, one } in work.found.drain(..) {
             if self.model.is_wanted() {
                 drop(model);
                 model = self.model.read();
             }
             model.build(model.state(page.get(at)), &one, &mut work.words);
             debug_assert_eq!(model.fingerprint_of(&work.words), fingerprint, "a state is what was weighed");
-            let start = harvest.packed.len() as u32;
-            pack(&mut harvest.packed, &work.words);
-            let (from, end) = (first + u32::from(at), harvest.packed.len() as u32);
-            harvest.reached.push(Reached { fingerprint, from, ordinal, start, end });
+            let start = batch.packed.len() as u32;
+            pack(&mut batch.packed, &work.words);
+            let (from, end) = (first + u32::from(at), batch.packed.len() as u32);
+            batch.reached.push(Reached { fingerprint, from, ordinal, start, end });
         }
     }
 }
 
 impl Model {
-    /// Tries everything in one state, unless something is missing.
-    fn leave(
+    /// Expands one state, unless a table entry is missing.
+    fn expand(
         &self,
         words: &[u32],
         (first, at): (u32, u16),
         work: &mut Work,
         missing: &mut Vec<Missing>,
-        harvest: &mut Harvest,
+        batch: &mut Batch,
     ) {
         let (state, before) = (self.state(words), work.found.len());
         let (mut tally, mut broken) = (Tally::default(), None);
         let mut moves = std::mem::take(&mut work.moves);
-        state.moves(&self.tables, &self.menu, &mut moves);
+        state.moves(&self.tables, &self.choices, &mut moves);
         self.prepare(state, work);
         for (ordinal, &one) in (0_u16..).zip(&moves) {
-            match self.weigh(state, &one, work, missing) {
-                Weighed::Missing | Weighed::Refused => {}
-                Weighed::Beyond => tally.beyond += 1,
-                Weighed::Broken(invariants) => {
+            match self.evaluate(state, &one, work, missing) {
+                Evaluation::Missing | Evaluation::Refused => {}
+                Evaluation::Beyond => tally.beyond += 1,
+                Evaluation::Broken(invariants) => {
                     tally.generated += 1;
                     broken = broken.or(Some(Broken { from: first + u32::from(at), ordinal, invariants }));
                 }
-                Weighed::There(fingerprint) => {
+                Evaluation::Successor(fingerprint) => {
                     tally.generated += 1;
-                    work.found.push(Find { fingerprint, at, ordinal, one });
+                    work.found.push(Successor { fingerprint, at, ordinal, one });
                 }
             }
         }
         work.moves = moves;
         if missing.is_empty() {
-            harvest.note(tally, broken);
+            batch.note(tally, broken);
         } else {
             work.found.truncate(before);
         }

@@ -1,36 +1,36 @@
-//! Everything that occurs in a state, once: servers, messages and pasts get numbers, and what a turn makes of a server is
-//! remembered. A node is a function of its state and its input, so each pair of the two runs the real code once.
+//! Interned servers, messages and histories, and the cache of transitions. A node is a function of its state and its
+//! input, so the real code runs once for each such pair.
 
 use raft_core::{LogIndex, MembershipChange, Message, NodeId, ReadMode, Rename};
 
 use super::code::Code;
 use super::config::ExplorerConfig;
-use super::expand::{All, Ways, add, subtract};
+use super::expand::{All, Permutations, add, subtract};
 use super::hash::NumberMap;
-use super::interned::{Interned, Named};
-use super::past::Past;
-use super::server::{Input, Kind, Server, Turn, flags, is_idle_when_stale};
+use super::history::History;
+use super::interned::{Hashed, Interned};
+use super::server::{Input, Server, Settings, Transition, flags, is_ignored_when_stale};
 use super::symmetry::{Colours, Symmetry};
 use crate::check::invariants::Invariant;
 use crate::model::action::{Membership, ReadName};
 
-/// What a server's turn leads to.
+/// The result of a server's transition.
 #[derive(Clone, Copy)]
 pub(super) struct Effect {
     pub(super) server: u32,
     pub(super) flags: u16,
     sent_count: u16,
     sent_from: u32,
-    pub(super) told: LogIndex,
-    /// The list of the invariants that it breaks by itself.
+    pub(super) acked: LogIndex,
+    /// The index of the list of single-server invariants that it violates.
     pub(super) broken: u32,
 }
 
-/// What is known of a turn.
+/// The result of looking up a transition.
 pub(super) enum Lookup<'a> {
-    /// Nothing yet.
+    /// Not computed yet.
     Missing,
-    /// The server refuses, or nothing would be different.
+    /// The server refuses the input, or nothing changes.
     Refused,
     /// An effect, by number.
     Known(u32, &'a Effect),
@@ -42,14 +42,14 @@ pub(super) struct Known {
     pub(super) effect: Effect,
 }
 
-/// A turn of the past: what is remembered now, and the list of what was contradicted.
+/// The history after a transition, and the index of the list of violated invariants.
 #[derive(Clone, Copy)]
-pub(super) struct Memory {
-    pub(super) past: u32,
+pub(super) struct HistoryUpdate {
+    pub(super) history: u32,
     pub(super) broken: u32,
 }
 
-/// What is asked of the tables often enough to lie ready.
+/// Frequently used facts about a server state.
 #[derive(Clone, Copy)]
 pub(super) struct Summary {
     pub(super) term: u64,
@@ -58,67 +58,67 @@ pub(super) struct Summary {
     pub(super) is_syncing: bool,
 }
 
-/// The same for messages.
+/// Frequently used facts about a message.
 #[derive(Clone, Copy)]
 pub(super) struct Address {
     pub(super) to: u32,
     pub(super) term: u64,
-    is_idle_when_stale: bool,
+    is_ignored_when_stale: bool,
 }
 
 /// A number that stands for a refused turn.
 const REFUSED: u32 = u32::MAX;
 
-/// What must be worked out before a state can be left.
+/// A table entry that must be computed before a state can be expanded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Missing {
-    /// What an input makes of a server.
-    Turn(u32, Code),
-    /// What an effect makes of a past.
-    Memory(u32, u32),
+    /// The transition of a server on an input.
+    Transition(u32, Code),
+    /// The update of a history by an effect.
+    HistoryUpdate(u32, u32),
 }
 
-/// What was worked out for something that was missing.
+/// A computed table entry.
 pub(super) enum Answer {
-    /// The server refuses, or nothing would be different.
+    /// The server refuses the input, or nothing changes.
     Refused,
-    Turn {
-        server: Box<Named<Server>>,
-        sent: Vec<Named<Message>>,
+    Transition {
+        server: Box<Hashed<Server>>,
+        sent: Vec<Hashed<Message>>,
         flags: u16,
-        told: LogIndex,
+        acked: LogIndex,
         broken: Vec<Invariant>,
     },
-    Memory {
-        past: Named<Past>,
+    HistoryUpdate {
+        history: Hashed<History>,
         broken: Vec<Invariant>,
     },
 }
 
 /// The tables.
 pub(super) struct Tables {
-    pub(super) kind: Kind,
+    pub(super) settings: Settings,
     pub(super) symmetry: Symmetry,
     pub(super) servers: Interned<Server>,
     pub(super) messages: Interned<Message>,
-    pub(super) pasts: Interned<Past>,
+    pub(super) histories: Interned<History>,
     pub(super) summaries: Vec<Summary>,
     pub(super) addresses: Vec<Address>,
-    /// For each server, what it is under any name, if states are sorted by it: the least of its hashes.
+    /// The colour of each server state, if sorting is used: its minimum hash over all permutations.
     colours: Vec<u64>,
     changes: Vec<MembershipChange>,
     /// The commands, and whether a client waits for them.
     commands: Vec<(String, bool)>,
-    turns: NumberMap,
+    transitions: NumberMap,
     effects: Vec<Effect>,
-    /// For each effect, what it adds to the sums of a state, if nothing that is sent is idle.
+    /// For each effect, what it adds to a state's sums, assuming that it sends no stale reply.
     deltas: Vec<u64>,
     sent: Vec<u32>,
-    memories: NumberMap,
-    remembered: Vec<Memory>,
+    history_index: NumberMap,
+    history_updates: Vec<HistoryUpdate>,
     /// Lists of broken invariants; the first one is empty.
     pub(super) broken: Vec<Vec<Invariant>>,
-    watched: Vec<Invariant>,
+    checked: Vec<Invariant>,
     terms: u64,
     entries: u64,
 }
@@ -126,30 +126,30 @@ pub(super) struct Tables {
 impl Tables {
     pub(super) fn new(config: &ExplorerConfig) -> Self {
         let symmetry = Symmetry::of(config);
-        let ways = symmetry.ways();
+        let permutations = symmetry.permutations();
         Self {
-            kind: Kind {
+            settings: Settings {
                 options: config.cluster().options(),
                 rules: config.rule_set().raft,
                 slow_disks: config.slow_disks,
                 reads: if config.reads == ReadName::Lease { ReadMode::Lease } else { ReadMode::ReadIndex },
             },
-            servers: Interned::new(ways),
-            messages: Interned::new(ways),
-            pasts: Interned::new(ways),
+            servers: Interned::new(permutations),
+            messages: Interned::new(permutations),
+            histories: Interned::new(permutations),
             summaries: Vec::new(),
             addresses: Vec::new(),
             colours: Vec::new(),
             changes: config.changes.iter().map(MembershipChange::from).collect(),
             commands: Vec::new(),
-            turns: NumberMap::default(),
+            transitions: NumberMap::default(),
             effects: Vec::new(),
             deltas: Vec::new(),
             sent: Vec::new(),
-            memories: NumberMap::default(),
-            remembered: Vec::new(),
+            history_index: NumberMap::default(),
+            history_updates: Vec::new(),
             broken: vec![Vec::new()],
-            watched: config.watched(),
+            checked: config.checked(),
             terms: config.bounds.terms.into(),
             entries: config.bounds.entries.into(),
             symmetry,
@@ -166,30 +166,30 @@ impl Tables {
         self.commands.get(number as usize).map(|(command, is_awaited)| (command.as_str(), *is_awaited))
     }
 
-    /// Adds a change of membership that is not on the menu. Returns its number.
+    /// Adds a membership change that only the configuration's `start` uses. Returns its number.
     pub(super) fn change(&mut self, change: &Membership) -> usize {
         self.changes.push(change.into());
         self.changes.len() - 1
     }
 
     pub(super) fn server(&mut self, server: Server) -> u32 {
-        let named = self.named_server(server);
-        self.add_server(named)
+        let hashed = self.hashed_server(server);
+        self.add_server(hashed)
     }
 
-    fn named_server(&self, server: Server) -> Named<Server> {
-        self.servers.named(server, &self.symmetry, |server, name| server.renamed(name))
+    fn hashed_server(&self, server: Server) -> Hashed<Server> {
+        self.servers.hashed(server, &self.symmetry, |server, name| server.renamed(name))
     }
 
-    fn add_server(&mut self, named: Named<Server>) -> u32 {
-        let server = &named.item;
+    fn add_server(&mut self, hashed: Hashed<Server>) -> u32 {
+        let server = &hashed.item;
         let summary = Summary {
             term: server.term().0,
             is_up: server.node.is_some(),
             is_leader: server.is_leader(),
             is_syncing: server.is_syncing(),
         };
-        let number = self.servers.intern(named);
+        let number = self.servers.intern(hashed);
         if number as usize == self.summaries.len() {
             self.summaries.push(summary);
             if self.symmetry.sorts() {
@@ -201,39 +201,39 @@ impl Tables {
 
     #[cfg(test)]
     pub(super) fn message(&mut self, message: Message) -> u32 {
-        let named = self.named_message(message);
-        self.add_message(named)
+        let hashed = self.hashed_message(message);
+        self.add_message(hashed)
     }
 
-    fn named_message(&self, message: Message) -> Named<Message> {
-        self.messages.named(message, &self.symmetry, |message, name| message.renamed(name))
+    fn hashed_message(&self, message: Message) -> Hashed<Message> {
+        self.messages.hashed(message, &self.symmetry, |message, name| message.renamed(name))
     }
 
-    fn add_message(&mut self, named: Named<Message>) -> u32 {
-        let message = &named.item;
+    fn add_message(&mut self, hashed: Hashed<Message>) -> u32 {
+        let message = &hashed.item;
         let address = Address {
             to: message.to.0 as u32 - 1,
             term: message.term.0,
-            is_idle_when_stale: is_idle_when_stale(message),
+            is_ignored_when_stale: is_ignored_when_stale(message),
         };
-        let number = self.messages.intern(named);
+        let number = self.messages.intern(hashed);
         if number as usize == self.addresses.len() {
             self.addresses.push(address);
         }
         number
     }
 
-    pub(super) fn past(&mut self, past: Past) -> u32 {
-        let named = self.named_past(past);
-        self.pasts.intern(named)
+    pub(super) fn history(&mut self, history: History) -> u32 {
+        let hashed = self.hashed_history(history);
+        self.histories.intern(hashed)
     }
 
-    fn named_past(&self, past: Past) -> Named<Past> {
-        self.pasts.named(past, &self.symmetry, |past, name| past.renamed(name))
+    fn hashed_history(&self, history: History) -> Hashed<History> {
+        self.histories.hashed(history, &self.symmetry, |history, name| history.renamed(name))
     }
 
-    /// The ways of naming servers under which a state with these is looked at. `None`: all.
-    pub(super) fn ways(&self, servers: &[u32]) -> Option<&[u8]> {
+    /// The permutations under which a state with these servers is hashed. `None` means all.
+    pub(super) fn permutations(&self, servers: &[u32]) -> Option<&[u8]> {
         if !self.symmetry.sorts() {
             return None;
         }
@@ -242,15 +242,15 @@ impl Tables {
         Some(self.symmetry.sorting(&colours))
     }
 
-    /// Whether a message can do nothing any more at a receiver whose term never goes back.
-    pub(super) fn is_idle(&self, message: u32, receiver: u32) -> bool {
+    /// Whether the receiver will always ignore this message, provided that its term never decreases.
+    pub(super) fn is_stale(&self, message: u32, receiver: u32) -> bool {
         let address = self.addresses[message as usize];
-        address.is_idle_when_stale && address.term < self.summaries[receiver as usize].term
+        address.is_ignored_when_stale && address.term < self.summaries[receiver as usize].term
     }
 
-    /// What an input makes of a server, if that is known.
+    /// Looks up the transition of a server on an input.
     pub(super) fn effect(&self, server: u32, code: Code) -> Lookup<'_> {
-        match self.turns.get(key(server, code.0)) {
+        match self.transitions.get(key(server, code.0)) {
             None => Lookup::Missing,
             Some(REFUSED) => Lookup::Refused,
             Some(number) => Lookup::Known(number, &self.effects[number as usize]),
@@ -265,15 +265,15 @@ impl Tables {
         }
     }
 
-    /// What an effect adds to the sums of a state: see [`super::expand::Model::weigh`].
+    /// What an effect adds to the sums of a state: see [`super::expand::Model::evaluate`].
     pub(super) fn delta(&self, effect: u32) -> &[u64] {
-        let first = effect as usize * self.symmetry.ways();
-        &self.deltas[first..first + self.symmetry.ways()]
+        let first = effect as usize * self.symmetry.permutations();
+        &self.deltas[first..first + self.symmetry.permutations()]
     }
 
-    /// What an effect makes of a past, if that is known.
-    pub(super) fn memory(&self, past: u32, effect: u32) -> Option<Memory> {
-        self.memories.get(key(past, effect)).map(|number| self.remembered[number as usize])
+    /// Looks up the update of a history by an effect.
+    pub(super) fn history_update(&self, history: u32, effect: u32) -> Option<HistoryUpdate> {
+        self.history_index.get(key(history, effect)).map(|number| self.history_updates[number as usize])
     }
 
     pub(super) fn sent(&self, effect: &Effect) -> &[u32] {
@@ -281,30 +281,31 @@ impl Tables {
         &self.sent[first..first + usize::from(effect.sent_count)]
     }
 
-    /// Works out what is missing. This is the costly part, and changes nothing.
+    /// Computes a missing entry. This is the expensive part, and it only reads the tables.
     pub(super) fn answer(&self, missing: Missing) -> Answer {
         match missing {
-            Missing::Turn(server, code) => {
-                let Some(turn) = self.run(server, code) else { return Answer::Refused };
-                let is_beyond = turn.server.term().0 > self.terms || turn.server.log().last_index().0 > self.entries;
-                Answer::Turn {
-                    flags: turn.flags | if is_beyond { flags::BEYOND } else { 0 },
-                    sent: turn.sent.into_iter().map(|message| self.named_message(message)).collect(),
-                    server: Box::new(self.named_server(turn.server)),
-                    told: turn.told,
-                    broken: turn.broken,
+            Missing::Transition(server, code) => {
+                let Some(transition) = self.run(server, code) else { return Answer::Refused };
+                let is_beyond =
+                    transition.server.term().0 > self.terms || transition.server.log().last_index().0 > self.entries;
+                Answer::Transition {
+                    flags: transition.flags | if is_beyond { flags::BEYOND } else { 0 },
+                    sent: transition.sent.into_iter().map(|message| self.hashed_message(message)).collect(),
+                    server: Box::new(self.hashed_server(transition.server)),
+                    acked: transition.acked,
+                    broken: transition.broken,
                 }
             }
-            Missing::Memory(past, effect) => {
-                let Effect { server, flags, told, .. } = self.effects[effect as usize];
-                let (past, broken) = self.pasts.get(past).after(self.servers.get(server), flags, told);
-                Answer::Memory { past: self.named_past(past), broken }
+            Missing::HistoryUpdate(history, effect) => {
+                let Effect { server, flags, acked, .. } = self.effects[effect as usize];
+                let (history, broken) = self.histories.get(history).after(self.servers.get(server), flags, acked);
+                Answer::HistoryUpdate { history: self.hashed_history(history), broken }
             }
         }
     }
 
     /// Runs the node of a server.
-    pub(super) fn run(&self, server: u32, code: Code) -> Option<Turn> {
+    pub(super) fn run(&self, server: u32, code: Code) -> Option<Transition> {
         let (kind, number) = (code.0 >> 28, code.0 & 0x0FFF_FFFF);
         let input = match kind {
             1 => Input::Deliver(self.messages.get(number)),
@@ -324,45 +325,45 @@ impl Tables {
                 _ => Input::Snapshot,
             },
         };
-        self.servers.get(server).turn(&input, &self.kind)
+        self.servers.get(server).transition(&input, &self.settings)
     }
 
-    /// What an input makes of a server, worked out if need be. `None`: the server refuses.
-    pub(super) fn work_out(&mut self, server: u32, code: Code) -> Option<Known> {
+    /// The transition of a server on an input, computed if necessary. `None` if the server refuses the input.
+    pub(super) fn compute_effect(&mut self, server: u32, code: Code) -> Option<Known> {
         if matches!(self.effect(server, code), Lookup::Missing) {
-            let missing = Missing::Turn(server, code);
-            self.learn(missing, self.answer(missing));
+            let missing = Missing::Transition(server, code);
+            self.store(missing, self.answer(missing));
         }
         let Lookup::Known(number, effect) = self.effect(server, code) else { return None };
         Some(Known { number, effect: *effect })
     }
 
-    /// What an effect makes of a past, worked out if need be.
-    pub(super) fn recall(&mut self, past: u32, effect: u32) -> Memory {
-        let missing = Missing::Memory(past, effect);
-        self.learn(missing, self.answer(missing));
-        self.memory(past, effect).unwrap_or(Memory { past, broken: 0 })
+    /// The update of a history by an effect, computed if necessary.
+    pub(super) fn compute_history_update(&mut self, history: u32, effect: u32) -> HistoryUpdate {
+        let missing = Missing::HistoryUpdate(history, effect);
+        self.store(missing, self.answer(missing));
+        self.history_update(history, effect).unwrap_or(HistoryUpdate { history, broken: 0 })
     }
 
-    /// Remembers what was worked out, unless it was known before.
-    pub(super) fn learn(&mut self, missing: Missing, answer: Answer) {
+    /// Stores a computed entry, unless it is already present.
+    pub(super) fn store(&mut self, missing: Missing, answer: Answer) {
         match missing {
-            Missing::Turn(before, code) if self.turns.get(key(before, code.0)).is_none() => {
+            Missing::Transition(before, code) if self.transitions.get(key(before, code.0)).is_none() => {
                 let effect = self.add_effect(before, code, answer);
-                self.turns.insert(key(before, code.0), effect);
+                self.transitions.insert(key(before, code.0), effect);
             }
-            Missing::Memory(past, effect) if self.memories.get(key(past, effect)).is_none() => {
-                let Answer::Memory { past: next, broken } = answer else { return };
-                let memory = Memory { past: self.pasts.intern(next), broken: self.list(broken) };
-                self.remembered.push(memory);
-                self.memories.insert(key(past, effect), self.remembered.len() as u32 - 1);
+            Missing::HistoryUpdate(history, effect) if self.history_index.get(key(history, effect)).is_none() => {
+                let Answer::HistoryUpdate { history: next, broken } = answer else { return };
+                let history_update = HistoryUpdate { history: self.histories.intern(next), broken: self.list(broken) };
+                self.history_updates.push(history_update);
+                self.history_index.insert(key(history, effect), self.history_updates.len() as u32 - 1);
             }
             _ => {}
         }
     }
 
     fn add_effect(&mut self, before: u32, code: Code, answer: Answer) -> u32 {
-        let Answer::Turn { server, sent, flags, told, broken } = answer else { return REFUSED };
+        let Answer::Transition { server, sent, flags, acked, broken } = answer else { return REFUSED };
         let (sent_from, sent_count) = (self.sent.len() as u32, sent.len() as u16);
         for message in sent {
             let message = self.add_message(message);
@@ -370,7 +371,7 @@ impl Tables {
         }
         let (broken, server) = (self.list(broken), self.add_server(*server));
         self.note_delta(code, before, server, sent_from);
-        self.effects.push(Effect { server, flags, sent_count, sent_from, told, broken });
+        self.effects.push(Effect { server, flags, sent_count, sent_from, acked, broken });
         self.effects.len() as u32 - 1
     }
 
@@ -385,13 +386,13 @@ impl Tables {
         self.sent[sent_from as usize..].iter().for_each(|&message| add(delta, All.of(self.messages.row(message))));
     }
 
-    /// Only what is looked at counts.
-    pub(super) fn is_watched(&self, invariant: Invariant) -> bool {
-        self.watched.contains(&invariant)
+    /// Whether the search checks this invariant.
+    pub(super) fn is_checked(&self, invariant: Invariant) -> bool {
+        self.checked.contains(&invariant)
     }
 
     fn list(&mut self, mut broken: Vec<Invariant>) -> u32 {
-        broken.retain(|invariant| self.watched.contains(invariant));
+        broken.retain(|invariant| self.checked.contains(invariant));
         if broken.is_empty() {
             return 0;
         }
@@ -401,11 +402,12 @@ impl Tables {
 
     /// Bytes of the tables, without what nodes and messages have on the heap.
     pub(super) fn bytes(&self) -> usize {
-        let turns = self.turns.bytes() + self.effects.capacity() * size_of::<Effect>();
-        let turns = turns + self.deltas.capacity() * size_of::<u64>() + self.sent.capacity() * size_of::<u32>();
-        let pasts = self.memories.bytes() + self.remembered.capacity() * size_of::<Memory>();
+        let transitions = self.transitions.bytes() + self.effects.capacity() * size_of::<Effect>();
+        let transitions =
+            transitions + self.deltas.capacity() * size_of::<u64>() + self.sent.capacity() * size_of::<u32>();
+        let histories = self.history_index.bytes() + self.history_updates.capacity() * size_of::<HistoryUpdate>();
         let servers = self.servers.bytes() + self.colours.capacity() * size_of::<u64>();
-        servers + self.messages.bytes() + self.pasts.bytes() + turns + pasts
+        servers + self.messages.bytes() + self.histories.bytes() + transitions + histories
     }
 }
 

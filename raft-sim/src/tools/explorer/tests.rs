@@ -1,41 +1,43 @@
-//! The two reductions by brute force.
+//! Checks both reductions against brute force.
 
 use std::collections::{BTreeSet, VecDeque};
 
 use raft_core::Rename;
 
 use super::code::Code;
-use super::expand::{Model, Weighed, Work};
+use super::expand::{Evaluation, Model, Work};
 use super::moves::State;
 use super::symmetry::Symmetry;
 use super::tables::Missing;
 use super::*;
 
-/// All states, found one by one and told apart by what they are, not by hashes.
+/// Enumerates all states, comparing them by value instead of by fingerprint.
 fn all_states(config: &ExplorerConfig) -> (Model, BTreeSet<Vec<u32>>) {
     let (Search { mut model, .. }, start) = begin(config).unwrap();
-    let first = start.words(&model.tables, model.drops_idle);
+    let first = start.words(&model.tables, model.drops_stale);
     let (mut seen, mut queue) = (BTreeSet::from([first.clone()]), VecDeque::from([first]));
     let (mut work, mut missing) = (Work::default(), Vec::new());
     while let Some(words) = queue.pop_front() {
         let state = State { words: &words, total: model.total };
         let mut moves = Vec::new();
-        state.moves(&model.tables, &model.menu, &mut moves);
+        state.moves(&model.tables, &model.choices, &mut moves);
         model.prepare(state, &mut work);
         for one in &moves {
-            let weighed = loop {
-                let weighed = model.weigh(state, one, &mut work, &mut missing);
-                if !matches!(weighed, Weighed::Missing) {
-                    break weighed;
+            let evaluation = loop {
+                let evaluation = model.evaluate(state, one, &mut work, &mut missing);
+                if !matches!(evaluation, Evaluation::Missing) {
+                    break evaluation;
                 }
                 for missing in missing.drain(..) {
                     match missing {
-                        Missing::Turn(server, code) => drop(model.tables.work_out(server, code)),
-                        Missing::Memory(past, effect) => drop(model.tables.recall(past, effect)),
+                        Missing::Transition(server, code) => drop(model.tables.compute_effect(server, code)),
+                        Missing::HistoryUpdate(history, effect) => {
+                            model.tables.compute_history_update(history, effect);
+                        }
                     }
                 }
             };
-            if let Weighed::There(_) = weighed {
+            if let Evaluation::Successor(_) = evaluation {
                 let mut next = Vec::new();
                 model.build(state, one, &mut next);
                 if seen.insert(next.clone()) {
@@ -47,9 +49,9 @@ fn all_states(config: &ExplorerConfig) -> (Model, BTreeSet<Vec<u32>>) {
     (model, seen)
 }
 
-/// A state under other names, all things numbered again.
-fn renamed(model: &mut Model, words: &[u32], symmetry: &Symmetry, way: usize) -> Vec<u32> {
-    let name = |id| symmetry.name(way, id);
+/// A state with permuted server ids, with all its parts interned again.
+fn renamed(model: &mut Model, words: &[u32], symmetry: &Symmetry, permutation: usize) -> Vec<u32> {
+    let name = |id| symmetry.name(permutation, id);
     let state = State { words, total: model.total };
     let tables = &mut model.tables;
     let mut result = vec![0; model.total];
@@ -58,8 +60,8 @@ fn renamed(model: &mut Model, words: &[u32], symmetry: &Symmetry, way: usize) ->
         let at = server.id.0 as usize - 1;
         result[at] = tables.server(server);
     }
-    let past = tables.pasts.get(state.past()).renamed(&name);
-    result.extend([tables.past(past), state.counts().0 as u32, (state.counts().0 >> 32) as u32]);
+    let history = tables.histories.get(state.history()).renamed(&name);
+    result.extend([tables.history(history), state.counts().0 as u32, (state.counts().0 >> 32) as u32]);
     let messages = state.messages().iter().map(|&message| tables.messages.get(message).renamed(&name));
     let mut messages: Vec<_> = messages.collect::<Vec<_>>().into_iter().map(|it| tables.message(it)).collect();
     messages.sort_unstable();
@@ -67,7 +69,8 @@ fn renamed(model: &mut Model, words: &[u32], symmetry: &Symmetry, way: usize) ->
     result
 }
 
-/// Searches with symmetry and without, and compares with brute force. Returns the numbers of orbits, states and names.
+/// Searches with symmetry and without, and compares with brute force. Returns the numbers of orbits, states and
+/// permutations.
 fn count_orbits(servers: usize, bounds: Bounds) -> (usize, usize, usize) {
     let symmetric = ExplorerConfig { bounds, drop_stale: false, ..ExplorerConfig::of(servers) };
     let plain = ExplorerConfig { symmetry: false, ..symmetric.clone() };
@@ -75,18 +78,20 @@ fn count_orbits(servers: usize, bounds: Bounds) -> (usize, usize, usize) {
     let symmetry = Symmetry::of(&symmetric);
     let orbits: BTreeSet<_> = states
         .iter()
-        .map(|words| (0..symmetry.ways()).map(|way| renamed(&mut model, words, &symmetry, way)).min())
+        .map(|words| {
+            (0..symmetry.permutations()).map(|permutation| renamed(&mut model, words, &symmetry, permutation)).min()
+        })
         .collect();
     for (config, expected) in [(plain, states.len()), (symmetric, orbits.len())] {
         let mut explorer = Explorer::new(config).unwrap();
         let progress = explorer.advance(usize::MAX);
         assert_eq!((progress.states, progress.verdict), (expected as u64, Some(Verdict::Exhausted)));
     }
-    (orbits.len(), states.len(), symmetry.ways())
+    (orbits.len(), states.len(), symmetry.permutations())
 }
 
-/// Goal: without symmetry every state counts, with it every orbit: as many as brute force finds by renaming whole states in
-/// all ways, and the steps of a renamed state are the renamed steps.
+/// Goal: the search counts every state without symmetry and every orbit with it. Method: compare with brute force,
+/// which permutes whole states.
 #[test]
 fn symmetry_counts_orbits() {
     for (servers, bounds) in [
@@ -94,22 +99,22 @@ fn symmetry_counts_orbits() {
         (3, Bounds { timeouts: 2, proposals: 0, crashes: 1, terms: 1, ..Bounds::default() }),
         (2, Bounds { timeouts: 2, proposals: 1, snapshots: 1, duplicates: 1, ..Bounds::default() }),
     ] {
-        let (orbits, states, ways) = count_orbits(servers, bounds);
-        assert!(orbits * ways < states * 2, "{orbits} of {states}");
+        let (orbits, states, permutations) = count_orbits(servers, bounds);
+        assert!(orbits * permutations < states * 2, "{orbits} of {states}");
     }
 }
 
-/// Goal: the same for five servers, of whose names only those are tried that sort them.
-/// Method: one election up to its end, so that many servers are alike and many are not.
+/// Goal: the same holds for five servers, where only the sorting permutations are tried. Method: run one election to
+/// its end, so that some servers are in equal states and others are not.
 #[test]
 fn sorting_servers_keeps_orbits() {
     let election = Bounds { timeouts: 1, proposals: 0, entries: 0, drops: 1, ..Bounds::default() };
-    let (orbits, states, ways) = count_orbits(5, election);
-    assert!(ways == 120 && orbits * 10 < states, "{orbits} of {states}");
+    let (orbits, states, permutations) = count_orbits(5, election);
+    assert!(permutations == 120 && orbits * 10 < states, "{orbits} of {states}");
 }
 
-/// Goal: what is taken out of flight because it is stale would do nothing, and no crash takes a term back: the real nodes are
-/// asked, for all servers and messages that occur in a search, whether they meet there or not.
+/// Goal: dropped stale replies would have had no effect, and no crash lowers a term. Method: run the real node on every
+/// pair of server state and stale message in a search, even if they never occur together.
 #[test]
 fn stale_replies_do_nothing() {
     let crashes = Bounds { timeouts: 2, proposals: 0, crashes: 1, ..Bounds::default() };
@@ -123,12 +128,12 @@ fn stale_replies_do_nothing() {
         for (server, known) in (0_u32..).zip(&tables.servers.items) {
             assert_eq!(known.term(), known.disk.hard_state.current_term);
             for (message, sent) in (0_u32..).zip(&tables.messages.items) {
-                if sent.to != known.id || known.node.is_none() || !tables.is_idle(message, server) {
+                if sent.to != known.id || known.node.is_none() || !tables.is_stale(message, server) {
                     continue;
                 }
-                let turn = tables.run(server, Code::deliver(message)).unwrap();
-                assert!(turn.server == *known && turn.sent.is_empty(), "{sent:?}");
-                assert!(turn.broken.is_empty() && turn.flags == 0 && turn.told.0 == 0, "{sent:?}");
+                let transition = tables.run(server, Code::deliver(message)).unwrap();
+                assert!(transition.server == *known && transition.sent.is_empty(), "{sent:?}");
+                assert!(transition.broken.is_empty() && transition.flags == 0 && transition.acked.0 == 0, "{sent:?}");
                 stale += 1;
             }
         }

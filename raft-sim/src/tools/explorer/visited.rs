@@ -1,25 +1,25 @@
 //! Fingerprints of the states that were seen.
 //!
-//! One thread at a time adds to the set, while others look into it: what they find is there for good, and what they miss is
-//! found when its turn to be added comes. So a slot is an atomic number, and no order among slots is needed.
+//! One thread at a time inserts while others read. A hit is final, and a false miss is corrected when the fingerprint
+//! is inserted. Slots are therefore atomics with relaxed ordering.
 
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
 
-/// Parts of the set. They grow one by one, so that little is held twice.
+/// Number of shards. They grow one at a time, which keeps peak memory low.
 const SHARDS: usize = 16;
 
-/// Slots in the smallest piece of memory that systems hand out.
+/// Slots per page of virtual memory.
 const PER_PAGE: usize = 4_096 / size_of::<u64>();
 
-/// A set of fingerprints; 0 is none.
+/// A set of fingerprints. 0 marks an empty slot.
 pub(super) struct Visited {
     shards: Vec<Slots>,
-    /// How many each shard holds. Apart from the shards, because this changes all the time while others read them.
+    /// The size of each shard. Stored separately, because it changes constantly while other threads read the shards.
     lens: Vec<AtomicUsize>,
 }
 
-/// A part of the set in one piece of memory. It stays in the order of the lowest 32 bits, as far as it can, and so it grows by
-/// a quarter from the front to the back.
+/// One shard, as a contiguous array roughly sorted by the low 32 bits. Growing it by a quarter is thus a sequential
+/// pass.
 pub(super) struct Slots(Vec<AtomicU64>);
 
 impl Default for Visited {
@@ -40,7 +40,7 @@ impl Visited {
         self.shards[shard(fingerprint)].find(fingerprint).load(Relaxed) == fingerprint
     }
 
-    /// Asks for the memory where fingerprints are or would be, all at once, so that it is near when they are looked for.
+    /// Prefetches the slots of these fingerprints into the cache.
     pub(super) fn fetch(&self, fingerprints: impl Iterator<Item = u64>) {
         let first_slot = |fingerprint| {
             let Slots(slots) = &self.shards[shard(fingerprint)];
@@ -85,7 +85,8 @@ impl Visited {
 impl Slots {
     fn new(len: usize) -> Self {
         let slots: Vec<_> = (0..len).map(|_| AtomicU64::new(0)).collect();
-        // What is read before it is written is handed out twice, the second time by interrupting all threads.
+        // Write to each page first. A page that is read first faults twice, and the second fault interrupts all
+        // threads.
         slots.iter().step_by(PER_PAGE).for_each(|slot| slot.store(0, Relaxed));
         Self(slots)
     }

@@ -1,13 +1,13 @@
-//! One run through explored states: what happens before the search, and how a find is told.
+//! A path through the explored states, used for the setup before the search and for counterexamples.
 //!
-//! It knows the messages in the order in which they were sent, and so can name each one as a script does.
+//! It keeps messages in the order in which they were sent, so it can select each one as a script does.
 
 use raft_core::{Configuration, Message, NodeId};
 
 use super::code::Code;
 use super::config::{ExplorerConfig, Opening};
+use super::history::{AFFECTS_HISTORY, AFFECTS_OTHERS, History};
 use super::moves::{Counts, Step};
-use super::past::{CONCERNS_OTHERS, MAKES_HISTORY, Past};
 use super::server::Server;
 use super::tables::{Known, Tables};
 use crate::base::document::invalid;
@@ -17,34 +17,34 @@ use crate::check::invariants::Invariant;
 use crate::model::action::{Action, Membership, MessagePattern, MessageSelector, Pick, ReadName};
 use crate::model::command::{Change, Command};
 
-/// A run so far.
+/// A path so far.
 #[derive(Clone)]
 pub(super) struct Walk {
     servers: Vec<u32>,
-    past: u32,
+    history: u32,
     counts: Counts,
-    /// What is in flight, oldest first, with the numbers that a world gives.
+    /// The messages in flight, oldest first, with the ids that a world would assign.
     in_flight: Vec<(u64, u32)>,
     last_number: u64,
     reads: ReadName,
-    /// The changes of membership, first those on the menu.
+    /// The membership changes, starting with those of the configuration's `changes`.
     changes: Vec<Membership>,
     pub(super) slots: Vec<Slot>,
     pub(super) broken: Vec<Invariant>,
 }
 
-/// A moment of a run: one thing that happens, and what the disks make of it.
+/// One step of a path, and its effect on the disks.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Slot {
-    /// What is done; `None` when a disk finishes.
+    /// The action, or `None` when a sync completes.
     pub(super) action: Option<Action>,
-    /// The servers whose sync ends, and those whose sync begins.
+    /// The server whose sync ends, and the server whose sync begins.
     pub(super) ended: Option<usize>,
     pub(super) began: Option<usize>,
 }
 
 impl Walk {
-    /// The beginning: nobody has ever run.
+    /// Creates the initial cluster and runs the configuration's `start`.
     pub(super) fn new(config: &ExplorerConfig, tables: &mut Tables) -> Result<Self, SimError> {
         let voters = (1..=config.servers as u64).map(NodeId);
         let spares = (config.servers + 1..=config.servers + config.spares).map(|id| NodeId(id as u64));
@@ -52,12 +52,13 @@ impl Walk {
         let all = voters.map(|id| (id, cluster.clone())).chain(spares.map(|id| (id, Configuration::default())));
         let mut servers = Vec::new();
         for (id, configuration) in all {
-            let server = Server::new(id, configuration, &tables.kind).ok_or_else(|| invalid("no server can start"))?;
+            let server =
+                Server::new(id, configuration, &tables.settings).ok_or_else(|| invalid("no server can start"))?;
             servers.push(tables.server(server));
         }
         let mut walk = Self {
             servers,
-            past: tables.past(Past::default()),
+            history: tables.history(History::default()),
             counts: Counts::default(),
             in_flight: Vec::new(),
             last_number: 0,
@@ -76,13 +77,13 @@ impl Walk {
         Ok(walk)
     }
 
-    /// The present as the search writes it.
-    pub(super) fn words(&self, tables: &Tables, drops_idle: bool) -> Vec<u32> {
+    /// Encodes the current state for the search.
+    pub(super) fn words(&self, tables: &Tables, drops_stale: bool) -> Vec<u32> {
         let mut words = self.servers.clone();
-        words.extend([self.past, self.counts.0 as u32, (self.counts.0 >> 32) as u32]);
-        let is_idle = |message: u32| drops_idle && tables.is_idle(message, self.receiver(message, tables));
+        words.extend([self.history, self.counts.0 as u32, (self.counts.0 >> 32) as u32]);
+        let is_stale = |message: u32| drops_stale && tables.is_stale(message, self.receiver(message, tables));
         let mut messages: Vec<_> = self.in_flight.iter().map(|(_, message)| *message).collect();
-        messages.retain(|&message| !is_idle(message));
+        messages.retain(|&message| !is_stale(message));
         messages.sort_unstable_by_key(|&message| tables.messages.row(message)[0]);
         words.extend(messages);
         words
@@ -92,34 +93,34 @@ impl Walk {
         self.servers[tables.addresses[message as usize].to as usize]
     }
 
-    /// Does one line of what comes before the search.
+    /// Runs one item of the configuration's `start`.
     fn open(&mut self, line: &Opening, tables: &mut Tables) -> Result<(), SimError> {
         let Opening::Do(action) = line else { return self.settle(tables) };
         let at = |server: u64| server as u8 - 1;
         let unnamed = || invalid("name the server here").at("server");
         let step = match action {
-            Action::Timeout { server } => Step::Turn(at(*server), Code::TIMEOUT),
-            Action::Heartbeat { server } => Step::Turn(at(*server), Code::HEARTBEAT),
-            Action::Crash { server, lose_unsynced: true } => Step::Turn(at(*server), Code::CRASH),
-            Action::Restart { server } => Step::Turn(at(*server), Code::RESTART),
-            Action::Snapshot { server } => Step::Turn(at(*server), Code::SNAPSHOT),
+            Action::Timeout { server } => Step::Transition(at(*server), Code::TIMEOUT),
+            Action::Heartbeat { server } => Step::Transition(at(*server), Code::HEARTBEAT),
+            Action::Crash { server, lose_unsynced: true } => Step::Transition(at(*server), Code::CRASH),
+            Action::Restart { server } => Step::Transition(at(*server), Code::RESTART),
+            Action::Snapshot { server } => Step::Transition(at(*server), Code::SNAPSHOT),
             Action::Propose { server, command } => {
-                Step::Turn(at(*server), Code::propose(tables.command(command.clone(), false)))
+                Step::Transition(at(*server), Code::propose(tables.command(command.clone(), false)))
             }
             Action::ClientWrite { client, key, value, server } => {
                 let command = Command { session: Some((client, 1)), change: Change::Put { key, value } }.encode();
-                Step::Turn(at(server.ok_or_else(unnamed)?), Code::propose(tables.command(command, true)))
+                Step::Transition(at(server.ok_or_else(unnamed)?), Code::propose(tables.command(command, true)))
             }
             Action::ClientRead { server, mode, .. } if *mode == self.reads => {
-                let acknowledged = tables.pasts.get(self.past).acknowledged;
-                Step::Turn(at(server.ok_or_else(unnamed)?), Code::read(acknowledged))
+                let acknowledged = tables.histories.get(self.history).acknowledged;
+                Step::Transition(at(server.ok_or_else(unnamed)?), Code::read(acknowledged))
             }
             Action::ChangeMembership { server, change } => {
                 self.changes.push(change.clone());
-                Step::Turn(at(server.ok_or_else(unnamed)?), Code::change(tables.change(change)))
+                Step::Transition(at(server.ok_or_else(unnamed)?), Code::change(tables.change(change)))
             }
             Action::TransferLeadership { server, target } => {
-                Step::Turn(at(server.ok_or_else(unnamed)?), Code::transfer(NodeId(*target)))
+                Step::Transition(at(server.ok_or_else(unnamed)?), Code::transfer(NodeId(*target)))
             }
             Action::Deliver { message } => Step::Deliver(self.find(message, tables)?),
             Action::Drop { message } => Step::Drop(self.find(message, tables)?),
@@ -144,7 +145,7 @@ impl Walk {
         for _ in 0..MAX_EXPLORED_START {
             let is_syncing = |server: &u32| tables.summaries[*server as usize].is_syncing;
             let step = if let Some(at) = self.servers.iter().position(is_syncing) {
-                Step::Turn(at as u8, Code::SYNC)
+                Step::Transition(at as u8, Code::SYNC)
             } else {
                 let Some(&(_, message)) = self.in_flight.first() else { return Ok(()) };
                 let is_up = tables.summaries[self.receiver(message, tables) as usize].is_up;
@@ -159,7 +160,7 @@ impl Walk {
     pub(super) fn take(&mut self, step: Step, tables: &mut Tables) -> Result<(), SimError> {
         let action = self.action(step, tables);
         let (at, code) = match step {
-            Step::Turn(at, code) => (usize::from(at), code),
+            Step::Transition(at, code) => (usize::from(at), code),
             Step::Deliver(message) => {
                 self.remove(message, action.as_ref());
                 (tables.addresses[message as usize].to as usize, Code::deliver(message))
@@ -177,15 +178,15 @@ impl Walk {
             }
         };
         let server = self.servers[at];
-        let Known { effect, number } = tables.work_out(server, code).ok_or_else(|| {
+        let Known { effect, number } = tables.compute_effect(server, code).ok_or_else(|| {
             let what = action.as_ref().map_or_else(|| "finish a sync".into(), ToString::to_string);
             SimError::new(ErrorCode::Refused, format!("S{} refuses: {what}", at + 1))
         })?;
         self.broken.extend_from_slice(&tables.broken[effect.broken as usize]);
-        if effect.flags & MAKES_HISTORY != 0 {
-            let memory = tables.recall(self.past, number);
-            self.broken.extend_from_slice(&tables.broken[memory.broken as usize]);
-            self.past = memory.past;
+        if effect.flags & AFFECTS_HISTORY != 0 {
+            let history_update = tables.compute_history_update(self.history, number);
+            self.broken.extend_from_slice(&tables.broken[history_update.broken as usize]);
+            self.history = history_update.history;
         }
         let (was, is) = (tables.summaries[server as usize], tables.summaries[effect.server as usize]);
         let is_sync = code == Code::SYNC;
@@ -194,18 +195,19 @@ impl Walk {
             self.last_number += 1;
             self.in_flight.push((self.last_number, message));
         }
-        if effect.flags & CONCERNS_OTHERS != 0 {
+        if effect.flags & AFFECTS_OTHERS != 0 {
             let servers: Vec<_> = self.servers.iter().map(|&server| tables.servers.get(server)).collect();
             let mut found = Vec::new();
-            tables.pasts.get(self.past).judge(&servers, at, effect.flags, &mut found);
-            self.broken.extend(found.into_iter().filter(|&invariant| tables.is_watched(invariant)));
+            tables.histories.get(self.history).check(&servers, at, effect.flags, &mut found);
+            self.broken.extend(found.into_iter().filter(|&invariant| tables.is_checked(invariant)));
         }
         let began = is.is_syncing && (!was.is_syncing || is_sync);
         self.slots.push(Slot { action, ended: is_sync.then_some(at), began: began.then_some(at) });
         Ok(())
     }
 
-    /// Of several that are equal, the one that the action names: those between them keep their places.
+    /// Removes a message. Among identical ones it takes the one that the action selects, so that the others keep their
+    /// order.
     fn remove(&mut self, message: u32, action: Option<&Action>) {
         let is_it = |(_, other): &(u64, u32)| *other == message;
         let newest = match action {
@@ -218,10 +220,10 @@ impl Walk {
         }
     }
 
-    /// A step as a script does it.
+    /// The script action for a step.
     fn action(&self, step: Step, tables: &Tables) -> Option<Action> {
         let (at, code) = match step {
-            Step::Turn(at, code) => (usize::from(at), code),
+            Step::Transition(at, code) => (usize::from(at), code),
             Step::Deliver(message) => return Some(Action::Deliver { message: self.select(message, tables) }),
             Step::Drop(message) => return Some(Action::Drop { message: self.select(message, tables) }),
             Step::Duplicate(message) => return Some(Action::Duplicate { message: self.select(message, tables) }),

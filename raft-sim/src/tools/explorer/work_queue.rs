@@ -1,116 +1,116 @@
-//! What is handed out to threads, and what they bring back. Only this is locked, and never for long: one thread at a time keeps
-//! the [ledger](Ledger), while the others go on.
+//! The queue of pages for the threads and of the batches that they return. It is locked only briefly: one thread at a
+//! time updates the [`Results`] while the others continue.
 
 use std::collections::VecDeque;
 
 use super::frontier::PAGE;
-use super::results::{Harvest, Ledger};
+use super::results::{Batch, Results};
 
-/// Pages that may wait for one before them.
-const MOST_WAITING: usize = 256;
+/// Maximum number of pages that may wait for an earlier page.
+const MAX_WAITING: usize = 256;
 
-/// Pages of one depth that are to be left, and what came of those that were handed out.
+/// The unexpanded pages of one depth, and the batches of the pages that were handed out.
 #[derive(Default)]
-pub(super) struct Orders {
+pub(super) struct Pending {
     pages: VecDeque<Box<[u8]>>,
     /// The number of the first state in them.
     first: usize,
-    /// What was handed out and not yet taken by who numbers it, in order.
-    waiting: VecDeque<Option<Box<Harvest>>>,
-    /// How many pages were taken to be numbered, and how many of them were.
+    /// One slot for each page that was handed out and not yet taken for numbering, in order.
+    waiting: VecDeque<Option<Box<Batch>>>,
+    /// The number of batches taken for numbering, and the number completed.
     taken: usize,
     numbered: usize,
-    /// Empty ones to be filled again: memory that goes from thread to thread is slow to get and to give back.
-    #[expect(clippy::vec_box, reason = "a harvest goes from hand to hand in its box")]
-    spare: Vec<Box<Harvest>>,
+    /// Empty batches for reuse. Allocating on one thread and freeing on another is slow.
+    #[expect(clippy::vec_box, reason = "a batch moves between threads in its box")]
+    spare: Vec<Box<Batch>>,
 }
 
-/// Where threads meet.
-pub(super) struct Desk<'a> {
-    orders: &'a mut Orders,
-    /// Not here while a thread writes into it.
-    ledger: Option<&'a mut Ledger>,
-    /// How many states may be handed out until the search is to pause.
+/// The work queue that the threads share.
+pub(super) struct WorkQueue<'a> {
+    pending: &'a mut Pending,
+    /// `None` while a thread updates the results.
+    results: Option<&'a mut Results>,
+    /// Number of states that may still be handed out before the search pauses.
     allowance: usize,
 }
 
-/// States to be left.
-pub(super) struct Order {
-    /// Its place among all orders.
+/// A page to expand.
+pub(super) struct Task {
+    /// Its sequence number among all tasks.
     pub(super) number: usize,
     /// The number of the first state.
     pub(super) first: u32,
     pub(super) states: Box<[u8]>,
     /// To be filled with what is found.
-    pub(super) harvest: Box<Harvest>,
+    pub(super) batch: Box<Batch>,
 }
 
-/// What there is to do for a thread.
+/// What a thread does next.
 pub(super) enum Next {
-    Leave(Order),
-    /// Nothing until more was numbered.
+    Expand(Task),
+    /// Wait until another batch has been numbered.
     Wait,
     Pause,
 }
 
-impl<'a> Desk<'a> {
-    /// Lets so many states be left, in whole pages.
-    pub(super) const fn new(orders: &'a mut Orders, ledger: &'a mut Ledger, states: usize) -> Self {
-        let allowance = if ledger.verdict.is_some() { 0 } else { states };
-        Self { orders, ledger: Some(ledger), allowance }
+impl<'a> WorkQueue<'a> {
+    /// Allows `states` states to be expanded, rounded up to whole pages.
+    pub(super) const fn new(pending: &'a mut Pending, results: &'a mut Results, states: usize) -> Self {
+        let allowance = if results.verdict.is_some() { 0 } else { states };
+        Self { pending, results: Some(results), allowance }
     }
 
     /// How many pages were numbered.
     pub(super) const fn numbered(&self) -> usize {
-        self.orders.numbered
+        self.pending.numbered
     }
 
-    /// Takes in what was found.
-    pub(super) fn take_in(&mut self, order: Order) {
-        let place = order.number - self.orders.taken;
-        self.orders.waiting[place] = Some(order.harvest);
+    /// Accepts the batch of a finished task.
+    pub(super) fn submit(&mut self, task: Task) {
+        let place = task.number - self.pending.taken;
+        self.pending.waiting[place] = Some(task.batch);
     }
 
-    /// What is to be numbered now, with the ledger, if both are there and the search is not over.
-    pub(super) fn in_turn(&mut self) -> Option<(&'a mut Ledger, Box<Harvest>)> {
-        let ledger = self.ledger.take_if(|ledger| ledger.verdict.is_none())?;
-        let Some(harvest) = self.orders.waiting.pop_front_if(|next| next.is_some()).flatten() else {
-            self.ledger = Some(ledger);
+    /// Takes the results and the next batch to number, if both are available and the search is not over.
+    pub(super) fn take_next_batch(&mut self) -> Option<(&'a mut Results, Box<Batch>)> {
+        let results = self.results.take_if(|results| results.verdict.is_none())?;
+        let Some(batch) = self.pending.waiting.pop_front_if(|next| next.is_some()).flatten() else {
+            self.results = Some(results);
             return None;
         };
-        self.orders.taken += 1;
-        Some((ledger, harvest))
+        self.pending.taken += 1;
+        Some((results, batch))
     }
 
-    /// Takes the ledger back when a page was numbered.
-    pub(super) fn take_back(&mut self, ledger: &'a mut Ledger, mut harvest: Box<Harvest>) {
-        if ledger.verdict.is_some() {
+    /// Takes the results back after a batch was numbered.
+    pub(super) fn take_back(&mut self, results: &'a mut Results, mut batch: Box<Batch>) {
+        if results.verdict.is_some() {
             self.allowance = 0;
         }
-        self.ledger = Some(ledger);
-        self.orders.numbered += 1;
-        harvest.clear();
-        self.orders.spare.push(harvest);
+        self.results = Some(results);
+        self.pending.numbered += 1;
+        batch.clear();
+        self.pending.spare.push(batch);
     }
 
     /// Hands out the next states.
     pub(super) fn next(&mut self) -> Next {
-        let Self { orders, ledger, allowance } = self;
+        let Self { pending, results, allowance } = self;
         if *allowance == 0 {
             return Next::Pause;
         }
-        let handed_out = orders.taken + orders.waiting.len();
-        if orders.waiting.len() >= MOST_WAITING || (orders.pages.is_empty() && orders.numbered < handed_out) {
+        let handed_out = pending.taken + pending.waiting.len();
+        if pending.waiting.len() >= MAX_WAITING || (pending.pages.is_empty() && pending.numbered < handed_out) {
             return Next::Wait;
         }
-        if orders.pages.is_empty() {
-            (orders.first, orders.pages) = ledger.as_mut().map(|ledger| ledger.go_deeper()).unwrap_or_default();
+        if pending.pages.is_empty() {
+            (pending.first, pending.pages) = results.as_mut().map(|results| results.next_depth()).unwrap_or_default();
         }
-        let Some(states) = orders.pages.pop_front() else { return Next::Pause };
-        let (first, harvest) = (orders.first as u32, orders.spare.pop().unwrap_or_default());
-        orders.first += PAGE;
+        let Some(states) = pending.pages.pop_front() else { return Next::Pause };
+        let (first, batch) = (pending.first as u32, pending.spare.pop().unwrap_or_default());
+        pending.first += PAGE;
         *allowance = allowance.saturating_sub(PAGE);
-        orders.waiting.push_back(None);
-        Next::Leave(Order { number: handed_out, first, states, harvest })
+        pending.waiting.push_back(None);
+        Next::Expand(Task { number: handed_out, first, states, batch })
     }
 }

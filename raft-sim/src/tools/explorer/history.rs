@@ -1,15 +1,15 @@
-//! What a state must remember of its past to be judged, and what it breaks together with it.
+//! The history that a state carries for the invariant checks, and the checks that involve history or several servers.
 
 use raft_core::{Entry, LogIndex, NodeId, Rename, Term};
 
-use super::own::configurations;
+use super::local::configurations;
 use super::server::{Server, flags};
 use crate::check::invariants::Invariant;
 
-/// The past, as far as the future can contradict it.
+/// The facts about earlier states that a later step could contradict.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Past {
-    /// Who ever led a term.
+pub(super) struct History {
+    /// The leader of each term.
     leaders: Vec<(Term, NodeId)>,
     /// Every entry that was ever known to be committed, from index 1 on, with the term of the server that first knew it.
     committed: Vec<(Entry, Term)>,
@@ -17,12 +17,12 @@ pub(super) struct Past {
     pub(super) acknowledged: LogIndex,
 }
 
-/// The flags of turns that change the past, or that it can contradict.
-pub(super) const MAKES_HISTORY: u16 = flags::LED | flags::COMMIT | flags::TOLD | flags::FOLLOWS | flags::BASE;
-/// The flags of turns that the others must agree with.
-pub(super) const CONCERNS_OTHERS: u16 = flags::LED | flags::COMMIT | flags::LOG | flags::MATCH | flags::RESTARTED;
+/// The flags of transitions that change the history or can contradict it.
+pub(super) const AFFECTS_HISTORY: u16 = flags::ELECTED | flags::COMMIT | flags::ACKED | flags::FOLLOWS | flags::BASE;
+/// The flags of transitions that must be checked against the other servers.
+pub(super) const AFFECTS_OTHERS: u16 = flags::ELECTED | flags::COMMIT | flags::LOG | flags::MATCH | flags::RESTARTED;
 
-impl Past {
+impl History {
     fn leader_of(&self, term: Term) -> Option<NodeId> {
         self.leaders.iter().find(|(of, _)| *of == term).map(|(_, leader)| *leader)
     }
@@ -42,39 +42,39 @@ impl Past {
         old.all(|((entry, _), at)| at <= log.last_included_index().0 || log.entry(LogIndex(at)) == Some(entry))
     }
 
-    /// What is left to remember after a turn of a server, and what the turn contradicts.
-    pub(super) fn after(&self, server: &Server, turn: u16, told: LogIndex) -> (Self, Vec<Invariant>) {
-        let (mut past, mut broken) = (self.clone(), Vec::new());
-        let Some(node) = &server.node else { return (past, broken) };
+    /// The history after a server's transition, and the invariants that the transition violates.
+    pub(super) fn after(&self, server: &Server, transition: u16, acked: LogIndex) -> (Self, Vec<Invariant>) {
+        let (mut history, mut broken) = (self.clone(), Vec::new());
+        let Some(node) = &server.node else { return (history, broken) };
         let (id, term, log) = (server.id, node.current_term(), node.log());
-        if turn & flags::LED != 0 && node.role().is_leader() {
+        if transition & flags::ELECTED != 0 && node.role().is_leader() {
             match self.leader_of(term) {
                 Some(other) if other != id => broken.push(Invariant::ElectionSafety),
                 Some(_) => {}
                 None => {
-                    let at = past.leaders.partition_point(|(of, _)| *of < term);
-                    past.leaders.insert(at, (term, id));
+                    let at = history.leaders.partition_point(|(of, _)| *of < term);
+                    history.leaders.insert(at, (term, id));
                 }
             }
             if !self.is_held(server, term) {
                 broken.push(Invariant::LeaderCompleteness);
             }
         }
-        if turn & flags::FOLLOWS != 0
-            && let (Some(leader), Some(known)) = (node.leader(), past.leader_of(term))
+        if transition & flags::FOLLOWS != 0
+            && let (Some(leader), Some(known)) = (node.leader(), history.leader_of(term))
             && leader != known
         {
             broken.push(Invariant::OneLeaderSeen);
         }
         let (base, commit) = (log.last_included_index(), node.commit_index());
-        if turn & flags::BASE != 0 {
+        if transition & flags::BASE != 0 {
             let known = self.committed_at(base).map(|(entry, _)| entry.term);
             if known != Some(log.last_included_term()) {
                 broken.push(Invariant::SnapshotFaithful);
             }
         }
         for (index, entry) in log.iter_from(base.next()).take_while(|(index, _)| *index <= commit) {
-            match past.committed_at(index) {
+            match history.committed_at(index) {
                 Some((known, _)) if known == entry => {}
                 Some(_) => {
                     broken.push(Invariant::CommittedPrefix);
@@ -84,18 +84,18 @@ impl Past {
                     broken.push(Invariant::NoDivergence);
                     break;
                 }
-                None if index == past.last_index().next() => past.committed.push((entry.clone(), term)),
+                None if index == history.last_index().next() => history.committed.push((entry.clone(), term)),
                 None => break,
             }
         }
-        if told > LogIndex(0) {
-            past.acknowledged = past.acknowledged.max(told);
+        if acked > LogIndex(0) {
+            history.acknowledged = history.acknowledged.max(acked);
         }
         broken.sort_unstable();
-        (past, broken)
+        (history, broken)
     }
 
-    /// The same under other names.
+    /// A copy with permuted server ids.
     pub(super) fn renamed(&self, name: &dyn Fn(NodeId) -> NodeId) -> Self {
         Self {
             leaders: self.leaders.iter().map(|&(term, id)| (term, name(id))).collect(),
@@ -104,11 +104,11 @@ impl Past {
         }
     }
 
-    /// What a server breaks, right after its turn, together with the others.
-    pub(super) fn judge(&self, servers: &[&Server], at: usize, turn: u16, broken: &mut Vec<Invariant>) {
+    /// Checks a server against the other servers right after its transition.
+    pub(super) fn check(&self, servers: &[&Server], at: usize, transition: u16, broken: &mut Vec<Invariant>) {
         let server = servers[at];
         let others = || servers.iter().filter(|other| other.id != server.id);
-        if turn & flags::LOG != 0 {
+        if transition & flags::LOG != 0 {
             if others().any(|other| !matches(server, other)) {
                 broken.push(Invariant::LogMatching);
             }
@@ -117,7 +117,7 @@ impl Past {
                 broken.push(Invariant::OneReconfiguration);
             }
         }
-        if turn & (flags::MATCH | flags::RESTARTED) != 0 {
+        if transition & (flags::MATCH | flags::RESTARTED) != 0 {
             let leaders = servers.iter().filter(|leader| leader.is_leader());
             let pairs = leaders.flat_map(|leader| servers.iter().map(move |follower| (leader, follower)));
             let mut touched = pairs.filter(|(leader, follower)| leader.id == server.id || follower.id == server.id);
@@ -127,13 +127,13 @@ impl Past {
         }
         let Some(node) = &server.node else { return };
         let (term, commit) = (node.current_term(), node.commit_index());
-        if turn & flags::LED != 0 && node.role().is_leader() {
+        if transition & flags::ELECTED != 0 && node.role().is_leader() {
             let has_entry = |other: &&&Server| other.log().iter_from(LogIndex(1)).any(|(_, entry)| entry.term == term);
             if others().any(|other| has_entry(&other)) {
                 broken.push(Invariant::FreshTerm);
             }
         }
-        if turn & flags::COMMIT != 0 {
+        if transition & flags::COMMIT != 0 {
             let later = others().filter(|other| other.is_leader() && other.term() > term);
             if later.into_iter().any(|leader| !self.is_held(leader, leader.term())) {
                 broken.push(Invariant::LeaderCompleteness);
@@ -142,14 +142,14 @@ impl Past {
                 let entry_term = node.log().term_at(commit).unwrap_or_default();
                 let configuration = node.configuration();
                 for voters in [configuration.voters(), configuration.voters_outgoing()] {
-                    judge_quorum(servers, commit, entry_term, voters, broken);
+                    check_quorum(servers, commit, entry_term, voters, broken);
                 }
             }
         }
     }
 }
 
-fn judge_quorum(servers: &[&Server], commit: LogIndex, term: Term, voters: &[NodeId], broken: &mut Vec<Invariant>) {
+fn check_quorum(servers: &[&Server], commit: LogIndex, term: Term, voters: &[NodeId], broken: &mut Vec<Invariant>) {
     let of_voters = || servers.iter().filter(|server| voters.contains(&server.id)).map(|server| &server.disk.log);
     let holders = of_voters().filter(|log| commit <= log.last_included_index() || log.term_at(commit) == Some(term));
     let needed = voters.len() / 2 + 1;
@@ -172,7 +172,7 @@ fn matches(a: &Server, b: &Server) -> bool {
     pairs.iter().all(|(_, is_same)| *is_same)
 }
 
-/// Whether a follower's disk holds its leader's log as far as the leader counts on it.
+/// Whether a follower's disk holds the leader's log up to the leader's `match_index` for it.
 fn is_sound(leader: &Server, follower: &Server) -> bool {
     let Some(node) = leader.node.as_ref() else { return true };
     let Some(peer) = node.progress().iter().find(|peer| peer.id() == follower.id) else { return true };
