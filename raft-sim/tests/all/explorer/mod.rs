@@ -277,8 +277,8 @@ fn finds_do_not_depend_on_threads() {
     }
 }
 
-/// Goal: the rules that make Raft quick and available protect no invariant: where they matter most, all states without them
-/// are fine, too.
+/// Goal: the rules for performance and availability protect no invariant. Method: search where each rule changes the
+/// reachable states, with and without it.
 #[test]
 fn other_rules_protect_no_invariant() {
     let elections = json!({ "servers": 3, "bounds": { "timeouts": 2, "proposals": 1 } });
@@ -289,10 +289,7 @@ fn other_rules_protect_no_invariant() {
         "bounds": { "timeouts": 1, "proposals": 0, "changes": 2, "entries": 4, "messages": 5 },
     });
     let searches = [
-        (Rule::RedrawTimeout, &elections),
         (Rule::PreVote, &votes),
-        (Rule::CheckQuorum, &elections),
-        (Rule::FlowControl, &elections),
         (Rule::FastBackup, &elections),
         (Rule::NoOp, &reads),
         (Rule::CatchUpBeforeVote, &newcomer),
@@ -304,11 +301,13 @@ fn other_rules_protect_no_invariant() {
         with.rules.insert(rule.into(), true);
         let on = explore(with, 2).0;
         assert_eq!((off.verdict, on.verdict), (Some(Verdict::Exhausted), Some(Verdict::Exhausted)), "{}", rule.name());
+        assert_ne!(off.states, on.states, "the search must exercise {}", rule.name());
         println!("| {} | {} | {} |", rule.name(), off.states, on.states);
     }
-    // Every rule is either here, or above, or about drawing times at random, of which there is none.
+    // These rules never act in a search: no time passes, and its bounds are far below the flow control limits.
+    let unreachable = [Rule::RandomisedTimeout, Rule::RedrawTimeout, Rule::CheckQuorum, Rule::FlowControl];
     let named = cases().into_iter().map(|case| case.rule).chain(searches.map(|(rule, _)| rule));
-    let mut named: Vec<_> = named.chain([Rule::RandomisedTimeout]).collect();
+    let mut named: Vec<_> = named.chain(unreachable).collect();
     named.sort_unstable();
     assert_eq!(named, Rule::ALL);
 }
