@@ -1,17 +1,17 @@
-//! The one error of this crate.
+//! The error type of this crate.
 
 use std::fmt;
 
 use serde::Serialize;
 
-/// What kind of mistake it was; stable, for programs to match on.
+/// The kind of error. The codes are stable, so programs can match on them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum ErrorCode {
     /// No server has this id.
     UnknownServer,
-    /// No message in flight fits: it was delivered, dropped, or never sent.
+    /// No message in flight matches: it was delivered, dropped, or never sent.
     UnknownMessage,
     /// No rule has this name.
     UnknownRule,
@@ -21,7 +21,7 @@ pub enum ErrorCode {
     ServerCrashed,
     /// The server runs, so it cannot be restarted or resumed.
     ServerRunning,
-    /// The server refused the command: it is not the leader, or too much waits.
+    /// The server refused the command: it is not the leader, or too many entries are pending.
     Refused,
     /// A number is outside its range.
     OutOfRange,
@@ -35,20 +35,20 @@ pub enum ErrorCode {
     InvalidScenario,
     /// A scenario or recording has a version that this build does not know.
     UnsupportedVersion,
-    /// A history of clients is malformed; `path` says in which line and where in it.
+    /// A client history is malformed; `path` gives the line and the position in it.
     InvalidHistory,
-    /// The same server stands in two groups of a partition, or a link joins a server to itself.
+    /// A server is in two groups of a partition, or a link joins a server to itself.
     InvalidLink,
-    /// Histories of clients would have to be judged, and this build has no judges.
+    /// A client history must be checked, but this build has no consistency checkers (feature `judges`).
     NeedsJudges,
-    /// The design of the servers has no such thing; the message says what it lacks.
+    /// The cluster's design does not support this; the message says what it lacks.
     UnsupportedByDesign,
 }
 
-/// A mistake of the caller. Nothing has changed.
+/// An error caused by the caller. The failed call changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SimError {
-    /// The kind of mistake.
+    /// The kind of error.
     pub code: ErrorCode,
     /// One sentence: what is wrong and what would be right.
     pub message: String,
@@ -58,12 +58,12 @@ pub struct SimError {
 }
 
 impl SimError {
-    /// A mistake with a sentence about it.
+    /// An error with a code and a message.
     pub fn new(code: ErrorCode, message: impl Into<String>) -> Self {
         Self { code, message: message.into(), path: None }
     }
 
-    /// The same mistake, found at `path` of a document.
+    /// The same error, located at `path` in a document.
     #[must_use]
     pub fn at(mut self, path: impl Into<String>) -> Self {
         let (outer, inner) = (path.into(), self.path.take());

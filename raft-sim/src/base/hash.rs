@@ -2,8 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
-/// Hashes with 64-bit multiplications only, and gives lengths and discriminants the same width everywhere, so that a
-/// 32-bit wasm build and a 64-bit native build of the same run agree. Not for keeping attackers out.
+/// A hasher that gives the same result in 32-bit wasm and 64-bit native builds. It uses only 64-bit multiplications,
+/// and hashes lengths and discriminants with a fixed width. It is not cryptographic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PortableHasher(u64);
 
@@ -58,8 +58,8 @@ impl Hasher for PortableHasher {
     }
 }
 
-/// A part of the state that says nothing while it is as it was at the start, so that a run without the fault that it
-/// stands for has the hash that it has where the fault is unknown.
+/// Hashes `part` only if it differs from its default. A run that never uses a fault thus keeps the hash that it has in
+/// a build without that fault.
 pub(crate) fn hash_if_unusual<T: Hash + Default + PartialEq, H: Hasher>(part: &T, state: &mut H) {
     if *part != T::default() {
         part.hash(state);

@@ -25,19 +25,19 @@ pub const MAX_CONDITION_DEPTH: usize = 16;
 pub const MAX_SEED: u64 = (1 << 53) - 1;
 /// Most trials of one sweep; more are for several shards: code `outOfRange`.
 pub const MAX_SWEEP_TRIALS: u64 = 100_000_000;
-/// Highest rate of a kind of fault that a dial can name, per simulated minute: code `outOfRange`.
+/// Highest configurable rate of one kind of fault, per simulated minute: code `outOfRange`.
 pub const MAX_FAULTS_PER_MINUTE: u32 = 6_000;
 /// Most violations that are kept; the first ones are what matters.
 pub const MAX_VIOLATIONS: usize = 200;
 /// Most requests per second of the built-in load: code `outOfRange`.
 pub const MAX_LOAD_PER_SECOND: f64 = 100_000.0;
-/// Most clients of the built-in load: code `outOfRange`. An open loop that needs more leaves operations out.
+/// Most clients of the built-in load: code `outOfRange`. An open loop that needs more skips operations.
 pub const MAX_LOAD_CLIENTS: u32 = 1_000;
 /// Most keys of the built-in load: code `outOfRange`.
 pub const MAX_LOAD_KEYS: u32 = 1_000;
 /// Largest weight of an operation of the built-in load: code `outOfRange`.
 pub const MAX_LOAD_WEIGHT: u32 = 1_000_000;
-/// Most times that a client sends an operation again by itself: code `outOfRange`.
+/// Most automatic retries of a client operation: code `outOfRange`.
 pub const MAX_CLIENT_RETRIES: u32 = 1_000;
 /// Slowest and fastest clock, in thousandths of real time: code `outOfRange`.
 pub const CLOCK_RATE_PERMILLE: core::ops::RangeInclusive<u32> = 1..=100_000;
@@ -51,13 +51,13 @@ pub const MAX_HISTORY_VALUE_BYTES: usize = 1 << 20;
 pub const MAX_HISTORY_DEPTH: usize = 16;
 /// Furthest that a clock can be set forward or back at once, in milliseconds: code `outOfRange`.
 pub const MAX_CLOCK_JUMP_MS: i64 = 60_000;
-/// Shortest time for which a flapping link works or is cut: code `outOfRange`.
+/// Shortest up or down period of a flapping link: code `outOfRange`.
 pub const MIN_FLAP: Time = Time(1_000);
 /// Most servers whose states are explored, spares included: code `tooManyServers`.
 pub const MAX_EXPLORED_SERVERS: usize = 5;
-/// Most often that one kind of thing may happen in an exploration: code `outOfRange`.
+/// Highest bound on one kind of event in an exploration: code `outOfRange`.
 pub const MAX_EXPLORED_BUDGET: u32 = 15;
-/// Most lines, and most deliveries, before an exploration begins: code `tooLarge`.
+/// Most items in an exploration's `start`, and most steps of one `settle`: code `tooLarge`.
 pub const MAX_EXPLORED_START: usize = 1_000;
 /// Most states that an exploration keeps: code `outOfRange`.
 pub const MAX_EXPLORED_STATES: u32 = 50_000_000;
@@ -65,7 +65,8 @@ pub const MAX_EXPLORED_STATES: u32 = 50_000_000;
 pub const MAX_RUN_BYTES: usize = 2 << 30;
 /// Longest trace that is read, in bytes: code `tooLarge`.
 pub const MAX_TRACE_BYTES: usize = 256 << 20;
-/// Most steps of a recording or a trace that is run again (code `outOfRange`), and of a script that the program `raft-sim` runs.
+/// Most steps of a recording or a trace that is replayed (code `outOfRange`), and of a script that the program
+/// `raft-sim` runs.
 pub const MAX_TRACE_STEPS: u32 = 10_000_000;
 /// Longest Mermaid diagram in bytes; Mermaid itself refuses more than 50,000 characters. What follows is left out, with a note
 /// that says so.
@@ -78,5 +79,5 @@ pub const MAX_DRAWN_CLIENTS: usize = 200;
 pub const MAX_METRIC_POINTS: usize = 1_000;
 /// Largest amount that a condition can name, in the unit of its metric: code `invalidScenario`.
 pub const MAX_AMOUNT: f64 = 1e12;
-/// Most steps of a search that a condition on the history of clients spends; beyond it the condition is not true.
+/// Most search steps for a condition on the client history. Beyond it the condition is false.
 pub const MAX_CONDITION_STEPS: u64 = 1_000_000;

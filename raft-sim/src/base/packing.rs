@@ -4,24 +4,24 @@ use postcard::ser_flavors::Flavor;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// What can be packed into bytes and unpacked again.
+/// A value that can be packed into bytes and unpacked again.
 pub trait Packed: Clone {
-    /// Two bits that stand outside of the bytes: which of up to four forms these have.
+    /// A two-bit tag, stored outside the bytes, that selects one of up to four encodings.
     fn form(&self) -> u8;
 
     /// Appends the bytes.
     fn pack(&self, bytes: &mut Vec<u8>);
 
-    /// Takes what [`Packed::pack`] appended.
+    /// Decodes what [`Packed::pack`] appended.
     fn unpack(form: u8, bytes: &mut &[u8]) -> Self;
 }
 
-/// Appends the bytes of anything.
+/// Appends the encoding of any serialisable value.
 pub(crate) fn pack_any(value: &impl Serialize, bytes: &mut Vec<u8>) {
     postcard::serialize_with_flavor(value, Bytes(bytes)).expect("a vector takes every byte");
 }
 
-/// Takes what [`pack_any`] appended.
+/// Decodes what [`pack_any`] appended.
 pub(crate) fn unpack_any<T: DeserializeOwned>(bytes: &mut &[u8]) -> T {
     let (value, rest) = postcard::take_from_bytes(bytes).expect("what was packed can be unpacked");
     *bytes = rest;
@@ -37,7 +37,7 @@ pub(crate) fn push(bytes: &mut Vec<u8>, mut number: u64) {
     bytes.push(number as u8);
 }
 
-/// Takes what [`push`] wrote.
+/// Reads what [`push`] wrote.
 pub(crate) fn pull(bytes: &mut &[u8]) -> u64 {
     let mut number = 0;
     for shift in (0..u64::BITS).step_by(7) {
@@ -62,7 +62,7 @@ impl Flavor for Bytes<'_> {
         Ok(())
     }
 
-    // Byte by byte, as is the default: nearly all runs are of one or two bytes.
+    // `try_extend` keeps its byte-by-byte default, because nearly all slices have one or two bytes.
 
     fn finalize(self) -> postcard::Result<()> {
         Ok(())

@@ -1,23 +1,23 @@
-//! One stream of random numbers per concern, so that turning one dial does not reshuffle the others.
+//! One random stream per concern, so that changing one fault rate does not change the other draws.
 
 use std::hash::{Hash, Hasher};
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-/// Random decisions of the world. Each is drawn in full for every message or sync, whatever the settings.
+/// The random decisions of a world. Each is drawn for every message or sync, whatever the settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Streams {
     pub(crate) latency: Stream,
     pub(crate) loss: Stream,
     pub(crate) duplicate: Stream,
-    // Begun by the first sync: a world without slow disks has none.
-    disk: BegunStream,
+    // Created by the first sync, so a world without slow disks has none.
+    disk: LazyStream,
 }
 
-/// A stream that begins when it is first needed. Its seed is that of the run.
+/// A stream that is created on first use, from the run's seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct BegunStream {
+struct LazyStream {
     seed: u64,
     stream: Option<Stream>,
 }
@@ -29,7 +29,7 @@ pub(crate) struct Stream(Pcg32);
 impl Streams {
     pub(crate) fn new(seed: u64) -> Self {
         let stream = |concern| Stream::new(seed, concern);
-        let disk = BegunStream { seed, stream: None };
+        let disk = LazyStream { seed, stream: None };
         Self { latency: stream(1), loss: stream(2), duplicate: stream(3), disk }
     }
 
@@ -40,7 +40,7 @@ impl Streams {
     }
 }
 
-impl Hash for BegunStream {
+impl Hash for LazyStream {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Some(stream) = &self.stream {
             stream.hash(state);
@@ -70,7 +70,7 @@ impl Stream {
         low + ((u128::from(draw) * span) >> 32) as u64
     }
 
-    /// Whether something happens that happens `permille` times out of a thousand, from one draw.
+    /// Returns `true` with a probability of `permille` in 1,000, from one draw.
     pub(crate) fn happens(&mut self, permille: u32) -> bool {
         self.between(0, 999) < u64::from(permille)
     }
