@@ -1,26 +1,26 @@
 //! The health properties that the health monitor checks.
 
-/// Something that a healthy cluster does.
+/// A health property: behaviour expected of a healthy cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Habit {
-    /// A leader appears within ten of the longest election timeouts after the last disturbance, if a majority runs.
+    /// If a majority is running, a leader is elected within ten maximum election timeouts of the last disturbance.
     LeaderAppears,
-    /// While a majority follows a leader, nobody else begins an election.
+    /// While a majority follows a leader, no other server starts an election.
     LeaderKept,
-    /// A leader that no quorum answered for the shortest election timeout, by its own clock, does not go on leading.
+    /// A leader steps down if no quorum has replied for the minimum election timeout, by its own clock.
     QuorumChecked,
-    /// A new leader finds where a follower's log parts from its own with one step back for each term that only the follower
-    /// has, and two more.
+    /// A new leader finds where a follower's log diverges in at most one backtracking step per term that only the
+    /// follower has, plus two.
     QuickRepair,
-    /// A new leader commits what it inherited within a few round trips, without waiting for a client.
+    /// A new leader commits the entries it inherited within a few round trips, without waiting for a client.
     InheritanceCommitted,
-    /// No follower has more unanswered messages with entries on their way than its window allows.
+    /// No follower has more unacknowledged AppendEntries with entries in flight than its window allows.
     WindowKept,
-    /// A server that runs takes in what reaches it, whatever else it does.
+    /// A running server processes incoming messages, whatever else it is doing.
     Attentive,
-    /// A write that waits for the disk is part of the next sync but one at the latest. Holds under any faults.
+    /// A pending write is included in the second sync after it at the latest. Holds under any faults.
     SyncsShared,
-    /// A server becomes a voter when the leader knows it to hold a part of its log. Holds under any faults.
+    /// A server becomes a voter only when the leader knows that it holds part of the log. Holds under any faults.
     VotersGrown,
 }
 
@@ -38,7 +38,7 @@ impl Habit {
         Self::VotersGrown,
     ];
 
-    /// The number: `C4`.
+    /// The id: `C4`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::LeaderAppears => "C1",

@@ -1,19 +1,21 @@
-//! What must come true once everything is healed.
+//! The liveness properties that must hold once all faults are healed.
 
-/// A liveness property of a healed cluster: it holds ten of the longest election timeouts later.
+/// A liveness property of a healed cluster. It must hold within ten maximum election timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Liveness {
     /// Exactly one server leads.
     OneLeader,
-    /// Every acknowledged write is on every member that runs, and no refused one is.
+    /// Every running member has every acknowledged write, and no refused one.
     AcknowledgedEverywhere,
     /// The logs of all members are equal and committed.
     LogsEqual,
     /// A new write succeeds, and every operation of a client has ended.
     ProposalsResolved,
-    /// A change of the membership is over: committed, not joint, its learners with the whole log.
+    /// Any membership change is complete: the configuration is committed and not joint, and its learners have the whole
+    /// log.
     ReconfigurationEnds,
-    /// Once a majority follows a leader, it stays, while others are cut off or frozen for good, and when they come back.
+    /// A leader that a majority follows stays leader while other servers are partitioned or paused, and when they
+    /// return.
     LeaderStays,
 }
 
@@ -28,7 +30,7 @@ impl Liveness {
         Self::LeaderStays,
     ];
 
-    /// The number: `L3`.
+    /// The id: `L3`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::OneLeader => "L1",

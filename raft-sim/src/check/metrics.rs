@@ -1,4 +1,4 @@
-//! What was measured, with names and units, for people and programs to read.
+//! The names, units and reports of metrics.
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
@@ -82,7 +82,7 @@ pub enum MetricName {
 }
 
 impl MetricName {
-    /// What other designs have, too: no log, no elections, and disks that write at once.
+    /// The metrics that also apply to the baseline designs, which have no log, no elections and no disk latency.
     pub(crate) const BASELINE: &'static [Self] = &[
         Self::Throughput,
         Self::Writes,
@@ -165,7 +165,7 @@ impl MetricName {
         }
     }
 
-    /// The unit of a total. That of a series is the same, each second for what is counted.
+    /// The unit of the total. A series has the same unit, per second for counters.
     pub const fn unit(self) -> &'static str {
         match self {
             Self::Throughput => "operations/s",
@@ -195,7 +195,7 @@ impl MetricName {
         }
     }
 
-    /// Whether each server has its own.
+    /// Whether the metric is measured per server.
     pub const fn is_of_server(self) -> bool {
         matches!(
             self,
@@ -208,7 +208,7 @@ impl MetricName {
         )
     }
 
-    /// Whether a series shows how many there were each second.
+    /// Whether the series shows a count per second.
     pub(crate) const fn is_rate(self) -> bool {
         matches!(
             self,
@@ -232,28 +232,28 @@ impl MetricName {
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct MetricsReport {
-    /// How long a window is: longer than was asked for, if the run was long.
+    /// The window length. In a long run it is longer than requested.
     #[cfg_attr(feature = "ts", tsify(type = "number"))]
     pub window_ms: Time,
     /// How much time was measured.
     #[cfg_attr(feature = "ts", tsify(type = "number"))]
     pub span_ms: Time,
-    /// Over time.
+    /// The values over time.
     pub series: Vec<Series>,
-    /// So far.
+    /// The totals so far.
     pub totals: Vec<Total>,
 }
 
-/// One thing over time.
+/// One metric over time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Series {
-    /// What, such as `latencyP99`, or `messages.AppendEntries` for one kind.
+    /// The metric's name, such as `latencyP99`, or `messages.AppendEntries` for one message kind.
     pub name: String,
-    /// In which unit.
+    /// The unit.
     pub unit: String,
-    /// At which server, if each has its own.
+    /// The server, for a per-server metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<u64>,
     /// The beginning of each window, in milliseconds, and the value in it. A window in which there was nothing to measure
@@ -262,19 +262,19 @@ pub struct Series {
     pub points: Vec<(Time, Amount)>,
 }
 
-/// One thing so far.
+/// The total of one metric so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Total {
-    /// What.
+    /// The metric.
     pub name: MetricName,
-    /// In which unit.
+    /// The unit.
     pub unit: String,
-    /// At which server, if each has its own.
+    /// The server, for a per-server metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<u64>,
-    /// How much.
+    /// The value.
     #[cfg_attr(feature = "ts", tsify(type = "number"))]
     pub value: Amount,
 }
@@ -293,17 +293,17 @@ impl MetricsReport {
 }
 
 impl Amount {
-    /// So many wholes.
+    /// A whole number.
     pub const fn of(whole: u64) -> Self {
         Self(whole.saturating_mul(1_000))
     }
 
-    /// Whether it is in a range whose ends belong to it.
+    /// Whether it is within an inclusive range.
     pub(crate) fn is_within(self, at_least: Option<Self>, at_most: Option<Self>) -> bool {
         at_least.is_none_or(|least| self >= least) && at_most.is_none_or(|most| self <= most)
     }
 
-    /// A share, rounded down to a thousandth; 0 of nothing.
+    /// A ratio, rounded down to a thousandth; 0 if `whole` is 0.
     pub(crate) fn ratio(part: u64, whole: u64) -> Self {
         let exact = (u128::from(part) * 1_000).checked_div(whole.into()).unwrap_or_default();
         Self(u64::try_from(exact).unwrap_or(u64::MAX))

@@ -10,7 +10,8 @@ use crate::base::hash::PortableHasher;
 /// Configurations by the index of their entry, in ascending order.
 pub(super) type Configurations = Vec<(LogIndex, Arc<Configuration>)>;
 
-/// A log as chained hashes: two logs with the same link at an index are equal up to it, whatever of them is left.
+/// A log as chained hashes. Two logs with the same link at an index are equal up to that index, even if they are
+/// compacted differently.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Chain {
     base: LogIndex,
@@ -26,17 +27,17 @@ pub(super) struct Link {
 }
 
 impl Chain {
-    /// A log that starts, and for now ends, after an entry.
+    /// An empty log that starts after entry `base`.
     pub(super) const fn after(base: LogIndex, base_link: Link) -> Self {
         Self { base, base_link, links: SharedVec::new() }
     }
 
-    /// The last entry that is no longer in the log.
+    /// The index of the last compacted entry.
     pub(super) const fn base(&self) -> LogIndex {
         self.base
     }
 
-    /// What stands for everything up to [`Chain::base`].
+    /// The link that represents all entries up to [`Chain::base`].
     pub(super) const fn base_link(&self) -> Link {
         self.base_link
     }
@@ -57,8 +58,8 @@ impl Chain {
         self.links.truncate(index.0.saturating_sub(self.base.0) as usize);
     }
 
-    /// Lets the log start after `index`, where its link must be `link`; what follows stays. A log that has another one
-    /// there, or none, goes as a whole.
+    /// Compacts the log up to `index` and keeps the later entries. If the link at `index` is missing or is not `link`,
+    /// the whole log is discarded.
     pub(super) fn start_after(&mut self, index: LogIndex, link: Link) {
         if self.get(index) != Some(link) {
             *self = Self::after(index, link);
@@ -68,7 +69,7 @@ impl Chain {
         (self.base, self.base_link) = (index, link);
     }
 
-    /// Adds the entries of `log` from `first` on, and to `configurations` those that they carry.
+    /// Appends the entries of `log` from `first` on, and adds any configurations among them to `configurations`.
     pub(super) fn extend(&mut self, log: &Log, first: LogIndex, configurations: &mut Configurations) {
         let mut previous = self.get(first.prev()).map_or(0, |link| link.hash);
         for (index, entry) in log.iter_from(first) {

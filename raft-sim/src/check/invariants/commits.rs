@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::{Configuration, LogIndex, Node, NodeId, Term};
 
 use super::facts::{Servers, fact};
-use super::messages::Said;
+use super::messages::Claim;
 use super::{Change, Checker, Invariant, Link, history, holds, position};
 use crate::parts::server::{Server, Status};
 
@@ -29,7 +29,7 @@ impl Checker {
         }
         if let Some((index, committed)) = self.history.last_committed_before(term) {
             self.check_completeness(id, term, index, committed);
-            self.check_remembers(id, term, self.history.acknowledged().min(index));
+            self.check_holds_acked(id, term, self.history.acknowledged().min(index));
         }
     }
 
@@ -77,7 +77,7 @@ impl Checker {
                 ],
             );
         }
-        if let Some((index, joint)) = self.settled(id, commit, change) {
+        if let Some((index, joint)) = self.committed_joint(id, commit, change) {
             let term = node.log().term_at(index).unwrap_or_default();
             for voters in [joint.voters(), joint.voters_outgoing()] {
                 self.check_quorum(id, index, term, voters, all);
@@ -89,15 +89,17 @@ impl Checker {
         }
     }
 
-    /// The joint configuration that a leader has committed in this step. It has left it by now, but needed both of its halves.
-    fn settled(&self, id: NodeId, commit: LogIndex, change: &Change) -> Option<(LogIndex, Arc<Configuration>)> {
+    /// The joint configuration that a leader committed in this step. The leader has already left it, but the commit
+    /// needed a majority of both halves.
+    fn committed_joint(&self, id: NodeId, commit: LogIndex, change: &Change) -> Option<(LogIndex, Arc<Configuration>)> {
         let [.., (index, before), (latest, _)] = &self.shadows[position(id)].configurations[..] else { return None };
         let is_new = change.commit_index < *index && *index <= commit && change.last_index < *latest;
         (is_new && before.is_joint()).then(|| (*index, Arc::clone(before)))
     }
 
     pub(super) fn check_quorum(&mut self, id: NodeId, commit: LogIndex, term: Term, voters: &[NodeId], all: &[Server]) {
-        let disk = |voter: &&NodeId| all.iter().find(|look| look.id() == **voter).map(|look| &look.durable().log);
+        let disk =
+            |voter: &&NodeId| all.iter().find(|server| server.id() == **voter).map(|server| &server.durable().log);
         let holders = voters.iter().filter(|v| disk(v).is_some_and(|log| holds(log, commit, term)));
         let needed = voters.len() / 2 + 1;
         self.check_lies(id, commit, term, voters, all);
@@ -117,8 +119,8 @@ impl Checker {
         self.report(Invariant::CommittedOnQuorum, [id], Some(commit), facts);
     }
 
-    /// Checks that what was committed does not depend on disks that lie. A majority of them can forget it; fewer are no
-    /// violation before they have forgotten something: see [`Checker::lost_power`].
+    /// Checks that a commit does not depend on lying disks. A lying majority could lose the entry. A lying minority is
+    /// no violation until it actually loses something: see [`Checker::lost_power`].
     fn check_lies(&mut self, id: NodeId, commit: LogIndex, term: Term, voters: &[NodeId], all: &[Server]) {
         let lies = |at: &Server| {
             at.disk_lies() && holds(&at.durable().log, commit, term) && !holds(&at.held().log, commit, term)
@@ -133,7 +135,7 @@ impl Checker {
         }
     }
 
-    /// Looks at what is left of the committed log after a disk has forgotten what it had called durable.
+    /// Checks that the committed log is still on a quorum after a disk lost writes that it had reported as durable.
     pub(crate) fn lost_power(&mut self, id: NodeId, all: &[Server]) {
         let commit = self.history.last_committed();
         let Some(committed) = self.history.committed_at(commit) else { return };
@@ -213,11 +215,11 @@ impl Checker {
         let log = node.log();
         let (snapshot, applied) = (log.last_included_index(), node.last_applied());
         let (commit, last) = (node.commit_index(), log.last_index());
-        // The state machine takes over a leader's snapshot once the server hears that it is on the disk, and after the
-        // entries that it was given before.
+        // The state machine restores a leader's snapshot only after the server learns that it is durable, and after
+        // applying the entries that it already received.
         let is_durable = at.durable().log.last_included_index() >= snapshot;
-        let hears = at.status() == Status::Up && at.snapshot_begun().is_none() && !at.is_applying();
-        let is_restored = applied >= snapshot || !is_durable || !hears;
+        let is_responsive = at.status() == Status::Up && at.snapshot_begun().is_none() && !at.is_applying();
+        let is_restored = applied >= snapshot || !is_durable || !is_responsive;
         if !([applied, commit, last].is_sorted() && snapshot <= commit && is_restored) {
             self.report(
                 Invariant::IndexOrder,
@@ -230,12 +232,12 @@ impl Checker {
 
     /// Checks that a server that does not lead commits only what a message let it verify.
     fn check_verified(&mut self, id: NodeId, commit: LogIndex, change: &Change) {
-        let verified = match change.heard.as_ref().map(|heard| (heard.said, heard.accepted)) {
-            Some((Said::Append { .. }, Some(accepted))) => accepted,
-            Some((Said::Snapshot { index }, _)) => index,
+        let verified = match change.received.as_ref().map(|received| (received.claim, received.accepted)) {
+            Some((Claim::Append { .. }, Some(accepted))) => accepted,
+            Some((Claim::Snapshot { index }, _)) => index,
             _ => change.commit_index,
         };
-        // What it committed as a leader before it stepped down needs no message.
+        // A commit made as leader, before stepping down, needs no message.
         if change.was_leading.is_none() && commit > verified {
             let facts = [
                 fact::VerifiedTo { server: id, index: verified }.into(),
@@ -245,7 +247,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a server's log, up to what it knows to be committed, is the committed one.
+    /// Checks that a server's log equals the committed log up to its commit index.
     pub(super) fn check_agreement(&mut self, id: NodeId, node: &Node) {
         let commit = node.commit_index();
         let own = self.shadows[position(id)].log.get(commit);
@@ -270,7 +272,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a state machine does not go back to a snapshot of its past.
+    /// Checks that a state machine is not restored to an older snapshot.
     pub(crate) fn restores(&mut self, id: NodeId, index: LogIndex) {
         let given = core::mem::replace(&mut self.shadows[position(id)].given, index);
         if index <= given {

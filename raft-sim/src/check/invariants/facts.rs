@@ -1,4 +1,4 @@
-//! The facts that contradict each other when an invariant does not hold, as data and in words.
+//! The contradicting facts of an invariant violation, as data and as text.
 
 use std::fmt;
 
@@ -9,11 +9,11 @@ use crate::base::time::Time;
 use crate::model::values::{self, Fields, Form, ROLES, STATES, Value, Values};
 
 /// Most values of one fact.
-const MOST: usize = 5;
+const MAX_VALUES: usize = 5;
 
 macro_rules! facts {
     ($($variant:ident { $($field:ident: $type:ty),* } = $name:literal, $text:literal;)*) => {
-        /// Every fact as a type of its own, to be made a [`Fact`] of.
+        /// One struct per kind of fact, convertible into a [`Fact`].
         pub(crate) mod fact {
             #[allow(clippy::wildcard_imports, reason = "the types of the fields")]
             use super::*;
@@ -23,36 +23,36 @@ macro_rules! facts {
 
         enum Kinds { $($variant),* }
 
-        /// The identifier of each, and its values.
-        const KINDS: &[(&str, &Fields)] = &[$(($name, &[$((stringify!($field), <$type as Part>::FORM)),*]),)*];
+        /// The name and fields of each kind.
+        const KINDS: &[(&str, &Fields)] = &[$(($name, &[$((stringify!($field), <$type as FactValue>::FORM)),*]),)*];
 
-        /// The words of each, with the names of its values.
-        const WORDS: &[&str] = &[$($text),*];
+        /// The text template of each kind.
+        const TEMPLATES: &[&str] = &[$($text),*];
 
         $(impl From<fact::$variant> for Fact {
             fn from(fact::$variant { $($field),* }: fact::$variant) -> Self {
                 Self {
                     kind: Kinds::$variant as u8,
                     numbers: filled([$($field.number()),*]),
-                    text: None$(.or($field.kept()))*,
+                    text: None$(.or($field.into_text()))*,
                 }
             }
         })*
     };
 }
 
-/// What is so, or was. A violation consists of two of them.
+/// A statement about the present or the past. A violation consists of two that contradict each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Fact {
-    /// The place in [`KINDS`] and [`WORDS`].
+    /// The index into [`KINDS`] and [`TEMPLATES`].
     kind: u8,
-    numbers: [u64; MOST],
-    /// The value that is no number.
+    numbers: [u64; MAX_VALUES],
+    /// The non-numeric value, if any.
     text: Option<Box<str>>,
 }
 
 impl Fact {
-    /// What it is, and the values of its words.
+    /// The kind of the fact and the values of its template.
     pub fn values(&self) -> Values {
         let (name, fields) = KINDS[usize::from(self.kind)];
         let values = Values::named(name, fields, &self.numbers);
@@ -62,7 +62,7 @@ impl Fact {
         }
     }
 
-    fn say(&self, f: &mut fmt::Formatter<'_>, form: Form, number: u64) -> fmt::Result {
+    fn write_value(&self, f: &mut fmt::Formatter<'_>, form: Form, number: u64) -> fmt::Result {
         match form {
             Form::Optional | Form::Servers if number == 0 => f.write_str("nobody"),
             Form::Optional => write!(f, "S{}", number - 1),
@@ -84,16 +84,16 @@ impl Fact {
     }
 }
 
-/// The words, with each value in the place of its name.
+/// Fills the values into the template.
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (_, fields) = KINDS[usize::from(self.kind)];
-        let mut parts = WORDS[usize::from(self.kind)].split(['{', '}']);
-        while let Some(words) = parts.next() {
+        let mut segments = TEMPLATES[usize::from(self.kind)].split(['{', '}']);
+        while let Some(words) = segments.next() {
             f.write_str(words)?;
-            let Some(name) = parts.next() else { break };
+            let Some(name) = segments.next() else { break };
             if let Some(((_, form), number)) = fields.iter().zip(self.numbers).find(|((known, _), _)| *known == name) {
-                self.say(f, *form, number)?;
+                self.write_value(f, *form, number)?;
             }
         }
         Ok(())
@@ -257,19 +257,19 @@ facts! {
         "clients were told of everything up to entry {index} before term {term}";
     LeaderHasNot { server: NodeId, term: Term } = "leaderHasNot",
         "S{server}, leader of term {term}, has not got that";
-    WasRole { server: NodeId, role: Post, campaign: Term } = "wasRole",
+    WasRole { server: NodeId, role: OptionalRole, campaign: Term } = "wasRole",
         "S{server} was a {role}; its last candidacy was in term {campaign}";
-    Became { role: Post } = "became",
+    Became { role: OptionalRole } = "became",
         "it became a {role}";
-    BecameIn { role: Post, term: Term } = "becameIn",
+    BecameIn { role: OptionalRole, term: Term } = "becameIn",
         "it became a {role} in term {term}";
-    LastBecame { server: NodeId, role: Post } = "lastBecame",
+    LastBecame { server: NodeId, role: OptionalRole } = "lastBecame",
         "S{server} last became a {role}";
-    LastBecameIn { server: NodeId, role: Post, term: Term } = "lastBecameIn",
+    LastBecameIn { server: NodeId, role: OptionalRole, term: Term } = "lastBecameIn",
         "S{server} last became a {role} in term {term}";
-    IsRole { role: Post, term: Term } = "isRole",
+    IsRole { role: OptionalRole, term: Term } = "isRole",
         "it is a {role} in term {term}";
-    ServerIsRole { server: NodeId, role: Post, term: Term } = "serverIsRole",
+    ServerIsRole { server: NodeId, role: OptionalRole, term: Term } = "serverIsRole",
         "S{server} is a {role} in term {term}";
     HasHeartbeatTimer { candidate: Vote } = "hasHeartbeatTimer",
         "it voted for {candidate} and has a heartbeat timer";
@@ -303,13 +303,13 @@ facts! {
         "after input {input} they are not the same";
 }
 
-fn filled<const N: usize>(numbers: [u64; N]) -> [u64; MOST] {
-    let mut all = [0; MOST];
+fn filled<const N: usize>(numbers: [u64; N]) -> [u64; MAX_VALUES] {
+    let mut all = [0; MAX_VALUES];
     all[..N].copy_from_slice(&numbers);
     all
 }
 
-/// What is committed at an index.
+/// The fact that says what is committed at an index.
 pub(super) fn committed_there(index: LogIndex, committed: Option<Link>) -> Fact {
     match committed {
         None => fact::NeverCommitted { index }.into(),
@@ -317,23 +317,23 @@ pub(super) fn committed_there(index: LogIndex, committed: Option<Link>) -> Fact 
     }
 }
 
-/// Some servers, as a bit for each.
+/// A set of servers, one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Servers(u64);
 
-/// For whom a server has voted, if for anybody.
+/// The candidate that a server voted for, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Vote(u64);
 
 /// A role, if there is one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Post(u64);
+pub(crate) struct OptionalRole(u64);
 
 /// The kind of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Kind(u64);
 
-/// A way of sending.
+/// A follower's replication state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct State(u64);
 
@@ -349,7 +349,7 @@ impl Vote {
     }
 }
 
-impl Post {
+impl OptionalRole {
     pub(super) const fn of(role: Option<Role>) -> Self {
         Self(values::role(role))
     }
@@ -367,13 +367,13 @@ impl State {
     }
 }
 
-/// What can be a value of a fact.
-trait Part {
+/// A type that can be a value of a fact.
+trait FactValue {
     const FORM: Form;
     fn number(&self) -> u64;
 
-    /// What is no number.
-    fn kept(self) -> Option<Box<str>>
+    /// The value as text, if it is not a number.
+    fn into_text(self) -> Option<Box<str>>
     where
         Self: Sized,
     {
@@ -381,9 +381,9 @@ trait Part {
     }
 }
 
-macro_rules! parts {
+macro_rules! fact_values {
     ($($type:ty: $form:ident, $it:ident => $number:expr;)*) => {
-        $(impl Part for $type {
+        $(impl FactValue for $type {
             const FORM: Form = Form::$form;
             fn number(&self) -> u64 {
                 let $it = self;
@@ -393,7 +393,7 @@ macro_rules! parts {
     };
 }
 
-parts! {
+fact_values! {
     u64: Number, it => *it;
     NodeId: Number, it => it.0;
     Term: Number, it => it.0;
@@ -401,19 +401,19 @@ parts! {
     Time: Time, it => it.0;
     Servers: Servers, it => it.0;
     Vote: Optional, it => it.0;
-    Post: Role, it => it.0;
+    OptionalRole: Role, it => it.0;
     Kind: Kind, it => it.0;
     State: State, it => it.0;
 }
 
-impl Part for Box<str> {
+impl FactValue for Box<str> {
     const FORM: Form = Form::Text;
 
     fn number(&self) -> u64 {
         0
     }
 
-    fn kept(self) -> Option<Self> {
+    fn into_text(self) -> Option<Self> {
         Some(self)
     }
 }
@@ -422,15 +422,15 @@ impl Part for Box<str> {
 mod tests {
     use super::*;
 
-    /// Goal: the words of every fact have a place for each of its values, and no other places.
+    /// Goal: every template has exactly one placeholder for each value of its fact.
     #[test]
-    fn words_say_every_value_once() {
-        for ((name, fields), words) in KINDS.iter().zip(WORDS) {
-            let mut places: Vec<_> = words.split(['{', '}']).skip(1).step_by(2).collect();
+    fn templates_use_every_value_once() {
+        for ((name, fields), words) in KINDS.iter().zip(TEMPLATES) {
+            let mut placeholders: Vec<_> = words.split(['{', '}']).skip(1).step_by(2).collect();
             let mut names: Vec<_> = fields.iter().map(|(name, _)| *name).collect();
-            places.sort_unstable();
+            placeholders.sort_unstable();
             names.sort_unstable();
-            assert_eq!(places, names, "{name}");
+            assert_eq!(placeholders, names, "{name}");
         }
         let fact = Fact::from(fact::DiskForgot { server: NodeId(2), servers: Servers::of([NodeId(1), NodeId(25)]) });
         assert!(fact.to_string().ends_with("; S1, S25 still hold it"), "{fact}");

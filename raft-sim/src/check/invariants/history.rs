@@ -1,4 +1,4 @@
-//! What must stay true for ever, once it happened.
+//! The facts of a run that must stay true forever.
 
 use std::sync::Arc;
 
@@ -9,32 +9,32 @@ use super::chain::Configurations;
 use super::replay::Replay;
 use super::{Invariant, Link, Violation};
 
-/// The facts of a whole run. Copies share what does not change.
+/// The facts of a whole run. Clones share unchanged data.
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
     terms: Arc<LiteMap<Term, TermFacts>>,
     votes: Arc<LiteMap<(Term, NodeId), NodeId>>,
-    // The first entry seen at each index, and in the map those of other terms there.
+    // The first entry seen at each index. `other_entries` holds the entries of other terms at that index.
     entries: SharedVec<(Link, NodeId)>,
     other_entries: Arc<LiteMap<(LogIndex, Term), (u64, NodeId)>>,
     committed: SharedVec<Committed>,
     // `None`: not applied by anybody yet.
     applied: SharedVec<Option<(Link, NodeId)>>,
-    /// For each client the entry with which each of its commands was first carried out, by serial number.
+    /// For each client, by serial number, the index of the entry that first executed each command.
     executed: Vec<(Arc<str>, SharedVec<Option<LogIndex>>)>,
-    /// The last entry that a client was told of.
+    /// The last entry acknowledged to a client.
     acknowledged: LogIndex,
     /// The configuration that the cluster started with and those that were committed.
     configurations: Configurations,
     pub(super) replay: Replay,
-    reported: Arc<LiteMap<Contradiction, ()>>,
+    reported: Arc<LiteMap<ViolationKey, ()>>,
 }
 
-/// How many serial numbers a client may leave out and still be followed.
+/// The largest gap in a client's serial numbers that is still tracked.
 const MAX_SKIPPED: usize = 4_096;
 
-/// What makes a violation the same as one before.
-type Contradiction = (Invariant, Vec<NodeId>, Option<LogIndex>);
+/// The key by which repeated violations are recognised.
+type ViolationKey = (Invariant, Vec<NodeId>, Option<LogIndex>);
 
 #[derive(Clone, Copy, Debug, Default)]
 struct TermFacts {
@@ -50,7 +50,7 @@ struct Committed {
     by: NodeId,
 }
 
-/// What a commit says to the history.
+/// How a commit relates to the history.
 pub(super) enum Commit {
     New,
     Known,
@@ -58,7 +58,7 @@ pub(super) enum Commit {
 }
 
 impl History {
-    /// Notes that a client's command was carried out; returns the entry with which that was done before, if it is another.
+    /// Records that a client's command was executed. Returns the index of an earlier execution by a different entry.
     pub(super) fn executes(&mut self, index: LogIndex, client: &str, serial: u64) -> Option<LogIndex> {
         let known = self.executed.iter().position(|(name, _)| &**name == client);
         let at = known.unwrap_or_else(|| {
@@ -66,7 +66,7 @@ impl History {
             self.executed.len() - 1
         });
         let indices = &mut self.executed[at].1;
-        // Serial numbers count from 1, and the entries that the world makes are few; others are not worth the memory.
+        // The simulator's serial numbers are dense and start at 1. Sparse ones are not worth the memory.
         let position = usize::try_from(serial).ok().filter(|&serial| serial <= indices.len() + MAX_SKIPPED)?;
         while indices.len() <= position {
             indices.push(None);
@@ -78,7 +78,7 @@ impl History {
         first.filter(|&first| first != index)
     }
 
-    /// Notes who leads a term; returns who did before, if it is somebody else.
+    /// Records the leader of a term. Returns the earlier leader of that term, if it is a different server.
     pub(super) fn leads(&mut self, term: Term, leader: NodeId) -> Option<NodeId> {
         let facts = Arc::make_mut(&mut self.terms).entry(term).or_default();
         let first = *facts.leader.get_or_insert(leader);
@@ -104,7 +104,8 @@ impl History {
         None
     }
 
-    /// Notes an entry; returns who first had one of the same index and term with another history, if anybody.
+    /// Records an entry. Fails with the server that first had an entry of the same index and term but a different
+    /// prefix.
     pub(super) fn saw_entry(&mut self, id: NodeId, index: LogIndex, link: Link) -> Result<(), NodeId> {
         let position = index.0 as usize - 1;
         match self.entries.get(position) {
@@ -118,7 +119,7 @@ impl History {
                 Arc::make_mut(&mut self.other_entries).insert((index, link.term), (link.hash, id));
             }
             None => {
-                // Indices below may have been compacted away before anybody looked.
+                // Earlier entries may have been compacted before they were observed.
                 while self.entries.len() < position {
                     self.entries.push((Link::default(), id));
                 }
@@ -131,7 +132,7 @@ impl History {
         Ok(())
     }
 
-    /// The entry of a term at an index, with all before it, as it was first seen.
+    /// The link of the entry with this index and term, as first seen.
     pub(super) fn entry(&self, index: LogIndex, term: Term) -> Option<Link> {
         let (first, _) = self.entries.get(usize::try_from(index.0.checked_sub(1)?).ok()?)?;
         if first.term == term {
@@ -147,7 +148,7 @@ impl History {
         }
     }
 
-    /// Notes what a newly committed entry says.
+    /// Records the content of a newly committed entry.
     pub(super) fn commits_entry(&mut self, index: LogIndex, entry: &Entry) {
         self.replay.push(index, entry);
         if let EntryKind::Configuration(configuration) = &entry.kind {
@@ -165,7 +166,7 @@ impl History {
         LogIndex(self.committed.len() as u64)
     }
 
-    /// Notes that `by`, in `term`, knows an entry to be committed.
+    /// Records that server `by`, in `commit_term`, knows an entry to be committed.
     pub(super) fn commits(&mut self, index: LogIndex, link: Link, commit_term: Term, by: NodeId) -> Commit {
         let position = index.0 as usize - 1;
         match self.committed.get(position) {
@@ -187,12 +188,12 @@ impl History {
         self.committed.get(position).map(|committed| committed.link)
     }
 
-    /// The last entry that a client was told of.
+    /// The last entry acknowledged to a client.
     pub(super) const fn acknowledged(&self) -> LogIndex {
         self.acknowledged
     }
 
-    /// Notes that a client was told of what happened up to an entry.
+    /// Records that the entries up to `index` were acknowledged to a client.
     pub(super) fn acknowledges(&mut self, index: LogIndex) {
         self.acknowledged = self.acknowledged.max(index);
     }

@@ -1,4 +1,4 @@
-//! What leaders know about others, and who may lead and be counted.
+//! Checks of a leader's view of its followers, and of who may lead and vote.
 
 use raft_core::{LogIndex, Node, NodeId, Progress, ProgressState};
 
@@ -13,7 +13,7 @@ impl Checker {
         let progress = node.progress();
         let is_same = |(known, peer): (&(NodeId, LogIndex), &Progress)| known.0 == peer.id();
         if matches.len() != progress.len() || !matches.iter().zip(progress).all(is_same) {
-            // Who left and came back begins anew.
+            // A server that left the configuration and rejoined starts from zero.
             let of = |peer: &Progress| matches.iter().find(|(known, _)| *known == peer.id()).map(|(_, index)| *index);
             matches = progress.iter().map(|peer| (peer.id(), of(peer).unwrap_or_default())).collect();
         }
@@ -49,7 +49,7 @@ impl Checker {
         self.shadows[position(id)].matches = matches;
     }
 
-    /// Checks that a follower's disk holds the leader's log as far as the leader says.
+    /// Checks that a follower's disk holds the leader's log up to `match_index`.
     pub(super) fn check_match(&mut self, leader: &Node, follower: NodeId, match_index: LogIndex, all: &[Server]) {
         let id = leader.id();
         let Some(server) = all.iter().find(|server| server.id() == follower) else { return };
@@ -74,7 +74,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a server without a vote stops leading when it knows that to be committed.
+    /// Checks that a leader steps down once it knows that a configuration in which it does not vote is committed.
     pub(super) fn check_removed_leader(&mut self, id: NodeId, node: &Node) {
         let Some((index, configuration)) = self.shadows[position(id)].configuration() else { return };
         if index <= node.commit_index() && !configuration.is_voter(id) {
@@ -97,14 +97,14 @@ impl Checker {
     }
 }
 
-/// Whether match, next, state and window of a follower belong together.
+/// Whether a follower's match index, next index, state and window are consistent.
 pub(crate) fn is_consistent(node: &Node, peer: &Progress) -> bool {
     let (match_index, next, base) = (peer.match_index(), peer.next_index(), node.log().last_included_index());
     let is_in_order = match_index < next && next <= node.log().last_index().next();
     let fits = match peer.state() {
         ProgressState::Probe => peer.inflight() == 0 && next > base,
         ProgressState::Replicate => peer.inflight() <= node.options().max_inflight_messages && next > base,
-        // The snapshot on its way ends right before `next`, and is not older than what the follower holds.
+        // The snapshot being sent ends right before `next`, and is not older than what the follower holds.
         ProgressState::Snapshot => match_index < next.prev() && next.prev() <= base && peer.inflight() == 0,
     };
     let has_snapshot = peer.snapshot_bytes().is_some_and(|(sent, bytes)| sent <= bytes);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::{Configuration, LogIndex, Node, NodeId, Term};
 
 use super::facts::{Servers, fact};
-use super::messages::Said;
+use super::messages::Claim;
 use super::shadow::overlap;
 use super::{Change, Checker, Invariant, position};
 
@@ -18,8 +18,8 @@ impl Checker {
         }
     }
 
-    /// Follows a log that was written from an index on.
-    pub(super) fn follow_log(&mut self, id: NodeId, node: &Node, first: LogIndex) {
+    /// Updates the shadow of a log that was written from index `first` on.
+    pub(super) fn track_log(&mut self, id: NodeId, node: &Node, first: LogIndex) {
         let shadow = &mut self.shadows[position(id)];
         shadow.truncate_after(first.prev());
         let old_configurations = shadow.configurations.len();
@@ -59,7 +59,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a log changed only as it may: what was committed stays, and somebody asked for the change.
+    /// Checks that a log change keeps all committed entries and has a legitimate cause.
     pub(super) fn check_log_change(&mut self, id: NodeId, node: &Node, change: &Change, has_new_base: bool) {
         let shadow = &self.shadows[position(id)];
         let (base, last, commit) = (shadow.log.base(), shadow.log.last_index(), change.commit_index);
@@ -84,20 +84,20 @@ impl Checker {
 
     fn may_change_from(&self, id: NodeId, first: LogIndex, change: &Change) -> bool {
         let shadow = &self.shadows[position(id)];
-        let was_told = match change.heard.as_ref().map(|heard| heard.said) {
-            Some(Said::Append { prev, .. }) => first > prev,
-            Some(Said::Snapshot { index }) => first > index,
+        let was_sent = match change.received.as_ref().map(|received| received.claim) {
+            Some(Claim::Append { prev, .. }) => first > prev,
+            Some(Claim::Snapshot { index }) => first > index,
             None => false,
         };
-        // Its own entries, as a leader.
+        // A leader may append entries of its own term.
         let term_at = |index: LogIndex| shadow.log.get(index).map(|link| link.term);
         let is_own = first > change.last_index
             && term_at(first) == shadow.elected
             && term_at(first) == term_at(shadow.log.last_index());
-        was_told || is_own
+        was_sent || is_own
     }
 
-    /// Checks that the configuration that counts at a server is the latest one in its log.
+    /// Checks that a server's active configuration is the latest one in its log.
     pub(super) fn check_configuration(&mut self, id: NodeId, node: &Node) {
         let Some((index, configuration)) = self.shadows[position(id)].configurations.last() else { return };
         let (claimed, at) = (node.configuration(), node.log().configuration_index());
@@ -112,7 +112,7 @@ impl Checker {
         self.report(Invariant::ConfigurationFromLog, [id], Some(index), facts);
     }
 
-    /// Checks that a configuration and the one before it in a log cannot decide without each other.
+    /// Checks that the quorums of a configuration and of the previous one overlap.
     fn check_overlap(&mut self, id: NodeId, at: usize) {
         let [.., (_, old), (index, new)] = &self.shadows[position(id)].configurations[..=at] else { return };
         // A server that has never been a member knows no configuration of the cluster.
@@ -156,6 +156,6 @@ fn voters(configuration: &Configuration) -> Servers {
 
 fn may_start_after(node: &Node, change: &Change) -> bool {
     let base = node.log().last_included_index();
-    let was_sent = change.heard.as_ref().is_some_and(|heard| heard.said == Said::Snapshot { index: base });
+    let was_sent = change.received.as_ref().is_some_and(|received| received.claim == Claim::Snapshot { index: base });
     base <= node.last_applied() || was_sent
 }

@@ -1,4 +1,4 @@
-//! What servers say to each other.
+//! Checks of the messages that servers send and receive.
 
 use raft_core::{AppendOutcome, LogIndex, Message, MessageKind, Node, NodeId, Role, Rpc, SnapshotOutcome, Term};
 
@@ -6,27 +6,27 @@ use super::facts::{Kind, Vote, fact};
 use super::{Checker, Invariant, position};
 use crate::parts::server::Server;
 
-/// What a leader said to a server that is about to act on it.
+/// A leader's message that a server is about to process.
 #[derive(Clone, Debug)]
-pub(super) struct Heard {
+pub(super) struct Received {
     pub(super) to: NodeId,
     pub(super) term: Term,
-    pub(super) said: Said,
-    /// Up to where the server says that its log matches.
+    pub(super) claim: Claim,
+    /// The match index that the server reports.
     pub(super) accepted: Option<LogIndex>,
 }
 
-/// What a leader can say about a log.
+/// What a leader's message says about the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Said {
+pub(super) enum Claim {
     /// Entries that follow `prev` and end with one of `last_term` at `last`.
     Append { prev: LogIndex, last: LogIndex, last_term: Term },
-    /// A piece of the snapshot that ends at `index`.
+    /// A chunk of the snapshot that ends at `index`.
     Snapshot { index: LogIndex },
 }
 
 impl Checker {
-    /// Looks at a message that is about to leave.
+    /// Checks a message that is about to be sent.
     pub(crate) fn sent(&mut self, message: &Message, sender: &Server) {
         let Some(node) = sender.node() else { return };
         self.check_term(message, node.current_term());
@@ -41,21 +41,21 @@ impl Checker {
         self.check_durable(message, sender, node);
     }
 
-    /// Looks at a message that is about to be handled.
+    /// Checks a message that is about to be processed.
     pub(crate) fn delivered(&mut self, message: &Message, receiver: &Server) {
-        let said = match &message.rpc {
-            Rpc::AppendEntries(append) => Said::Append {
+        let claim = match &message.rpc {
+            Rpc::AppendEntries(append) => Claim::Append {
                 prev: append.prev_log_index,
                 last: append.prev_log_index.plus(append.entries.len()),
                 last_term: append.entries.as_slice().last().map_or(append.prev_log_term, |entry| entry.term),
             },
-            Rpc::InstallSnapshot(install) => Said::Snapshot { index: install.last_included_index },
+            Rpc::InstallSnapshot(install) => Claim::Snapshot { index: install.last_included_index },
             _ => {
-                self.heard = None;
+                self.received = None;
                 return;
             }
         };
-        self.heard = Some(Heard { to: message.to, term: message.term, said, accepted: None });
+        self.received = Some(Received { to: message.to, term: message.term, claim, accepted: None });
         let is_rival = |node: &Node| node.role().is_leader() && node.current_term() == message.term;
         if receiver.node().is_some_and(is_rival) {
             let (from, to, term) = (message.from, message.to, message.term);
@@ -68,10 +68,12 @@ impl Checker {
     }
 
     /// Checks that what a server accepted is now in its log, as it is in its leader's.
-    pub(super) fn check_accepted(&mut self, id: NodeId, node: &Node, heard: &Heard) {
-        let (Said::Append { last, last_term, .. }, Some(accepted)) = (heard.said, heard.accepted) else { return };
+    pub(super) fn check_accepted(&mut self, id: NodeId, node: &Node, received: &Received) {
+        let (Claim::Append { last, last_term, .. }, Some(accepted)) = (received.claim, received.accepted) else {
+            return;
+        };
         let log = &self.shadows[position(id)].log;
-        if heard.term != node.current_term() || (accepted == last && last < log.base()) {
+        if received.term != node.current_term() || (accepted == last && last < log.base()) {
             return;
         }
         let (expected, found) = (self.history.entry(last, last_term), log.get(last));
@@ -101,7 +103,7 @@ impl Checker {
         self.report(Invariant::MonotoneMessages, [from], None, facts);
     }
 
-    /// Checks that who speaks as a leader has won that term.
+    /// Checks that the sender of a leader's message has won that term.
     fn check_sender(&mut self, message: &Message, node: &Node) {
         let shadow = &self.shadows[position(message.from)];
         let elected = match shadow.role {
@@ -123,7 +125,7 @@ impl Checker {
         let Message { from, to, term, .. } = *message;
         let disk = sender.durable();
         let (durable_term, vote) = (disk.hard_state.current_term, disk.hard_state.voted_for);
-        // What was promised in a term that is over binds nobody.
+        // A promise from a past term is no longer binding.
         if durable_term > term {
             return;
         }

@@ -1,7 +1,7 @@
-//! The judge: looks at every server after every event and knows the whole history.
+//! The invariant checker. It inspects the servers after every event and remembers the whole history.
 //!
-//! It shares no code with the protocol. Per touched server it does work in proportion to what changed there: logs are
-//! compared by chained hashes, one per entry, so that equality up to an index is one comparison.
+//! It shares no code with the protocol. Its work per server is proportional to what changed there: logs are compared by
+//! chained hashes, one per entry, so equality up to an index is one comparison.
 
 mod catalog;
 mod chain;
@@ -29,12 +29,12 @@ pub use facts::Fact;
 pub(crate) use facts::fact;
 use history::History;
 pub(crate) use leaders::is_consistent;
-use messages::Heard;
+use messages::Received;
 use reads::PendingRead;
 use shadow::Shadow;
 pub(crate) use shadow::overlap;
 
-/// A contradiction between what was promised and what happened.
+/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Violation {
     /// The property that does not hold.
@@ -59,21 +59,21 @@ impl Violation {
     }
 }
 
-/// What the judge remembers.
+/// The state of the invariant checker.
 #[derive(Clone, Debug)]
 pub(crate) struct Checker {
     history: History,
     shadows: Vec<Shadow>,
-    /// What a server was just told by another one.
-    heard: Option<Heard>,
+    /// The leader's message that a server has just received.
+    received: Option<Received>,
     reads: Vec<PendingRead>,
-    /// Writes that clients were told of, by whom, before that server was looked at.
-    told: Vec<(NodeId, LogIndex, Term)>,
-    /// Contradictions found since they were last taken.
+    /// Writes acknowledged to clients since the acknowledging server was last checked.
+    acked: Vec<(NodeId, LogIndex, Term)>,
+    /// Violations found since they were last taken.
     found: Vec<Violation>,
 }
 
-/// What changed at a server since the last look.
+/// What changed at a server since its last check.
 struct Change {
     /// It led this term.
     was_leading: Option<Term>,
@@ -83,13 +83,13 @@ struct Change {
     last_index: LogIndex,
     /// What its log held at its commit index.
     committed: Option<Link>,
-    heard: Option<Heard>,
+    received: Option<Received>,
     /// Lowest index that it wrote.
     changed_from: Option<LogIndex>,
 }
 
 impl Checker {
-    /// Commands that were repeated may have been carried out more than once, as they should not have been.
+    /// Stops comparing state machines, because a retried command may have been executed more than once.
     pub(crate) const fn lose_state(&mut self) {
         self.history.replay.lose();
     }
@@ -98,14 +98,14 @@ impl Checker {
         Self {
             history: History::default(),
             shadows: vec![Shadow::default(); servers],
-            heard: None,
+            received: None,
             reads: Vec::new(),
-            told: Vec::new(),
+            acked: Vec::new(),
             found: Vec::new(),
         }
     }
 
-    /// Contradictions found since the last call.
+    /// The violations found since the last call.
     pub(crate) fn take_found(&mut self) -> Vec<Violation> {
         core::mem::take(&mut self.found)
     }
@@ -114,12 +114,12 @@ impl Checker {
         !self.found.is_empty()
     }
 
-    /// Looks at a server that ran. `changed_from` is the lowest index of its log that it wrote since the last look.
+    /// Checks a server after it ran. `changed_from` is the lowest log index that it wrote since its last check.
     pub(crate) fn look(&mut self, at: &Server, changed_from: Option<LogIndex>, all: &[Server]) {
         let Some(node) = at.node() else { return };
         let (id, position) = (at.id(), position(at.id()));
         if self.shadows[position].configurations.is_empty() {
-            self.meet(id, node);
+            self.init_shadow(id, node);
         }
         let before = &self.shadows[position];
         let (old_applied, old_term, durable_term) = (before.last_applied, before.current_term, before.durable_term);
@@ -129,7 +129,7 @@ impl Checker {
             commit_index: before.commit_index,
             last_index: before.log.last_index(),
             committed: before.log.get(before.commit_index),
-            heard: self.heard.take_if(|heard| heard.to == id),
+            received: self.received.take_if(|received| received.to == id),
             changed_from,
         };
         let has_new_base = node.log().last_included_index() != before.log.base();
@@ -138,17 +138,17 @@ impl Checker {
         let is_new_leader = change.leads.is_some() && change.leads != change.was_leading;
 
         if has_new_base {
-            self.follow_snapshot(id, node, all);
+            self.track_snapshot(id, node, all);
         }
         if let Some(first) = changed_from {
             self.check_append_only(id, &change, first);
-            self.follow_log(id, node, first.max(node.log().first_index()));
+            self.track_log(id, node, first.max(node.log().first_index()));
         }
         if has_new_log {
             self.check_log_change(id, node, &change, has_new_base);
         }
-        if let Some(heard) = &change.heard {
-            self.check_accepted(id, node, heard);
+        if let Some(received) = &change.received {
+            self.check_accepted(id, node, received);
         }
         self.check_role(id, node);
         if is_new_leader {
@@ -191,13 +191,13 @@ impl Checker {
         shadow.commit_index = node.commit_index();
         shadow.last_applied = node.last_applied();
         shadow.durable_term = at.durable().hard_state.current_term;
-        if !self.told.is_empty() {
-            self.check_told(id, node);
+        if !self.acked.is_empty() {
+            self.check_acked(id, node);
         }
     }
 
-    /// Sees a server for the first time.
-    fn meet(&mut self, id: NodeId, node: &Node) {
+    /// Initialises the shadow of a server that is seen for the first time.
+    fn init_shadow(&mut self, id: NodeId, node: &Node) {
         let shadow = &mut self.shadows[position(id)];
         shadow.configurations = snapshots::base_configuration(node);
         if shadow.role.is_none() {
@@ -210,12 +210,12 @@ impl Checker {
         }
     }
 
-    /// Forgets what a crash takes.
+    /// Forgets a crashed server's volatile state.
     pub(crate) fn crashed(&mut self, server: NodeId) {
         self.shadows[position(server)].crash();
     }
 
-    /// Takes in a server that came back with what its disk held.
+    /// Rebuilds the shadow of a server that restarted from its disk, and checks it.
     pub(crate) fn restarted<'a>(&mut self, at: &Server, in_flight: impl Iterator<Item = &'a Message>, all: &[Server]) {
         let Some(node) = at.node() else { return };
         let log = self.chain_from_snapshot(at.id(), node);
@@ -278,7 +278,7 @@ impl Checker {
         index: Option<LogIndex>,
         facts: [Fact; 2],
     ) {
-        // The same contradiction shows again at every later look; the first time is the one to understand.
+        // The same violation recurs at every later check. Report only the first.
         let violation = Violation { invariant, servers: servers.to_vec(), index, facts: Box::new(facts) };
         if self.history.is_new(&violation) {
             self.found.push(violation);

@@ -1,4 +1,4 @@
-//! What clients were told: it stays true, and reads do not fall behind it.
+//! Checks that acknowledged writes are never lost and that reads reflect them.
 
 use raft_core::{LogIndex, Node, NodeId, Term};
 
@@ -7,7 +7,7 @@ use super::{Checker, Invariant, position};
 use crate::base::time::Time;
 use crate::model::event::OperationId;
 
-/// A read under way.
+/// A read in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PendingRead {
     operation: OperationId,
@@ -17,8 +17,7 @@ pub(super) struct PendingRead {
 }
 
 impl Checker {
-    /// A client calls a linearizable read. Reads that a server answers from its own state promise nothing and are not
-    /// announced.
+    /// A client calls a linearizable read. Local reads make no guarantee and are not reported to the checker.
     pub(crate) fn read_called(&mut self, operation: OperationId, now: Time) {
         self.reads.push(PendingRead { operation, called_at: now, acknowledged: self.history.acknowledged() });
     }
@@ -34,11 +33,11 @@ impl Checker {
             ];
             self.report(Invariant::LinearizableReads, [server], Some(acknowledged), facts);
         }
-        // Who reads later must not see less.
+        // A later read must not see an older state.
         self.history.acknowledges(shown);
     }
 
-    /// A server carries out a client's command.
+    /// A server executes a client's command.
     pub(crate) fn executed(&mut self, server: NodeId, index: LogIndex, client: &str, serial: u64) {
         let Some(first) = self.history.executes(index, client, serial) else { return };
         let facts = [
@@ -53,16 +52,16 @@ impl Checker {
         self.reads.retain(|read| read.operation != operation);
     }
 
-    /// A server tells a client that its write happened; the entry stands at `index` and has this term.
+    /// A server acknowledges a client's write, whose entry has this index and term.
     pub(crate) fn write_acknowledged(&mut self, server: NodeId, index: LogIndex, term: Term) {
         self.history.acknowledges(index);
-        self.told.push((server, index, term));
+        self.acked.push((server, index, term));
     }
 
-    /// Checks what a server told its clients since it was last looked at.
-    pub(super) fn check_told(&mut self, id: NodeId, node: &Node) {
-        while let Some(at) = self.told.iter().position(|(server, ..)| *server == id) {
-            let (_, index, term) = self.told.swap_remove(at);
+    /// Checks the writes that a server acknowledged since its last check.
+    pub(super) fn check_acked(&mut self, id: NodeId, node: &Node) {
+        while let Some(at) = self.acked.iter().position(|(server, ..)| *server == id) {
+            let (_, index, term) = self.acked.swap_remove(at);
             let committed = self.history.committed_at(index);
             if committed.is_none_or(|committed| committed.term != term) {
                 let facts = [fact::ToldWrite { server: id, index, term }.into(), committed_there(index, committed)];
@@ -71,20 +70,20 @@ impl Checker {
             }
             for other in 0..self.shadows.len() {
                 if let Some(led) = self.shadows[other].leading.filter(|&led| led > node.current_term()) {
-                    self.check_remembers(NodeId(other as u64 + 1), led, index);
+                    self.check_holds_acked(NodeId(other as u64 + 1), led, index);
                 }
             }
         }
     }
 
-    /// Checks that the leader of a term holds what clients were told of before that term.
-    pub(super) fn check_remembers(&mut self, id: NodeId, term: Term, told: LogIndex) {
+    /// Checks that the leader of a term holds all entries acknowledged before that term.
+    pub(super) fn check_holds_acked(&mut self, id: NodeId, term: Term, acked: LogIndex) {
         let log = &self.shadows[position(id)].log;
-        let found = log.get(told);
-        if told < log.base() || self.history.committed_at(told).is_none_or(|committed| found == Some(committed)) {
+        let found = log.get(acked);
+        if acked < log.base() || self.history.committed_at(acked).is_none_or(|committed| found == Some(committed)) {
             return;
         }
-        let facts = [fact::ClientsTold { index: told, term }.into(), fact::LeaderHasNot { server: id, term }.into()];
-        self.report(Invariant::AckedDurability, [id], Some(told), facts);
+        let facts = [fact::ClientsTold { index: acked, term }.into(), fact::LeaderHasNot { server: id, term }.into()];
+        self.report(Invariant::AckedDurability, [id], Some(acked), facts);
     }
 }

@@ -1,4 +1,4 @@
-//! The committed entries once more, to tell what the state after each of them is.
+//! An independent replay of the committed entries, which gives the expected state after each one.
 
 use raft_core::{Entry, LogIndex, SharedVec};
 
@@ -15,7 +15,7 @@ pub(super) struct Replay {
     /// The latest state that was asked for.
     head: LogIndex,
     at_head: Machine,
-    /// Some entries may have been carried out in another way.
+    /// Whether the servers may have executed some entries differently.
     is_lost: bool,
 }
 
@@ -27,7 +27,7 @@ impl Replay {
         }
     }
 
-    /// From now on nobody can tell what the state is.
+    /// Marks the state as unknown from here on.
     pub(super) const fn lose(&mut self) {
         self.is_lost = true;
     }

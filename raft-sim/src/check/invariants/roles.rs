@@ -2,28 +2,28 @@
 
 use raft_core::{Event, Node, NodeId, Role, Term, Timer};
 
-use super::facts::{Post, Vote, fact};
+use super::facts::{OptionalRole, Vote, fact};
 use super::{Checker, Invariant, position};
 
 impl Checker {
-    /// Listens to what a node says of itself.
+    /// Records a node's event.
     pub(crate) fn happened(&mut self, id: NodeId, event: &Event) {
         match *event {
             Event::AppendAccepted { match_index, .. } => {
-                if let Some(heard) = self.heard.as_mut().filter(|heard| heard.to == id) {
-                    heard.accepted = Some(match_index);
+                if let Some(received) = self.received.as_mut().filter(|received| received.to == id) {
+                    received.accepted = Some(match_index);
                 }
             }
             Event::VoteCounted { voter, .. } => self.check_counted(id, voter),
-            Event::BecameFollower { .. } => self.turn(id, Role::Follower, None),
-            Event::BecamePreCandidate { .. } => self.turn(id, Role::PreCandidate, None),
-            Event::BecameCandidate { term } => self.turn(id, Role::Candidate, Some(term)),
-            Event::BecameLeader { term } => self.turn(id, Role::Leader, Some(term)),
+            Event::BecameFollower { .. } => self.change_role(id, Role::Follower, None),
+            Event::BecamePreCandidate { .. } => self.change_role(id, Role::PreCandidate, None),
+            Event::BecameCandidate { term } => self.change_role(id, Role::Candidate, Some(term)),
+            Event::BecameLeader { term } => self.change_role(id, Role::Leader, Some(term)),
             _ => {}
         }
     }
 
-    fn turn(&mut self, id: NodeId, to: Role, term: Option<Term>) {
+    fn change_role(&mut self, id: NodeId, to: Role, term: Option<Term>) {
         let shadow = &mut self.shadows[position(id)];
         let from = shadow.role.replace(to).unwrap_or(Role::Follower);
         let is_permitted = match to {
@@ -39,17 +39,17 @@ impl Checker {
         if !is_permitted {
             let campaign = shadow.campaign;
             let facts = [
-                fact::WasRole { server: id, role: Post::of(Some(from)), campaign }.into(),
+                fact::WasRole { server: id, role: OptionalRole::of(Some(from)), campaign }.into(),
                 match term {
-                    None => fact::Became { role: Post::of(Some(to)) }.into(),
-                    Some(term) => fact::BecameIn { role: Post::of(Some(to)), term }.into(),
+                    None => fact::Became { role: OptionalRole::of(Some(to)) }.into(),
+                    Some(term) => fact::BecameIn { role: OptionalRole::of(Some(to)), term }.into(),
                 },
             ];
             self.report(Invariant::StateTransitions, [id], None, facts);
         }
     }
 
-    /// Checks that a server is what it said that it became, and has what belongs to that role.
+    /// Checks that a server's role matches its events, and that its timer and vote match its role.
     pub(super) fn check_role(&mut self, id: NodeId, node: &Node) {
         let (role, term) = (node.role(), node.current_term());
         let shadow = &mut self.shadows[position(id)];
@@ -59,20 +59,20 @@ impl Checker {
             _ => None,
         };
         let leader = node.leader().map(|leader| (term, leader));
-        let is_news = leader.is_some() && leader != shadow.followed;
-        let followed = if is_news { core::mem::replace(&mut shadow.followed, leader) } else { None };
+        let is_new_leader = leader.is_some() && leader != shadow.followed;
+        let followed = if is_new_leader { core::mem::replace(&mut shadow.followed, leader) } else { None };
         if shadow.role != Some(role) || role_term.is_some_and(|of| of != term) {
-            let said = Post::of(shadow.role);
+            let reported = OptionalRole::of(shadow.role);
             let facts = [
                 match role_term {
-                    None => fact::LastBecame { server: id, role: said }.into(),
-                    Some(of) => fact::LastBecameIn { server: id, role: said, term: of }.into(),
+                    None => fact::LastBecame { server: id, role: reported }.into(),
+                    Some(of) => fact::LastBecameIn { server: id, role: reported, term: of }.into(),
                 },
-                fact::IsRole { role: Post::of(Some(role)), term }.into(),
+                fact::IsRole { role: OptionalRole::of(Some(role)), term }.into(),
             ];
             self.report(Invariant::StateTransitions, [id], None, facts);
         }
-        if let (true, Some(leader)) = (is_news, node.leader()) {
+        if let (true, Some(leader)) = (is_new_leader, node.leader()) {
             self.check_followed(id, term, leader, followed);
         }
         let is_leader = role == Role::Leader;
@@ -81,7 +81,7 @@ impl Checker {
         if has_heartbeat != is_leader || (is_leader && !votes_for_itself) {
             let candidate = Vote::of(node.voted_for());
             let facts = [
-                fact::ServerIsRole { server: id, role: Post::of(Some(role)), term }.into(),
+                fact::ServerIsRole { server: id, role: OptionalRole::of(Some(role)), term }.into(),
                 if has_heartbeat {
                     fact::HasHeartbeatTimer { candidate }.into()
                 } else {

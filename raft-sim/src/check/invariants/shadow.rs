@@ -1,14 +1,14 @@
-//! One server as it was when last looked at.
+//! The checker's copy of each server.
 
 use raft_core::{Configuration, LogIndex, Node, NodeId, Role, Term};
 
 use super::chain::{Chain, Configurations};
 
-/// One server as it was when last looked at.
+/// A server's state at its last check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shadow {
     pub(super) current_term: Term,
-    /// The term it led when last looked at.
+    /// The term that it led at its last check.
     pub(super) leading: Option<Term>,
     pub(super) commit_index: LogIndex,
     pub(super) last_applied: LogIndex,
@@ -16,7 +16,7 @@ pub(super) struct Shadow {
     pub(super) log: Chain,
     /// The configuration at the base of the log, then those that the log carries.
     pub(super) configurations: Configurations,
-    /// The role by its own account of what happened; `None` before anything did.
+    /// The role according to its events; `None` before the first one.
     pub(super) role: Option<Role>,
     /// The term of its last candidacy.
     pub(super) campaign: Term,
@@ -26,12 +26,12 @@ pub(super) struct Shadow {
     pub(super) followed: Option<(Term, NodeId)>,
     /// The last entry that its state machine was given.
     pub(super) given: LogIndex,
-    /// What it knew of the others' logs, while it leads.
+    /// The match index of each follower, while it leads.
     pub(super) matches: Vec<(NodeId, LogIndex)>,
 }
 
 impl Shadow {
-    /// The latest configuration of the log, and where it stands.
+    /// The latest configuration in the log, and its index.
     pub(super) fn configuration(&self) -> Option<(LogIndex, &Configuration)> {
         self.configurations.last().map(|(index, configuration)| (*index, &**configuration))
     }
@@ -49,7 +49,7 @@ impl Shadow {
         self.log.extend(node.log(), first, &mut self.configurations);
     }
 
-    /// Forgets what a crash takes.
+    /// Forgets the volatile state.
     pub(super) fn crash(&mut self) {
         self.leading = None;
         self.role = Some(Role::Follower);
@@ -58,15 +58,15 @@ impl Shadow {
     }
 }
 
-/// Whether two decisions, one by each configuration, always share a server: some half of the one and some half of the
-/// other have no disjoint majorities.
+/// Whether every quorum of `a` intersects every quorum of `b`. This holds if some half of `a` and some half of `b` have
+/// no disjoint majorities.
 pub(crate) fn overlap(a: &Configuration, b: &Configuration) -> bool {
     let halves = |c: &Configuration| [c.voters().to_vec(), c.voters_outgoing().to_vec()];
     let (of_a, of_b) = (halves(a), halves(b));
     let pairs = of_a.iter().flat_map(|a| of_b.iter().map(move |b| (a, b)));
     pairs.filter(|(a, b)| !a.is_empty() && !b.is_empty()).any(|(a, b)| {
         let common = a.iter().filter(|id| b.contains(id)).count();
-        // What each majority must take from the common part when it takes as much as it can from elsewhere.
+        // The minimum number of common servers in a majority.
         let needs = |of: &[NodeId]| (of.len() / 2 + 1).saturating_sub(of.len() - common);
         needs(a) + needs(b) > common
     })

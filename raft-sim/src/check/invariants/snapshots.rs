@@ -11,12 +11,12 @@ use crate::parts::server::Server;
 use crate::parts::state_machine::Machine;
 
 impl Checker {
-    /// Follows a log whose beginning was replaced by a snapshot.
-    pub(super) fn follow_snapshot(&mut self, id: NodeId, node: &Node, all: &[Server]) {
+    /// Updates the shadow of a log whose prefix was replaced by a snapshot.
+    pub(super) fn track_snapshot(&mut self, id: NodeId, node: &Node, all: &[Server]) {
         let chain = self.chain_from_snapshot(id, node);
         let shadow = &mut self.shadows[position(id)];
         let index = chain.base();
-        // What the log held there must be what the snapshot stands for; if it held something else, that is gone.
+        // The log's entry at that index must match the snapshot. Otherwise the log was discarded.
         let own = shadow.log.get(index).filter(|own| own.term == chain.base_link().term);
         shadow.log.start_after(index, own.unwrap_or(chain.base_link()));
         let last_index = shadow.log.last_index();
@@ -24,7 +24,7 @@ impl Checker {
         shadow.configurations.splice(0..0, base_configuration(node));
         self.check_snapshot_data(id, node);
 
-        // Nobody will take a snapshot of what all have one of. A server with an empty log cannot take part in that.
+        // No new snapshot will end before the oldest existing one. Servers with an empty log are ignored.
         let bases = all.iter().map(|server| &server.durable().log).filter(|log| log.last_index() > LogIndex(0));
         if let Some(lowest) = bases.map(raft_core::Log::last_included_index).min() {
             self.history.replay.forget_until(lowest);

@@ -1,4 +1,4 @@
-//! What clients were told.
+//! Invariants about replies to clients.
 
 use raft_core::{LogIndex, NodeId, Term};
 
@@ -33,22 +33,22 @@ fn i28_a_promise_that_is_forgotten() {
     let server = follower(2, &[1, 1], 2);
     let mut checker = super::checker();
     checker.write_acknowledged(NodeId(2), LogIndex(2), Term(1));
-    checker.meets(&server, &[]);
+    checker.check_with_new_log(&server, &[]);
     assert_eq!(checker.found(), []);
     for (index, term) in [(2, 2), (3, 1)] {
         let mut checker = super::checker();
         checker.write_acknowledged(NodeId(2), LogIndex(index), Term(term));
-        checker.meets(&server, &[]);
+        checker.check_with_new_log(&server, &[]);
         assert_eq!(checker.found(), [Invariant::AckedDurability]);
     }
     let forgetful = Fake::new(3, disk(1, &[1], "a")).lead().server();
-    checker.meets(&forgetful, &[]);
+    checker.check_with_new_log(&forgetful, &[]);
     assert!(checker.found().contains(&Invariant::AckedDurability));
 
     let mut checker = super::checker();
-    checker.meets(&forgetful, &[]);
+    checker.check_with_new_log(&forgetful, &[]);
     checker.write_acknowledged(NodeId(2), LogIndex(2), Term(1));
-    checker.meets(&server, &[]);
+    checker.check_with_new_log(&server, &[]);
     assert!(checker.found().contains(&Invariant::AckedDurability));
 }
 

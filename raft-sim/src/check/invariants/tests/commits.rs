@@ -2,7 +2,7 @@
 
 use raft_core::{AppendEntries, Committed, Entries, LogIndex, NodeId, Rpc, Term};
 
-use super::{Fake, disk, entry, follower, seen, shows};
+use super::{Fake, assert_reports, disk, entry, follower, seen};
 use crate::check::invariants::{Invariant, Link};
 
 /// Goal (I4): a leader that lacks what was committed before its term is reported, whichever is seen first.
@@ -10,16 +10,16 @@ use crate::check::invariants::{Invariant, Link};
 fn i4_a_leader_lacks_a_committed_entry() {
     let follower = || Fake::new(2, disk(1, &[1, 1], "a")).commit(1, 1, 2).server();
     let leader = || Fake::new(3, disk(1, &[1], "a")).lead().server();
-    shows(Invariant::LeaderCompleteness, &[follower(), leader()]);
-    shows(Invariant::LeaderCompleteness, &[leader(), follower()]);
+    assert_reports(Invariant::LeaderCompleteness, &[follower(), leader()]);
+    assert_reports(Invariant::LeaderCompleteness, &[leader(), follower()]);
 }
 
 /// Goal (I5, I15): two servers that commit and apply different entries at one index are reported.
 #[test]
 fn i5_and_i15_different_entries_at_one_index() {
     let follower = |id, term| Fake::new(id, disk(term, &[term], "a")).commit(1, term, 1).server();
-    shows(Invariant::StateMachineSafety, &[follower(2, 1), follower(3, 2)]);
-    shows(Invariant::CommittedPrefix, &[follower(2, 1), follower(3, 2)]);
+    assert_reports(Invariant::StateMachineSafety, &[follower(2, 1), follower(3, 2)]);
+    assert_reports(Invariant::CommittedPrefix, &[follower(2, 1), follower(3, 2)]);
 }
 
 /// Goal (I6, I8): a leader that commits what only its own disk holds is reported.
@@ -27,9 +27,9 @@ fn i5_and_i15_different_entries_at_one_index() {
 fn i6_and_i8_a_commit_without_a_quorum() {
     let leader = || Fake::new(1, disk(1, &[1], "a")).lead().acknowledged(2, 2).server();
     let liar = |id| Fake::new(id, disk(1, &[], "a")).server();
-    shows(Invariant::CommittedOnQuorum, &[leader(), liar(2), liar(3)]);
-    shows(Invariant::CommitDurable, &[leader(), liar(2), liar(3)]);
-    // As long a log, but not the same one: durable, yet not on a quorum.
+    assert_reports(Invariant::CommittedOnQuorum, &[leader(), liar(2), liar(3)]);
+    assert_reports(Invariant::CommitDurable, &[leader(), liar(2), liar(3)]);
+    // The logs are long enough but differ, so I8 holds and I6 does not.
     let other = |id| Fake::new(id, disk(1, &[1, 1], "a")).server();
     let found = seen(&[leader(), other(2), other(3)]);
     assert!(found.contains(&Invariant::CommittedOnQuorum) && !found.contains(&Invariant::CommitDurable), "{found:?}");
@@ -44,7 +44,7 @@ fn i7_a_commit_by_counting_an_older_term() {
     leader.node.set_rules(rules);
     let leader = leader.acknowledged(2, 2).server();
     let follower = |id| Fake::new(id, disk(1, &[1, 1], "a")).server();
-    shows(Invariant::CommitOwnTerm, &[leader, follower(2), follower(3)]);
+    assert_reports(Invariant::CommitOwnTerm, &[leader, follower(2), follower(3)]);
 }
 
 /// Goal (I9): a commit index, a term and a durable term that go back are reported.
@@ -61,7 +61,7 @@ fn i9_numbers_that_go_back() {
 fn i11_a_commit_beyond_the_log() {
     let mut follower = Fake::new(2, disk(1, &[1, 1], "a")).commit(1, 1, 2);
     follower.node.set_rules(follower.node.rules().without(raft_core::Rule::TruncateOnConflict));
-    follower.hear(
+    follower.receive(
         1,
         1,
         Rpc::AppendEntries(AppendEntries {
@@ -72,7 +72,7 @@ fn i11_a_commit_beyond_the_log() {
             entries: Entries::default(),
         }),
     );
-    shows(Invariant::IndexOrder, &[follower.server()]);
+    assert_reports(Invariant::IndexOrder, &[follower.server()]);
 }
 
 /// Goal (I27): a log that is no longer the committed one is reported.
@@ -80,7 +80,7 @@ fn i11_a_commit_beyond_the_log() {
 fn i27_a_log_that_leaves_the_committed_one() {
     let server = follower(2, &[1, 1], 2);
     let mut checker = super::checker();
-    checker.meets(&server, &[]);
+    checker.check_with_new_log(&server, &[]);
     checker.shadows[1].log.forge(LogIndex(2), Link { term: Term(1), hash: 7 });
     checker.check_agreement(NodeId(2), server.node().unwrap());
     assert_eq!(checker.found(), [Invariant::NoDivergence]);
@@ -106,11 +106,11 @@ fn i30_entries_that_are_applied_twice_or_not() {
 #[test]
 fn i32_a_commit_beyond_what_was_verified() {
     let mut checker = super::checker();
-    checker.hears(&follower(2, &[1, 1, 1], 3), LogIndex(2));
+    checker.receive_log(&follower(2, &[1, 1, 1], 3), LogIndex(2));
     checker.look(&follower(2, &[1, 1, 1], 3), Some(LogIndex(1)), &[]);
     assert_eq!(checker.found(), [Invariant::CommitVerified]);
     let mut checker = super::checker();
-    checker.meets(&follower(2, &[1, 1, 1], 2), &[]);
+    checker.check_with_new_log(&follower(2, &[1, 1, 1], 2), &[]);
     checker.look(&follower(2, &[1, 1, 1], 3), None, &[]);
     assert_eq!(checker.found(), [Invariant::CommitVerified]);
 }

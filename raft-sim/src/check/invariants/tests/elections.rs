@@ -2,14 +2,14 @@
 
 use raft_core::{Event, LogIndex, Message, NodeId, RequestVote, Role, Rpc, Rule, Term};
 
-use super::{Fake, disk, follower, seen, shows};
+use super::{Fake, assert_reports, disk, follower, seen};
 use crate::check::invariants::Invariant;
 
 /// Goal (I1): two leaders of one term are reported, even if one after the other.
 #[test]
 fn i1_two_leaders_of_one_term() {
     let leader = |id| Fake::new(id, disk(1, &[1], "a")).lead().server();
-    shows(Invariant::ElectionSafety, &[leader(1), leader(2)]);
+    assert_reports(Invariant::ElectionSafety, &[leader(1), leader(2)]);
 }
 
 /// Goal (I10): two votes of one server in one term are reported, its vote for itself included.
@@ -46,11 +46,11 @@ fn i10_two_votes_in_one_term() {
 fn i14_a_won_term_that_is_not_fresh() {
     let stranger = Fake::new(2, disk(2, &[1, 2], "a")).server();
     let leader = Fake::new(1, disk(1, &[1], "a")).lead().server();
-    shows(Invariant::FreshTerm, &[stranger, leader]);
+    assert_reports(Invariant::FreshTerm, &[stranger, leader]);
 }
 
-/// Goal (I20): a leader that was no candidate of its term, a leader that becomes a candidate, and a role that nobody said
-/// anything of are reported; the way of an election is not.
+/// Goal (I20): a leader that was not a candidate in its term, a leader that becomes a candidate, and a role change
+/// without an event are reported; a normal election is not.
 #[test]
 fn i20_transitions_that_skip_a_step() {
     let term = Term(2);
@@ -69,10 +69,10 @@ fn i20_transitions_that_skip_a_step() {
     assert_eq!(checker.found(), [Invariant::StateTransitions]);
 
     let mut checker = super::checker();
-    checker.meets(&follower(1, &[1], 0), &[]);
+    checker.check_with_new_log(&follower(1, &[1], 0), &[]);
     assert_eq!(checker.shadows[0].role, Some(Role::Follower));
     let leader = Fake::new(1, disk(1, &[1], "a")).lead().server();
-    checker.meets(&leader, &[]);
+    checker.check_with_new_log(&leader, &[]);
     assert_eq!(checker.found(), [Invariant::StateTransitions]);
 }
 
@@ -83,7 +83,7 @@ fn i21_a_leader_that_votes_for_another() {
     leader.node.set_rules(leader.node.rules().without(Rule::HonestNodes));
     let (last_log_index, last_log_term) = (LogIndex(9), Term(2));
     let request = RequestVote { last_log_index, last_log_term, pre_vote: false, leadership_transfer: false };
-    leader.hear(3, 2, Rpc::RequestVote(request));
+    leader.receive(3, 2, Rpc::RequestVote(request));
     assert_eq!(seen(&[leader.server()]), [Invariant::LeaderSelf]);
 }
 

@@ -10,8 +10,8 @@ fn leader() -> Fake {
     Fake::new(1, disk(1, &[1], "a")).lead().acknowledged(2, 1)
 }
 
-/// Goal (I16): a leader that counts a follower whose disk lacks the entry, or holds another one, is reported, when it
-/// begins to and when the follower restarts; a follower in a later term is free.
+/// Goal (I16): a leader that counts a follower whose disk lacks the entry, or holds a different one, is reported, both
+/// when the match index moves and when the follower restarts. A follower in a later term is exempt.
 #[test]
 fn i16_a_follower_is_counted_that_lacks_the_log() {
     assert_eq!(seen(&[leader().server(), follower(2, &[1], 0)]), []);
@@ -21,7 +21,7 @@ fn i16_a_follower_is_counted_that_lacks_the_log() {
         checker.look(&all[0], Some(LogIndex(1)), &all);
         assert!(checker.found().contains(&Invariant::MatchSound));
         let mut checker = super::checker();
-        checker.meets(&all[0], &[]);
+        checker.check_with_new_log(&all[0], &[]);
         checker.restarted(&all[1], [].iter(), &all);
         assert_eq!(checker.found(), [Invariant::MatchSound]);
     }
@@ -32,7 +32,7 @@ fn i16_a_follower_is_counted_that_lacks_the_log() {
 #[test]
 fn i17_a_match_index_that_shrinks() {
     let mut checker = super::checker();
-    checker.meets(&leader().server(), &[]);
+    checker.check_with_new_log(&leader().server(), &[]);
     assert_eq!(checker.found(), []);
     checker.look(&Fake::new(1, disk(1, &[1], "a")).lead().server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::MatchMonotone]);

@@ -4,21 +4,21 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryKind, Event, LogIndex, NodeId, Rule, Term};
 
-use super::{Fake, disk, follower, seen, shows};
+use super::{Fake, assert_reports, disk, follower, seen};
 use crate::check::invariants::{Invariant, Link};
 
 /// Goal (I2): a leader that writes over its own log is reported.
 #[test]
 fn i2_a_leader_rewrites_its_log() {
     let leader = |terms: &[u64]| Fake::new(1, disk(1, terms, "a")).lead().server();
-    shows(Invariant::LeaderAppendOnly, &[leader(&[1, 1, 1]), leader(&[1])]);
+    assert_reports(Invariant::LeaderAppendOnly, &[leader(&[1, 1, 1]), leader(&[1])]);
 }
 
 /// Goal (I3): two logs with the same index and term, but not the same entry there or before, are reported.
 #[test]
 fn i3_logs_that_match_in_one_entry_but_not_in_all() {
     let follower = |id, text: &str| Fake::new(id, disk(1, &[1, 1], text)).server();
-    shows(Invariant::LogMatching, &[follower(1, "a"), follower(2, "b")]);
+    assert_reports(Invariant::LogMatching, &[follower(1, "a"), follower(2, "b")]);
 }
 
 /// Goal (I12): a log whose terms decrease is reported. No node stores such a log, so only the checker's half is forged.
@@ -26,10 +26,10 @@ fn i3_logs_that_match_in_one_entry_but_not_in_all() {
 fn i12_terms_that_decrease_along_a_log() {
     let mut checker = super::checker();
     let server = Fake::new(1, disk(2, &[1, 1], "a")).server();
-    checker.meets(&server, &[]);
+    checker.check_with_new_log(&server, &[]);
     checker.shadows[0].log.forge(LogIndex(1), Link { term: Term(2), hash: 7 });
     let node = server.node().unwrap();
-    checker.follow_log(NodeId(1), node, LogIndex(2));
+    checker.track_log(NodeId(1), node, LogIndex(2));
     assert_eq!(checker.take_found()[0].invariant, Invariant::MonotoneLog);
 }
 
@@ -41,15 +41,15 @@ fn compacted(id: u64) -> Fake {
     fake
 }
 
-/// Goal (I33): a log that starts after committed entries is followed on; one that starts after entries that were never
-/// committed, or committed with another term, is reported, also when its server restarts.
+/// Goal (I33): a snapshot of committed entries is accepted. A snapshot of entries that were never committed, or were
+/// committed with another term, is reported, also after a restart.
 #[test]
 fn i33_a_snapshot_of_what_was_never_committed() {
     let honest = Fake::new(2, disk(1, &[1, 1], "a")).commit(1, 1, 2).server();
     let mut checker = super::checker();
     let whole = Fake::new(3, disk(1, &[1, 1, 1], "a")).commit(1, 1, 2).server();
-    checker.meets(&honest, &[]);
-    checker.meets(&whole, &[]);
+    checker.check_with_new_log(&honest, &[]);
+    checker.check_with_new_log(&whole, &[]);
     let short = compacted(3).server();
     checker.look(&short, None, &[]);
     assert_eq!(checker.audit(core::slice::from_ref(&short)), Ok(()));
@@ -61,13 +61,13 @@ fn i33_a_snapshot_of_what_was_never_committed() {
     for known in [vec![], vec![Fake::new(2, disk(2, &[1, 2], "a")).commit(1, 2, 2).server()]] {
         let mut checker = super::checker();
         for server in &known {
-            checker.meets(server, &[]);
+            checker.check_with_new_log(server, &[]);
         }
-        checker.meets(&short, &[]);
+        checker.check_with_new_log(&short, &[]);
         assert_eq!(checker.take_found()[0].invariant, Invariant::SnapshotFaithful);
         let mut checker = super::checker();
         for server in &known {
-            checker.meets(server, &[]);
+            checker.check_with_new_log(server, &[]);
         }
         checker.restarted(&short, [].iter(), &[]);
         assert_eq!(checker.take_found()[0].invariant, Invariant::SnapshotFaithful);
@@ -76,19 +76,19 @@ fn i33_a_snapshot_of_what_was_never_committed() {
 
 /// Goal (I33): a snapshot with another state, or another configuration, than the committed entries give is reported.
 #[test]
-fn i33_a_snapshot_that_tells_another_story() {
+fn i33_a_snapshot_with_other_contents() {
     let whole = follower(3, &[1, 1, 1], 2);
     let mut liar = Fake::new(3, disk(1, &[1, 1, 1], "a")).commit(1, 1, 2);
     liar.node.compact(LogIndex(2), [1, 0, 0, 0, 1, 0, 0, 0, b'k', 1, 0, 0, 0, b'v'].as_slice()).unwrap();
     liar.drain();
     let mut checker = super::checker();
-    checker.meets(&whole, &[]);
+    checker.check_with_new_log(&whole, &[]);
     checker.look(&liar.server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::SnapshotFaithful]);
 
     let mut checker = super::checker();
     checker.history.starts_with(&Arc::new(Configuration::of_voters([NodeId(7)])));
-    checker.meets(&whole, &[]);
+    checker.check_with_new_log(&whole, &[]);
     checker.look(&compacted(3).server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::SnapshotFaithful]);
 }
@@ -98,17 +98,17 @@ fn i33_a_snapshot_that_tells_another_story() {
 #[test]
 fn i19_logs_that_change_by_themselves() {
     let mut checker = super::checker();
-    checker.meets(&follower(2, &[1], 1), &[]);
+    checker.check_with_new_log(&follower(2, &[1], 1), &[]);
     checker.look(&follower(2, &[1, 1], 1), Some(LogIndex(2)), &[]);
     assert_eq!(checker.found(), [Invariant::PermittedLogChanges]);
 
     let mut checker = super::checker();
-    checker.meets(&follower(2, &[1, 1], 2), &[]);
-    checker.meets(&Fake::new(2, disk(2, &[1, 2], "a")).commit(1, 2, 2).server(), &[]);
+    checker.check_with_new_log(&follower(2, &[1, 1], 2), &[]);
+    checker.check_with_new_log(&Fake::new(2, disk(2, &[1, 2], "a")).commit(1, 2, 2).server(), &[]);
     assert!(checker.found().contains(&Invariant::PermittedLogChanges));
 
     let mut checker = super::checker();
-    checker.meets(&follower(3, &[1, 1, 1], 2), &[]);
+    checker.check_with_new_log(&follower(3, &[1, 1, 1], 2), &[]);
     checker.shadows[2].log.truncate_after(LogIndex(2));
     checker.look(&follower(3, &[1, 1, 1], 3), Some(LogIndex(4)), &[]);
     assert!(checker.found().contains(&Invariant::PermittedLogChanges));
@@ -130,12 +130,12 @@ fn reconfigured(configurations: &[&[u64]]) -> Fake {
     Fake::new(2, disk)
 }
 
-/// Goal (I23): a server that goes by another configuration than that of its log is reported.
+/// Goal (I23): a server whose active configuration is not the one in its log is reported.
 #[test]
 fn i23_a_configuration_that_is_not_that_of_the_log() {
     let server = reconfigured(&[&[1, 2, 3, 4]]).server();
     let mut checker = super::checker();
-    checker.meets(&server, &[]);
+    checker.check_with_new_log(&server, &[]);
     assert_eq!(checker.found(), []);
     checker.shadows[1].configurations.pop();
     checker.look(&server, None, &[]);
@@ -168,12 +168,13 @@ fn i25_configurations_that_do_not_overlap() {
     assert!(overlap(&old, &joint) && overlap(&joint, &new) && !overlap(&old, &new));
 }
 
-/// Goal (I26): a leader that goes on when it knows that it has no vote, and a vote counted that is none, are reported.
+/// Goal (I26): a leader that keeps leading after its removal is committed is reported, and so is a counted vote of a
+/// non-voter.
 #[test]
-fn i26_those_who_left_go_on() {
+fn i26_removed_servers_that_lead_or_vote() {
     let leader = Fake::new(1, disk(1, &[1], "a")).lead().server();
     let mut checker = super::checker();
-    checker.meets(&leader, &[]);
+    checker.check_with_new_log(&leader, &[]);
     checker.happened(NodeId(1), &Event::VoteCounted { voter: NodeId(3), granted: true, pre_vote: false });
     assert_eq!(checker.found(), []);
     checker.happened(NodeId(1), &Event::VoteCounted { voter: NodeId(9), granted: true, pre_vote: false });

@@ -1,4 +1,4 @@
-//! What servers say to each other.
+//! Invariants about messages.
 
 use raft_core::{AppendOutcome, Event, LogIndex, Message, NodeId, Rpc, SnapshotOutcome, Term};
 
@@ -34,17 +34,17 @@ fn i13_messages_that_outrun_their_sender() {
 fn i31_a_follower_accepts_what_it_does_not_have() {
     let server = follower(2, &[1, 1], 0);
     let mut checker = super::checker();
-    checker.meets(&server, &[]);
-    checker.hears(&server, LogIndex(2));
+    checker.check_with_new_log(&server, &[]);
+    checker.receive_log(&server, LogIndex(2));
     checker.look(&server, None, &[]);
     assert_eq!(checker.found(), []);
     for (last, last_term, accepted) in [(2, 2, 2), (3, 1, 3), (1, 1, 2)] {
         let mut checker = super::checker();
-        checker.meets(&server, &[]);
-        checker.hears(&server, LogIndex(1));
-        let heard = checker.heard.as_mut().unwrap();
-        heard.said = super::Said::Append { prev: LogIndex(0), last: LogIndex(last), last_term: Term(last_term) };
-        heard.accepted = None;
+        checker.check_with_new_log(&server, &[]);
+        checker.receive_log(&server, LogIndex(1));
+        let received = checker.received.as_mut().unwrap();
+        received.claim = super::Claim::Append { prev: LogIndex(0), last: LogIndex(last), last_term: Term(last_term) };
+        received.accepted = None;
         checker.happened(NodeId(2), &Event::AppendAccepted { leader: NodeId(1), match_index: LogIndex(accepted) });
         checker.look(&server, None, &[]);
         assert_eq!(checker.found(), [Invariant::AppendPrefix]);
@@ -89,7 +89,7 @@ fn i34_promises_that_are_not_durable() {
 fn i35_entries_from_somebody_else() {
     let leader = || Fake::new(1, disk(1, &[1], "a")).lead().server();
     let mut checker = super::checker();
-    checker.meets(&leader(), &[]);
+    checker.check_with_new_log(&leader(), &[]);
     checker.sent(&from_1(2, 2, heartbeat()), &leader());
     checker.delivered(&from_1(2, 2, heartbeat()), &follower(2, &[1], 0));
     assert_eq!(checker.found(), []);

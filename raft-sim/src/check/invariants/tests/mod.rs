@@ -12,7 +12,7 @@ mod leaders;
 mod logs;
 mod messages;
 
-use super::messages::{Heard, Said};
+use super::messages::{Claim, Received};
 use super::{Checker, Invariant};
 use crate::parts::server::Server;
 
@@ -35,7 +35,7 @@ fn disk(current_term: u64, terms: &[u64], text: &str) -> Persisted {
     disk
 }
 
-/// A server that does with its disk and its committed entries what it should.
+/// A server that persists its writes and applies its committed entries at once.
 struct Fake {
     node: Node,
     disk: Persisted,
@@ -64,7 +64,7 @@ impl Fake {
         }
     }
 
-    fn hear(&mut self, from: u64, term: u64, rpc: Rpc) -> &mut Self {
+    fn receive(&mut self, from: u64, term: u64, rpc: Rpc) -> &mut Self {
         let to = self.node.id();
         self.node.step(Message { from: NodeId(from), to, term: Term(term), rpc });
         self.drain();
@@ -77,8 +77,8 @@ impl Fake {
         self.node.campaign();
         self.drain();
         let term = self.node.current_term().0;
-        self.hear(other, term + 1, Rpc::RequestVoteReply { granted: true, pre_vote: true });
-        self.hear(other, term + 1, Rpc::RequestVoteReply { granted: true, pre_vote: false });
+        self.receive(other, term + 1, Rpc::RequestVoteReply { granted: true, pre_vote: true });
+        self.receive(other, term + 1, Rpc::RequestVoteReply { granted: true, pre_vote: false });
         assert!(self.node.role().is_leader());
         self
     }
@@ -86,7 +86,7 @@ impl Fake {
     /// Hears from a leader that everything so far is committed.
     fn commit(mut self, leader: u64, term: u64, upto: u64) -> Self {
         let last = self.node.log().last_index();
-        self.hear(
+        self.receive(
             leader,
             term,
             Rpc::AppendEntries(AppendEntries {
@@ -105,7 +105,7 @@ impl Fake {
     fn acknowledged(mut self, follower: u64, match_index: u64) -> Self {
         let term = self.node.current_term().0;
         let outcome = raft_core::AppendOutcome::Accepted { match_index: LogIndex(match_index) };
-        self.hear(follower, term, Rpc::AppendEntriesReply { outcome, round: raft_core::Round(0) });
+        self.receive(follower, term, Rpc::AppendEntriesReply { outcome, round: raft_core::Round(0) });
         self
     }
 
@@ -115,18 +115,18 @@ impl Fake {
 }
 
 impl Checker {
-    /// Looks at a server whose log is new to it, and came from its leader.
-    fn meets(&mut self, server: &Server, all: &[Server]) {
+    /// Checks a server as if it had just received its whole log from its leader.
+    fn check_with_new_log(&mut self, server: &Server, all: &[Server]) {
         let log = server.node().unwrap().log();
-        self.hears(server, log.last_index());
+        self.receive_log(server, log.last_index());
         self.look(server, Some(log.first_index()), all);
     }
 
-    /// Lets a server hear its whole log from its leader, and accept it up to an index.
-    fn hears(&mut self, server: &Server, accepted: LogIndex) {
+    /// Simulates a server receiving its whole log from its leader and accepting it up to an index.
+    fn receive_log(&mut self, server: &Server, accepted: LogIndex) {
         let (node, log) = (server.node().unwrap(), server.node().unwrap().log());
-        let said = Said::Append { prev: LogIndex(0), last: accepted, last_term: log.term_at(accepted).unwrap() };
-        self.heard = Some(Heard { to: server.id(), term: node.current_term(), said, accepted: Some(accepted) });
+        let claim = Claim::Append { prev: LogIndex(0), last: accepted, last_term: log.term_at(accepted).unwrap() };
+        self.received = Some(Received { to: server.id(), term: node.current_term(), claim, accepted: Some(accepted) });
     }
 
     fn found(&mut self) -> Vec<Invariant> {
@@ -138,17 +138,17 @@ fn checker() -> Checker {
     Checker::new(VOTERS.len())
 }
 
-/// What the checker says about servers that it sees one after the other, each with a log that is new to it.
+/// The violations found when checking these servers in order, each with a newly received log.
 fn seen(servers: &[Server]) -> Vec<Invariant> {
     let mut checker = checker();
     for server in servers {
-        checker.meets(server, servers);
+        checker.check_with_new_log(server, servers);
     }
     checker.found()
 }
 
 #[track_caller]
-fn shows(invariant: Invariant, servers: &[Server]) {
+fn assert_reports(invariant: Invariant, servers: &[Server]) {
     let found = seen(servers);
     assert!(found.contains(&invariant), "{} is not among {found:?}", invariant.id());
 }
@@ -173,9 +173,9 @@ fn heartbeat() -> Rpc {
     })
 }
 
-/// Goal: servers that agree are not accused of anything.
+/// Goal: servers that agree cause no violation.
 #[test]
-fn an_honest_cluster_is_not_accused() {
+fn a_correct_cluster_has_no_violations() {
     let follower = |id| Fake::new(id, disk(1, &[1, 1], "a")).commit(1, 1, 2).server();
     assert_eq!(seen(&[follower(2), follower(3)]), []);
     let leader = Fake::new(1, disk(1, &[1, 1], "a")).lead().server();
@@ -201,7 +201,7 @@ fn every_invariant_says_why() {
 fn the_audit_notices_a_log_that_changed_without_a_write() {
     let mut checker = checker();
     let server = Fake::new(1, disk(1, &[1, 1], "a")).server();
-    checker.meets(&server, core::slice::from_ref(&server));
+    checker.check_with_new_log(&server, core::slice::from_ref(&server));
     assert_eq!(checker.audit(core::slice::from_ref(&server)), Ok(()));
     let other = Fake::new(1, disk(1, &[1, 1], "b")).server();
     assert!(checker.audit(&[other]).is_err());
