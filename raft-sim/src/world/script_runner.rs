@@ -8,10 +8,10 @@ use crate::model::rules::{RuleName, RuleSet};
 use crate::scenario::condition::Condition;
 use crate::scenario::script::ScriptStep;
 
-/// How long a line waits for its condition unless it says otherwise.
-const DEFAULT_PATIENCE: Time = Time(10_000_000);
+/// The default timeout of a line that waits for a condition.
+const DEFAULT_TIMEOUT: Time = Time(10_000_000);
 
-/// A script and how far it is.
+/// A script and its progress.
 #[derive(Clone, Debug)]
 pub struct Cursor {
     lines: Arc<[ScriptStep]>,
@@ -33,9 +33,9 @@ pub struct Expected {
     pub held: bool,
     /// In which step it was decided.
     pub step: u32,
-    /// What stood in the way, for a person to read.
+    /// Why the line could not run, as text for the user.
     pub problem: Option<String>,
-    /// Whether the rule that the script is about was off then: that decides what was claimed.
+    /// Whether the script's rule was off at that point, which selects the expectation.
     pub is_off: bool,
 }
 
@@ -54,7 +54,7 @@ impl Cursor {
         self.position
     }
 
-    /// How many lines were carried out. A script that went wrong is over at once, and its last lines never were.
+    /// The number of lines that ran. A script that fails stops at once and skips its remaining lines.
     pub fn carried_out(&self) -> usize {
         let failed = self.results.iter().find(|result| result.problem.is_some());
         failed.map_or(self.position, |result| result.line)
@@ -80,7 +80,7 @@ impl Cursor {
         if self.is_off(rules) { line.meanwhile_off.as_ref() } else { line.meanwhile.as_ref() }
     }
 
-    /// What a line claims: what was judged, or what will be if the rules stay as they are.
+    /// A line's condition: the one that was checked, or the one that will be if the rules do not change.
     pub fn claim<'a>(&self, line: &'a ScriptStep, result: Option<&Expected>, rules: RuleSet) -> Option<&'a Condition> {
         let [(expected, meanwhile), (expected_off, meanwhile_off)] =
             [(&line.expect, &line.meanwhile), (&line.expect_off, &line.meanwhile_off)];
@@ -111,7 +111,7 @@ impl Cursor {
     }
 
     fn deadline(&self, line: &ScriptStep) -> Time {
-        self.not_before(line).after(line.within_ms.unwrap_or(DEFAULT_PATIENCE))
+        self.not_before(line).after(line.within_ms.unwrap_or(DEFAULT_TIMEOUT))
     }
 }
 
@@ -120,14 +120,14 @@ pub(crate) fn update(world: &mut impl Course) {
     let cursor = world.script();
     let due = cursor.line().map(|line| {
         let earliest = cursor.not_before(line);
-        if is_disappointed(world, line) {
+        if is_meanwhile_violated(world, line) {
             return world.now();
         }
         match &line.when {
             None => earliest,
             Some(_) if world.now() < earliest => earliest,
             Some(condition) if world.holds(condition) => world.now(),
-            // Nothing but an event can make it true; then this is worked out again.
+            // Only an event can make the condition true, and every event triggers another update.
             Some(_) => cursor.deadline(line),
         }
     });
@@ -138,7 +138,7 @@ pub(crate) fn update(world: &mut impl Course) {
 pub(crate) fn run(world: &mut impl Course) {
     let cursor = world.script();
     let Some(line) = cursor.line().cloned() else { return };
-    if is_disappointed(world, &line) {
+    if is_meanwhile_violated(world, &line) {
         decide(world, false, Some("what must be true all the while was not".into()));
         return end(world);
     }
@@ -156,7 +156,7 @@ pub(crate) fn run(world: &mut impl Course) {
             decide(world, false, Some(error.to_string()));
             return end(world);
         }
-        // An expectation of this line sees what the line brought about.
+        // The line's expectation sees the effects of its action.
         world.carry_out(action);
     }
     let (cursor, rules) = (world.script(), world.rules());
@@ -172,8 +172,8 @@ pub(crate) fn run(world: &mut impl Course) {
     update(world);
 }
 
-/// Whether something is not true that a line needs all the while that it waits.
-fn is_disappointed(world: &impl Course, line: &ScriptStep) -> bool {
+/// Whether a line's `meanwhile` condition is false.
+fn is_meanwhile_violated(world: &impl Course, line: &ScriptStep) -> bool {
     world.script().meanwhile(line, world.rules()).is_some_and(|condition| !world.holds(condition))
 }
 

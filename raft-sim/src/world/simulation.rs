@@ -1,4 +1,4 @@
-//! What a timeline and a script ask of a world, whatever design its servers follow.
+//! The interface that timelines and scripts need from a simulation of any design.
 
 use crate::base::error::SimError;
 use crate::base::packing::Packed;
@@ -11,11 +11,10 @@ use crate::scenario::condition::Condition;
 use crate::scenario::expected_violation::Breaks;
 use crate::world::script_runner::Cursor;
 
-/// A world that moves in numbered steps, each a function of the world alone, so that any moment of a run can be visited
-/// again. [`World`](crate::World) is that of Raft,
-/// [`ContrastWorld`](crate::ContrastWorld) that of other designs.
+/// A deterministic simulation that advances in numbered steps, so that any moment of a run can be revisited.
+/// [`World`](crate::World) simulates Raft, and [`ContrastWorld`](crate::ContrastWorld) the baseline designs.
 pub trait Course: Clone {
-    /// What can happen in it.
+    /// The type of its event kinds.
     type Kind: Packed;
 
     /// The start of a scenario. The error says what this world cannot do.
@@ -33,7 +32,8 @@ pub trait Course: Clone {
     /// When the next step happens; `None` if nothing is left to happen.
     fn next_time(&self) -> Option<Time>;
 
-    /// Executes the next step if it is due by `limit` and appends what happened to `out`. `false`: no step was.
+    /// Executes the next step if it is due by `limit` and appends what happened to `out`. Returns `false` if none was
+    /// due.
     fn step_until(&mut self, limit: Time, out: &mut Vec<Event<Self::Kind>>) -> bool;
 
     /// Whether an action is possible now.
@@ -42,13 +42,13 @@ pub trait Course: Clone {
     /// Carries out an action as a step of its own, at `time` if that is later than now. A refused action changes nothing.
     fn act(&mut self, action: &Action, time: Time, out: &mut Vec<Event<Self::Kind>>) -> Result<ActOutcome, SimError>;
 
-    /// Carries out an action that [`Course::check`] allows within the present step, and lets the judges look.
+    /// Carries out an action that [`Course::check`] allows within the current step, and runs the checkers.
     fn carry_out(&mut self, action: &Action);
 
-    /// What its judges found so far, in words.
+    /// The violations that its checkers have found so far, as text.
     fn contradictions(&self) -> Vec<String>;
 
-    /// Whether something is broken that an experiment may break; judged when the script is over.
+    /// Whether the violation that an experiment expects has occurred. Evaluated when the script is over.
     fn is_broken(&self, breaks: Breaks) -> bool;
 
     /// Whether a condition is true now.
@@ -57,28 +57,28 @@ pub trait Course: Clone {
     /// The rules that are on.
     fn rules(&self) -> RuleSet;
 
-    /// The script and how far it is.
+    /// The script and its progress.
     fn script(&self) -> &Cursor;
 
-    /// The script, for the one who plays it.
+    /// The script, for the script runner.
     fn script_mut(&mut self) -> &mut Cursor;
 
     /// Notes that an expectation was decided: its number and whether it held.
     fn note_expected(&mut self, number: u32, held: bool);
 
-    /// Whether a reader may want to jump to an event, and what to know of it before one looks.
+    /// The timeline marker for an event, if a user may want to jump to it.
     fn landmark(event: &Event<Self::Kind>) -> Option<Landmark>;
 
-    /// The work of an event, in entries that are appended or committed: a step with thousands takes long to repeat.
+    /// The cost of an event, in entries appended or committed. A step with thousands of entries is slow to replay.
     fn entries_in(_event: &Event<Self::Kind>) -> u64 {
         0
     }
 }
 
-/// An event that a reader may want to jump to.
+/// A timeline marker: an event that a user may want to jump to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Landmark {
-    /// Up to which index it commits, if it is only the commitment of entries. There are as many as operations.
+    /// The new commit index, if the event is only a commit. A run has about as many of these as operations.
     pub commit: Option<u64>,
     /// The term that begins with it.
     pub term: Option<u64>,

@@ -1,4 +1,4 @@
-//! What a reader, a script or a fault does to this world.
+//! The actions of users, scripts and faults on the baseline world.
 
 use raft_core::NodeId;
 

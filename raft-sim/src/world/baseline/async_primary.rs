@@ -1,9 +1,10 @@
-//! A primary that answers first and copies later.
+//! Asynchronous replication: the primary replies first and replicates later.
 //!
-//! The primary answers a write as soon as it has it, and sends everything that it has to the others in rounds. When it falls
-//! silent, a backup takes over: by itself after a timeout, or because an operator says so. What the old primary had answered
-//! and not yet copied is lost. Nobody asks a majority, so an old primary that is only cut off goes on answering: there are two
-//! until they hear of each other, and then everything that the older one took meanwhile is overwritten.
+//! The primary acknowledges a write as soon as it stores it, and sends its whole state to the backups in rounds. When
+//! it falls silent, a backup takes over, either after a timeout or on an operator's command. Writes that the old
+//! primary acknowledged but did not replicate are lost. No majority is consulted, so a partitioned old primary keeps
+//! serving clients. There are then two primaries until they hear from each other, and everything that the older one
+//! accepted in the meantime is overwritten.
 
 use std::sync::Arc;
 
@@ -22,11 +23,11 @@ pub(super) struct AsyncPrimary {
     copy_every: Time,
     /// On disk.
     values: Arc<Values>,
-    /// The latest reign that it knows of; on disk.
+    /// The latest epoch that it knows of, and its primary; on disk.
     reign: Reign,
-    /// The last round of the reign that it sent or took over; on disk.
+    /// The last round of that epoch that it sent or received; on disk.
     round: u64,
-    /// When the primary sends its next round, or when a backup loses patience.
+    /// When the primary sends its next round, or when a backup times out.
     due: Time,
 }
 
@@ -47,7 +48,7 @@ impl AsyncPrimary {
         let reply = if request.kind.is_write() {
             written(match request.change(before.map(|value| &**value)) {
                 Ok(value) => {
-                    self.keep(request.key, value, effects);
+                    self.store(request.key, value, effects);
                     Answer::Done
                 }
                 Err(why) => why,
@@ -59,7 +60,7 @@ impl AsyncPrimary {
         Ok(())
     }
 
-    fn keep(&mut self, key: Arc<str>, value: Option<Arc<str>>, effects: &mut Effects) {
+    fn store(&mut self, key: Arc<str>, value: Option<Arc<str>>, effects: &mut Effects) {
         let values = Arc::make_mut(&mut self.values);
         match &value {
             Some(value) => values.insert(key.clone(), value.clone()),
@@ -100,7 +101,7 @@ impl AsyncPrimary {
         }
     }
 
-    /// It becomes primary with what it has, without asking anybody.
+    /// Becomes primary with its current data, without consulting any other server.
     pub(super) fn promote(&mut self, now: Time, effects: &mut Effects) {
         self.reign = Reign { epoch: self.reign.epoch + 1, primary: self.id };
         self.round = 0;
@@ -108,11 +109,11 @@ impl AsyncPrimary {
         self.copy(now, effects);
     }
 
-    /// It waits from now on: for its next round, or for one of the primary.
+    /// Restarts the timer: for the next round on the primary, for failover on a backup.
     pub(super) fn restart(&mut self, now: Time) {
         self.due = match self.failover {
             _ if self.is_primary() => now.after(self.copy_every),
-            Some(patience) => now.after(Time(patience.0.saturating_mul(self.rank()))),
+            Some(timeout) => now.after(Time(timeout.0.saturating_mul(self.rank()))),
             None => now,
         };
     }
@@ -129,7 +130,7 @@ impl AsyncPrimary {
         self.reign.primary == self.id
     }
 
-    /// The next round: it sends everything that it has.
+    /// Starts the next round: sends the whole state to every backup.
     pub(super) fn copy(&mut self, now: Time, effects: &mut Effects) {
         self.round += 1;
         let (reign, round, id) = (self.reign, self.round, self.id);
@@ -139,7 +140,7 @@ impl AsyncPrimary {
         self.due = now.after(self.copy_every);
     }
 
-    /// Its place among the backups, from 1. They lose patience one after the other, not all at once.
+    /// Its position among the backups, from 1. It staggers their failover timeouts.
     fn rank(&self) -> u64 {
         self.id.0 - u64::from(self.reign.primary < self.id)
     }

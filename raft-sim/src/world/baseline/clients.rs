@@ -1,4 +1,4 @@
-//! This world as its clients see it: they are the same as those of Raft.
+//! Connects the baseline world to the clients, which are the same as in the Raft world.
 
 use raft_core::{LogIndex, NodeId};
 
@@ -58,7 +58,7 @@ impl Service for ContrastWorld {
         self.server(server).status() == Status::Up
     }
 
-    /// The primary of the latest reign; where there is none, the first server that runs.
+    /// The primary of the latest epoch, or the first running server in a design without a primary.
     fn server_for_clients(&mut self) -> Option<NodeId> {
         let mut running = self.servers.iter().filter(|server| server.status() == Status::Up);
         let found = if self.servers.iter().all(|server| server.reign().is_none()) {
@@ -76,7 +76,7 @@ impl Service for ContrastWorld {
     fn take_request(&mut self, server: NodeId, operation: OperationId, number: u32) -> Option<LogIndex> {
         let asked = self.clients.operation(operation)?;
         let request = Request { key: asked.key.clone(), kind: asked.kind.clone() };
-        // Who takes a request may answer it at once.
+        // The node may reply at once, so register the wait first.
         self.clients.wait_for(server, operation, number, Wait::Node);
         let (now, mut refusal) = (self.now, None);
         match self.server(server).status() {
@@ -95,7 +95,7 @@ impl Service for ContrastWorld {
         None
     }
 
-    /// A write that is sent again is another one to them.
+    /// These designs treat a retried write as a new one.
     fn has_sessions(&self) -> bool {
         false
     }
@@ -117,7 +117,7 @@ impl Service for ContrastWorld {
 }
 
 impl ContrastWorld {
-    /// A node answers a client, if that still waits.
+    /// Delivers a node's reply, if the client is still waiting.
     pub(super) fn answer(&mut self, RequestId { operation, number }: RequestId, reply: Reply, cause: Option<EventId>) {
         let trigger = std::mem::replace(&mut self.trigger, cause);
         requests::reply(self, operation, number, reply);

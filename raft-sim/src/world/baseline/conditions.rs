@@ -1,4 +1,4 @@
-//! Conditions on this world, as far as they make sense in it.
+//! Evaluates the conditions that apply to the baseline world.
 
 use raft_core::NodeId;
 
@@ -14,7 +14,7 @@ use crate::world::raft::conditions::{count_ended, has_ended, is_within};
 pub(super) fn holds(condition: &Condition, world: &ContrastWorld) -> bool {
     let running = || world.servers().iter().filter(|server| server.status() != Status::Crashed);
     match condition {
-        // A primary that is paused has not stopped to be one, and terms are called epochs.
+        // A paused primary is still a primary. Its epoch stands for the term.
         Condition::Leader { server, term } => running().any(|candidate| {
             candidate.is_primary()
                 && server.is_none_or(|server| candidate.id() == NodeId(server))
@@ -50,7 +50,7 @@ pub(super) fn holds(condition: &Condition, world: &ContrastWorld) -> bool {
             let mut states = running().filter(is_meant).map(|server| server.state().collect::<Vec<_>>());
             all_run && states.next().is_none_or(|first| states.all(|state| state == first))
         }
-        // Where there is no log, it is the same.
+        // Without a log, convergence means equal states.
         Condition::Converged => holds(&Condition::Agree { servers: Vec::new() }, world),
         Condition::Tally { of, at_least, at_most } => {
             let Tally { stale_reads, conflicts } = world.tally();

@@ -1,4 +1,4 @@
-//! What can happen in this world.
+//! The events and messages of the baseline world.
 
 use raft_core::NodeId;
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use crate::world::baseline::node::{Body, Happening, Refusal, Versioned};
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum ContrastKind {
-    /// Something inside a server.
+    /// An event inside a server.
     Happened(Happening),
     /// A message left its sender.
     Sent(ContrastEnvelope),
@@ -22,7 +22,7 @@ pub enum ContrastKind {
     Lost(ContrastEnvelope, Loss),
     /// A second copy of a message is on its way.
     Duplicated(ContrastEnvelope),
-    /// The reader or the script did something; the words for it.
+    /// The user or the script performed an action, with its description.
     Acted(Box<str>),
     /// A server stopped.
     Crashed,
@@ -32,9 +32,9 @@ pub enum ContrastKind {
     Called(OperationId),
     /// A client's operation ended.
     Returned(OperationId, Outcome),
-    /// A read was answered although a write was completed before that it does not show: the read and the write.
+    /// A read missed a write that had completed before it: the read and the write.
     StaleRead(OperationId, OperationId),
-    /// Something was asked of a server, or of whoever is primary, and refused; the reason.
+    /// A request to a server, or to the current primary, was refused for this reason.
     Refused(Refusal),
     /// An expectation of the script was decided; its number and whether it held.
     Expected(u32, bool),
@@ -50,7 +50,7 @@ pub enum ContrastKind {
     LinkRecovered(NodeId),
 }
 
-/// What is worth remembering of a message.
+/// A summary of a message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ContrastEnvelope {
     /// The message.
@@ -68,15 +68,15 @@ pub struct ContrastEnvelope {
 /// The kinds of message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum MessageName {
-    /// Keep this copy.
+    /// Asks the receiver to store a copy.
     Store,
-    /// It is kept.
+    /// Confirms a `Store`.
     Stored,
-    /// What is your copy?
+    /// Asks for the receiver's copy.
     Fetch,
-    /// This.
+    /// Answers a `Fetch`.
     Fetched,
-    /// Everything that the primary has.
+    /// The primary's whole state.
     Mirror,
 }
 

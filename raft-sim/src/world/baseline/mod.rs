@@ -1,18 +1,19 @@
-//! Other designs, for contrast: simpler than Raft, and what that costs.
+//! Baseline designs for comparison: simpler than Raft, with weaker guarantees.
 //!
-//! Three ways to keep copies of data on several servers, each a small node without input or output of its own. It is told of
-//! requests, messages and time, and says what is to be sent and answered:
+//! Three ways to replicate data. Each is a small sans-IO node that receives requests, messages and the time, and
+//! returns messages and replies:
 //!
 //! - `write_all`: a fixed primary answers a write when every server has it. One server down stops all writes.
-//! - `async_primary`: the primary answers at once and copies later. A fail-over loses what it had answered.
-//! - `quorum`: no primary; W of N servers take a write, R of N are asked for a read.
+//! - `async_primary`: the primary replies at once and replicates later. A failover loses acknowledged writes.
+//! - `quorum`: no primary; a write goes to W of N servers, and a read asks R of N.
 //!
-//! They run in a world of their own, [`ContrastWorld`], beside [`World`](crate::World). Raft's world is about terms, logs,
-//! disks, snapshots and memberships, none of which exist here, and its checker knows no other promises; making each of these
-//! optional would have put a question into every function of the fast path for the sake of three designs of a hundred lines.
-//! What is independent of the design is shared instead of repeated: the network with its links, the random streams, the
-//! actions, the clients with their loads, redirects and retries, the scripts, the judges, the metrics, and the
-//! [`Timeline`](crate::Timeline), which asks of a world only what [`Course`](crate::Course) says; so seeking, branches,
+//! They run in their own [`ContrastWorld`]. Raft's [`World`](crate::World) and its checker are built around terms,
+//! logs, disks, snapshots and membership, none of which exist here. Making these optional would add a branch to every
+//! function on the fast path, for three designs of a hundred lines each.
+//!
+//! Everything that is independent of the design is shared: the network and its links, the random streams, the actions,
+//! the clients with their loads, redirects and retries, the scripts, the consistency checkers, the metrics, and the
+//! [`Timeline`](crate::Timeline). A timeline needs only the [`Course`](crate::Course) trait, so seeking, branches,
 //! recordings and links work as they do for Raft.
 
 mod act;
@@ -55,9 +56,9 @@ pub use node::{Happening, Refusal, Reign, Version};
 use tally::Freshness;
 pub use tally::{Tally, missed_writes};
 
-/// Servers of another design and their world at one moment.
+/// A cluster of a baseline design and its environment at one moment.
 ///
-/// Disks write at once and lose nothing, and clocks are exact: what these designs get wrong has other reasons.
+/// Disks write at once and lose nothing, and clocks are exact, because these designs fail for other reasons.
 #[derive(Clone)]
 pub struct ContrastWorld {
     config: Arc<ClusterConfig>,
@@ -69,19 +70,19 @@ pub struct ContrastWorld {
     /// Messages by when they arrive.
     arrivals: BTreeMap<(Time, MessageId), Slot>,
     streams: Streams,
-    /// What clients and links will do, by when; of several at the same time, what was planned first.
+    /// Scheduled client and link events, by time and then in the order in which they were scheduled.
     agenda: BTreeMap<(Time, u32), Due>,
     planned: u32,
     clients: Clients,
     script: Cursor,
     freshness: Freshness,
     stale_reads: u32,
-    /// Every write that was lost to another one that had not seen it.
+    /// Every write that was overwritten by a concurrent write.
     lost_writes: BTreeSet<(Arc<str>, Version)>,
     /// Measures the run, if the scenario has a condition on a metric.
     metrics: Option<Box<Metrics>>,
     trace: PortableHasher,
-    /// The event that the present step follows from.
+    /// The event that caused the current step.
     trigger: Option<EventId>,
     out: Vec<Event<ContrastKind>>,
 }
@@ -95,11 +96,11 @@ pub struct ContrastServer {
     is_paused: bool,
 }
 
-/// Something that was planned.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Due {
     Client(client::Due),
-    /// A flapping link breaks or recovers, as it does since this event.
+    /// A flapping link goes down or up. The event is the one that started the flapping.
     Flap(NodeId, NodeId, EventId),
 }
 
@@ -157,7 +158,7 @@ impl ContrastWorld {
         let give_up = self.clients.first_deadline().map(|(time, id)| (time, Next::GiveUp(id)));
         let timers = self.servers.iter().filter(|server| server.status() == Status::Up);
         let timers = timers.filter_map(|server| Some((server.node.deadline()?, Next::Timer(server.id))));
-        // Of several at the same time the first one counts.
+        // On a tie, the first in this list wins.
         [script, arrival, agenda, give_up].into_iter().flatten().chain(timers).min_by_key(|(time, _)| *time)
     }
 
@@ -201,7 +202,7 @@ impl ContrastWorld {
         out.append(&mut self.out);
     }
 
-    /// Whether what was planned still means anything.
+    /// Whether a scheduled event is still relevant.
     fn is_live(&self, due: &Due) -> bool {
         match due {
             Due::Client(due) => self.clients.is_live(due),
@@ -218,7 +219,7 @@ impl ContrastWorld {
         &self.servers[id.0 as usize - 1]
     }
 
-    /// Lets a node do something and carries out what it wants done.
+    /// Calls a node and carries out its effects.
     fn with_node(&mut self, id: NodeId, call: impl FnOnce(&mut Node, &mut Effects)) {
         let mut effects = Effects::default();
         call(&mut self.servers[id.0 as usize - 1].node, &mut effects);
@@ -227,7 +228,7 @@ impl ContrastWorld {
             if let Happening::Conflict { key, lost, .. } = &happening
                 && !self.lost_writes.insert((key.clone(), *lost))
             {
-                // Others came upon it before.
+                // Another server already reported this conflict.
                 continue;
             }
             cause = Some(self.event(Some(id), self.trigger, ContrastKind::Happened(happening)));
@@ -251,7 +252,7 @@ impl ContrastWorld {
     }
 }
 
-/// What can be seen of it.
+/// Accessors.
 impl ContrastWorld {
     /// What the run started from.
     pub const fn config(&self) -> &Arc<ClusterConfig> {
@@ -304,7 +305,7 @@ impl ContrastWorld {
         History::of("run", self.operations().iter())
     }
 
-    /// How often clients had to go out of their way so far.
+    /// The clients' counts of redirects, retries, timeouts and shed operations so far.
     pub const fn client_tally(&self) -> &ClientTally {
         self.clients.tally()
     }
@@ -314,12 +315,12 @@ impl ContrastWorld {
         self.metrics.as_deref()
     }
 
-    /// What went wrong so far, in numbers.
+    /// The counts of stale reads and conflicts so far.
     pub fn tally(&self) -> Tally {
         Tally { stale_reads: self.stale_reads, conflicts: self.lost_writes.len() as u32 }
     }
 
-    /// The script and how far it is.
+    /// The script and its progress.
     pub const fn script(&self) -> &Cursor {
         &self.script
     }
@@ -329,7 +330,7 @@ impl ContrastWorld {
         self.trace.finish()
     }
 
-    /// A hash of everything that can still make a difference; equal on every machine.
+    /// A hash of all state that can affect the future; equal on every machine.
     pub fn state_hash(&self) -> u64 {
         let mut hasher = PortableHasher::default();
         (self.now, self.step, self.next_event, self.network.next_id).hash(&mut hasher);
@@ -374,12 +375,12 @@ impl ContrastServer {
         self.node.values().remove(key)
     }
 
-    /// Who it takes for the primary; none where there is no such thing.
+    /// The epoch and primary that it knows of; `None` in a design without a primary.
     pub const fn reign(&self) -> Option<Reign> {
         self.node.reign()
     }
 
-    /// Whether it runs and takes itself for the primary.
+    /// Whether it is not crashed and considers itself primary.
     pub fn is_primary(&self) -> bool {
         !self.is_crashed && self.reign().is_some_and(|reign| reign.primary == self.id)
     }

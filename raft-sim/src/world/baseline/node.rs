@@ -1,4 +1,4 @@
-//! What the nodes of all designs have in common: what they are told, and what they say.
+//! The inputs and outputs that the nodes of all baseline designs share.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ pub(super) enum Node {
     Quorum(Quorum),
 }
 
-/// Which request of a client it is: an operation that is sent again has another number.
+/// Identifies a client's request. Each retry of an operation has a new number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct RequestId {
     pub(super) operation: OperationId,
@@ -42,18 +42,18 @@ pub(super) struct Request {
     pub(super) kind: OperationKind,
 }
 
-/// What one node tells another.
+/// The content of a message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Body {
-    /// Keep this copy, unless you have a newer one.
+    /// Store this copy, unless you have a newer one.
     Store { request: RequestId, key: Arc<str>, copy: Versioned },
-    /// It is kept, or a newer one is.
+    /// The copy, or a newer one, is stored.
     Stored { request: RequestId },
     /// What is your copy of this key?
     Fetch { request: RequestId, key: Arc<str> },
-    /// This.
+    /// The reply to `Fetch`.
     Fetched { request: RequestId, copy: Option<Versioned> },
-    /// I am the primary, and this is everything; the newest round of the newest reign counts.
+    /// The primary's whole state. The latest round of the latest epoch wins.
     Mirror { reign: Reign, round: u64, values: Arc<Values> },
 }
 
@@ -65,14 +65,14 @@ pub(super) type Store = BTreeMap<Arc<str>, Versioned>;
 /// One version of a value.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Versioned {
-    /// `None`: the key was deleted, which has to be known, too.
+    /// `None` is a tombstone: the key was deleted.
     pub(super) value: Option<Arc<str>>,
     pub(super) version: Version,
     /// For each server, the counter of the last of its writes that this one builds on, itself included: a version vector.
     pub(super) seen: Vec<u64>,
 }
 
-/// Which of two copies is newer: a Lamport timestamp, and who drew it where two are equal.
+/// The version of a copy: a Lamport timestamp, with the writer's id to break ties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Version {
     /// Larger than that of every version that the writer had seen.
@@ -81,7 +81,7 @@ pub struct Version {
     pub writer: NodeId,
 }
 
-/// Who is primary, and since which promotion. A later promotion has a larger epoch, unless two happen at once.
+/// An epoch and its primary. A later promotion has a larger epoch, unless two happen at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Reign {
     /// The number of the promotion, from 1.
@@ -90,23 +90,23 @@ pub struct Reign {
     pub primary: NodeId,
 }
 
-/// What happened inside a node.
+/// An event inside a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the fields are what the variants say")]
 pub enum Happening {
-    /// It keeps a value from now on; `None`: the key is deleted.
+    /// It stored a value; `None` means that the key is deleted.
     Keeps { key: Arc<str>, value: Option<Arc<str>>, version: Option<Version> },
-    /// It came upon two versions of which neither had seen the other. The last writer wins, the other write is lost.
+    /// It found two concurrent versions. The last writer wins, and the other write is lost.
     Conflict { key: Arc<str>, kept: Version, lost: Version },
-    /// It took over everything that the primary of this reign has, in this round.
+    /// It copied the primary's whole state as of this epoch and round.
     Mirrored { reign: Reign, round: u64 },
-    /// It is primary from now on.
+    /// It became primary.
     TookOver { reign: Reign },
-    /// It heard of a later primary and is none any more; so many keys had other values than they have there.
+    /// It learned of a later primary and stepped down. `lost` is the number of its keys whose values were overwritten.
     SteppedDown { reign: Reign, lost: u32 },
 }
 
-/// What a node wants done.
+/// The output of a node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Effects {
     pub(super) messages: Vec<(NodeId, Body)>,
@@ -114,7 +114,7 @@ pub(super) struct Effects {
     pub(super) happenings: Vec<Happening>,
 }
 
-/// Why nobody does what a client asks.
+/// Why a client's request is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Refusal {
     /// It is a backup, and the primary answers.
@@ -159,7 +159,7 @@ impl Node {
         }
     }
 
-    /// Another node tells something.
+    /// Handles a message from another node.
     pub(super) fn receive(&mut self, from: NodeId, body: Body, now: Time, effects: &mut Effects) {
         match self {
             Self::WriteAll(node) => node.receive(from, body, effects),
@@ -168,7 +168,7 @@ impl Node {
         }
     }
 
-    /// When it wants to be told the time; `None`: not before something else happens.
+    /// When it next needs a tick; `None` if it has no timer running.
     pub(super) fn deadline(&self) -> Option<Time> {
         match self {
             Self::WriteAll(node) => node.deadline(),
@@ -177,7 +177,7 @@ impl Node {
         }
     }
 
-    /// Tells it the time.
+    /// Handles the timers that are due.
     pub(super) fn tick(&mut self, now: Time, effects: &mut Effects) {
         match self {
             Self::WriteAll(node) => node.tick(now, effects),
@@ -186,7 +186,7 @@ impl Node {
         }
     }
 
-    /// It stops. What it keeps was on its disk at once; what it was about to do is forgotten.
+    /// Crashes the node. Stored data is already durable; operations in progress are lost.
     pub(super) fn crash(&mut self) {
         match self {
             Self::WriteAll(node) => node.crash(),
@@ -202,21 +202,21 @@ impl Node {
         }
     }
 
-    /// Makes it the primary. Only [`AsyncPrimary`] can change its own.
+    /// Makes it the primary. Only [`AsyncPrimary`] supports failover.
     pub(super) fn promote(&mut self, now: Time, effects: &mut Effects) {
         if let Self::AsyncPrimary(node) = self {
             node.promote(now, effects);
         }
     }
 
-    /// Lets a primary copy what it has now. Only [`AsyncPrimary`] has rounds for it.
+    /// Makes a primary replicate its state now. Only [`AsyncPrimary`] replicates in rounds.
     pub(super) fn copy(&mut self, now: Time, effects: &mut Effects) {
         if let Self::AsyncPrimary(node) = self {
             node.copy(now, effects);
         }
     }
 
-    /// The reign that it lives under: 1 and S1 for ever where the primary is fixed, none where there is no primary.
+    /// Its epoch and primary: always 1 and S1 if the primary is fixed, `None` if there is no primary.
     pub(super) const fn reign(&self) -> Option<Reign> {
         match self {
             Self::WriteAll(_) => Some(Reign { epoch: 1, primary: super::write_all::PRIMARY }),
@@ -237,12 +237,13 @@ impl Node {
 }
 
 impl Request {
-    /// Whether it is a read that any node answers with its own copy, whatever that is.
+    /// Whether it is a local read, which any node answers from its own copy.
     pub(super) const fn is_local(&self) -> bool {
         matches!(self.kind, OperationKind::Get { mode: ReadName::Local, .. })
     }
 
-    /// What a write makes of what its key holds, or why it leaves it. The same as with Raft.
+    /// The key's value after the write, or the reason why it is unchanged. The semantics are those of the Raft state
+    /// machine.
     pub(super) fn change(&self, before: Option<&str>) -> Result<Option<Arc<str>>, Answer> {
         match &self.kind {
             OperationKind::Append { value } => {
@@ -270,7 +271,7 @@ pub(super) const fn found(value: Option<Arc<str>>) -> Reply {
 }
 
 impl Versioned {
-    /// Whether neither builds on the other.
+    /// Whether the two versions are concurrent.
     pub(super) fn conflicts_with(&self, other: &Self) -> bool {
         let is_behind = |a: &Self, b: &Self| a.seen.iter().zip(&b.seen).any(|(mine, theirs)| mine < theirs);
         is_behind(self, other) && is_behind(other, self)
@@ -290,7 +291,7 @@ pub(super) fn keep_newest(store: &mut Store, key: &Arc<str>, copy: Versioned, ef
     }
 }
 
-/// Notes that one of two copies will be lost although the other was written without knowing of it.
+/// Records a conflict if the two copies are concurrent, since one of them will be lost.
 pub(super) fn note_conflict(key: &Arc<str>, a: &Versioned, b: &Versioned, effects: &mut Effects) {
     if a.conflicts_with(b) {
         let (kept, lost) = (a.version.max(b.version), a.version.min(b.version));

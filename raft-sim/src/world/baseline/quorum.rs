@@ -1,18 +1,18 @@
 //! Read and write quorums: no primary, N copies, W confirmations for a write, R answers for a read.
 //!
-//! Any server coordinates an operation for a client. A write first asks R servers for their versions, draws a larger one, and
-//! is done when W servers keep it; of two that did not see each other the one with the larger version stays (last writer
-//! wins), and the other is lost. A read asks R servers and answers with the newest copy.
+//! Any server can coordinate a client's operation. A write first asks R servers for their versions, picks a larger one,
+//! and completes when W servers have stored it. Of two concurrent writes, the larger version wins (last writer wins)
+//! and the other is lost. A read asks R servers and returns the newest copy.
 //!
-//! If R + W > N, every read meets a server of every completed write and sees it, or something newer. That is not yet
-//! linearizable: of a write that is still under way one reader may see the new value and a later one the old. With
-//! `write_back` a reader first makes sure that W servers keep what it will answer (Attiya, Bar-Noy and Dolev 1995; several
-//! writers: Lynch and Shvartsman 1997), which closes the gap. If R + W ≤ N, a read may miss a completed write, and so may a
-//! writer, so that there are more conflicts.
+//! If R + W > N, every read reaches a server of every completed write, and sees that write or a newer one. This is not
+//! yet linearizable: while a write is in progress, one read may see the new value and a later read the old one. With
+//! `write_back`, a read first makes W servers store the value that it will return (Attiya, Bar-Noy and Dolev 1995;
+//! several writers: Lynch and Shvartsman 1997), which closes the gap. If R + W ≤ N, both reads and writes may miss a
+//! completed write, so there are more conflicts.
 //!
-//! An append or a compare-and-set reads in one round and writes in the next, and another one may come between: both clients are
-//! told that theirs was done, and one of them is lost. No choice of N, R and W mends that: registers cannot make servers agree
-//! on who was first (Herlihy 1991), which takes consensus.
+//! An append or a compare-and-set reads in one round and writes in the next, so another one may come between. Both
+//! clients are then told that they succeeded, and one write is lost. No choice of N, R and W fixes this: deciding who
+//! was first takes consensus, which registers cannot provide (Herlihy 1991).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -55,10 +55,10 @@ struct Round {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Phase {
-    /// Asking for copies: the newest one so far, and everything that the copies build on.
-    Ask { newest: Option<Versioned>, seen: Vec<u64> },
-    /// Having this copy kept, before the client is answered.
-    Keep(Versioned, Reply),
+    /// Fetching copies: the newest one so far, and their merged version vector.
+    Fetch { newest: Option<Versioned>, seen: Vec<u64> },
+    /// Storing this copy before the client gets the reply.
+    Store(Versioned, Reply),
 }
 
 impl Quorum {
@@ -72,7 +72,7 @@ impl Quorum {
             effects.answers.push((id, found(own)));
             return;
         }
-        let phase = Phase::Ask { newest: None, seen: vec![0; self.servers as usize] };
+        let phase = Phase::Fetch { newest: None, seen: vec![0; self.servers as usize] };
         let round = Round { request, phase, answered: BTreeSet::new(), resend_at: now.after(RESEND) };
         self.rounds.insert(id, round);
         self.send(id, effects);
@@ -98,10 +98,10 @@ impl Quorum {
         }
     }
 
-    /// Somebody tells its copy. Once R have, a read is answered or written back, and a write has its version.
+    /// Handles a fetched copy. After R of them, a read is answered or written back, and a write gets its version.
     fn fetched(&mut self, id: RequestId, from: NodeId, copy: Option<Versioned>, now: Time, effects: &mut Effects) {
         let Some(round) = self.rounds.get_mut(&id) else { return };
-        let Phase::Ask { newest, seen } = &mut round.phase else { return };
+        let Phase::Fetch { newest, seen } = &mut round.phase else { return };
         if !round.answered.insert(from) {
             return;
         }
@@ -128,7 +128,7 @@ impl Quorum {
                 seen[self.id.0 as usize - 1] = self.clock;
                 (Some(Versioned { value, version, seen }), written(Answer::Done))
             }
-            // What changes nothing has only read.
+            // A write that changes nothing is treated as a read.
             Some(Err(why)) => (newest.filter(|_| self.write_back), written(why)),
             None => (newest.filter(|_| self.write_back), found(before)),
         };
@@ -138,7 +138,7 @@ impl Quorum {
             return;
         };
         let key = round.request.key.clone();
-        round.phase = Phase::Keep(copy.clone(), reply);
+        round.phase = Phase::Store(copy.clone(), reply);
         round.answered.clear();
         round.resend_at = now.after(RESEND);
         self.send(id, effects);
@@ -148,10 +148,11 @@ impl Quorum {
         }
     }
 
-    /// Somebody keeps a copy. Once W do, the client is answered; who has not heard of it by then may never.
+    /// Handles a confirmation. After W of them the client gets the reply, and the other servers may never get the
+    /// write.
     fn stored(&mut self, id: RequestId, from: NodeId, effects: &mut Effects) {
         let Some(round) = self.rounds.get_mut(&id) else { return };
-        let Phase::Keep(_, reply) = &round.phase else { return };
+        let Phase::Store(_, reply) = &round.phase else { return };
         round.answered.insert(from);
         if round.answered.len() as u64 >= self.w {
             effects.answers.push((id, reply.clone()));
@@ -192,8 +193,8 @@ impl Quorum {
         for peer in silent {
             let key = round.request.key.clone();
             let body = match &round.phase {
-                Phase::Ask { .. } => Body::Fetch { request: id, key },
-                Phase::Keep(copy, _) => Body::Store { request: id, key, copy: copy.clone() },
+                Phase::Fetch { .. } => Body::Fetch { request: id, key },
+                Phase::Store(copy, _) => Body::Store { request: id, key, copy: copy.clone() },
             };
             effects.messages.push((peer, body));
         }

@@ -1,4 +1,4 @@
-//! This world as timelines and scripts see it.
+//! Connects the baseline world to timelines and scripts.
 
 use super::{ContrastKind, ContrastWorld};
 use crate::base::error::SimError;
@@ -67,7 +67,7 @@ impl Course for ContrastWorld {
     }
 
     fn is_broken(&self, breaks: Breaks) -> bool {
-        // The rules are those of Raft; without one, only what clients see and the expectations of a run can be wrong.
+        // Rules and invariants belong to Raft. Here only a consistency level or an expectation can be violated.
         match breaks {
             Breaks::Level(level) => self.history().keeps(level) == Some(false),
             other => other == Breaks::Expectation,

@@ -1,4 +1,4 @@
-//! What a run costs its clients, counted from what they saw.
+//! Counts the anomalies that clients observe.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,20 +8,20 @@ use raft_core::SharedVec;
 use crate::model::event::{EventId, OperationId, Outcome};
 use crate::parts::client::{Operation, OperationKind};
 
-/// What went wrong so far, in numbers.
+/// The anomalies so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tally {
-    /// Reads that were answered with a value older than one whose write was answered before they were called.
+    /// Reads that returned a value older than a write that had completed before they were called.
     pub stale_reads: u32,
-    /// Writes that were lost to another one that had not seen them.
+    /// Writes that were overwritten by a concurrent write.
     pub conflicts: u32,
 }
 
-/// Notices reads that miss a write: it was answered before the read was called, and whatever the read answers was written and
-/// answered before that write was called.
+/// Detects stale reads. A read misses a write W if W completed before the read was called, and the value that the read
+/// returns was written by a write that completed before W was called.
 ///
-/// Where several writes have the same value, the read gets the benefit of the doubt. What keys that are appended to may hold only
-/// an order of all operations can tell, which is for the judges.
+/// If several writes have the same value, the read gets the benefit of the doubt. Keys that are appended to need a
+/// total order of operations and are left to the consistency checkers.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Freshness {
     keys: BTreeMap<Arc<str>, Key>,
@@ -30,9 +30,9 @@ pub(super) struct Freshness {
 #[derive(Clone, Debug, Default, Hash)]
 struct Key {
     is_appended_to: bool,
-    /// Since when nobody may find the key as it was at first.
-    over: Option<EventId>,
-    /// The writes that a read which is under way may be answered with, in the order of their calls.
+    /// The event after which no read may find the key unset.
+    superseded: Option<EventId>,
+    /// The writes that a read in progress may return, in call order.
     writes: Vec<Write>,
 }
 
@@ -42,14 +42,14 @@ struct Write {
     /// `None`: it deletes the key.
     value: Option<Arc<str>>,
     called: EventId,
-    /// When it was answered; until then, or if it never is, it may take effect at any time.
+    /// When it completed. Until then, or if it never does, it may take effect at any time.
     ended: Option<EventId>,
-    /// When a later one was answered: who asks after that may not find this one.
-    over: Option<EventId>,
+    /// When a later write completed. A read called after that must not return this write.
+    superseded: Option<EventId>,
 }
 
 impl Freshness {
-    /// A client asks.
+    /// Records the call of an operation.
     pub(super) fn called(&mut self, id: OperationId, operation: &Operation) {
         if !operation.is_write() {
             return;
@@ -59,12 +59,12 @@ impl Freshness {
             *key = Key { is_appended_to: true, ..Key::default() };
         } else if !key.is_appended_to {
             let value = operation.kind.value().map(Into::into);
-            key.writes.push(Write { id, value, called: operation.called, ended: None, over: None });
+            key.writes.push(Write { id, value, called: operation.called, ended: None, superseded: None });
         }
     }
 
-    /// A client was told how its operation ended. Returns a write that it should have seen, if it is a read that missed any.
-    /// `oldest`: the call of the oldest operation that is still under way.
+    /// Records the end of an operation. For a stale read, returns a write that it missed. `oldest` is the call of the
+    /// oldest operation still in progress.
     pub(super) fn ended(&mut self, id: OperationId, operation: &Operation, oldest: EventId) -> Option<OperationId> {
         let key = self.keys.get_mut(&operation.key).filter(|key| !key.is_appended_to)?;
         if let Some((_, answer)) = operation.answer() {
@@ -83,22 +83,22 @@ impl Freshness {
 
 impl Key {
     fn written(&mut self, id: OperationId, operation: &Operation, oldest: EventId) {
-        self.over.get_or_insert(operation.ended);
+        self.superseded.get_or_insert(operation.ended);
         for write in &mut self.writes {
             if write.id == id {
                 write.ended = Some(operation.ended);
             } else if write.ended.is_some_and(|ended| ended < operation.called) {
-                write.over.get_or_insert(operation.ended);
+                write.superseded.get_or_insert(operation.ended);
             }
         }
-        self.writes.retain(|write| write.over.is_none_or(|over| over > oldest));
+        self.writes.retain(|write| write.superseded.is_none_or(|superseded| superseded > oldest));
     }
 
-    /// The last write that a read should have seen, if what it was answered was over when it was called.
+    /// The last write that a read should have seen, if its result was already superseded when it was called.
     fn missed(&self, answer: Option<&str>, called: EventId) -> Option<OperationId> {
-        let is_over = |over: Option<EventId>| over.is_some_and(|over| over < called);
-        let is_found = |write: &Write| write.value.as_deref() == answer && !is_over(write.over);
-        if answer.is_none() && !is_over(self.over) || self.writes.iter().any(is_found) {
+        let is_superseded = |superseded: Option<EventId>| superseded.is_some_and(|superseded| superseded < called);
+        let is_found = |write: &Write| write.value.as_deref() == answer && !is_superseded(write.superseded);
+        if answer.is_none() && !is_superseded(self.superseded) || self.writes.iter().any(is_found) {
             return None;
         }
         let before = self.writes.iter().filter(|write| write.ended.is_some_and(|ended| ended < called));
@@ -118,7 +118,7 @@ pub fn missed_writes(operations: &SharedVec<Operation>) -> Vec<(OperationId, Ope
         .collect();
     moments.sort_unstable();
     let mut freshness = Freshness::default();
-    let look = |(_, at, has_ended): (EventId, usize, bool)| {
+    let observe = |(_, at, has_ended): (EventId, usize, bool)| {
         let (id, operation) = (OperationId(at as u32), operations.get(at)?);
         if has_ended {
             return freshness.ended(id, operation, EventId(0)).map(|missed| (id, missed));
@@ -126,5 +126,5 @@ pub fn missed_writes(operations: &SharedVec<Operation>) -> Vec<(OperationId, Ope
         freshness.called(id, operation);
         None
     };
-    moments.into_iter().filter_map(look).collect()
+    moments.into_iter().filter_map(observe).collect()
 }

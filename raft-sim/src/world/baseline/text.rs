@@ -1,4 +1,4 @@
-//! What happened in this world, in sentences.
+//! Formats the events of the baseline world as sentences.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use crate::model::event::{Event, Level, Loss};
 use crate::world::text::{called, heard, redirected, resent, returned};
 
 impl ContrastKind {
-    /// How much it matters to a reader.
+    /// How important the event is to a user.
     pub const fn level(&self) -> Level {
         match self {
             Self::StaleRead(..) | Self::Expected(_, false) => Level::Violation,

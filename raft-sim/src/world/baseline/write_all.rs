@@ -1,11 +1,11 @@
-//! A primary that waits for everybody.
+//! Synchronous replication: the primary waits for every server.
 //!
-//! S1 is the primary for ever. It gives every write a number, sends it to all servers, and answers when all have it. What it
-//! has answered is everywhere, so nothing is lost as long as one disk remains, and every server can answer reads. But one
-//! server that does not answer stops all writes, and without the primary nobody can write at all.
+//! S1 is always the primary. It numbers every write, sends it to all servers, and replies when all have stored it.
+//! Every server has every acknowledged write, so nothing is lost while one disk survives, and any server can serve
+//! reads. But one unresponsive server stops all writes, and so does the loss of the primary.
 //!
-//! Reads at the primary are linearizable: it alone decides the order. A read at another server sees every write that was
-//! answered before, but of one that is under way it may see more than the next reader elsewhere.
+//! Reads at the primary are linearizable, because it alone decides the order. A read at another server sees every
+//! acknowledged write, but it may see a write in progress that a later read elsewhere does not.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use super::node::{
 use crate::base::time::Time;
 use crate::parts::state_machine::Answer;
 
-/// Who decides.
+/// The fixed primary.
 pub(super) const PRIMARY: NodeId = NodeId(1);
 
 /// A server of this design.

@@ -1,6 +1,6 @@
-//! What is measured of other designs than Raft.
+//! The metrics of the baseline designs.
 
-use super::{Beat, Key, Merge, Metrics, Seen};
+use super::{Counted, Key, MeasuredLog, Merge, Metrics};
 use crate::base::time::Time;
 use crate::check::metrics::MetricName;
 use crate::model::event::{Event, Outcome};
@@ -13,24 +13,24 @@ impl Metrics {
         Self { names: MetricName::BASELINE, message_name, ..Self::new(window) }
     }
 
-    /// Takes in one step.
+    /// Records one step.
     pub(crate) fn observe_contrast(&mut self, world: &ContrastWorld, events: &[Event<ContrastKind>]) {
         self.pass(world.now());
-        self.servers.resize(world.servers().len(), Seen::default());
+        self.servers.resize(world.servers().len(), MeasuredLog::default());
         for event in events {
-            let beat = match &event.kind {
-                ContrastKind::Called(_) => Beat::Called,
-                ContrastKind::Delivered(_) => Beat::Arrived,
-                ContrastKind::Sent(envelope) => Beat::Sent(envelope.kind as u8),
-                ContrastKind::Resent(_) => Beat::Resent,
-                ContrastKind::Redirected(..) => Beat::Redirected,
+            let counted = match &event.kind {
+                ContrastKind::Called(_) => Counted::Called,
+                ContrastKind::Delivered(_) => Counted::Arrived,
+                ContrastKind::Sent(envelope) => Counted::Sent(envelope.kind as u8),
+                ContrastKind::Resent(_) => Counted::Resent,
+                ContrastKind::Redirected(..) => Counted::Redirected,
                 ContrastKind::Returned(id, outcome) => {
                     let operation = world.operations().get(id.0 as usize);
-                    Beat::Ended(operation.filter(|_| *outcome == Outcome::Ok))
+                    Counted::Ended(operation.filter(|_| *outcome == Outcome::Ok))
                 }
-                _ => Beat::Other,
+                _ => Counted::Other,
             };
-            self.count_event(event.cause(), beat);
+            self.count_event(event.cause(), counted);
         }
         let changes = |event: &Event<ContrastKind>| {
             use Happening::{Keeps, Mirrored};

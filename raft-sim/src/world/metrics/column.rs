@@ -1,13 +1,13 @@
-//! Numbers over time, in windows: sums, maxima, states and distributions, all integers.
+//! Integer time series in windows: sums, maxima, gauges and histograms.
 
 use litemap::LiteMap;
 
-/// How the numbers of one window, or of two that become one, go together.
+/// How values combine within a window, and when two windows merge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Merge {
     Sum,
     Max,
-    /// The last one counts, and goes on to count until there is another.
+    /// A gauge: the last value holds until there is a new one.
     Last,
 }
 
@@ -16,7 +16,7 @@ pub(super) enum Merge {
 pub(super) struct Column {
     merge: Merge,
     points: Vec<Option<u64>>,
-    /// Of all windows together.
+    /// The combined value of all windows.
     pub(super) total: u64,
 }
 
@@ -34,7 +34,7 @@ impl Column {
         self.total = self.merge.of(Some(self.total), value);
     }
 
-    /// The number of every window up to `last`.
+    /// The value of every window up to `last`.
     pub(super) fn values(&self, last: usize) -> Vec<u64> {
         let mut known = 0;
         let value = |window| {
@@ -48,7 +48,7 @@ impl Column {
         (0..=last).map(value).collect()
     }
 
-    /// Makes one window of each two.
+    /// Merges each pair of windows.
     pub(super) fn halve(&mut self) {
         let pair = |pair: &[Option<u64>]| match *pair {
             [Some(first), Some(second)] => Some(self.merge.of(Some(first), second)),
@@ -69,8 +69,8 @@ impl Merge {
     }
 }
 
-/// How often numbers of each size occurred. Numbers below 256 are kept as they are, larger ones to 8 binary digits, so that
-/// a quantile is too high by less than one part in 128; the largest is exact.
+/// A histogram. Values below 256 are exact, and larger ones are rounded up to 8 significant bits, so a quantile is too
+/// high by less than 1/128. The maximum is exact.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Histogram {
     counts: LiteMap<u64, u64>,
@@ -99,7 +99,7 @@ impl Histogram {
         self.max
     }
 
-    /// The smallest number that at least `percent` in a hundred do not exceed (nearest rank); `None` without any.
+    /// The nearest-rank percentile; `None` if the histogram is empty.
     pub(super) fn quantile(&self, percent: u64) -> Option<u64> {
         let rank = (self.count * percent).div_ceil(100).max(1);
         let mut seen = 0;
@@ -136,7 +136,7 @@ mod tests {
         assert_eq!((large.quantile(100), large.max()), (Some(1_000_000), 1_000_000));
     }
 
-    /// Goal: two windows that become one keep what they said: the sum, the largest, or the last.
+    /// Goal: merging two windows preserves their sum, their maximum or their last value.
     #[test]
     fn windows_become_wider() {
         for (merge, before, after, total) in [

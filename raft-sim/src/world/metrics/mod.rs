@@ -1,7 +1,7 @@
-//! What a run costs and gives: throughput, latency, messages, syncs, sizes and downtime, over time and in total.
+//! The metrics of a run: throughput, latency, messages, syncs, sizes and downtime, over time and in total.
 //!
-//! [`Metrics`] looks at a world after every step, from outside: what nobody measures costs nothing. A world measures itself
-//! only if its scenario has a condition on a metric, because conditions see nothing but the world.
+//! [`Metrics`] observes a world from outside after every step, so an unmeasured run pays nothing. A world measures
+//! itself only if its scenario has a condition on a metric, because conditions can see only the world.
 
 mod baseline;
 mod column;
@@ -20,7 +20,7 @@ use crate::parts::server::{Server, Status};
 use crate::world::raft::World;
 use column::{Column, Histogram, Merge};
 
-/// Events whose place in a chain of messages is remembered.
+/// Number of recent events whose hop count is kept.
 const REMEMBERED_HOPS: usize = 1 << 14;
 
 /// Measures a run while it goes on.
@@ -28,44 +28,44 @@ const REMEMBERED_HOPS: usize = 1 << 14;
 pub struct Metrics {
     /// What is measured.
     names: &'static [MetricName],
-    /// What the kinds of message are called, by their numbers.
+    /// Maps the number of a message kind to its name.
     message_name: fn(u8) -> &'static str,
     window: Time,
     now: Time,
     columns: LiteMap<Key, Column>,
     latency: Vec<Histogram>,
     all_latency: Histogram,
-    servers: Vec<Seen>,
+    servers: Vec<MeasuredLog>,
     /// The last server that was elected.
     leader: Option<NodeId>,
     commit: LogIndex,
-    is_able: bool,
+    is_available: bool,
     /// Operations that were called and have not ended.
     outstanding: u64,
-    /// Since when clients wait for any acknowledgement.
+    /// Since when clients have been waiting for any acknowledgement.
     waiting_since: Option<Time>,
-    /// How long clients had waited in vain when the last of them gave up.
+    /// How long clients had been waiting when the last of them gave up.
     waited: u64,
     longest_gap: u64,
-    /// For each of the last events, how many messages stand between it and the first cause.
+    /// For each recent event, the number of message hops since its root cause.
     hops: VecDeque<u16>,
     next_event: u32,
 }
 
-/// What a column is of.
+/// What a column measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Of(MetricName),
     At(MetricName, u64),
     Messages(u8),
-    /// Entries that travelled, and the messages that carried them.
+    /// The entries sent, and the messages that carried them.
     Entries,
     Batches,
 }
 
-/// What is counted of an event in every world.
+/// The part of an event that is counted in every kind of world.
 #[derive(Clone, Copy)]
-enum Beat<'a> {
+enum Counted<'a> {
     /// A client's operation begins.
     Called,
     /// A message reaches its receiver.
@@ -74,20 +74,20 @@ enum Beat<'a> {
     Sent(u8),
     Resent,
     Redirected,
-    /// A client's operation ends; which, if it was acknowledged.
+    /// A client's operation ends. Holds the operation if it was acknowledged.
     Ended(Option<&'a Operation>),
     Other,
 }
 
 /// A server's log as it was when last measured.
 #[derive(Clone, Copy, Debug, Default)]
-struct Seen {
+struct MeasuredLog {
     base: LogIndex,
     last: LogIndex,
     last_term: Term,
     bytes: u64,
     durable: LogIndex,
-    /// Syncs that took no time, of which no event tells.
+    /// Syncs that took no time and therefore have no event.
     instant_syncs: u32,
 }
 
@@ -109,7 +109,7 @@ impl Metrics {
             servers: Vec::new(),
             leader: None,
             commit: LogIndex(0),
-            is_able: false,
+            is_available: false,
             outstanding: 0,
             waiting_since: None,
             waited: 0,
@@ -119,27 +119,27 @@ impl Metrics {
         }
     }
 
-    /// Takes in one step: the world after it, and what happened in it. Steps come in order, none left out.
+    /// Records one step, given the world after it and its events. Call it for every step, in order.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         self.pass(world.now());
-        self.servers.resize(world.servers().len(), Seen::default());
+        self.servers.resize(world.servers().len(), MeasuredLog::default());
         for event in events {
-            self.happened(world, event);
+            self.observe_event(world, event);
         }
-        // What a step did to a server shows in an event of that server.
+        // A server that changed in this step has an event in it.
         for server in world.servers() {
             if events.iter().any(|event| event.server() == Some(server.id())) {
                 self.measure(server, events);
             }
         }
-        self.is_able = world.servers().iter().any(|server| can_commit(world, server));
+        self.is_available = world.servers().iter().any(|server| can_commit(world, server));
     }
 
     /// What was measured so far.
     pub fn report(&self) -> MetricsReport {
         let last = self.window_now();
         let times: Vec<_> = (0..=last as u64).map(|window| Time(window * self.window.0)).collect();
-        let dots = |values: Vec<Amount>| times.iter().copied().zip(values).collect::<Vec<_>>();
+        let with_times = |values: Vec<Amount>| times.iter().copied().zip(values).collect::<Vec<_>>();
         let mut series = Vec::new();
         let mut push = |name: String, unit: String, server, points| {
             series.push(Series { name, unit, server, points });
@@ -164,18 +164,18 @@ impl Metrics {
                 MetricName::MessagesPerCommit => ratio(Key::Of(MetricName::Messages), Key::Of(MetricName::Commits)),
                 MetricName::MeanBatch => ratio(Key::Entries, Key::Batches),
                 // In microseconds, which are thousandths of the unit.
-                MetricName::Downtime => dots(self.values(Key::Of(name), last).into_iter().map(Amount).collect()),
+                MetricName::Downtime => with_times(self.values(Key::Of(name), last).into_iter().map(Amount).collect()),
                 MetricName::LongestGap => continue,
                 _ if name.is_of_server() => {
                     for server in 1..=self.servers.len() as u64 {
                         let values = self.values(Key::At(name, server), last).into_iter().map(Amount::of).collect();
-                        push(name.name().into(), unit.clone(), Some(server), dots(values));
+                        push(name.name().into(), unit.clone(), Some(server), with_times(values));
                     }
                     continue;
                 }
                 _ => {
                     let of = |value| if name.is_rate() { rate(value) } else { Amount::of(value) };
-                    dots(self.values(Key::Of(name), last).into_iter().map(of).collect())
+                    with_times(self.values(Key::Of(name), last).into_iter().map(of).collect())
                 }
             };
             push(name.name().into(), unit, None, points);
@@ -183,14 +183,14 @@ impl Metrics {
         for key in self.columns.keys() {
             if let Key::Messages(kind) = *key {
                 let values = self.values(*key, last).into_iter().map(rate).collect();
-                push(format!("messages.{}", (self.message_name)(kind)), "messages/s".into(), None, dots(values));
+                push(format!("messages.{}", (self.message_name)(kind)), "messages/s".into(), None, with_times(values));
             }
         }
         MetricsReport { window_ms: self.window, span_ms: self.now, series, totals: self.totals() }
     }
 
-    /// A total so far; `None` for a server where servers have none of their own, or the other way round, and before there was
-    /// anything to measure.
+    /// A total so far. `None` if nothing was measured yet, or if `server` is given for a cluster-wide metric or missing
+    /// for a per-server one.
     pub fn total(&self, name: MetricName, server: Option<u64>) -> Option<Amount> {
         if name.is_of_server() != server.is_some() || !self.names.contains(&name) {
             return None;
@@ -244,14 +244,14 @@ impl Metrics {
         self.add(Key::Of(name), Merge::Sum, 1);
     }
 
-    /// Lets time pass. A window of downtime after the other gets its share.
+    /// Advances the time, and adds any downtime to the windows that it spans.
     pub(crate) fn pass(&mut self, now: Time) {
         while now.0 / self.window.0 >= MAX_METRIC_POINTS as u64 {
             self.widen();
         }
         while self.now < now {
             let next = Time((self.window_now() as u64 + 1) * self.window.0).min(now);
-            if !self.is_able {
+            if !self.is_available {
                 self.add(Key::Of(MetricName::Downtime), Merge::Sum, next.since(self.now).0);
             }
             self.now = next;
@@ -272,20 +272,20 @@ impl Metrics {
         self.latency = wide;
     }
 
-    fn happened(&mut self, world: &World, event: &Event) {
-        let beat = match &event.kind {
-            EventKind::Called(_) => Beat::Called,
-            EventKind::Delivered(_) => Beat::Arrived,
-            EventKind::Sent(envelope) => Beat::Sent(envelope.kind as u8),
-            EventKind::Resent(_) => Beat::Resent,
-            EventKind::Redirected(..) => Beat::Redirected,
+    fn observe_event(&mut self, world: &World, event: &Event) {
+        let counted = match &event.kind {
+            EventKind::Called(_) => Counted::Called,
+            EventKind::Delivered(_) => Counted::Arrived,
+            EventKind::Sent(envelope) => Counted::Sent(envelope.kind as u8),
+            EventKind::Resent(_) => Counted::Resent,
+            EventKind::Redirected(..) => Counted::Redirected,
             EventKind::Returned(id, outcome) => {
                 let operation = world.operations().get(id.0 as usize);
-                Beat::Ended(operation.filter(|_| *outcome == Outcome::Ok))
+                Counted::Ended(operation.filter(|_| *outcome == Outcome::Ok))
             }
-            _ => Beat::Other,
+            _ => Counted::Other,
         };
-        self.count_event(event.cause(), beat);
+        self.count_event(event.cause(), counted);
         match &event.kind {
             EventKind::Node(NodeEvent::BecameCandidate { .. }) => self.count(MetricName::Elections),
             EventKind::Node(NodeEvent::BecameLeader { .. }) => {
@@ -310,11 +310,11 @@ impl Metrics {
         }
     }
 
-    fn count_event(&mut self, cause: Option<EventId>, beat: Beat<'_>) {
+    fn count_event(&mut self, cause: Option<EventId>, counted: Counted<'_>) {
         let before = cause.map_or(0, |cause| self.hops_of(cause.0));
-        let hops = match beat {
-            Beat::Called => 0,
-            Beat::Arrived => before.saturating_add(1),
+        let hops = match counted {
+            Counted::Called => 0,
+            Counted::Arrived => before.saturating_add(1),
             _ => before,
         };
         self.hops.push_back(hops);
@@ -322,19 +322,19 @@ impl Metrics {
         if self.hops.len() > REMEMBERED_HOPS {
             self.hops.pop_front();
         }
-        match beat {
-            Beat::Called => {
+        match counted {
+            Counted::Called => {
                 self.outstanding += 1;
                 let waited = self.waited;
                 self.waiting_since.get_or_insert(Time(self.now.0.saturating_sub(waited)));
             }
-            Beat::Sent(kind) => {
+            Counted::Sent(kind) => {
                 self.count(MetricName::Messages);
                 self.add(Key::Messages(kind), Merge::Sum, 1);
             }
-            Beat::Resent => self.count(MetricName::Retries),
-            Beat::Redirected => self.count(MetricName::Redirects),
-            Beat::Ended(acknowledged) => {
+            Counted::Resent => self.count(MetricName::Retries),
+            Counted::Redirected => self.count(MetricName::Redirects),
+            Counted::Ended(acknowledged) => {
                 self.outstanding = self.outstanding.saturating_sub(1);
                 if let Some(operation) = acknowledged {
                     self.acknowledged(operation, hops);
@@ -342,11 +342,11 @@ impl Metrics {
                     self.give_up();
                 }
             }
-            Beat::Arrived | Beat::Other => {}
+            Counted::Arrived | Counted::Other => {}
         }
     }
 
-    /// Nobody asks for anything any more: until somebody does, no wait grows longer.
+    /// No operation is outstanding, so the current wait stops growing until the next call.
     fn give_up(&mut self) {
         if let Some(since) = self.waiting_since.take() {
             self.waited = self.now.since(since).0;
@@ -393,7 +393,7 @@ impl Metrics {
         if durable > known && (instant_syncs > seen.instant_syncs || events.iter().any(was_synced)) {
             self.add(Key::Of(MetricName::MaxSyncBatch), Merge::Max, durable.0 - known.0);
         }
-        let seen = Seen { durable, instant_syncs, ..seen };
+        let seen = MeasuredLog { durable, instant_syncs, ..seen };
         self.servers[at] = seen;
         let snapshot = server.node().map_or(server.durable().snapshot.as_ref(), |node| node.snapshot());
         let commit = server.node().map(raft_core::Node::commit_index);
@@ -415,9 +415,8 @@ impl Metrics {
     }
 }
 
-impl Seen {
-    /// Measures a log anew, only what came after what was seen if that is still there: a log that has the same entry at the
-    /// same index is the same up to there.
+impl MeasuredLog {
+    /// Measures a log again. If it still has the last measured entry, only the later entries are read (Log Matching).
     fn follow(self, log: &Log) -> Self {
         let (base, last) = (log.last_included_index(), log.last_index());
         let is_longer = base == self.base && last >= self.last && log.term_at(self.last) == Some(self.last_term);
@@ -427,7 +426,7 @@ impl Seen {
     }
 }
 
-/// Whether a server leads and could commit: in each half of the configuration a majority runs and has links that work.
+/// Whether a server is leader and could commit: in each half of its configuration, a majority is running and reachable.
 fn can_commit(world: &World, server: &Server) -> bool {
     let leads =
         |server: &Server| server.status() == Status::Up && server.node().is_some_and(|n| n.role() == Role::Leader);

@@ -1,4 +1,4 @@
-//! An event as data: the values of the sentence that says what happened.
+//! Events as data: the values from which their sentences are built.
 
 use raft_core::{CommitBlock, Event as NodeEvent, FollowerReason, IgnoreReason, ReadBlock, TransferBlock, VoteDenial};
 
@@ -24,8 +24,8 @@ macro_rules! reason {
 }
 
 impl Event {
-    /// What [`Event::name`] and the server do not say of it. The same kind always has the same values; those of `acted` are
-    /// the action.
+    /// The event's values, apart from [`Event::name`] and its server. Each kind always has the same fields; for `acted`
+    /// the value is the action.
     pub fn values(&self, world: &World) -> Value {
         Value::Values(match &self.kind {
             EventKind::Node(event) => of_node(event),
@@ -51,7 +51,7 @@ impl Event {
             EventKind::Expected(number, held) => {
                 values! { "number": Number = u64::from(*number), "held": Flag = u64::from(*held) }
             }
-            // The stream of events runs ahead of a moment in the past, which does not know yet what will be found.
+            // After a seek into the past, the event stream can name a violation that the world has not found yet.
             EventKind::Violated(number) => match world.violations().get(*number as usize) {
                 Some(found) => found.violation.values(),
                 None => Values::default().with("invariant", Value::None),
@@ -61,7 +61,7 @@ impl Event {
 }
 
 impl Envelope {
-    /// What is to be said of the message.
+    /// The message's values.
     pub fn values(&self) -> Values {
         let Self { message: _, kind, from, to, term, index, entries, success } = *self;
         values! {
@@ -241,7 +241,8 @@ const fn loss_name(loss: Loss) -> &'static str {
     }
 }
 
-/// What a client asks for. In the past an operation may be unknown whose events are known: it has no client then.
+/// The values of a client's operation. After a seek into the past, the world may not know the operation yet; its client
+/// is then absent.
 fn asked(world: &World, id: OperationId) -> Values {
     let none = values! { "operation": Number = u64::from(id.0) };
     let Some(Operation { client, key, kind, .. }) = world.operations().get(id.0 as usize) else {
