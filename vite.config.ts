@@ -19,10 +19,7 @@ const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop'
 const STABLE_ASSETS = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft_debug_bg.wasm']);
 
 /** The words that every page begins with; what they import goes with them. */
-const WORDS = /\/(i18n\/(index|en)|views\/invariants|views\/breakpoints\/when)\.ts$/;
-/** What both elements draw with. */
-const DRAWING =
-  /\/src\/(player|playground\/(caption|failure|styles)|views\/(ring\/geometry|scenario\/scenario|transport\/transport))\.ts$/;
+const WORDS = /\/(i18n\/(index|en)|model\/(invariants|breakpoints))\.ts$/;
 
 export default defineConfig({
   root: 'www',
@@ -49,6 +46,7 @@ export default defineConfig({
       resolveDependencies: (_, files, { hostType }) => (hostType === 'html' ? files : []),
     },
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       input: {
         index: page('index'),
         'blog-post': page('blog-post'),
@@ -79,7 +77,6 @@ export default defineConfig({
             { name: 'boundary', test: /\/engine\/(error|load|arguments)\.ts$/ },
             { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },
-            { name: 'drawing', test: DRAWING },
           ],
         },
       },

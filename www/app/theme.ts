@@ -1,6 +1,4 @@
-import { restyle, restyleWithSystem } from './restyle.js';
-
-/** The reader's choice of theme, kept in this browser. */
+/** The user's choice of theme, kept in this browser. */
 const KEY = 'raft-playground-theme';
 
 export function followTheme(select: HTMLSelectElement | null): void {
@@ -8,13 +6,11 @@ export function followTheme(select: HTMLSelectElement | null): void {
     document.documentElement.dataset.theme = theme;
   };
   const stored = read();
-  // The page is written for it, and would look at all its styles again.
-  if (stored !== 'auto') apply(stored);
-  restyleWithSystem();
+  apply(stored);
   if (!select) return;
   select.value = stored;
   select.addEventListener('change', () => {
-    void restyle(() => apply(select.value));
+    apply(select.value);
     try {
       localStorage.setItem(KEY, select.value);
     } catch {

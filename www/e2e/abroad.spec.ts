@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { ready } from './element.js';
+import { openPanel, ready } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -62,13 +62,13 @@ test('how the page sets its own text moves no word of it', async () => {
 
 test('what workers do on the site is done without them', async () => {
   const { element, problems } = await embed();
-  await element.locator('[data-panel="metrics"]').click();
+  await openPanel(element, 'metrics');
   await element.locator('.plot').first().waitFor();
-  await element.locator('[data-panel="chaos"]').click();
+  await openPanel(element, 'chaos');
   await element.locator('.panel.chaos [name="count"]').fill('1');
   await element.locator('[data-do="start-chaos"]').click();
   await element.locator('.panel.chaos .lab-verdict').waitFor();
-  await element.locator('[data-panel="share"]').click();
+  await openPanel(element, 'share');
   const { bytes } = await saved(element.locator('[data-figure="diagram.png"]'));
   expect(bytes.toString('latin1', 1, 4)).toBe('PNG');
   expect(problems.filter((problem) => problem.startsWith('exception'))).toEqual([]);

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { doubleClick } from './pointing.js';
 import { saved } from './saving.js';
@@ -38,7 +38,7 @@ async function open(options = {}): Promise<void> {
     cluster.switchBranch(0);
     node.refresh();
   });
-  await element.locator('[data-panel="branches"]').click();
+  await openPanel(element, 'branches');
   await expect.poll(() => rows().count()).toBe(3);
 }
 

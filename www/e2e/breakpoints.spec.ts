@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -17,7 +17,7 @@ async function open(options = {}, path = '#servers=5&seed=11'): Promise<void> {
   ({ page, problems } = await site.visit(path, { reducedMotion: 'reduce', ...options }));
   element = await ready(page);
   await element.evaluate((node: Element) => node.pause());
-  await element.locator('[data-panel="breakpoints"]').click();
+  await openPanel(element, 'breakpoints');
   await expect.poll(() => field('kind').count()).toBe(1);
 }
 
@@ -65,7 +65,7 @@ test('a run at full speed stops at the very step, and acting there is not acting
   await element.locator('[data-server="1"]').click();
   await page.keyboard.press('c');
   expect(await element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(1);
-  await element.locator('[data-panel="breakpoints"]').click();
+  await openPanel(element, 'breakpoints');
   expect(await rows().getAttribute('aria-current')).toBeNull();
   expect(problems).toEqual([]);
 });
@@ -254,7 +254,7 @@ test('by message, to one of several, and counted anew', async () => {
   expect(await element.locator('.stopped').textContent()).toContain('RequestVoteReply');
   await element.locator('.stopped [data-do="why"]').click();
   expect(await element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
-  await element.locator('[data-panel="breakpoints"]').click();
+  await openPanel(element, 'breakpoints');
   await element.locator('[data-do="clear-hits"]').click();
   expect(await hits()).toEqual(['0 hits', '0 hits']);
   expect(problems).toEqual([]);

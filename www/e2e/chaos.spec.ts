@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { playToTheEnd, position, ready, shownPanel } from './element.js';
+import { openPanel, playToTheEnd, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { broken, listen, printTask, watchTasks, withoutRule } from './labs.js';
 import { saved } from './saving.js';
@@ -21,7 +21,7 @@ async function open(options = {}): Promise<void> {
   asked = [];
   page.on('request', (request) => asked.push(request.url()));
   await withoutRule(element, 'truncateOnConflict');
-  await element.locator('[data-panel="chaos"]').click();
+  await openPanel(element, 'chaos');
   await element.locator('[data-do="start-chaos"]').waitFor();
 }
 

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -42,7 +42,7 @@ async function openLoad(load: object, ms: number): Promise<void> {
 }
 
 const show = async (panel: string) => {
-  await element.locator(`[data-panel="${panel}"]`).click();
+  await openPanel(element, panel);
   await element.locator('.history-bar').waitFor();
 };
 

@@ -1,6 +1,7 @@
 // What the tests ask of the element on a page: its real parts, found as a reader finds them.
 
 import type { Locator, Page } from 'playwright-core';
+import { findTab, type Layout, layoutOf } from '../src/model/tabs.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
 
 export interface Position {
@@ -24,6 +25,31 @@ export async function ready(page: Page, selector = 'raft-playground'): Promise<L
     polling: 20,
   });
   return element;
+}
+
+/** Goes to the Sandbox or the Lab, by the site's bar or by the element's own switch. */
+export async function openLayout(element: Locator, layout: Layout): Promise<void> {
+  const shown = element.locator(`.playground[data-layout="${layout}"]`);
+  if (await shown.isVisible()) return;
+  const own = element.locator(`.layout-switch [data-layout="${layout}"]`);
+  await ((await own.isVisible()) ? own : element.page().locator(`.site-bar [data-layout="${layout}"]`)).click();
+  await shown.waitFor();
+}
+
+/** Opens a tab in whichever layout has it, the share dialog, or the list of messages. */
+export async function openPanel(element: Locator, name: string): Promise<void> {
+  if (name === 'share') {
+    if (!(await element.locator('.share-sheet').isVisible())) await element.locator('[data-do="share"]').click();
+    return;
+  }
+  if (await element.locator('.share-sheet').isVisible()) await element.locator('[data-do="closeShare"]').click();
+  const tab = findTab(name === 'messages' ? 'inspect' : name);
+  if (!tab) throw new Error(`there is no panel ${name}`);
+  await openLayout(element, layoutOf(tab));
+  await element.locator(`[data-panel="${tab}"]`).click();
+  if (name !== 'messages') return;
+  const list = element.locator('details.messages');
+  if ((await list.getAttribute('open')) === null) await list.locator('summary').click();
 }
 
 /** The panel that can be seen. */

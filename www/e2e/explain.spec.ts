@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -61,7 +61,7 @@ test('Y asks about what is selected, with the keyboard alone', async () => {
 });
 
 test('an event of the list and a message in flight are asked in the same way', async () => {
-  await element.locator('[data-panel="events"]').click();
+  await openPanel(element, 'events');
   await element.locator('.events [data-event]').nth(3).click();
   await expect.poll(() => element.locator('.cause').count()).toBeGreaterThan(1);
   // The row that was clicked is gone with its panel; the keyboard still works.
@@ -75,9 +75,9 @@ test('an event of the list and a message in flight are asked in the same way', a
     node.cluster?.runUntil({ type: 'message' });
     node.refresh();
   });
-  await element.locator('[data-panel="messages"]').click();
+  await openPanel(element, 'messages');
   await element.locator('.message-row .route').first().click();
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await element.locator('.inspector .small', { hasText: 'Why was it sent?' }).click();
   await expect.poll(async () => (await causes()).at(-1)).toMatch(/^S\d sends /);
   expect(problems).toEqual([]);
@@ -100,7 +100,7 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   expect(await element.locator('.cause').count()).toBe(0);
   expect((await messages.allTextContents()).join()).toMatch(/S\d (receives|sends) AppendEntries/);
 
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await element.locator('.inspector [data-act="cut"]').click();
   await element.evaluate((node: Node) => {
     node.cluster?.advance(150);
@@ -153,7 +153,7 @@ test('a vote that is refused says which log is behind, and where the rule stands
     node.cluster?.runScript();
     node.refresh();
   });
-  await element.locator('[data-panel="events"]').click();
+  await openPanel(element, 'events');
   await element.locator('.event', { hasText: 'last log term' }).first().locator('button').click();
   await expect.poll(async () => (await causes()).at(-1)).toMatch(/^S\d refuses S\d .*last log term .*\d > \d/);
   expect(await element.locator('.cause .section').last().textContent()).toBe('§5.4.1');

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { broken, listen, printTask, watchTasks, withoutRule } from './labs.js';
 import { saved } from './saving.js';
@@ -16,7 +16,7 @@ let element: Locator;
 async function open(options = {}): Promise<void> {
   ({ page, problems } = await site.visit('#servers=5&seed=11', { reducedMotion: 'reduce', ...options }));
   element = await ready(page);
-  await element.locator('[data-panel="explorer"]').click();
+  await openPanel(element, 'explorer');
   await element.locator('[data-do="start-explorer"]').waitFor();
 }
 
@@ -166,10 +166,10 @@ for (const locale of ['en', 'zh-CN']) {
 
 test('the states at each depth are saved as a figure of the search, once there are some', async () => {
   await open();
-  await element.locator('[data-panel="share"]').click();
-  await element.locator('.panel.share [data-figure="explorer.svg"]').click();
+  await openPanel(element, 'share');
+  await element.locator('.share-sheet [data-figure="explorer.svg"]').click();
   await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to see yet');
-  await element.locator('[data-panel="explorer"]').click();
+  await openPanel(element, 'explorer');
   await start();
   await verdict().waitFor();
   await element.locator('[data-do="depths-table"]').click();

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
-import { position, ready } from './element.js';
+import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -36,7 +36,7 @@ test('something true moves within ten seconds of opening the page', async () => 
 });
 
 test('a message dropped by hand is gone and never arrives', async () => {
-  await element.locator('[data-panel="messages"]').click();
+  await openPanel(element, 'messages');
   const row = element.locator('.message-row').first();
   const id = Number(await row.getAttribute('data-id'));
   await row.locator('[data-act="drop"]').click();
@@ -196,7 +196,7 @@ test('an event explains itself by the chain of its causes, and a line of the cha
     node.cluster?.advance(300);
     node.refresh();
   });
-  await element.locator('[data-panel="events"]').click();
+  await openPanel(element, 'events');
   await element.locator('.events [data-event]').first().click();
   await expect.poll(() => element.locator('.chain li').count()).toBeGreaterThan(1);
   const before = await position(element);

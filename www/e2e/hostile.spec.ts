@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { ready } from './element.js';
+import { openPanel, ready } from './element.js';
 import { useSite, type Visit } from './harness.js';
 import { type Planted, planted, replaced } from './planting.js';
 import { installProbes } from './probes.js';
@@ -264,7 +264,7 @@ for (const where of ['header', 'page'] as const) {
     problems.length = 0;
     await element.evaluate((node: Element) => node.step(100));
     const started = page.waitForEvent('worker');
-    await element.locator('[data-panel="metrics"]').click();
+    await openPanel(element, 'metrics');
     expect((await started).url()).toContain('/measure-worker');
     await expect.poll(() => element.locator('.panel.metrics svg').count()).toBeGreaterThan(0);
     expect(problems).toEqual([]);

@@ -2,7 +2,7 @@
 
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { drawn, position, ready } from './element.js';
+import { drawn, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { changeStored, keeps, stored } from './kept.js';
 import { withoutRule } from './labs.js';
@@ -60,16 +60,16 @@ test('a reload changes nothing: run, branches, names, moment, selection, tab, sp
     cluster?.advance(50);
     node.refresh();
   });
-  await element.locator('[data-panel="branches"]').click();
+  await openPanel(element, 'branches');
   await element.locator('[data-do="rename"]').click();
   await page.keyboard.type('two crashes');
   await page.keyboard.press('Enter');
-  await element.locator('[data-panel="breakpoints"]').click();
+  await openPanel(element, 'breakpoints');
   await element.locator('.breakpoint-form select').first().selectOption('becomeLeader');
   await element.locator('.breakpoint-form [type="submit"]').click();
   await element.locator('.breakpoint [type="checkbox"]').uncheck();
   await element.locator('[data-server="3"]').first().click();
-  await element.locator('[data-panel="breakpoints"]').click();
+  await openPanel(element, 'breakpoints');
   const speed = () => element.locator('.transport .speed input').inputValue();
   await element.locator('.transport .speed input').focus();
   await page.keyboard.press('ArrowRight');
@@ -79,10 +79,10 @@ test('a reload changes nothing: run, branches, names, moment, selection, tab, sp
   expect({ ...(await position(element)), speed: await speed() }).toEqual(before);
   expect(await element.locator('[data-panel="breakpoints"]').getAttribute('aria-selected')).toBe('true');
   expect(await element.locator('.breakpoint [type="checkbox"]').isChecked()).toBe(false);
-  await element.locator('[data-panel="branches"]').click();
+  await openPanel(element, 'branches');
   await expect.poll(() => element.locator('.panel.branches').textContent()).toContain('two crashes');
   expect(await element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(3);
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await expect.poll(() => element.locator('.inspector h3').first().textContent()).toContain('Server 3');
   // The future of the run is kept as well.
   await element.evaluate((node: Element) => node.cluster?.switchBranch(1));
@@ -308,7 +308,7 @@ test('another language goes on with the same session', async () => {
 
 /** Opens a panel and waits for what it begins with. */
 async function show(panel: string, first: string): Promise<void> {
-  await element.locator(`[data-panel="${panel}"]`).click();
+  await openPanel(element, panel);
   await element.locator(first).first().waitFor();
 }
 
@@ -372,7 +372,7 @@ test('a counterexample survives, also a reload during which nobody looks at it',
   await element.locator('.panel.explorer .found').waitFor();
   const found = () => text('.panel.explorer .found');
   const before = await found();
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await reload();
   await reload();
   await show('explorer', '.panel.explorer .found');
@@ -414,7 +414,7 @@ test('two branches that were side by side are so again; another run knows nothin
   await reload();
   await element.locator('.compared').waitFor();
   expect(await text('.comparison')).toBe(compared);
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await reload();
   await element.locator('[data-do="reset"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
@@ -518,7 +518,7 @@ test('whatever is damaged in a session is lost alone, and one of an earlier vers
   for (const change of [{ ...nonsense, panels: Object.fromEntries(names.map((name) => [name, damaged])) }, earlier]) {
     await reloadWith(change);
     expect(await position(element)).toEqual(before);
-    for (const name of names) await element.locator(`[data-panel="${name}"]`).click();
+    for (const name of names) await openPanel(element, name);
     await show('chaos', '[data-do="start-chaos"]');
     await show('history', '.history-bar');
   }

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready } from './element.js';
+import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -361,7 +361,7 @@ for (const width of [360, 1280])
       await expect.poll(bareInView, { message: `at ${far}` }).toBe(0);
     }
     expect(await element.locator('[data-at="1:1:1"]').getAttribute('aria-label')).toContain('committed');
-    await element.locator('[data-panel="share"]').click();
+    await openPanel(element, 'share');
     const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
     expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
   });

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { position, ready } from './element.js';
+import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { keeps, stored } from './kept.js';
 import { saved } from './saving.js';
@@ -112,7 +112,7 @@ test('metrics of a run that stands still are neither pinned nor saved until they
 test('a figure of 25 logs is the same if they are scrolled meanwhile, and afterwards only those in sight are drawn', async () => {
   await openBusy(25, 800);
   await el('[data-panel="share"]').click();
-  const button = el('.panel.share [data-figure="logs.svg"]');
+  const button = el('.share-sheet [data-figure="logs.svg"]');
   const texts = async () => (await saved(button)).bytes.toString().match(/>[^<]+<\/text>/g)?.length;
   const drawn = () => el('.log-view tbody tr:has(.entry)').count();
   const still = await texts();
@@ -171,17 +171,17 @@ test.each(['takes', 'refuses'])(
       for (let i = 0; i < 2_500; i++) cluster?.act({ type: 'note', text: '很长'.repeat(20) });
       return cluster?.save() ?? '';
     });
-    await element.locator('[data-panel="share"]').click();
+    await openPanel(element, 'share');
     const give = (text: string) =>
       element
-        .locator('.panel.share input[type="file"]')
+        .locator('.share-sheet input[type="file"]')
         .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(text) });
     await give(recording.slice(0, -1));
     await expect.poll(() => el('.notice').textContent()).toContain('not JSON');
     await give(recording);
     await element.locator('.visit').waitFor();
     await element.locator('.faults [data-act="crash"]').click();
-    await element.locator('[data-panel="rules"]').click();
+    await openPanel(element, 'rules');
     await expect.poll(async () => (await stored(page))[0]?.panel).toBe('rules');
     await page.reload();
     element = await ready(page);

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { faults, faultsIn } from './axe.js';
-import { drawn, ready } from './element.js';
+import { drawn, openPanel, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -48,10 +48,10 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
     ['events', '.row'],
     ['rules', '[data-rule]'],
   ] as const) {
-    await element.locator(`[data-panel="${panel}"]`).click();
+    await openPanel(element, panel);
     await axe(`.panel.${panel}`, has);
   }
-  await element.locator('[data-panel="inspect"]').click();
+  await openPanel(element, 'inspect');
   await element.locator('.more-deeds summary').click();
   await axe('.panel.inspect', '.more-deeds form');
   await element.locator('[data-do="help"]').click();

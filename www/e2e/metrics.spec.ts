@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -29,7 +29,7 @@ async function open(options = {}): Promise<void> {
     node.cluster?.advance(1_500);
     node.refresh();
   });
-  await element.locator('[data-panel="metrics"]').click();
+  await openPanel(element, 'metrics');
   await expect.poll(() => element.locator('.plot').count()).toBeGreaterThan(5);
 }
 
@@ -83,9 +83,9 @@ test('plots wait while their panel is closed, and all come back with it', async 
   const last = element.locator('.plot').last();
   await expect.poll(() => plot('logEntries').count()).toBe(1);
   const plots = await element.locator('.plot').count();
-  await element.locator('[data-panel="rules"]').click();
+  await openPanel(element, 'rules');
   await expect.poll(() => element.locator('.plot.waits').count()).toBeGreaterThanOrEqual(plots);
-  await element.locator('[data-panel="metrics"]').click();
+  await openPanel(element, 'metrics');
   await expect.poll(() => element.locator('.plot.waits').count()).toBe(0);
   await last.scrollIntoViewIfNeeded();
   await expect.poll(() => last.locator('figcaption').isVisible()).toBe(true);

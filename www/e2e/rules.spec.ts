@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { position, ready, tabTo } from './element.js';
+import { openPanel, position, ready, tabTo } from './element.js';
 import { useSite } from './harness.js';
 import { listen } from './labs.js';
 import { saved } from './saving.js';
@@ -17,7 +17,7 @@ let element: Locator;
 async function open(path: string): Promise<void> {
   ({ page, problems } = await site.visit(path, { reducedMotion: 'reduce' }));
   element = await ready(page);
-  await element.locator('[data-panel="rules"]').click();
+  await openPanel(element, 'rules');
   await expect.poll(() => element.locator('[data-rule]').count()).toBeGreaterThan(0);
 }
 
@@ -27,8 +27,8 @@ const mark = () => element.locator('.headline .modified');
 const rule = (name: string) => element.locator(`[data-rule="${name}"]`);
 
 async function link(): Promise<string> {
-  await element.locator('[data-panel="share"]').click();
-  const input = element.locator('.panel.share input').first();
+  await openPanel(element, 'share');
+  const input = element.locator('.share-sheet input').first();
   await expect.poll(() => input.inputValue()).toContain('#v1:');
   return input.inputValue();
 }
@@ -90,11 +90,11 @@ test('a switch changes the run, which is modified Raft from then on: on the page
   expect((await position(element)).violations).toBeGreaterThan(0);
   expect(await mark().isVisible()).toBe(true);
   expect(await link()).toContain('&modified-raft');
-  const { name, bytes } = await saved(element.locator('.panel.share [data-export="mermaid"]'));
+  const { name, bytes } = await saved(element.locator('.share-sheet [data-export="mermaid"]'));
   expect(name).toContain('.modified-raft.');
   expect(bytes.toString()).toContain('modified Raft: without majority');
 
-  await element.locator('[data-panel="rules"]').click();
+  await openPanel(element, 'rules');
   await rule('majority').click();
   expect(await rulesOff()).toEqual([]);
   // What happened without the rule is still there.

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { holdBack, position, ready, shownPanel } from './element.js';
+import { holdBack, openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -25,8 +25,8 @@ async function open(path = '#servers=5&seed=11', options = {}): Promise<void> {
     node.cluster?.advance(100);
     node.refresh();
   });
-  await element.locator('[data-panel="share"]').click();
-  await expect.poll(() => element.locator('.panel.share input').first().inputValue()).toContain('#v1:');
+  await openPanel(element, 'share');
+  await expect.poll(() => element.locator('.share-sheet input').first().inputValue()).toContain('#v1:');
 }
 
 async function take(button: string): Promise<{ name: string; text: string }> {
@@ -61,9 +61,9 @@ test('the copied link says its length and opens the run at its moment with what 
 }, async () => {
   await open(undefined, { permissions: ['clipboard-read', 'clipboard-write'] });
   await element.locator('[data-server="4"]').first().click();
-  await element.locator('[data-panel="share"]').click();
-  await expect.poll(() => element.locator('.panel.share input').first().inputValue()).toContain('&select=S4');
-  const length = (await element.locator('.panel.share input').first().inputValue()).length;
+  await openPanel(element, 'share');
+  await expect.poll(() => element.locator('.share-sheet input').first().inputValue()).toContain('&select=S4');
+  const length = (await element.locator('.share-sheet input').first().inputValue()).length;
   expect(await element.locator('.link-length').textContent()).toContain(`${length.toLocaleString('en')} characters`);
   await element.evaluate((node: Element) => node.seek(40));
   const { hash, step } = await position(element);
@@ -123,8 +123,8 @@ test('without a rule the panel and the names of files say that it is modified Ra
     if (rule) node.cluster?.setRule(rule.name, false);
     node.refresh();
   });
-  await expect.poll(() => element.locator('.panel.share .modified-mark').textContent()).toContain('Modified Raft');
-  await expect.poll(() => element.locator('.panel.share textarea').inputValue()).toContain('modified-raft');
+  await expect.poll(() => element.locator('.share-sheet .modified-mark').textContent()).toContain('Modified Raft');
+  await expect.poll(() => element.locator('.share-sheet textarea').inputValue()).toContain('modified-raft');
   expect((await take('[data-do="save-recording"]')).name).toMatch(/\.modified-raft\.recording\.json$/);
 });
 
@@ -202,7 +202,7 @@ test('a scenario is opened by the button', async () => {
 
 test('a trace is run again; where it differs from what happens is told in words', async () => {
   await open();
-  const { name, text } = await take('.panel.share [data-export="trace-json"]');
+  const { name, text } = await take('.share-sheet [data-export="trace-json"]');
   const { step, hash } = await position(element);
   await drop(name, text);
   await expect.poll(() => notice().textContent()).toMatch(/run again: all [\d,]+ events happened/);
@@ -276,7 +276,7 @@ test('an address that leads nowhere is told, and the run stays', async () => {
 
 test('a moment that is shared stands still, also where things move', async () => {
   await open();
-  const link = await element.locator('.panel.share input').first().inputValue();
+  const link = await element.locator('.share-sheet input').first().inputValue();
   const before = await position(element);
   const other = await site.visit(link, { reducedMotion: 'no-preference' });
   const there = await ready(other.page);
@@ -287,7 +287,7 @@ test('a moment that is shared stands still, also where things move', async () =>
 
 test('the embed code shows the same run in another page', async () => {
   await open();
-  const html = await element.locator('.panel.share textarea').inputValue();
+  const html = await element.locator('.share-sheet textarea').inputValue();
   expect(html).toMatch(
     /^<script type="module" src="http.*\/raft-playground\.js"><\/script>\n<raft-playground src="#v1:/,
   );
@@ -356,7 +356,7 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
 
 test('where no client has asked for anything, that is said at once', async () => {
   await open();
-  await element.locator('.panel.share [data-figure="history.svg"]').click();
+  await element.locator('.share-sheet [data-figure="history.svg"]').click();
   await expect.poll(() => notice().textContent(), { timeout: 5_000 }).toContain('There is nothing to see yet of');
   expect(problems).toEqual([]);
 });

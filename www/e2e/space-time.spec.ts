@@ -8,7 +8,7 @@ import { Geometry } from '../src/panels/diagram/geometry.js';
 import { History } from '../src/panels/diagram/history.js';
 import { fitted } from '../src/panels/diagram/viewport.js';
 import { faults } from './axe.js';
-import { drawn, position, ready } from './element.js';
+import { drawn, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { tap } from './pointing.js';
 import { saved } from './saving.js';
@@ -37,7 +37,7 @@ async function open(path: string, ms: number, options = {}): Promise<Opened> {
     node.cluster?.advance(duration);
     node.refresh();
   }, ms);
-  await element.locator('[data-panel="diagram"]').click();
+  await openPanel(element, 'diagram');
   const stage = element.locator('.diagram-stage');
   // What is written on a canvas before its font has come stays as it is.
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
@@ -75,7 +75,7 @@ test('its code is fetched when it is first shown', async () => {
       () => performance.getEntriesByType('resource').filter(({ name }) => name.includes('diagram-pane')).length,
     );
   expect(await fetched()).toBe(0);
-  await element.locator('[data-panel="diagram"]').click();
+  await openPanel(element, 'diagram');
   await element.locator('.diagram-canvas').waitFor();
   expect(await fetched()).toBe(1);
   expect(problems).toEqual([]);

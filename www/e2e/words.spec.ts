@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faults } from './axe.js';
-import { position, ready } from './element.js';
+import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -44,7 +44,7 @@ test('a run goes on in the other language: same step, same selection, same panel
     node.refresh();
   });
   await element.locator('[data-server="3"]').click();
-  await element.locator('[data-panel="rules"]').click();
+  await openPanel(element, 'rules');
   const before = await position(element);
   await page.locator('#language').focus();
   await page.keyboard.press('ArrowDown');

@@ -38,7 +38,7 @@ export interface PlayerOptions {
   onError: (error: unknown) => void;
   /**
    * Asked after each batch of steps, and after each single one; `true` stops the player. `play`: whatever may be of interest on the
-   * way; `search`: only what cannot be passed by; `go`: the reader has said where to.
+   * way; `search`: only what cannot be passed by; `go`: the user has said where to.
    */
   shouldStop?: (how: Going) => boolean;
   speed?: number;

@@ -1,7 +1,8 @@
-import { pause } from './engine/pause.js';
 import type { Cluster } from './engine.js';
-import type { Playground } from './playground/playground.js';
-import type { Notify, PlaygroundEvents } from './state/run-monitor.js';
+import type { Player } from './player.js';
+import type { Controls } from './shell/layouts.js';
+import type { Playground } from './shell/playground.js';
+import type { PlaygroundEvents } from './state/run-monitor.js';
 
 /**
  * A real Raft cluster in a page.
@@ -16,12 +17,14 @@ import type { Notify, PlaygroundEvents } from './state/run-monitor.js';
  * @attr servers - Number of servers of a free cluster, 5 unless told.
  * @attr seed - Seed of the run.
  * @attr controls - `full` (also when empty), `mini` or `none` (also when absent).
+ * @attr layout - With `full` controls: `sandbox` (the default) or `lab`.
+ * @attr tab - With `full` controls: the open tab, such as `rules` or `metrics`. It selects its layout.
  * @attr theme - `light`, `dark` or `auto`; without it the page's colour scheme counts.
  * @attr lang - Language of the interface, `en` or `zh`; without it that of the page around it.
  * @attr keep - With it, the run and all around it survive a reload of the tab; its value tells the elements of a page apart.
  * @attr page-keys - Its keys also work while nothing on the page has the focus: for a page that is about this element.
  * @attr loading - `lazy` waits until the element comes near the visible part of the page.
- * @attr autoplay - Plays when ready, unless the reader prefers reduced motion.
+ * @attr autoplay - Plays when ready, unless the user prefers reduced motion.
  * @attr tour - With `full` controls: offers a tour to who is here for the first time.
  * @attr speed - Simulated time per real time, 0.04 unless told.
  * @event ready - The cluster can be used: `{ servers, seed, scenario }`.
@@ -29,6 +32,7 @@ import type { Notify, PlaygroundEvents } from './state/run-monitor.js';
  * @event leaderchange - `{ leader, term }`; `leader` is null when there is none.
  * @event violation - The checker found a safety property broken: `{ invariant, name, step, text }`.
  * @event breakpoint - A playing run has stopped at breakpoints: `{ ids, event, branch, step, timeMs }`.
+ * @event viewchange - Another tab or layout is shown: `{ layout, tab }`.
  * @event error - `{ code, message }`.
  * @slot - What is shown until the cluster is there.
  * @csspart playground - The whole.
@@ -36,6 +40,7 @@ import type { Notify, PlaygroundEvents } from './state/run-monitor.js';
  * @csspart node - One server of the ring.
  * @csspart message - One message of the ring.
  * @csspart link - The way between two servers of the ring.
+ * @csspart layout-switch - The buttons for Sandbox and Lab.
  * @csspart toolbar - The transport.
  * @csspart title - The title of the experiment.
  * @csspart caption - What is happening now.
@@ -51,7 +56,7 @@ const DEFAULT_SPEED = 0.04;
 let instances = 0;
 
 export class RaftPlayground extends Base {
-  static readonly observedAttributes = [...SOURCE_ATTRIBUTES, 'controls', 'lang', 'speed'];
+  static readonly observedAttributes = [...SOURCE_ATTRIBUTES, 'controls', 'lang', 'speed', 'layout', 'tab'];
 
   readonly #id = `raft-${++instances}`;
   #playground: Playground | null = null;
@@ -98,9 +103,10 @@ export class RaftPlayground extends Base {
     // The others are about what was loaded, too.
     if (OWN_SOURCES.includes(name)) this.#text = undefined;
     if ((this.#state === 'starting' || this.#state === 'ready') && SOURCE_ATTRIBUTES.includes(name)) this.#outdate();
-    if (this.#state !== 'ready') return;
+    if (name === 'layout' || name === 'tab') this.#showView();
+    if (this.#state !== 'ready' || name === 'layout' || name === 'tab') return;
     if (name === 'speed') {
-      const player = this.#playground?.player;
+      const player = this.#playground?.store.player;
       if (player) player.speed = this.#speed();
       return;
     }
@@ -117,32 +123,35 @@ export class RaftPlayground extends Base {
 
   /** The headless cluster, for the console and for scripts; `null` until `ready`. Call `refresh()` after acting on it. */
   get cluster(): Cluster | null {
-    return this.#playground?.cluster ?? null;
+    return this.#playground?.store.cluster ?? null;
   }
 
   get playing(): boolean {
-    return this.#playground?.player?.playing ?? false;
+    return this.#playground?.store.player?.playing ?? false;
   }
 
   play(): void {
-    this.#later((playground) => playground.play());
+    this.#later((playground) => {
+      playground.store.play();
+      playground.refresh();
+    });
   }
 
   pause(): void {
-    this.#later(({ player }) => player?.pause());
+    this.#withPlayer((player) => player.pause());
   }
 
   step(n = 1): void {
-    this.#later(({ player }) => player?.step(n));
+    this.#withPlayer((player) => player.step(n));
   }
 
   stepBack(n = 1): void {
-    this.#later(({ player }) => player?.stepBack(n));
+    this.#withPlayer((player) => player.stepBack(n));
   }
 
   /** Shows a recorded step of the current branch. */
   seek(step: number): void {
-    this.#later(({ player }) => player?.seek(step));
+    this.#withPlayer((player) => player.seek(step));
   }
 
   /** Starts over. */
@@ -160,7 +169,7 @@ export class RaftPlayground extends Base {
   /** Another run is wanted than the one that is shown, or on its way: that is not shown any more. */
   #outdate(): void {
     this.#outdated = true;
-    this.#playground?.drop();
+    this.#playground?.store.loader.cancel();
   }
 
   refresh(): void {
@@ -171,58 +180,63 @@ export class RaftPlayground extends Base {
     if (this.#state !== 'waiting') return;
     this.#state = 'starting';
     this.#near?.disconnect();
+    const look = this.#look();
+    const options = { id: this.#id, controls: this.#controls(), speed: this.#speed() };
+    const turn = ++this.#redraws;
     try {
-      // It may have left the page while the code was being fetched.
-      const turn = ++this.#redraws;
-      const isWanted = () => turn === this.#redraws && this.isConnected && this.#state === 'starting';
-      const made = await this.#make(isWanted);
-      if (!made) return;
-      [this.#playground, this.#drawn] = made;
+      const { Playground, loadStrings } = await import('./shell/playground.js');
+      const t = await loadStrings(this.#language());
+      // The element may have left the page during the download.
+      if (turn !== this.#redraws || !this.isConnected || this.#state !== 'starting') return;
+      const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
+      this.#playground = new Playground(root, {
+        ...options,
+        t,
+        notify: (type, detail) => this.#notify(type, detail),
+        switchRule: (on) => this.#reflectRule(on),
+      });
+      this.#drawn = look;
     } catch (error) {
       this.#state = 'idle';
-      this.#notify('error', { code: 'loadFailed', message: error instanceof Error ? error.message : String(error) });
+      this.#notifyLoadFailure(error);
       return;
     }
     this.#watchVisibility();
-    // To lay out the playground and to open a run is too much at once.
-    await pause();
+    this.#showView();
     await this.#open(this.getAttribute('keep'));
-  }
-
-  /** An empty playground in the language of the page; `null` if by then it is not wanted any more. */
-  async #make(isWanted: () => boolean): Promise<[Playground, look: string] | null> {
-    // Whoever defines the element, or writes it, has more to do.
-    await pause();
-    const { furnish } = await import('./playground/playground.js');
-    const look = this.#look();
-    const options = {
-      controls: this.#controls(),
-      language: this.#language(),
-      speed: this.#speed(),
-      notify: ((type, detail) => this.#notify(type, detail)) as Notify,
-    };
-    const made = await furnish(this, this.#id, options, isWanted);
-    return made && [made, look];
+    // The attributes win over a restored session.
+    this.#showView();
   }
 
   /** Shows the same run with other controls or in another language. */
   async #redraw(): Promise<void> {
     const turn = ++this.#redraws;
-    const before = this.#playground;
-    if (!before || this.#look() === this.#drawn) return;
-    const isWanted = () => turn === this.#redraws && before === this.#playground;
+    const playground = this.#playground;
+    const [look, controls] = [this.#look(), this.#controls()];
+    if (!playground || look === this.#drawn) return;
     try {
-      const made = await this.#make(isWanted);
-      if (!made) return;
-      const [playground, look] = made;
-      await playground.rehearse(before);
-      if (!isWanted()) return playground.dispose();
-      this.#playground = playground;
+      const { loadStrings } = await import('./shell/playground.js');
+      const t = await loadStrings(this.#language());
+      if (turn !== this.#redraws || playground !== this.#playground) return;
       this.#drawn = look;
-      playground.takeOver(before);
+      playground.remount(t, controls);
     } catch (error) {
-      this.#notify('error', { code: 'loadFailed', message: error instanceof Error ? error.message : String(error) });
+      this.#notifyLoadFailure(error);
     }
+  }
+
+  /** The switch of a scenario that the attribute names is reflected in `rule`, so that the page can follow it. */
+  #reflectRule(on: boolean): boolean {
+    const value = on ? 'on' : 'off';
+    const { scenario, text } = this.#playground?.store.loader.source ?? {};
+    if (text !== undefined || scenario !== this.getAttribute('scenario') || this.getAttribute('rule') === value)
+      return false;
+    this.setAttribute('rule', value);
+    return true;
+  }
+
+  #showView(): void {
+    this.#playground?.showView(this.getAttribute('layout'), this.getAttribute('tab'));
   }
 
   /** `keep` names the session that may be gone on with. */
@@ -231,8 +245,6 @@ export class RaftPlayground extends Base {
     if (!playground) return;
     this.#outdated = false;
     const turn = ++this.#asked;
-    // Another language or other controls wait until there is a run.
-    this.#redraws++;
     const source = {
       text: this.#text,
       src: this.getAttribute('src') ?? undefined,
@@ -242,10 +254,9 @@ export class RaftPlayground extends Base {
       servers: this.#number('servers'),
       seed: this.#number('seed'),
     };
-    const goesOn = await playground.open(source, keep);
-    // In another language it goes on in another playground.
-    if (this.#playground !== playground)
-      return turn === this.#asked && this.#state === 'ready' ? this.#open() : undefined;
+    const { store } = playground;
+    const isNew = await store.loader.open(source, keep);
+    if (this.#playground !== playground) return;
     if (this.#outdated) return this.#open();
     // Another one has been asked for since, and is waited for.
     if (turn !== this.#asked) return;
@@ -253,15 +264,15 @@ export class RaftPlayground extends Base {
     // Also without a cluster: after a source that was refused, another one may be asked for.
     this.#state = 'ready';
     void this.#redraw();
-    if (!playground.cluster) {
+    if (!store.cluster) {
       // What was asked of a run that does not come is not meant for the next one.
       this.#queue.length = 0;
       return;
     }
     this.#catchUp();
     if (!this.#isSettled) return;
-    if (this.hasAttribute('autoplay') && !goesOn && !playground.reducedMotion) playground.play();
-    if (this.hasAttribute('tour') && !goesOn) playground.offerTour();
+    if (this.hasAttribute('autoplay') && isNew && !store.state.still) this.play();
+    if (this.hasAttribute('tour') && isNew) playground.offerTour();
   }
 
   #release(): void {
@@ -286,14 +297,14 @@ export class RaftPlayground extends Base {
   }
 
   readonly #onPageKey = (event: KeyboardEvent): void => {
-    // A reader who skips to the element focuses it, and nothing in it.
+    // A user who skips to the element focuses it, and nothing in it.
     const isNobodys =
       event.composedPath()[0] === document.activeElement && [document.body, this].includes(event.target as HTMLElement);
     if (isNobodys && this.#visible && this.hasAttribute('page-keys')) this.#playground?.press(event);
   };
 
   readonly #onVisibility = (): void => {
-    this.#playground?.suspend(document.hidden || !this.#visible);
+    this.#playground?.store.suspend(document.hidden || !this.#visible);
   };
 
   /** Whether the run that is shown is the one that was asked for last. */
@@ -305,6 +316,13 @@ export class RaftPlayground extends Base {
   #later(work: (playground: Playground) => void): void {
     if (this.#playground && this.#isSettled) work(this.#playground);
     else this.#queue.push(work);
+  }
+
+  #withPlayer(work: (player: Player) => void): void {
+    this.#later((playground) => {
+      if (playground.store.player) work(playground.store.player);
+      playground.refresh();
+    });
   }
 
   /** Does what was asked for meanwhile. Part of that may be another run, which the rest is about. */
@@ -320,7 +338,11 @@ export class RaftPlayground extends Base {
     this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
 
-  #controls(): 'none' | 'mini' | 'full' {
+  #notifyLoadFailure(error: unknown): void {
+    this.#notify('error', { code: 'loadFailed', message: error instanceof Error ? error.message : String(error) });
+  }
+
+  #controls(): Controls {
     const value = this.getAttribute('controls');
     if (value === null || value === 'none') return 'none';
     return value === 'mini' ? 'mini' : 'full';

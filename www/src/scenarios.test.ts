@@ -61,7 +61,7 @@ describe('the schema of scenarios', () => {
     }
   });
 
-  test('it refuses an unknown field wherever an object may stand, as the reader does', async () => {
+  test('it refuses an unknown field wherever an object may stand, as the user does', async () => {
     const good = {
       version: 1,
       id: 'x',
@@ -100,7 +100,7 @@ function* objects(value: unknown, path = ''): Generator<string> {
   for (const [key, part] of Object.entries(value)) yield* objects(part, `${path}/${key}`);
 }
 
-test('of a script that a reader has got in the way of, the last lines were never carried out', async () => {
+test('of a script that a user has got in the way of, the last lines were never carried out', async () => {
   const cluster = await Cluster.fromScenario(read('scenarios/no-majority-no-progress.json'));
   cluster.crash(3);
   cluster.runScript();

@@ -1,10 +1,10 @@
 // Trusted Types: under a policy that asks for them, a script's address must come from one checked place, which is here.
 
-import kind from './state/file-kind-worker.ts?worker&url';
-import measure from './panels/metrics/measure-worker.ts?worker&url';
-import press from './ui/figure/press-worker.ts?worker&url';
-import brush from './panels/stage/brush-worker.ts?worker&url';
 import painter from './panels/diagram/painter-worker.ts?worker&url';
+import measure from './panels/metrics/measure-worker.ts?worker&url';
+import brush from './panels/stage/brush-worker.ts?worker&url';
+import kind from './state/file-kind-worker.ts?worker&url';
+import press from './ui/figure/press-worker.ts?worker&url';
 import workshop from './workshop/worker.ts?worker&url';
 
 /** What a Content-Security-Policy calls it. */

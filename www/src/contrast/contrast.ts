@@ -1,20 +1,20 @@
 import { ContrastCluster } from '../engine/contrast.js';
 import type { ContrastWords } from '../i18n/en-contrast.js';
 import type { PanelStrings } from '../i18n/index.js';
-import type { Action, Design, LoadConfig, Scenario } from '../model/index.js';
-import { Player } from '../player.js';
 import { captionOf } from '../model/caption.js';
-import { failureOf, wordsOf } from '../state/failure.js';
-import { judge } from '../state/judge.js';
-import { styles } from '../shell/styles.js';
+import { COMMAND_EVENT, type Command } from '../model/commands.js';
+import type { Action, Design, LoadConfig, Scenario } from '../model/index.js';
 import { ContrastBoard, type Quorums } from '../panels/baseline/board.js';
 import css from '../panels/baseline/contrast.css?inline';
 import { ContrastStage } from '../panels/baseline/stage.js';
 import { HistoryView, type Judgement } from '../panels/history/history.js';
 import { ScenarioView } from '../panels/scenario/scenario.js';
-import { sheetOf } from '../ui/sheet.js';
 import { TransportView } from '../panels/transport/transport.js';
-import type { Wish } from '../ui/view.js';
+import { Player } from '../player.js';
+import { styles } from '../shell/styles.js';
+import { errorText, failureOf } from '../state/failure.js';
+import { judge } from '../state/judge.js';
+import { sheetOf } from '../ui/sheet.js';
 import { layOut, type Slots } from './layout.js';
 import { recall } from './past.js';
 import { ContrastRun } from './run.js';
@@ -27,11 +27,11 @@ export interface ContrastOptions {
   courses: readonly Scenario[];
   /** Which of them is shown. */
   course: number;
-  /** The reader wants another one. */
+  /** The user wants another one. */
   onCourse: (course: number) => void;
 }
 
-/** What a reader changes of an experiment: the run begins anew with it. */
+/** What a user changes of an experiment: the run begins anew with it. */
 interface Changes {
   design?: Quorums;
   /** Whether more clients ask, all the time. */
@@ -43,7 +43,6 @@ const LOAD: Partial<LoadConfig> = { clients: 5, thinkMs: 40, keys: 2, operations
 /** What is listed of what happened: the latest of it. */
 const MAX_LISTED = 60;
 const MAX_STEPS = 1_000_000;
-const WISHES = ['togglePlay', 'step', 'seekStep', 'seekTime', 'end', 'speed', 'judge'] as const;
 
 /** Servers of another design on a page: their run, a player and the views, wired together. */
 export class Contrast {
@@ -80,10 +79,9 @@ export class Contrast {
       onBusy: (busy) => void this.#vary({ busy }),
       onMoment: (step) => this.#shown?.player.seek(step),
     });
-    for (const name of WISHES)
-      this.#slots.frame.addEventListener(`raft-${name}`, (event) =>
-        this.#attempt(() => this.#fulfil({ name, detail: (event as CustomEvent).detail } as Wish)),
-      );
+    this.#slots.frame.addEventListener(COMMAND_EVENT, (event) =>
+      this.#attempt(() => this.#handle((event as CustomEvent<Command>).detail)),
+    );
   }
 
   get cluster(): ContrastCluster | null {
@@ -94,7 +92,7 @@ export class Contrast {
     return this.#shown?.player.playing ?? false;
   }
 
-  /** Begins the run, with what the reader has changed of it. */
+  /** Begins the run, with what the user has changed of it. */
   async open(changes: Changes = {}): Promise<void> {
     const turn = ++this.#turn;
     const scenario = this.#options.courses[this.#options.course] as Scenario;
@@ -212,7 +210,7 @@ export class Contrast {
     });
   }
 
-  #fulfil({ name, detail }: Wish): void {
+  #handle({ name, detail }: Command): void {
     if (!this.#shown) return;
     const { cluster, player } = this.#shown;
     switch (name) {
@@ -289,6 +287,6 @@ export class Contrast {
 
   #say(error: unknown): void {
     this.#slots.notice.classList.add('problem');
-    this.#slots.notice.textContent = wordsOf(error, this.#options.t);
+    this.#slots.notice.textContent = errorText(error, this.#options.t);
   }
 }

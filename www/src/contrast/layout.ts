@@ -14,7 +14,7 @@ export interface Slots {
   notice: HTMLElement;
 }
 
-/** Draws the empty frame. `choose` is told when the reader wants another course of the experiment, by its place in the list. */
+/** Draws the empty frame. `choose` is told when the user wants another course of the experiment, by its place in the list. */
 export function layOut(
   root: ShadowRoot,
   { t, words, courses, chosen }: { t: Strings; words: ContrastWords; courses: readonly Scenario[]; chosen: number },

@@ -70,7 +70,7 @@ export class ContrastRun implements Playable {
     return this.#operations;
   }
 
-  /** What a reader may want to jump to. */
+  /** What a user may want to jump to. */
   get markers(): Marker[] {
     return this.events.flatMap((event) => {
       const kind = MARKED[event.name];

@@ -1,3 +1,4 @@
+import type { Hit } from '../model/breakpoints.js';
 import type {
   Appearance,
   ExpectationView,
@@ -12,7 +13,6 @@ import type {
   ServerView,
   Words,
 } from '../model/index.js';
-import type { Hit } from '../model/breakpoints.js';
 import type { Mark } from '../model/timeline-marks.js';
 import { client } from './en-client.js';
 import { cluster } from './en-cluster.js';
@@ -251,6 +251,10 @@ export const en = {
     author: 'Author',
     share: 'Share',
   },
+  layouts: { sandbox: 'Sandbox', lab: 'Lab' },
+  layoutsLabel: 'View',
+  closeSheet: 'Close',
+  legendTitle: 'Legend',
   panelsLabel: 'Details',
   reset: 'Start over',
   copyLink: 'Copy a link to this run',

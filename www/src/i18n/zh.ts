@@ -1,3 +1,4 @@
+import type { Hit } from '../model/breakpoints.js';
 import type {
   Appearance,
   FrameMessage,
@@ -10,7 +11,6 @@ import type {
   ServerView,
   Words,
 } from '../model/index.js';
-import type { Hit } from '../model/breakpoints.js';
 import type { Mark } from '../model/timeline-marks.js';
 import type { Strings } from './index.js';
 import { decimal, tenths } from './numbers.js';
@@ -245,6 +245,10 @@ export const zh: Strings = {
     author: '编写',
     share: '分享',
   },
+  layouts: { sandbox: '沙盒', lab: '实验室' },
+  layoutsLabel: '视图',
+  closeSheet: '关闭',
+  legendTitle: '图例',
   panelsLabel: '详情',
   reset: '重新开始',
   copyLink: '复制指向这次运行的链接',

@@ -1,13 +1,13 @@
 import type { Condition, Words } from './index.js';
 
-/** How a scenario is embedded: with its run in the HTML or in a file beside the page, and what the reader can do. */
+/** How a scenario is embedded: with its run in the HTML or in a file beside the page, and what the user can do. */
 export interface Embedding {
   from: 'link' | 'file';
   controls: 'full' | 'mini';
 }
 
 /** What an author can ask for. */
-export type AuthorWish =
+export type AuthorCommand =
   /** Begin to record; end it. */
   | { do: 'record' }
   | { do: 'stop' }

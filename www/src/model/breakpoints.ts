@@ -45,8 +45,8 @@ export interface Hit {
   timeMs: number;
 }
 
-/** What a reader can ask of breakpoints. */
-export type BreakpointWish =
+/** What a user can ask of breakpoints. */
+export type BreakpointCommand =
   | { do: 'add'; when: BreakWhen }
   | { do: 'remove'; id: number }
   | { do: 'restore' }

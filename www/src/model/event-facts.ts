@@ -69,7 +69,7 @@ export function linkChangeOf(event: Happening): LinkChange | null {
   }
 }
 
-/** Whether a server stops for a while or goes on, by the reader's or the script's hand. */
+/** Whether a server stops for a while or goes on, by the user's or the script's hand. */
 export function pauseOf(event: Happening): boolean | null {
   if (event.kind !== 'acted') return null;
   if (event.data.type === 'pause') return true;

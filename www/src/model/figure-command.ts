@@ -1,5 +1,5 @@
 /** A figure of a view as it is just now. */
-export interface FigureWish {
+export interface FigureCommand {
   of: (typeof FIGURES)[number];
   format: FigureFormat;
 }

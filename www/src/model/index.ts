@@ -62,14 +62,14 @@ export function happeningOf({ event: kind, data, server }: Marker): Happening {
   return { kind, data, server } as Happening;
 }
 
-/** What went wrong, as far as it takes to say it in the reader's language. */
+/** What went wrong, as far as it takes to say it in the user's language. */
 export interface Failure {
   code: string;
   message: string;
   details?: unknown;
 }
 
-/** What the reader has picked out. */
+/** What the user has picked out. */
 export type Selection =
   | { kind: 'server'; id: number }
   | { kind: 'message'; id: number }

@@ -23,3 +23,8 @@ export function selectionIn(link: string, servers: number): Selection | null {
   const ends = [Number(a), Number(b)].sort((x, y) => x - y) as [number, number];
   return a && ends.every(isThere) && ends[0] !== ends[1] ? { kind: 'link', a: ends[0], b: ends[1] } : null;
 }
+
+/** The link between two servers as a selection. */
+export function linkOf({ a, b }: { a: number; b: number }): Selection {
+  return { kind: 'link', a: Math.min(a, b), b: Math.max(a, b) };
+}

@@ -39,13 +39,13 @@ test('of many at one place only one is drawn, however long the run is', () => {
   expect(Math.max(...election)).toBe(1_000);
 });
 
-test('a reader goes from mark to mark, past commits', () => {
+test('a user goes from mark to mark, past commits', () => {
   expect([nextMark(run, 2, 1)?.step, nextMark(run, 4, 1)?.step, nextMark(run, 7, 1)]).toEqual([4, 6, null]);
   expect([nextMark(run, 6, -1)?.step, nextMark(run, 4, -1)?.step, nextMark(run, 1, -1)]).toEqual([4, 2, null]);
   expect(nextMark(run, 2, 1)?.kind).toBe('fault');
 });
 
-test('of several marks at one step a reader comes to the gravest, from both sides', () => {
+test('of several marks at one step a user comes to the gravest, from both sides', () => {
   const both = [marker(2, 'leader'), marker(2, 'violation'), marker(3, 'election')];
   expect([nextMark(both, 1, 1)?.kind, nextMark(both, 3, -1)?.kind]).toEqual(['violation', 'violation']);
 });

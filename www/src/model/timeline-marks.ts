@@ -1,10 +1,10 @@
-import { happeningOf, type Marker } from './index.js';
 import { linkChangeOf } from './event-facts.js';
+import { happeningOf, type Marker } from './index.js';
 
-/** What the scrubber marks: what the engine does, with the reader's faults in the network among the faults. Commits are too many. */
+/** What the scrubber marks: what the engine does, with the user's faults in the network among the faults. Commits are too many. */
 export type MarkKind = 'election' | 'leader' | 'fault' | 'violation';
 
-/** One that a reader may jump to. */
+/** One that a user may jump to. */
 export interface Mark {
   kind: MarkKind;
   step: number;
@@ -65,7 +65,7 @@ function markKind(marker: Marker): MarkKind | null {
   // What is mended again is no fault.
   if (marker.event === 'restarted' || marker.kind === 'commit') return null;
   if (marker.kind !== 'action') return marker.kind;
-  // The engine files partitions and cut links under what the reader or the script did.
+  // The engine files partitions and cut links under what the user or the script did.
   const change = linkChangeOf(happeningOf(marker));
   return change?.kind === 'partition' || (change?.kind === 'set' && change.cut) ? 'fault' : null;
 }

@@ -52,7 +52,7 @@ export class FatalView extends View {
       await navigator.clipboard.writeText(this.#report);
       button.textContent = this.t.copied;
     } catch {
-      // Without permission for the clipboard the reader can still copy by hand.
+      // Without permission for the clipboard the user can still copy by hand.
       this.root.querySelector('textarea')?.select();
     }
   }

@@ -1,114 +1,80 @@
-import { pause } from '../engine/pause.js';
 import { inSlices } from '../engine/slices.js';
-import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
+import type { FigureCommand } from '../model/figure-command.js';
+import { findTab, type Tab } from '../model/tabs.js';
+import type { Store } from '../state/store.js';
 import { captioned, type Picture } from '../ui/figure/caption.js';
-import { download } from '../util/download.js';
-import { picturing } from '../ui/figure/portrait.js';
-import { press } from '../ui/figure/press.js';
-import type { FigureWish } from '../model/figure-command.js';
 import { widthOf } from '../ui/figure/letters.js';
 import { readPalette } from '../ui/figure/palette.js';
-import { timelineFigure } from '../panels/transport/figure.js';
+import { picturing } from '../ui/figure/portrait.js';
+import { press } from '../ui/figure/press.js';
+import type { Panel } from '../ui/panel.js';
+import { download } from '../util/download.js';
 import { fileName } from '../util/file-name.js';
-import type { Panel } from '../playground/layout.js';
-import { fetchMarkers } from '../state/marker-feed.js';
-import { rulesEverOff, rulesEverOffOnBranch } from '../state/modified.js';
+import type { PanelName } from './registry.js';
+import type { RenderScheduler } from './scheduler.js';
 
-/** Views in a tab of their own, which draw nothing while another one is open. */
-const IN_TABS: Partial<Record<FigureWish['of'], Panel>> = {
-  diagram: 'diagram',
-  history: 'history',
-  metrics: 'metrics',
-  branches: 'branches',
-  explorer: 'explorer',
-};
+type Subject = FigureCommand['of'];
 
-/** Views that show what comes after the present moment, too. */
-const WHOLE = new Set<FigureWish['of']>(['timeline', 'metrics', 'branches', 'diagram', 'history']);
+/** Views that also show what comes after the current step. */
+const WHOLE_BRANCH = new Set<Subject>(['timeline', 'metrics', 'branches', 'diagram', 'history']);
 
-/** How long a view may take until there is something to see, and how often one looks. */
-const PATIENCE_MS = 10_000;
-const LOOK_EVERY_MS = 50;
+/** How long a panel may take to have something to export. */
+const TIMEOUT_MS = 10_000;
 
-type Look = Element | Picture | null | undefined;
-
-/** Where views stand to be drawn. */
-export interface Studio {
+/** What the export needs from the shell. */
+export interface Views {
   root: ShadowRoot;
-  panel: Panel;
-  show(panel: Panel): void;
-  /** The element of a view, or its own drawing of itself; `null`: there is nothing to see yet, `undefined`: nothing will come. */
-  look(of: FigureWish['of']): Promise<Look>;
-  /** Follows each look, when the view may be itself again. */
-  release(of: FigureWish['of']): void;
-  /** Leaves all views as they are until a work is done. */
-  holdStill<T>(work: () => Promise<T>): Promise<T>;
+  store: Store;
+  scheduler: RenderScheduler;
+  mount(name: PanelName): Promise<Panel | undefined>;
 }
 
-/** Saves what a view shows, under a line that says of which run it is. Says under which name. */
-export async function saveFigure(studio: Studio, wish: FigureWish, cluster: Cluster, t: PanelStrings): Promise<string> {
-  const { of, format } = wish;
-  await fetchMarkers(cluster);
-  const picture = await posed(studio, of, () =>
-    studio.holdStill(async () => {
-      // A run that plays goes on while the picture is taken.
-      const moment = { instead: shownRun(cluster, of, t), about: t.ms(cluster.frame().header.timeMs) };
-      const taken = await pictureOf(studio, of, t);
-      return taken && { ...moment, ...taken };
-    }),
-  );
-  if (!picture) throw new Error(t.share.noFigure(t.share.view[of]));
-  const { id, title, rulesOff: off } = picture.instead;
-  const said = `${title} · ${picture.about}`;
-  const modified = off > 0 ? t.modified(off) : '';
-  await pause();
-  const playground = studio.root.querySelector('.playground') as HTMLElement;
+/** Saves what a panel shows as an image, with a line that names the run. Resolves to a notice for the user. */
+export async function saveFigure(views: Views, { of, format }: FigureCommand, t: PanelStrings): Promise<string> {
+  const { store, root } = views;
+  // The picture and its caption must show the same moment.
+  const wasPlaying = store.state.playing;
+  store.player?.pause();
+  const picture = await capture(views, of);
+  const { cluster } = store;
+  if (!picture || !cluster) throw new Error(t.share.noFigure(t.share.view[of]));
+  const { scenario, rulesOff, rulesOffOnBranch } = store.summary;
+  const off = WHOLE_BRANCH.has(of) ? rulesOffOnBranch : rulesOff;
+  const run = picture.instead ?? { id: scenario.id, title: t.words(scenario.title), rulesOff: off.length };
+  const title = `${run.title} · ${picture.about ?? t.ms(cluster.frame().header.timeMs)}`;
+  if (wasPlaying) store.play();
+  const modified = run.rulesOff > 0 ? t.modified(run.rulesOff) : '';
+  const playground = root.querySelector('.playground') as HTMLElement;
   const look = { ...readPalette(playground), font: getComputedStyle(playground).fontFamily };
-  const drawing = captioned(picture, { title: said, modified }, look, widthOf);
-  const name = fileName(id, off > 0, `${of}.${format}`);
-  const titled = modified === '' ? said : `${said} · ${modified}`;
-  download(await press({ drawing, title: titled, format }), name);
+  const drawing = captioned(picture, { title, modified }, look, widthOf);
+  const name = fileName(run.id, run.rulesOff > 0, `${of}.${format}`);
+  download(await press({ drawing, title: modified === '' ? title : `${title} · ${modified}`, format }), name);
   return t.share.saved(name);
 }
 
-function shownRun(cluster: Cluster, of: FigureWish['of'], t: PanelStrings): NonNullable<Picture['instead']> {
-  const { id, title } = cluster.experiment;
-  const off = WHOLE.has(of) ? rulesEverOffOnBranch(cluster) : rulesEverOff(cluster);
-  return { id, title: t.words(title), rulesOff: off.length };
-}
-
-/** What a view looks like. If it is not to be seen, its tab is opened for as long as that takes. */
-async function posed<T>(studio: Studio, of: FigureWish['of'], take: () => Promise<T | null>): Promise<T | null> {
-  const { panel, root } = studio;
-  const tab = IN_TABS[of];
-  if (!tab) return take();
-  const focused = root.activeElement;
-  if (tab !== panel) studio.show(tab);
+/** The picture of a panel. A hidden panel draws nothing, so its tab is opened for as long as this takes. */
+async function capture({ store, scheduler, mount }: Views, of: Subject): Promise<Picture | null | undefined> {
+  const { tab: before, lastTabs } = store.state;
+  const tab: Tab = of === 'timeline' ? before : (findTab(of) ?? lastTabs.sandbox);
+  store.set({ tab });
   try {
-    for (let waited = 0; waited < PATIENCE_MS; waited += LOOK_EVERY_MS) {
-      // With much to draw, a view that is shown again follows after the next picture.
-      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
-      const picture = await take();
-      // Somebody has gone somewhere else meanwhile.
-      if (studio.panel !== tab) return null;
-      if (picture !== null) return picture;
+    const panel = await mount(of === 'ring' ? 'stage' : of === 'timeline' ? 'transport' : of);
+    const deadline = scheduler.now() + TIMEOUT_MS;
+    while (panel && store.state.tab === tab && scheduler.now() < deadline) {
+      scheduler.flush();
+      // A view that has just been shown learns its size at the end of the next frame.
+      for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
+      scheduler.flush();
+      try {
+        const figure = await panel.figure?.();
+        if (figure !== null) return figure instanceof Element ? await inSlices(picturing(figure)) : figure;
+      } finally {
+        panel.releaseFigure?.();
+      }
     }
     return null;
   } finally {
-    if (tab !== panel) {
-      if (studio.panel === tab) studio.show(panel);
-      if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
-    }
-  }
-}
-
-async function pictureOf(studio: Studio, of: FigureWish['of'], t: PanelStrings): Promise<Picture | null | undefined> {
-  try {
-    const seen = await studio.look(of);
-    if (!(seen instanceof Element)) return seen;
-    return seen.matches('.scrubber') ? timelineFigure(seen, t) : await inSlices(picturing(seen));
-  } finally {
-    studio.release(of);
+    if (store.state.tab === tab) store.set({ tab: before });
   }
 }

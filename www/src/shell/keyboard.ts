@@ -1,5 +1,5 @@
+import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
-import type { Intents, Wish } from '../ui/view.js';
 
 /** What a key press depends on. */
 export interface Situation {
@@ -39,109 +39,104 @@ export function pressOf(event: KeyboardEvent): Press | null {
  *
  * An empty list is a key of the playground that means nothing at the moment.
  */
-export function wishesFor({ key, isShifted, isCommand, focused }: Press, situation: Situation): Wish[] | null {
-  if (isCommand) return situation.compact ? null : command(key, isShifted);
+export function commandsFor({ key, isShifted, isCommand, focused }: Press, situation: Situation): Command[] | null {
+  if (isCommand) return situation.compact ? null : withModifier(key, isShifted);
   const played = playback(key, isShifted ? 10 : 1, situation);
   if (played || situation.compact) return played;
   return action(key, situation, focused);
 }
 
-/** The link between two servers as a selection. */
-export function linkOf({ a, b }: { a: number; b: number }): Selection {
-  return { kind: 'link', a: Math.min(a, b), b: Math.max(a, b) };
-}
-
-function wish<K extends keyof Intents>(name: K, detail: Intents[K]): Wish {
-  return { name, detail } as Wish;
+function command<K extends keyof Commands>(name: K, detail: Commands[K]): Command {
+  return { name, detail } as Command;
 }
 
 /** What is pressed together with Ctrl or ⌘. */
-function command(key: string, isShifted: boolean): Wish[] | null {
-  if (key === 'y' || (key === 'z' && isShifted)) return [wish('redo', undefined)];
-  return key === 'z' ? [wish('undo', undefined)] : null;
+function withModifier(key: string, isShifted: boolean): Command[] | null {
+  if (key === 'y' || (key === 'z' && isShifted)) return [command('redo', undefined)];
+  return key === 'z' ? [command('undo', undefined)] : null;
 }
 
-function playback(key: string, steps: number, { frame, quorums }: Situation): Wish[] | null {
+function playback(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
   switch (key) {
     case ' ':
     case 'k':
-      return [wish('togglePlay', undefined)];
+      return [command('togglePlay', undefined)];
     case 'arrowleft':
-      return [wish('step', -steps)];
+      return [command('step', -steps)];
     case 'arrowright':
-      return [wish('step', steps)];
+      return [command('step', steps)];
     case 'home':
-      return [wish('seekStep', 0)];
+      return [command('seekStep', 0)];
     case 'end':
-      return [wish('end', undefined)];
+      return [command('end', undefined)];
     case '.':
     case ',':
-      return [wish('mark', key === '.' ? 1 : -1)];
+      return [command('mark', key === '.' ? 1 : -1)];
     case 'q':
-      return [wish('quorums', !quorums)];
+      return [command('quorums', !quorums)];
     case '?':
-      return [wish('help', true)];
+      return [command('help', true)];
     default:
       return /^[1-9]$/.test(key) && Number(key) > frame.header.servers ? [] : null;
   }
 }
 
-function action(key: string, { frame, selection, picked }: Situation, focused: number): Wish[] | null {
+function action(key: string, { frame, selection, picked }: Situation, focused: number): Command[] | null {
   const server = selection?.kind === 'server' ? frame.servers[selection.id - 1] : undefined;
   switch (key) {
     case 'c':
-      return server ? [wish('act', { type: server.status === 1 ? 'restart' : 'crash', server: server.id })] : [];
+      return server ? [command('act', { type: server.status === 1 ? 'restart' : 'crash', server: server.id })] : [];
     case 't':
       // Who leads does not campaign.
-      return server && server.role !== 3 ? [wish('act', { type: 'timeout', server: server.id })] : [];
+      return server && server.role !== 3 ? [command('act', { type: 'timeout', server: server.id })] : [];
     case 'h':
-      return frame.hasBadLink ? [wish('act', { type: 'heal' })] : [];
+      return frame.hasBadLink ? [command('act', { type: 'heal' })] : [];
     case 'w':
-      return [wish('write', undefined)];
+      return [command('write', undefined)];
     case 'r':
-      return [wish('author', { do: 'toggle' })];
+      return [command('author', { do: 'toggle' })];
     case 'a':
-      return [wish('author', { do: 'captionHere' })];
+      return [command('author', { do: 'captionHere' })];
     case 'f':
-      return [wish('fork', undefined)];
+      return [command('fork', undefined)];
     case 'n':
-      return [wish('runToNext', null)];
+      return [command('runToNext', null)];
     case 'y':
-      return [wish('why', selection)];
+      return [command('why', selection)];
     case 'p':
-      return [wish('pick', picked ? null : [])];
+      return [command('pick', picked ? null : [])];
     case 'm': {
       const id = focused || server?.id;
       return id ? [toggled(id, picked)] : [];
     }
     case 'l': {
-      if (selection?.kind === 'link') return [wish('editLink', selection)];
+      if (selection?.kind === 'link') return [command('editLink', selection)];
       const a = focused || server?.id || 1;
-      return frame.header.servers > 1 ? [wish('editLink', { a, b: (a % frame.header.servers) + 1 })] : [];
+      return frame.header.servers > 1 ? [command('editLink', { a, b: (a % frame.header.servers) + 1 })] : [];
     }
     case 'escape':
-      if (picked) return [wish('pick', null)];
-      return selection?.kind === 'link' ? [wish('select', { kind: 'server', id: selection.a })] : null;
+      if (picked) return [command('pick', null)];
+      return selection?.kind === 'link' ? [command('select', { kind: 'server', id: selection.a })] : null;
     case 'enter': {
       if (!picked || picked.size === 0) return null;
       const others = frame.servers.map(({ id }) => id).filter((id) => !picked.has(id));
       if (others.length === 0) return [];
-      return [wish('act', { type: 'partition', groups: [[...picked], others] }), wish('pick', null)];
+      return [command('act', { type: 'partition', groups: [[...picked], others] }), command('pick', null)];
     }
     default:
       return /^[1-9]$/.test(key) ? number(Number(key), picked) : null;
   }
 }
 
-function number(id: number, picked: ReadonlySet<number> | null): Wish[] {
-  return [picked ? toggled(id, picked) : wish('select', { kind: 'server', id })];
+function number(id: number, picked: ReadonlySet<number> | null): Command[] {
+  return [picked ? toggled(id, picked) : command('select', { kind: 'server', id })];
 }
 
 /** Puts a server on the side that is picked, or takes it back. */
-function toggled(id: number, picked: ReadonlySet<number> | null): Wish {
+function toggled(id: number, picked: ReadonlySet<number> | null): Command {
   const group = new Set(picked);
   if (!group.delete(id)) group.add(id);
-  return wish(
+  return command(
     'pick',
     [...group].sort((a, b) => a - b),
   );

@@ -1,20 +1,21 @@
-import tokens from '../ui/tokens.css?inline';
-import client from '../panels/toolbar/client.css?inline';
-import fatal from './fatal.css?inline';
-import faults from '../panels/toolbar/faults.css?inline';
 import inspector from '../panels/inspector/inspector.css?inline';
-import legend from '../panels/stage/legend.css?inline';
 import logs from '../panels/logs/logs.css?inline';
-import ring from '../panels/stage/ring.css?inline';
 import scenario from '../panels/scenario/scenario.css?inline';
+import legend from '../panels/stage/legend.css?inline';
+import ring from '../panels/stage/ring.css?inline';
+import client from '../panels/toolbar/client.css?inline';
+import faults from '../panels/toolbar/faults.css?inline';
+import transport from '../panels/transport/transport.css?inline';
+import base from '../ui/base.css?inline';
 import { sheetOf } from '../ui/sheet.js';
 import switches from '../ui/switch.css?inline';
-import transport from '../panels/transport/transport.css?inline';
-import playground from './shell.css?inline';
+import tokens from '../ui/tokens.css?inline';
+import fatal from './fatal.css?inline';
+import layout from './layout.css?inline';
 
 const SHEETS = [
   tokens,
-  playground,
+  base,
   ring,
   legend,
   scenario,
@@ -25,6 +26,7 @@ const SHEETS = [
   inspector,
   switches,
   fatal,
+  layout,
 ];
 
 /** The one style sheet of all playgrounds of a page. What is opened later brings its own. */

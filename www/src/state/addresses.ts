@@ -2,10 +2,9 @@ import { MAX_HASH } from '../engine/link.js';
 import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { Selection } from '../model/index.js';
-import type { BranchBook } from './branches.js';
-import { fetchMarkers } from './marker-feed.js';
-import { rulesEverOff } from './modified.js';
 import { selectionText } from '../model/selection.js';
+import type { BranchBook } from './branches.js';
+import { rulesEverOff } from './modified.js';
 
 /** Some programs cut longer links off. */
 export const LONG_LINK = 2_048;
@@ -21,7 +20,6 @@ export async function addressOf(
   { branches, selection }: { branches: BranchBook; selection: Selection | null },
 ): Promise<string> {
   const link = await branches.link(cluster);
-  await fetchMarkers(cluster);
   const selected = selection ? `&select=${selectionText(selection)}` : '';
   return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0);
 }

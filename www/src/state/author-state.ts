@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine.js';
-import type { Scenario } from '../model/index.js';
 import type { Embedding } from '../model/author-command.js';
+import type { Scenario } from '../model/index.js';
 import type { Mark } from './author-marks.js';
 
 /** What an author is at, as plain data. */
@@ -12,7 +12,7 @@ export interface AuthorNotes {
 }
 
 /** Where an author's work lies while the panel comes and goes. */
-export class Desk implements AuthorNotes {
+export class AuthorState implements AuthorNotes {
   draft: Scenario | null = null;
   text: string | null = null;
   isRecording = false;

@@ -1,9 +1,9 @@
-// Branches as the reader keeps them, and what two of them have in common.
+// Branches as the user keeps them, and what two of them have in common.
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BranchView, Cluster, RaftError } from '../engine.js';
-import { BranchBook, MAX_NAME } from './branches.js';
 import { Comparer, commonSteps, lastSame } from '../panels/branches/compare.js';
+import { BranchBook, MAX_NAME } from './branches.js';
 import { keepingPlace } from './keep-position.js';
 
 let cluster: Cluster;

@@ -5,7 +5,7 @@ import { part } from './failure.js';
 /** Longest name of a branch. */
 export const MAX_NAME = 60;
 
-/** What the reader has done to the branches of one run. */
+/** What the user has done to the branches of one run. */
 interface Notes {
   names: Map<number, string>;
   /** Ids that were deleted together, the latest deletion last. */
@@ -19,7 +19,7 @@ export interface BranchNotes {
 }
 
 /**
- * The branches of a run as the reader keeps them: under names of their own, and without those that were deleted.
+ * The branches of a run as the user keeps them: under names of their own, and without those that were deleted.
  *
  * The engine forgets no branch, so that a deletion can be taken back for as long as the run is there. What is saved or shared
  * has the names and lacks what was deleted.
@@ -92,7 +92,7 @@ export class BranchBook {
     });
   }
 
-  /** What the reader has done to the branches of a run, for `recall`. */
+  /** What the user has done to the branches of a run, for `recall`. */
   notes(cluster: Cluster): BranchNotes {
     const { names, deletions } = this.#of(cluster);
     return { names: [...names], deletions: [...deletions] };

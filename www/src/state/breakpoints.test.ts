@@ -258,13 +258,13 @@ test('what was deleted comes back as it was, the latest first, as long as there 
 });
 
 test('the panel asks for the same by data', () => {
-  breakpoints.fulfil({ do: 'add', when: { server: 1 } });
-  breakpoints.fulfil({ do: 'enable', id: 1, on: false });
+  breakpoints.handle({ do: 'add', when: { server: 1 } });
+  breakpoints.handle({ do: 'enable', id: 1, on: false });
   expect(breakpoints.list(cluster)).toMatchObject([{ id: 1, enabled: false }]);
-  breakpoints.fulfil({ do: 'clearHits' });
-  breakpoints.fulfil({ do: 'remove', id: 1 });
+  breakpoints.handle({ do: 'clearHits' });
+  breakpoints.handle({ do: 'remove', id: 1 });
   expect(breakpoints.list(cluster)).toEqual([]);
-  breakpoints.fulfil({ do: 'restore' });
+  breakpoints.handle({ do: 'restore' });
   expect(breakpoints.list(cluster)).toHaveLength(1);
 });
 

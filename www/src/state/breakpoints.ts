@@ -3,7 +3,7 @@ import * as shapes from '../engine/shapes.js';
 import { type Cluster, type Condition, type EventView, MESSAGE_KINDS, type MessageKind, RaftError } from '../engine.js';
 import {
   type Bound,
-  type BreakpointWish,
+  type BreakpointCommand,
   type BreakWhen,
   EVENT_GROUPS,
   type Hit,
@@ -105,19 +105,19 @@ export class Breakpoints {
   }
 
   /** Does what the panel asks for. */
-  fulfil(wish: BreakpointWish): void {
-    switch (wish.do) {
+  handle(command: BreakpointCommand): void {
+    switch (command.do) {
       case 'add':
-        this.add(wish.when);
+        this.add(command.when);
         return;
       case 'remove':
-        this.remove(wish.id);
+        this.remove(command.id);
         return;
       case 'restore':
         this.restore();
         return;
       case 'enable':
-        this.enable(wish.id, wish.on);
+        this.enable(command.id, command.on);
         return;
       case 'clearHits':
         this.clearHits();

@@ -8,8 +8,8 @@ export function failureOf(error: unknown): Failure {
   return { code: '', message: error instanceof Error ? error.message : String(error) };
 }
 
-/** What went wrong, in the reader's language. */
-export function wordsOf(error: unknown, t: Strings): string {
+/** What went wrong, in the user's language. */
+export function errorText(error: unknown, t: Strings): string {
   return t.error(failureOf(error));
 }
 

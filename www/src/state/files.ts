@@ -3,7 +3,7 @@ import { piecesOf } from '../engine/streams.js';
 import type { Cluster } from '../engine.js';
 import { errand } from '../errand.js';
 import type { PanelStrings } from '../i18n/index.js';
-import { wordsOf } from './failure.js';
+import { errorText } from './failure.js';
 import { examine, TRACE_FORMAT } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
@@ -26,7 +26,7 @@ export interface FromFile {
   isProblem: boolean;
 }
 
-/** Opens a recording, a scenario or a trace. Whatever is wrong with it is thrown in words for the reader. */
+/** Opens a recording, a scenario or a trace. Whatever is wrong with it is thrown in words for the user. */
 export async function openFile(file: File, t: PanelStrings): Promise<FromFile> {
   const words = t.share;
   const { name, size } = file;
@@ -49,7 +49,7 @@ export async function openFile(file: File, t: PanelStrings): Promise<FromFile> {
     const source = size > SMALL ? { file: await new Response(piecesOf(file)).blob() } : { text: await read(file) };
     return { cluster: await openSource(source), source, remark: words.opened(name), isProblem: false };
   } catch (error) {
-    throw new Error(words.refused(name, wordsOf(error, t)));
+    throw new Error(words.refused(name, errorText(error, t)));
   }
 }
 

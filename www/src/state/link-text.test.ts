@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../engine/link.js';
 import { Cluster } from '../engine.js';
 import { LONG_LINK } from './addresses.js';
+import { linkToRun, recordingIn } from './link-text.js';
 import { scenarioNames } from './scenarios.js';
 import { openSource } from './source.js';
-import { linkToRun, recordingIn } from './link-text.js';
 
 /** The address of a site, and what is selected. */
 const AROUND = 'https://raft-playground.example/playground/'.length + '&select=S1'.length;

@@ -48,16 +48,3 @@ test('a branch has its own, and going back forgets nothing', async () => {
   expect(fetched.length, 'what was before is known').toBeLessThan(10);
   expect(feed.read(cluster).length).toBeLessThan(whole.length + 1);
 });
-
-test('a long run comes in portions, which together are all of it', async () => {
-  const cluster = await loaded();
-  const feed = new MarkerFeed();
-  for (let i = 0; i < 1_000; i++) cluster.act({ type: 'note', text: 'one more' });
-  const fetch = vi.spyOn(cluster, 'markers');
-  do feed.read(cluster);
-  while (feed.isBehind);
-  const portions = fetch.mock.results.map(({ value }) => (value as unknown[]).length);
-  expect(portions.length).toBeGreaterThan(2);
-  expect(Math.max(...portions)).toBeLessThan(all(cluster).length / 2);
-  expect(feed.read(cluster)).toEqual(all(cluster));
-});

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { type Notes, type Resumable, Shelf } from './panel-state.js';
+import { type Notes, PanelState, type Resumable } from './panel-state.js';
 
 const [shown, other] = await Promise.all([Cluster.create({ servers: 3 }), Cluster.create({ servers: 3 })]);
 
@@ -21,23 +21,24 @@ class Part implements Resumable {
 }
 
 test('a panel that nobody has opened again keeps what it was at, but not what was about another run', () => {
-  const shelf = new Shelf();
-  shelf.fill({ metrics: { always: 'pins', ofRun: 'overlay' } }, shown);
+  const saved = new PanelState();
+  saved.fill({ metrics: { always: 'pins', ofRun: 'overlay' } }, shown);
   const open = new Part();
   open.its = { ofRun: 'zoom' };
-  expect(shelf.collect({ metrics: undefined, diagram: open }, shown)).toEqual({
+  saved.attach('diagram', open);
+  expect(saved.collect(shown)).toEqual({
     metrics: { always: 'pins', ofRun: 'overlay' },
     diagram: { ofRun: 'zoom' },
   });
-  expect(shelf.collect({ metrics: undefined }, other)).toEqual({ metrics: { always: 'pins' } });
-  expect(shelf.resume('metrics', new Part()).its).toEqual({ always: 'pins', ofRun: 'overlay' });
+  expect(saved.collect(other).metrics).toEqual({ always: 'pins' });
+  expect(saved.attach('metrics', new Part()).its).toEqual({ always: 'pins', ofRun: 'overlay' });
 });
 
 test('what is damaged is lost, and the panel opens', () => {
-  const shelf = new Shelf();
+  const saved = new PanelState();
   const ring: { always?: unknown } = {};
   ring.always = ring;
-  shelf.fill({ metrics: { always: 'damaged' }, diagram: ring, history: 7 as Notes, branches: null as never }, shown);
-  for (const name of ['metrics', 'diagram', 'branches', 'chaos']) expect(shelf.resume(name, new Part()).its).toBeNull();
-  expect(() => shelf.collect({ history: undefined, branches: undefined }, shown)).not.toThrow();
+  saved.fill({ metrics: { always: 'damaged' }, diagram: ring, history: 7 as Notes, branches: null as never }, shown);
+  for (const name of ['metrics', 'diagram', 'branches', 'chaos']) expect(saved.attach(name, new Part()).its).toBeNull();
+  expect(() => saved.collect(shown)).not.toThrow();
 });

@@ -1,50 +1,78 @@
 import type { Cluster } from '../engine.js';
 
-/** What a panel is at, as plain data that a browser can keep. */
+/** The state of a panel, as plain data that IndexedDB can store. */
 export interface Notes {
-  /** Whatever run is shown. */
+  /** What holds for any run. */
   always?: unknown;
-  /** What means nothing for another run than the one that is shown. */
+  /** What holds only for the run that is shown. */
   ofRun?: unknown;
 }
 
-/** A part that can be put away and go on later from where it was. */
+/** A panel or job whose state survives a reload and a change of language. */
 export interface Resumable {
   notes(cluster: Cluster): Notes;
-  /** Goes on with what was kept, for that run. Throws if it is damaged, and then nothing has changed. */
+  /** Restores stored state. Throws, and changes nothing, if that is damaged. */
   resume(notes: Notes, cluster: Cluster): void;
 }
 
-/** Where the panels were, until somebody opens them again: their code comes late. */
-export class Shelf {
-  #notes: Readonly<Record<string, Notes | undefined>> = {};
-  #cluster: Cluster | null = null;
+/** Long work in the background. It goes on while its panel is unmounted. */
+export type Job = Resumable & { dispose(): void };
 
-  /** Keeps what panels were at while this run was shown. */
+/** The state and the jobs of panels, whether they are mounted or not. */
+export class PanelState {
+  #notes: Readonly<Record<string, Notes | undefined>> = {};
+  /** The run that `#notes` were taken from. */
+  #cluster: Cluster | null = null;
+  readonly #attached = new Map<string, Resumable>();
+  readonly #jobs = new Map<string, Job>();
+
+  /** Keeps the state that panels had with this run, until they are mounted. */
   fill(notes: Readonly<Record<string, Notes | undefined>>, cluster: Cluster): void {
     this.#notes = { ...notes };
     this.#cluster = cluster;
   }
 
-  /** Lets a part go on from where it was, if it is known. */
-  resume<Part extends Resumable>(name: string, part: Part): Part {
+  /** Restores the state of a part, and reads it from that part from now on. */
+  attach<Part extends Resumable>(name: string, part: Part): Part {
     const notes = this.#notes[name];
     try {
-      // A browser keeps more than plain data, such as an object within itself.
+      // IndexedDB also stores what is not plain data, such as a cyclic object.
       if (notes && this.#cluster) part.resume(JSON.parse(JSON.stringify(notes)), this.#cluster);
     } catch {
-      // What is damaged is lost, and nothing else.
+      // Only the damaged state is lost.
     }
+    this.#attached.set(name, part);
     return part;
   }
 
-  /** What all these parts are at now, and those that have not come yet. */
-  collect(parts: Readonly<Record<string, Resumable | undefined>>, cluster: Cluster): Record<string, Notes> {
-    const isSame = cluster === this.#cluster;
-    const all = Object.entries(parts).map(([name, part]): [string, Notes] => {
+  /** Takes over the state of the mounted panels before they are unmounted. */
+  detachViews(cluster: Cluster | null): void {
+    if (cluster) this.fill(this.collect(cluster), cluster);
+    for (const name of this.#attached.keys()) if (!this.#jobs.has(name)) this.#attached.delete(name);
+  }
+
+  /** The job of a panel, created on first use. */
+  job<Kind extends Job>(name: string, create: () => Kind): Kind {
+    if (!this.#jobs.has(name)) this.#jobs.set(name, this.attach(name, create()));
+    return this.#jobs.get(name) as Kind;
+  }
+
+  hasJob(name: string): boolean {
+    return this.#jobs.has(name);
+  }
+
+  /** The state of every panel, for the session. */
+  collect(cluster: Cluster): Record<string, Notes> {
+    const names = new Set([...Object.keys(this.#notes), ...this.#attached.keys()]);
+    const all = [...names].map((name): [string, Notes] => {
+      const part = this.#attached.get(name);
       const { always, ofRun } = part?.notes(cluster) ?? this.#notes[name] ?? {};
-      return [name, part || isSame ? { always, ofRun } : { always }];
+      return [name, part || cluster === this.#cluster ? { always, ofRun } : { always }];
     });
     return Object.fromEntries(all);
+  }
+
+  dispose(): void {
+    for (const job of this.#jobs.values()) job.dispose();
   }
 }

@@ -3,7 +3,7 @@ import type { Playable } from '../player.js';
 import type { Breakpoints } from './breakpoints.js';
 
 /** The cluster as the player sees it: it only moves in time. */
-export class Run implements Playable {
+export class PlayableRun implements Playable {
   readonly #cluster: Cluster;
   readonly #breakpoints: Breakpoints;
 

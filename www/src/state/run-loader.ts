@@ -1,402 +1,317 @@
 import type { Cluster } from '../engine.js';
-import { type Strings, withPanelWords } from '../i18n/index.js';
-import type { Selection } from '../model/index.js';
-import type { Visit } from '../ui/lab/found.js';
-import type { Wish } from '../ui/view.js';
-import type { AuthorNotes } from './author-state.js';
-import { isMissing, part, wordsOf } from './failure.js';
-import type { Panel } from '../playground/layout.js';
-import { Memory } from './session-keeper.js';
+import { withPanelWords } from '../i18n/index.js';
+import type { Commands } from '../model/commands.js';
 import { selectionIn } from '../model/selection.js';
+import type { AuthorNotes } from './author-state.js';
+import { errorText, isMissing, part } from './failure.js';
 import { type Session, sessionOf } from './session.js';
-import type { Notes } from './panel-state.js';
-import type { Sight } from '../playground/sight.js';
+import { SessionKeeper } from './session-keeper.js';
 import { openSource, type Source } from './source.js';
-import type { Stay, Visits } from './run-stack.js';
+import type { Store } from './store.js';
+import { newRunView, type RunView, runViewOf, type StackedRun } from './ui-state.js';
 
-/** Where runs are shown, one at a time. */
-export interface Venue {
-  readonly sight: Sight;
-  readonly t: Strings;
-  /** The run that is shown. */
-  cluster(): Cluster | null;
-  /** Prepares the first run of a page to be shown with this selection, a little at a time. */
-  unfold(cluster: Cluster, selection: Selection | null): Promise<void>;
-  /** Shows a run from its present moment, without a selection. `breaks` names an invariant that it is known to break. */
-  begin(cluster: Cluster, breaks: string | undefined): void;
-  /** Takes the run away. Whoever `keeps` it has to give it up later. */
-  close(keeps?: boolean): void;
-  play(): void;
-  showPanel(panel: Panel): void;
-  /** Where the panels are. */
-  readonly panels: {
-    notes(cluster: Cluster): Record<string, Notes>;
-    resume(notes: Record<string, Notes>, cluster: Cluster): void;
-  };
-  refresh(): void;
-  say(text: string, problem?: boolean): void;
-  /** What was asked for cannot be shown. */
-  fail(error: unknown): void;
-}
+/** Each stacked run has an engine instance of its own, so their number is limited. */
+const MAX_STACK = 6;
 
-/** A run that another one is left for. */
-interface Arrival {
+/** A request number that is older than every real one. */
+const SUPERSEDED = -1;
+
+/** A run that has been loaded to replace the current one. */
+interface Loaded {
   cluster: Cluster;
   source: Source;
-  begun: () => void;
+  onShown(): void;
 }
 
-interface Unopened {
-  name: string;
-  source: Source;
-  /** It is being opened again. */
-  isComing: boolean;
-}
-
-/** Before all turns. */
-const EARLIER = -1;
-
-/** How a playground comes to its runs: it opens them, goes on with kept ones, leaves one for another and comes back. */
-export class Journey {
-  readonly #venue: Venue;
-  readonly #visits: Visits;
-  readonly #memory: Memory;
-  /** Where the run that is shown comes from. */
+/** Opens runs, restores the stored session, and keeps the stack of runs that the user can go back to. */
+export class RunLoader {
+  readonly #store: Store;
+  readonly #keeper = new SessionKeeper(() => this.#session());
+  /** Where the current run came from. */
   #source: Source = {};
   /** What is being opened, or could not be. */
-  #asked: Source | null = null;
+  #requested: Source | null = null;
   /** What the page asked for. */
   #origin: Source = {};
-  /** The kept session that could not be opened yet, since a part of the page did not come. */
-  #unopened: Unopened | null = null;
-  /** What an author has written about another run, as it was kept. */
-  #left: AuthorNotes | null = null;
-  /** Whether a run is on its way that nobody has heard of yet. */
+  /** A stored session that could not be restored yet, because a download failed. */
+  #unrestored: { name: string; source: Source; isRetrying: boolean } | null = null;
+  /** An author's draft that was stored with another run and has not been restored yet. */
+  #draft: AuthorNotes | null = null;
   #isOpening = false;
-  /** Counts what was asked for: the latest wins over what is still under way. */
-  #turn = 0;
-  #isOver = false;
-  /** Runs of which the reader knows that they will not survive a reload. */
-  readonly #mourned = new WeakSet<Cluster>();
+  /** Counts requests: the latest one wins. */
+  #request = 0;
+  #isDisposed = false;
+  /** Runs that the user has been told are too long to be stored. */
+  readonly #warned = new WeakSet<Cluster>();
 
-  constructor(venue: Venue, visits: Visits) {
-    this.#venue = venue;
-    this.#visits = visits;
-    this.#memory = new Memory(() => this.#session());
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  /** Where the current run came from. */
+  get source(): Source {
+    return this.#source;
   }
 
   /**
-   * Goes where the page asks to go. `true`: no run has begun, since the kept session `keep` began with the same source and goes on,
-   * or since there is no way there.
+   * Opens what the page asks for. If the session stored under `keep` began with the same source, restores that instead.
+   * Resolves to whether a new run has begun.
    */
   async open(source: Source, keep: string | null): Promise<boolean> {
     this.#origin = source;
     if (keep !== null) {
-      const turn = ++this.#turn;
+      const request = ++this.#request;
       this.#isOpening = true;
       try {
-        const resumed = await this.#resume(keep, source, turn);
-        if (!resumed) void this.#bringDraft();
-        if (resumed || turn !== this.#turn) return resumed;
+        const restored = await this.#restore(keep, source, request);
+        if (!restored) void this.#restoreDraft();
+        if (restored || request !== this.#request) return false;
       } catch (error) {
-        this.#unopened = { name: keep, source, isComing: false };
-        if (turn !== this.#turn) {
-          void this.#recover();
-          return false;
+        this.#unrestored = { name: keep, source, isRetrying: false };
+        if (request !== this.#request) void this.#retryRestore();
+        else {
+          this.#isOpening = false;
+          this.#store.fail(error, true);
         }
-        this.#isOpening = false;
-        this.#venue.fail(error);
-        return true;
+        return false;
       }
     }
     const hasBegun = await this.#open(source);
-    if (hasBegun) this.#visits.renew();
-    return !hasBegun;
+    const { stack } = this.#store.state;
+    const top = stack.at(-1);
+    if (hasBegun && top) this.#store.set({ stack: stack.with(-1, { ...top, leftFor: 'anew' }) });
+    return hasBegun;
   }
 
-  /** Does what is asked for, if it is a way to another run. */
-  fulfil({ name, detail }: Wish): boolean {
-    switch (name) {
-      case 'reset':
-        // Some browsers never ask again for what did not come, as long as they show the page.
-        if (this.#unopened && !this.#venue.cluster()) location.reload();
-        else {
-          if (!this.#unopened) this.#memory.forget();
-          void this.again();
-        }
-        return true;
-      case 'tryRule':
-        void this.again({ rule: detail ? 'on' : 'off' });
-        return true;
-      case 'visit':
-        void this.visit(detail);
-        return true;
-      case 'share':
-        if (detail.do === 'open') void this.openFile(detail.files);
-        return detail.do === 'open';
-      default:
-        return false;
+  reset(): void {
+    // Some browsers do not request a failed module again until the page is reloaded.
+    if (this.#unrestored && !this.#store.cluster) location.reload();
+    else {
+      if (!this.#unrestored) this.#keeper.forget();
+      void this.again();
     }
   }
 
-  /** Begins the run again, as it began or with a change; or tries again to open what was kept. */
+  /** Starts the current run again, optionally changed. */
   again(change: Partial<Source> = {}): Promise<boolean> {
-    if (this.#unopened && !this.#venue.cluster()) return this.open(this.#unopened.source, this.#unopened.name);
-    return this.#open({ ...(this.#asked ?? this.#source), ...change });
+    if (this.#unrestored && !this.#store.cluster) return this.open(this.#unrestored.source, this.#unrestored.name);
+    return this.#open({ ...(this.#requested ?? this.#source), ...change });
   }
 
-  /** Does not show what is being opened. */
-  drop(): void {
-    this.#turn++;
+  /** Abandons what is being opened. */
+  cancel(): void {
+    this.#request++;
   }
 
-  /** Opens what another playground was still opening. */
-  goOn(): void {
-    if (this.#asked) void this.again();
-    else void this.#recover();
-  }
-
-  /** Shows a run that was found. The present one is kept; if the other cannot be shown, nothing changes. */
-  visit({ scenario, breaks, play, leftFor = 'found' }: Visit): Promise<void> {
+  /** Shows a scenario that a panel produced, in the Sandbox. If it cannot be opened, nothing changes. */
+  visit({ scenario, breaks, play, leftFor = 'found' }: Commands['visit']): Promise<void> {
+    const store = this.#store;
     const source = { text: JSON.stringify(scenario), breaks: breaks ?? undefined };
-    return this.#leaveFor(leftFor, async () => {
-      const cluster = await openSource(source);
-      return { cluster, source, begun: () => play && this.#venue.play() };
-    });
+    const onShown = () => {
+      store.showTab(store.state.lastTabs.sandbox);
+      if (play) store.play();
+    };
+    return this.#replace(leftFor, async () => ({ cluster: await openSource(source), source, onShown }));
   }
 
-  /** Shows what a file holds, in the same way. */
+  /** Shows the run in a file. If it cannot be opened, nothing changes. */
   async openFile(files: readonly File[]): Promise<void> {
-    const { t } = this.#venue;
+    const store = this.#store;
     const [file] = files;
     if (!file) return;
-    if (files.length > 1) return this.#venue.say(t.oneFile, true);
-    this.#venue.say(t.opening(file.name));
-    await this.#leaveFor('file', async () => {
-      const [{ openFile }, words] = await Promise.all([import('./files.js'), withPanelWords(t)]);
+    if (files.length > 1) return store.say(store.t.oneFile, true);
+    store.say(store.t.opening(file.name));
+    await this.#replace('file', async () => {
+      const [{ openFile }, words] = await Promise.all([import('./files.js'), withPanelWords(store.t)]);
       const { cluster, source, remark, isProblem } = await openFile(file, words);
-      return { cluster, source, begun: () => this.#venue.say(remark, isProblem) };
+      return { cluster, source, onShown: () => store.say(remark, isProblem) };
     });
   }
 
-  /** Goes back to the run that was left last; `false` if none was. */
-  comeBack(): boolean {
-    const { sight, t } = this.#venue;
-    const shown = this.#venue.cluster();
-    // What was done here since is not lost for it.
-    const left = shown && this.#isTouched(shown) ? this.#stay(shown, 'other') : null;
-    const stay = this.#visits.back(left);
-    if (!stay) return false;
-    this.#turn++;
-    this.#venue.close(left !== null);
-    this.#show(stay);
-    this.#venue.showPanel(sight.panel);
-    if (!this.#visits.away) this.#venue.say(t.visits.isBack);
-    return true;
+  /** Returns to the run that was left last. If the user has changed the current one, it goes to the bottom of the stack. */
+  goBack(): void {
+    const store = this.#store;
+    const { cluster, state } = store;
+    const previous = state.stack.at(-1);
+    if (!previous) return;
+    const kept = cluster && this.#isModified(cluster) ? [this.#stacked(cluster, 'other')] : [];
+    this.#request++;
+    store.set({ stack: [...kept, ...state.stack.slice(0, -1)] });
+    store.close(kept.length > 0);
+    this.#show(previous.cluster, previous.source, previous.view);
+    if (previous.tab) store.showTab(previous.tab);
+    if (state.stack.length === 0) store.say(store.t.visits.isBack);
   }
 
-  /** Goes on with the journey of another playground; its run is for the caller to take over. */
-  take(other: Journey): void {
-    this.#source = other.#source;
-    this.#asked = other.#asked;
-    this.#origin = other.#origin;
-    this.#left = other.#left;
-    this.#unopened = other.#unopened && { ...other.#unopened, isComing: false };
-    this.#memory.take(other.#memory);
-    this.#visits.take(other.#visits);
-  }
-
-  /** Something has changed that may be worth keeping. */
+  /** Schedules a write of the session. */
   remember(): void {
-    this.#memory.ask();
+    this.#keeper.ask();
   }
 
   dispose(): void {
-    this.#isOver = true;
-    this.#turn++;
-    this.#visits.forget();
-    this.#memory.dispose();
+    this.#isDisposed = true;
+    this.#request++;
+    for (const { cluster } of this.#store.state.stack) cluster.dispose();
+    this.#keeper.dispose();
   }
 
   #session(): Session | null {
-    const { sight, panels } = this.#venue;
-    const cluster = this.#venue.cluster();
-    // It would take the place of the one that waits.
-    if (!cluster || this.#unopened) return null;
-    const { session, tooLong } = sessionOf({
-      origin: this.#origin,
-      shown: { cluster, source: this.#source, sight },
-      stays: this.#visits.stays,
-      panels: panels.notes(cluster),
-    });
-    const news = tooLong.filter((one) => !this.#mourned.has(one));
-    for (const one of news) this.#mourned.add(one);
+    const store = this.#store;
+    const { cluster } = store;
+    // Writing would overwrite the session that is waiting to be restored.
+    if (!cluster || this.#unrestored) return null;
+    const { session, tooLong } = sessionOf(store, this.#origin, this.#stacked(cluster, 'anew'));
+    const fresh = tooLong.filter((one) => !this.#warned.has(one));
+    for (const one of fresh) this.#warned.add(one);
     const { draft, text, isRecording } = session.author ?? {};
-    if (this.#left && !draft && text == null && !isRecording) session.author = this.#left;
-    if (news.length > 0) void this.#remark(news.includes(cluster) ? 'tooLongToKeep' : 'leftTooLongToKeep');
+    if (this.#draft && !draft && text == null && !isRecording) session.author = this.#draft;
+    if (fresh.length > 0) this.#sayAboutSession(fresh.includes(cluster) ? 'tooLongToKeep' : 'leftTooLongToKeep');
     return session;
   }
 
-  /** Says something about what is kept. These words come late: hardly anybody ever needs them. */
-  async #remark(what: 'tooLongToKeep' | 'leftTooLongToKeep' | 'begunAnew'): Promise<void> {
-    const { share } = await withPanelWords(this.#venue.t);
-    this.#venue.say(share[what]);
+  #sayAboutSession(what: 'tooLongToKeep' | 'leftTooLongToKeep' | 'begunAnew'): void {
+    void this.#store.report(withPanelWords(this.#store.t).then(({ share }) => share[what]));
   }
 
-  /** Shows the runs of the session that was kept under this name, if there is one. Throws if a download failed that they need. */
-  async #resume(name: string, source: Source, turn: number): Promise<boolean> {
-    const { sight, t } = this.#venue;
-    const session = await this.#memory.begin(name, source);
+  /** Shows the session stored under `name`, if there is one. Throws if a download fails that it needs. */
+  async #restore(name: string, source: Source, request: number): Promise<boolean> {
+    const store = this.#store;
+    const session = await this.#keeper.begin(name, source);
     if (!session) return false;
-    const opened = async () => {
-      const { reopen } = await part(import('./session-restore.js'));
-      const runs = await reopen(session, sight);
-      if (!runs) return null;
-      runs.goOn(turn === this.#turn);
-      this.#venue.panels.resume(session.panels ?? {}, runs.shown.cluster);
-      if (turn === this.#turn) await this.#venue.unfold(runs.shown.cluster, runs.shown.sight.selection);
-      return runs;
-    };
-    const runs = await opened().catch((error: unknown) => {
-      if (isMissing(error)) throw error;
-      // Whatever is wrong with what was kept, the page opens.
-      return null;
-    });
-    this.#unopened = null;
+    const runs = await part(import('./session-restore.js'))
+      .then(async ({ restore }) => {
+        const restored = await restore(session, store);
+        restored?.apply(request === this.#request);
+        return restored;
+      })
+      .catch((error: unknown) => {
+        if (isMissing(error)) throw error;
+        // A damaged session must not keep the page from opening.
+        return null;
+      });
+    this.#unrestored = null;
     if (!runs) return false;
-    if (turn !== this.#turn) {
-      // Something else was asked for meanwhile, and is shown: there is a way back from it.
-      for (const stay of [...runs.stays, { ...runs.shown, leftFor: 'anew' as const }]) {
-        if (this.#isOver) stay.cluster.dispose();
-        else this.#visits.leave(stay);
+    if (request !== this.#request) {
+      // Another run was opened meanwhile: offer the restored ones as the way back from it.
+      for (const run of [...runs.stack, { ...runs.shown, leftFor: 'anew' as const }]) {
+        if (this.#isDisposed) run.cluster.dispose();
+        else this.#push(run);
       }
-      // The panel that was open is known by now.
-      if (!this.#isOver) this.#venue.showPanel(sight.panel);
       return false;
     }
-    const { panel } = sight;
-    this.#venue.close();
-    for (const stay of runs.stays) this.#visits.leave(stay);
-    this.#show(runs.shown);
-    this.#venue.showPanel(panel);
-    if (runs.isAnew) void this.#remark('begunAnew');
-    else if (session.playing && !sight.still) this.#venue.play();
-    else this.#venue.say(t.resumed);
+    store.close();
+    for (const run of runs.stack) this.#push(run);
+    this.#show(runs.shown.cluster, runs.shown.source, runs.shown.view);
+    if (runs.isRestarted) this.#sayAboutSession('begunAnew');
+    else if (session.playing && !store.state.still) store.play();
+    else store.say(store.t.resumed);
     return true;
   }
 
-  /** What an author has written stays, whichever run the page shows next. */
-  async #bringDraft(): Promise<void> {
-    this.#left = await this.#memory.left();
-    if (!this.#left) return;
+  /** An author's draft is restored whichever run the page opens. */
+  async #restoreDraft(): Promise<void> {
+    this.#draft = await this.#keeper.left();
+    if (!this.#draft) return;
     try {
-      const { bringDraft } = await import('./session-restore.js');
-      bringDraft(this.#left, this.#venue.sight);
-      this.#left = null;
-      this.remember();
+      const { restoreDraft } = await import('./session-restore.js');
+      restoreDraft(this.#draft, this.#store.author);
+      this.#draft = null;
+      this.#store.changed();
     } catch {
-      // It is kept until it can be read.
+      // It stays stored until it can be read.
     }
   }
 
-  /** Begins another run. The present one stays until that is there, and is kept if anything was done in it. */
+  /** Tries once more to restore a session that a failed download kept from opening. */
+  async #retryRestore(): Promise<void> {
+    const waiting = this.#unrestored;
+    if (!waiting || waiting.isRetrying) return;
+    waiting.isRetrying = true;
+    await this.#restore(waiting.name, waiting.source, SUPERSEDED).catch(() => {});
+    // If that failed too, storing the current run matters more.
+    this.#unrestored = null;
+    this.remember();
+  }
+
+  /** Begins a run. The current one stays until the new one is ready, and is stacked if the user has changed it. */
   async #open(source: Source): Promise<boolean> {
-    this.#asked = source;
-    const turn = ++this.#turn;
-    const venue = this.#venue;
+    const store = this.#store;
+    this.#requested = source;
+    const request = ++this.#request;
     this.#isOpening = true;
-    venue.say(venue.t.loading);
-    let opened: Cluster | null = null;
+    store.say(store.t.loading);
+    let cluster: Cluster | null = null;
     try {
-      const cluster = await openSource(source);
-      opened = cluster;
+      cluster = await openSource(source);
       const selection = selectionIn(source.text ?? source.src ?? '', cluster.frame().header.servers);
-      await venue.unfold(cluster, selection);
-      if (turn !== this.#turn) {
+      if (request !== this.#request) {
         cluster.dispose();
         return false;
       }
-      const left = venue.cluster();
-      const isKept = left !== null && !venue.sight.compact && this.#isTouched(left);
-      if (isKept) this.#leave(left, 'anew');
-      venue.close(isKept);
-      this.#begin(cluster, source);
-      if (selection) {
-        Object.assign(venue.sight, { selection });
-        venue.refresh();
-      }
+      const current = store.cluster;
+      const keep = current !== null && !store.state.compact && this.#isModified(current);
+      if (keep) this.#push(this.#stacked(current, 'anew'));
+      store.close(keep);
+      this.#show(cluster, source, { ...newRunView(), ...(selection && { selection }) });
       return true;
     } catch (error) {
-      if (opened !== venue.cluster()) opened?.dispose();
-      if (turn === this.#turn) {
+      if (cluster !== store.cluster) cluster?.dispose();
+      if (request === this.#request) {
         this.#isOpening = false;
-        venue.fail(error);
-        if (venue.cluster()) this.#asked = null;
+        store.fail(error, true);
+        if (store.cluster) this.#requested = null;
       }
       return false;
     }
   }
 
-  async #leaveFor(leftFor: Stay['leftFor'], open: () => Promise<Arrival>): Promise<void> {
-    const turn = ++this.#turn;
-    const venue = this.#venue;
+  async #replace(leftFor: StackedRun['leftFor'], load: () => Promise<Loaded>): Promise<void> {
+    const store = this.#store;
+    const request = ++this.#request;
     try {
-      const { cluster, source, begun } = await open();
-      if (turn !== this.#turn) return cluster.dispose();
-      const left = venue.cluster();
-      // One preview follows another, unless something was done there.
-      const isPreview = leftFor === 'preview' && this.#visits.stays.at(-1)?.leftFor === 'preview';
-      const isKept = !isPreview || (left !== null && this.#isTouched(left));
-      if (left && isKept) this.#leave(left, leftFor);
-      venue.close(isKept);
-      this.#begin(cluster, source);
-      this.#visits.show();
-      begun();
+      const { cluster, source, onShown } = await load();
+      if (request !== this.#request) return cluster.dispose();
+      const current = store.cluster;
+      // One preview replaces another, unless the user has changed that one.
+      const isPreview = leftFor === 'preview' && store.state.stack.at(-1)?.leftFor === 'preview';
+      const keep = !isPreview || (current !== null && this.#isModified(current));
+      if (current && keep) this.#push(this.#stacked(current, leftFor));
+      store.close(keep);
+      this.#show(cluster, source);
+      onShown();
     } catch (error) {
-      if (turn !== this.#turn) return;
-      // What the page was opening has given way to this.
-      if (!venue.cluster() && this.#isOpening) await this.#open(this.#asked ?? this.#origin);
-      venue.say(wordsOf(error, venue.t), true);
+      if (request !== this.#request) return;
+      // This request superseded the page's first one, which is needed after all.
+      if (!store.cluster && this.#isOpening) await this.#open(this.#requested ?? this.#origin);
+      store.say(errorText(error, store.t), true);
     }
   }
 
-  #leave(cluster: Cluster, leftFor: Stay['leftFor']): void {
-    this.#visits.leave(this.#stay(cluster, leftFor));
+  #stacked(cluster: Cluster, leftFor: StackedRun['leftFor']): StackedRun {
+    const { state } = this.#store;
+    return { cluster, source: this.#source, view: runViewOf(state), leftFor, tab: state.tab };
   }
 
-  #stay(cluster: Cluster, leftFor: Stay['leftFor']): Stay {
-    return { cluster, source: this.#source, sight: { ...this.#venue.sight }, leftFor };
+  #push(run: StackedRun): void {
+    const stack = [...this.#store.state.stack, run];
+    // The first one is the user's own, so the second is dropped.
+    if (stack.length > MAX_STACK) for (const { cluster } of stack.splice(1, 1)) cluster.dispose();
+    this.#store.set({ stack });
   }
 
-  #begin(cluster: Cluster, source: Source): void {
+  #show(cluster: Cluster, source: Source, view?: RunView): void {
     this.#source = source;
-    this.#asked = null;
+    this.#requested = null;
     this.#isOpening = false;
-    this.#venue.begin(cluster, source.breaks);
-    void this.#recover();
+    this.#store.open(cluster, view, source.breaks);
+    void this.#retryRestore();
   }
 
-  /** Another run is shown while the kept ones wait: if they can be opened now, there is a way back to them. */
-  async #recover(): Promise<void> {
-    const left = this.#unopened;
-    if (!left || left.isComing) return;
-    left.isComing = true;
-    await this.#resume(left.name, left.source, EARLIER).catch(() => {});
-    // If not, what is done from now on is worth more.
-    this.#unopened = null;
-    this.remember();
-  }
-
-  #show({ cluster, source, sight: { selection, picked, explained, subject, trail } }: Stay): void {
-    this.#begin(cluster, source);
-    Object.assign(this.#venue.sight, { selection, picked, explained, subject, trail });
-  }
-
-  /** Whether anything was done by hand in a run, or said of it. One whose engine has failed has nothing to go back to. */
-  #isTouched(cluster: Cluster): boolean {
+  /** Whether the user has acted on a run or captioned it. A run whose engine has panicked is not worth keeping. */
+  #isModified(cluster: Cluster): boolean {
     try {
       const branches = cluster.branches();
-      const marks = this.#venue.sight.author.marksOf(cluster);
+      const marks = this.#store.author.marksOf(cluster);
       return branches.length > 1 || branches.some(({ actions }) => actions > 0) || marks.length > 0;
     } catch {
       return false;

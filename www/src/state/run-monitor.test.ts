@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { Cluster } from '../engine.js';
 import { en } from '../i18n/en.js';
 import { Announcer } from '../shell/announcer.js';
-import { Watcher } from './run-monitor.js';
+import { RunMonitor } from './run-monitor.js';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -13,9 +13,10 @@ test('elections, commits and violations are said aloud, the latest of each', asy
   const run = await Cluster.create({ servers: 3, seed: 4, rules: { majority: false } });
   vi.useFakeTimers();
   const region = { textContent: '' };
-  const watcher = new Watcher(run, en, new Announcer(region as HTMLElement), () => {});
+  const announcer = new Announcer(region as HTMLElement);
+  const watcher = new RunMonitor(run, () => en, { notify() {}, announce: (kind, text) => announcer.say(kind, text) });
   const said = () => {
-    watcher.look(run.frame());
+    watcher.look();
     vi.runAllTimers();
     return region.textContent;
   };
@@ -29,7 +30,7 @@ test('elections, commits and violations are said aloud, the latest of each', asy
   expect(said()).toContain('is violated.');
 });
 
-const watch = (run: Cluster) => new Watcher(run, en, new Announcer({} as HTMLElement), () => {});
+const watch = (run: Cluster) => new RunMonitor(run, () => en, { notify() {}, announce() {} });
 
 test('an experiment stops at its end once, also for who has stepped there', async () => {
   const file = new URL('../../../scenarios/split-brain.json', import.meta.url);
@@ -58,7 +59,7 @@ test('a run stops at the violation that comes, not at one that is known', async 
   };
   next(0);
   const watcher = watch(run);
-  watcher.look(run.frame());
+  watcher.look();
   const step = next(count());
   run.advance(50);
   expect(watcher.reasonToStop()).toBe('');

@@ -1,8 +1,8 @@
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
-import type { Frame, FrameServer } from '../model/index.js';
 import type { Hit } from '../model/breakpoints.js';
-import type { Announcer } from '../shell/announcer.js';
+import type { Frame, FrameServer } from '../model/index.js';
+import type { Layout, Tab } from '../model/tabs.js';
 
 /** What the page is told about. The detail is always plain data. */
 export interface PlaygroundEvents {
@@ -11,75 +11,81 @@ export interface PlaygroundEvents {
   leaderchange: { leader: number | null; term: number };
   violation: { invariant: string; name: string; step: number; text: string };
   breakpoint: Hit;
+  viewchange: { layout: Layout; tab: Tab };
   error: { code: string; message: string };
 }
 
 export type Notify = <K extends keyof PlaygroundEvents>(type: K, detail: PlaygroundEvents[K]) => void;
+
+/** Who is told what happens. */
+interface Listener {
+  notify: Notify;
+  announce(kind: string, text: string): void;
+}
 
 /** A run records all that happens. After this many steps it asks before it goes on, since at full speed that is a second. */
 const STRETCH_STEPS = 100_000;
 /** Beyond this a run would take memory that a page should leave to others. */
 const MAX_STEPS = 1_000_000;
 
-/** Follows one cluster: says what changes, and knows where a reader would want the run to stop. */
-export class Watcher {
+/** Follows one cluster: says what changes, and knows where a user would want the run to stop. */
+export class RunMonitor {
   readonly #cluster: Cluster;
-  readonly #t: Strings;
-  readonly #announcer: Announcer;
-  readonly #notify: Notify;
-  #breaks: string | undefined;
+  readonly #t: () => Strings;
+  readonly #listener: Listener;
+  readonly #breaks: string | undefined;
+  /** The position that the last `step` event reported. */
+  #reported = '';
   #leader: number | null = null;
   #violations = 0;
   #commitIndex = 0;
-  /** It has stopped at a violation once; after that the reader knows that something is broken. */
-  #shocked = false;
+  /** It has stopped at a violation once; after that the user knows that something is broken. */
+  #stoppedAtViolation = false;
   /** The claims of the scenario had all been decided when it last looked. */
   #ended = false;
   #stepLimit = STRETCH_STEPS;
 
   /** `breaks`: what the run was made to break, where its scenario does not say so. */
-  constructor(cluster: Cluster, t: Strings, announcer: Announcer, notify: Notify, breaks?: string) {
+  constructor(cluster: Cluster, t: () => Strings, listener: Listener, breaks?: string) {
     this.#cluster = cluster;
     this.#breaks = breaks;
     this.#t = t;
-    this.#announcer = announcer;
-    this.#notify = notify;
+    this.#listener = listener;
   }
 
-  /** Goes on for another watcher of the same run: what that has told is not told again. */
-  take(other: Watcher): void {
-    this.#leader = other.#leader;
-    this.#violations = other.#violations;
-    this.#commitIndex = other.#commitIndex;
-    this.#shocked = other.#shocked;
-    this.#ended = other.#ended;
-    this.#stepLimit = other.#stepLimit;
-    this.#breaks = other.#breaks;
+  /** Dispatches `step` if the position has changed. */
+  reportPosition(): void {
+    const { branch, step, headStep, timeMs } = this.#cluster.frame().header;
+    const position = `${branch} ${step} ${headStep} ${timeMs}`;
+    if (position === this.#reported) return;
+    this.#reported = position;
+    this.#listener.notify('step', { step, headStep, timeMs });
   }
 
   /** Tells the page and the live region what has changed. */
-  look(frame: Frame): void {
+  look(): void {
+    const frame = this.#cluster.frame();
     const leader = leaderOf(frame);
     const id = leader?.id ?? null;
     if (id !== this.#leader) {
       this.#leader = id;
-      this.#announcer.say('leader', leader ? this.#t.saysLeader(leader.id, leader.term) : this.#t.saysNoLeader);
-      this.#notify('leaderchange', { leader: id, term: leader?.term ?? 0 });
+      this.#listener.announce('leader', leader ? this.#t().saysLeader(leader.id, leader.term) : this.#t().saysNoLeader);
+      this.#listener.notify('leaderchange', { leader: id, term: leader?.term ?? 0 });
     }
     const commitIndex = Math.max(...frame.servers.map((server) => server.commitIndex));
-    if (commitIndex > this.#commitIndex) this.#announcer.say('commit', this.#t.saysCommitted(commitIndex));
+    if (commitIndex > this.#commitIndex) this.#listener.announce('commit', this.#t().saysCommitted(commitIndex));
     this.#commitIndex = commitIndex;
     const count = frame.header.violations;
     const violation = count > this.#violations ? this.#cluster.violations().at(-1) : undefined;
     if (violation) {
       const { invariant, name, step, text } = violation;
-      this.#announcer.say('violation', this.#t.saysViolation(this.#t.invariantName(invariant, name)));
-      this.#notify('violation', { invariant, name, step, text });
+      this.#listener.announce('violation', this.#t().saysViolation(this.#t().invariantName(invariant, name)));
+      this.#listener.notify('violation', { invariant, name, step, text });
     }
     this.#violations = count;
   }
 
-  /** The reader plays on: another stretch may be recorded. */
+  /** The user plays on: another stretch may be recorded. */
   allowMore(): void {
     const { step } = this.#cluster.frame().header;
     while (this.#stepLimit <= step && this.#stepLimit < MAX_STEPS) this.#stepLimit += STRETCH_STEPS;
@@ -89,11 +95,11 @@ export class Watcher {
   /** Why a run should stop here: `null` if it should not, else what to say, which may be nothing. A search goes on after the end. */
   reasonToStop(how: 'play' | 'search' = 'play'): string | null {
     const { step, violations } = this.#cluster.frame().header;
-    if (step >= this.#stepLimit) return this.#t.longRun(step, this.#stepLimit >= MAX_STEPS);
-    if (!this.#shocked && violations > this.#violations && this.#stopAtViolation()) return '';
+    if (step >= this.#stepLimit) return this.#t().longRun(step, this.#stepLimit >= MAX_STEPS);
+    if (!this.#stoppedAtViolation && violations > this.#violations && this.#stopAtViolation()) return '';
     const before = this.#ended;
     this.#ended = this.#isDecided();
-    return this.#ended && !before && how === 'play' ? this.#t.ended : null;
+    return this.#ended && !before && how === 'play' ? this.#t().ended : null;
   }
 
   /** Of an experiment that breaks a named invariant, that one is the point. */
@@ -102,7 +108,7 @@ export class Watcher {
     const violations = this.#cluster.violations().slice(this.#violations);
     const found = violations.find(({ invariant }) => !breaks?.startsWith('I') || invariant === breaks);
     if (!found) return false;
-    this.#shocked = true;
+    this.#stoppedAtViolation = true;
     this.#cluster.seek(found.step);
     return true;
   }

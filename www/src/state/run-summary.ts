@@ -1,32 +1,37 @@
 import type { Cluster } from '../engine.js';
-import type { Marker, RuleView, Scenario, ViolationView } from '../model/index.js';
+import type { Marker, OperationView, RuleView, Scenario, ViolationView } from '../model/index.js';
+import { type RingFacts, usualQuality } from '../model/stage-facts.js';
 import { Cache } from '../util/cache.js';
-import { feedOf } from './marker-feed.js';
+import { LinkHistory } from './link-history.js';
+import { markersOf } from './marker-feed.js';
 import { ruleOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
+import { QuorumFinder } from './quorum-finder.js';
 
-/** What several views tell of a run, asked of its cluster once for all of them. */
-export class Briefing {
-  readonly cluster: Cluster;
+/** What several panels show about a run, pulled from its cluster once for all of them. */
+export class RunSummary {
   readonly scenario: Scenario;
-  /** Those that the script names, in the order of their first actions. */
+  /** The clients that the script names, in the order of their first actions. */
   readonly clients: readonly string[];
   rules: readonly RuleView[] = [];
-  /** What makes it another protocol than Raft. */
+  /** The rules of Raft that were off at any time up to the current step. */
   rulesOff: readonly RuleView[] = [];
-  /** What makes it that at any time of the shown branch. */
+  /** The same for the whole branch. */
   rulesOffOnBranch: readonly RuleView[] = [];
   violations: readonly ViolationView[] = [];
   markers: readonly Marker[] = [];
-  /** A long run has just been opened, and not all is known of it yet. */
-  isBehind = false;
+  readonly #cluster: Cluster;
   readonly #rules = new Cache<RuleView[]>();
   readonly #violations = new Cache<ViolationView[]>();
-  #branch = -1;
+  readonly #quorums = new QuorumFinder();
+  readonly #links = new LinkHistory();
+  #revision = -1;
+  #facts: RingFacts | null = null;
   /** The few markers that switch a rule off. */
   #switches: readonly Marker[] = [];
+  #request: OperationView | null = null;
 
   constructor(cluster: Cluster) {
-    this.cluster = cluster;
+    this.#cluster = cluster;
     this.scenario = cluster.experiment;
     const { script = [] } = this.scenario;
     this.clients = [
@@ -34,28 +39,54 @@ export class Briefing {
     ];
   }
 
-  /** Whether what it tells is about the branch that is shown. */
-  get isOfBranch(): boolean {
-    return this.#branch === this.cluster.frame().header.branch;
-  }
-
-  update(playing: boolean): void {
-    const { cluster } = this;
+  /** Updates the summary, unless it is already at this revision of the store. */
+  at(revision: number, playing: boolean): this {
+    if (revision === this.#revision) return this;
+    const cluster = this.#cluster;
     const { branch, step, violations, rulesOff } = cluster.frame().header;
-    this.#branch = branch;
-    // What follows is asked for in the present, so a paused run is always shown as it is.
-    const ruled = playing ? `${branch} ${rulesOff}` : `${branch} ${rulesOff} ${step}`;
-    this.rules = this.#rules.get(ruled, true, () => cluster.rules());
+    // During playback the caches may lag; a paused run is always exact.
+    const key = playing ? `${branch} ${rulesOff}` : `${branch} ${rulesOff} ${step}`;
+    this.rules = this.#rules.get(key, true, () => cluster.rules());
     this.violations = this.#violations.get(`${branch} ${violations}`, !playing, () =>
       violations > 0 ? cluster.violations() : [],
     );
-    const feed = feedOf(cluster);
-    const markers = feed.read(cluster);
-    this.isBehind = feed.isBehind;
+    const markers = markersOf(cluster);
     if (markers !== this.markers) this.#switches = markers.filter((marker) => ruleOff(marker) !== null);
     this.markers = markers;
     const known = { scenario: this.scenario, rules: this.rules, markers: this.#switches };
     this.rulesOff = rulesEverOff(cluster, known);
     this.rulesOffOnBranch = rulesEverOffOnBranch(cluster, known);
+    this.#facts = null;
+    this.#revision = revision;
+    return this;
+  }
+
+  /** The quorums of the last election and commit, and the quality of each link. */
+  get facts(): RingFacts {
+    const frame = this.#cluster.frame();
+    const { step, servers } = frame.header;
+    this.#facts ??= {
+      quorums: this.#quorums.find(this.#cluster, frame, this.markers),
+      links: this.#links.at(step, servers, this.markers, usualQuality(this.scenario.cluster.network)),
+    };
+    return this.#facts;
+  }
+
+  /** Remembers the client operation that the user has just started. */
+  noteRequest(operation: number): void {
+    this.#request = this.#operation(operation) ?? null;
+  }
+
+  /** The current state of that operation. */
+  get lastRequest(): OperationView | null {
+    if (!this.#request) return null;
+    const { id, client, calledMs } = this.#request;
+    const found = this.#operation(id);
+    // On another branch, its id may belong to another operation.
+    return found?.client === client && found.calledMs === calledMs ? found : null;
+  }
+
+  #operation(id: number): OperationView | undefined {
+    return this.#cluster.history({ since: id, limit: 1 })[0];
   }
 }

@@ -1,14 +1,14 @@
 import type { AuthorNotes } from './author-state.js';
-import type { Keeper } from './session-store.js';
 import { originOf, type Session } from './session.js';
+import type { SessionStore } from './session-store.js';
 import type { Source } from './source.js';
 import { readTab } from './tab.js';
 
 /** Keeps the session of a playground, if the page wants that; what it takes is fetched only then. */
-export class Memory {
+export class SessionKeeper {
   readonly #read: () => Session | null;
-  #keeping: Promise<Keeper | null> | null = null;
-  #keeper: Keeper | null = null;
+  #keeping: Promise<SessionStore | null> | null = null;
+  #keeper: SessionStore | null = null;
 
   /** `read` says what is to be kept. */
   constructor(read: () => Session | null) {
@@ -20,7 +20,9 @@ export class Memory {
     // A tab that has kept nothing yet need not wait.
     const mayHave = readTab() !== null && !isFollowed(source);
     if (!this.#keeping)
-      this.#use(import('./session-store.js').then(({ Keeper }) => Keeper.open(name, this.#read)).catch(() => null));
+      this.#use(
+        import('./session-store.js').then(({ SessionStore }) => SessionStore.open(name, this.#read)).catch(() => null),
+      );
     if (!mayHave) return null;
     const session = await (await this.#keeping)?.take();
     return session?.origin === originOf(source) ? session : null;
@@ -43,7 +45,7 @@ export class Memory {
   }
 
   /** Goes on for another playground. */
-  take(other: Memory): void {
+  take(other: SessionKeeper): void {
     const keeping = other.#keeping;
     other.#keeping = null;
     other.#keeper = null;
@@ -56,7 +58,7 @@ export class Memory {
     this.#keeper = null;
   }
 
-  #use(keeping: Promise<Keeper | null>): void {
+  #use(keeping: Promise<SessionStore | null>): void {
     this.#keeping = keeping;
     void keeping.then((keeper) => {
       if (this.#keeping !== keeping) return;

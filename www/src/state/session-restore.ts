@@ -1,18 +1,18 @@
 import * as is from '../engine/arguments.js';
 import { condition } from '../engine/shapes.js';
 import { Cluster } from '../engine.js';
-import type { AuthorNotes } from './author-state.js';
+import { findTab } from '../model/tabs.js';
 import type { Mark } from './author-marks.js';
+import type { AuthorNotes, AuthorState } from './author-state.js';
 import type { BranchNotes } from './branches.js';
 import { MAX_BREAKPOINTS } from './breakpoints.js';
 import { isMissing } from './failure.js';
-import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
-import { PANELS, type Panel } from '../playground/layout.js';
 import type { KeptRun, Session } from './session.js';
-import type { Sight } from '../playground/sight.js';
 import { openSource, type Source } from './source.js';
-import { type Done, MAX_DEEDS, type Moment, Trail, type TrailNotes, type Undone } from './undo-stack.js';
-import type { Stay } from './run-stack.js';
+import type { Store } from './store.js';
+import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
+import type { StackedRun } from './ui-state.js';
+import { type Done, MAX_UNDO, type Moment, type UndoNotes, type Undone, UndoStack } from './undo-stack.js';
 
 /** Most branches that a run has. */
 const MAX_BRANCHES = 1_000;
@@ -32,78 +32,71 @@ const marks = is.list(mark, MAX_MARKS);
 const author = having<AuthorNotes>({ draft: orNull(scenario), text: orNull(long), isRecording: is.boolean });
 const moment = having<Moment>({ branch: count, step: count }, ['branch', 'step']);
 const done = { before: moment, branch: count };
-const trail = having<TrailNotes>(
+const trail = having<UndoNotes>(
   {
-    done: is.list(having<Done>(done, ['before', 'branch']), MAX_DEEDS),
-    undone: is.list(having<Undone>({ ...done, after: moment }), MAX_DEEDS),
+    done: is.list(having<Done>(done, ['before', 'branch']), MAX_UNDO),
+    undone: is.list(having<Undone>({ ...done, after: moment }), MAX_UNDO),
   },
   ['done', 'undone'],
 );
 const event = orNull(having<readonly [branch: number, event: number]>({ 0: count, 1: count }));
 const reason = is.oneOf('found', 'file', 'preview', 'anew', 'other');
 
-/** What there is again of a session. */
-interface Reopened {
-  shown: Stay;
-  stays: Stay[];
-  /** The run that is shown was too long to be kept, and begins anew. */
-  isAnew: boolean;
-  /**
-   * Brings back what was not about a run, and how the reader looked at the shown one if it `isShown`. Where another run is, what the
-   * reader has written or set since stays.
-   */
-  goOn(isShown: boolean): void;
+/** The runs of a stored session, opened. */
+interface Restored {
+  shown: StackedRun;
+  stack: StackedRun[];
+  /** The current run was too long to be stored, and starts over. */
+  isRestarted: boolean;
+  /** Restores the rest of the session. If another run is shown by now (`isShown` is false), the user's newer work stays. */
+  apply(isShown: boolean): void;
 }
 
-/** The runs of a session; throws if a download failed that they need. What is damaged or cannot be opened any more, as after an update, is left out. */
-export async function reopen({ runs, ...session }: Session, sight: Sight): Promise<Reopened | null> {
-  const speed = session.speed > 0 ? session.speed : sight.speed;
-  const quorums = session.quorums !== false;
-  const looks = { ...sight, speed, quorums, picked: null };
-  const stays: Stay[] = [];
-  let isAnew = false;
+/** Opens the runs of a session, leaving out any that is damaged. Throws if a download fails that they need. */
+export async function restore({ runs, ...session }: Session, store: Store): Promise<Restored | null> {
+  const stack: StackedRun[] = [];
+  let isRestarted = false;
   for (const run of runs) {
-    const stay = await openKept(run, looks);
-    if (!stay) continue;
-    stays.push(stay);
-    isAnew = run.recording === null;
+    const opened = await openKept(run, store);
+    if (!opened) continue;
+    stack.push(opened);
+    isRestarted = run.recording === null;
   }
-  const shown = stays.pop();
+  const shown = stack.pop();
   if (!shown) return null;
-  const goOn = (isShown: boolean) => {
-    if (isShown) Object.assign(sight, { speed, quorums, panel: panelOf(session) });
-    // What was counted was counted in that run.
-    if (isShown) sight.breakpoints.meet(shown.cluster);
-    if (isShown || isIdle(sight)) bringBack(session, sight, isShown && !isAnew);
+  const apply = (isShown: boolean) => {
+    store.panels.fill(session.panels ?? {}, shown.cluster);
+    if (isShown) {
+      store.set({ speed: session.speed > 0 ? session.speed : store.state.speed, quorums: session.quorums === true });
+      // 172bb09 showed explanations in a tab of their own.
+      store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
+      store.breakpoints.meet(shown.cluster);
+    }
+    if (isShown || isEmpty(store.author)) restoreWork(session, store, isShown && !isRestarted);
   };
-  return { shown, stays, isAnew, goOn };
+  return { shown, stack, isRestarted, apply };
 }
 
-/** Nobody has written anything here. */
-function isIdle({ author: { draft, text, isRecording } }: Sight): boolean {
+function isEmpty({ draft, text, isRecording }: AuthorState): boolean {
   return draft === null && text === null && !isRecording;
 }
 
-/** Brings back what was written about another run, unless something else is there by now. */
-export function bringDraft(notes: AuthorNotes, sight: Sight): void {
-  const { draft, text } = sound(author, notes, sight.author.notes());
-  if (isIdle(sight)) Object.assign(sight.author, { draft, text });
+/** Restores a draft that was stored with another run, unless the user has begun a new one. */
+export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
+  const { draft, text } = sound(author, notes, state.notes());
+  if (isEmpty(state)) Object.assign(state, { draft, text });
 }
 
-function panelOf({ panel }: Pick<Session, 'panel'>): Panel {
-  return PANELS.find((one) => one === panel) ?? 'inspect';
-}
-
-/** The draft of the author, and where a run is to stop. */
-function bringBack(session: Omit<Session, 'runs'>, sight: Sight, counts: boolean): void {
-  const { draft, text, isRecording } = sound(author, session.author, sight.author.notes());
-  Object.assign(sight.author, { draft, text, isRecording });
+/** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
+function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
+  const { draft, text, isRecording } = sound(author, session.author, store.author.notes());
+  Object.assign(store.author, { draft, text, isRecording });
   for (const breakpoint of sound(is.list(having<Kept>({}), MAX_BREAKPOINTS), session.breakpoints, [])) {
     try {
-      const id = sight.breakpoints.add(breakpoint.when, counts ? sound(count, breakpoint.hits, 0) : 0);
-      sight.breakpoints.enable(id, breakpoint.enabled === true);
+      const id = store.breakpoints.add(breakpoint.when, withHits ? sound(count, breakpoint.hits, 0) : 0);
+      store.breakpoints.enable(id, breakpoint.enabled === true);
     } catch {
-      // One that makes no sense stops nothing.
+      // A damaged breakpoint is left out.
     }
   }
 }
@@ -111,22 +104,22 @@ function bringBack(session: Omit<Session, 'runs'>, sight: Sight, counts: boolean
 type Kept = Session['breakpoints'][number];
 
 /** A run as it was left; `null`: it cannot be opened. */
-async function openKept(run: KeptRun, looks: Sight): Promise<Stay | null> {
+async function openKept(run: KeptRun, store: Store): Promise<StackedRun | null> {
   try {
     const from = source(run.source, 'source');
     const cluster = run.recording === null ? await openSource(from) : await Cluster.load(run.recording);
     const { servers } = cluster.frame().header;
     const selected = orNull(selection(servers));
-    looks.branches.recall(cluster, sound(branchNotes, run.notes, { names: [], deletions: [] }));
-    looks.author.setMarks(cluster, sound(marks, run.marks, []));
-    const sight = {
-      ...looks,
+    store.branches.recall(cluster, sound(branchNotes, run.notes, { names: [], deletions: [] }));
+    store.author.setMarks(cluster, sound(marks, run.marks, []));
+    const view = {
+      picked: null,
       selection: sound(selected, run.selection, null),
       explained: sound(event, run.explained, null),
       subject: sound(selected, run.subject, null),
-      trail: new Trail(sound(trail, run.trail, undefined)),
+      undo: new UndoStack(sound(trail, run.trail, undefined)),
     };
-    return { cluster, source: from, sight, leftFor: sound(reason, run.leftFor, 'file') };
+    return { cluster, source: from, view, leftFor: sound(reason, run.leftFor, 'file') };
   } catch (error) {
     // Nothing is wrong with the run.
     if (isMissing(error)) throw error;

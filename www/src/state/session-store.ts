@@ -35,7 +35,7 @@ interface Schema extends DBSchema {
  *
  * Storage that is forbidden, full or broken costs the session and nothing else.
  */
-export class Keeper {
+export class SessionStore {
   /** `null`: the browser has dropped the connection, as it does when storage fails or is cleared. */
   #db: IDBPDatabase<Schema> | null = null;
   #isOver = false;
@@ -58,11 +58,11 @@ export class Keeper {
   }
 
   /** `name` tells the playgrounds of a page apart; `read` says what is to be kept. `null`: nothing can be kept. */
-  static async open(name: string, read: () => Session | null): Promise<Keeper | null> {
+  static async open(name: string, read: () => Session | null): Promise<SessionStore | null> {
     try {
       const { own, cameFrom } = await tab();
       const key = (id: string) => `${id} ${location.pathname} ${name}`;
-      const keeper = new Keeper(key(own), key(cameFrom), read);
+      const keeper = new SessionStore(key(own), key(cameFrom), read);
       if (!(await keeper.#connect().catch(() => false))) {
         keeper.dispose();
         return null;

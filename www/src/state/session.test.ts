@@ -3,24 +3,27 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { scenario } from './stored-shapes.js';
-import { reopen } from './session-restore.js';
+import { en } from '../i18n/en.js';
 import { MAX_SESSION, type Session, sessionOf } from './session.js';
-import { newSight } from '../playground/sight.js';
+import { restore } from './session-restore.js';
+import { Store } from './store.js';
+import { scenario } from './stored-shapes.js';
+import { newRunView } from './ui-state.js';
 
-const sight = () => newSight({ speed: 1, compact: false, still: true });
+const host = { scheduler: { now: () => 0, request: () => 0, cancel() {} }, notify() {}, announce() {} };
+const newStore = (stack: Awaited<ReturnType<typeof run>>[] = []) => new Store(en, host, { stack });
 
 /** A run whose recording is so long. */
 async function run(length: number) {
   const cluster = await Cluster.create({ servers: 3, seed: length });
   cluster.save = () => ' '.repeat(length);
-  return { cluster, source: { servers: 3, seed: length }, sight: sight(), leftFor: 'file' as const };
+  return { cluster, source: { servers: 3, seed: length }, view: newRunView(), leftFor: 'file' as const };
 }
 
 test('of too many runs the shown one is kept first, then those that were left first', async () => {
   const part = MAX_SESSION / 4;
   const [shown, first, second, third] = await Promise.all([run(part), run(2 * part), run(part + 1), run(part)]);
-  const { session, tooLong } = sessionOf({ origin: {}, shown, stays: [first, second, third], panels: {} });
+  const { session, tooLong } = sessionOf(newStore([first, second, third]), {}, shown);
   expect(tooLong).toEqual([second.cluster]);
   expect(session.runs.map(({ source }) => source.seed)).toEqual([2 * part, part, part]);
 });
@@ -28,24 +31,24 @@ test('of too many runs the shown one is kept first, then those that were left fi
 test('a shown run that is too long begins anew, without what was noted of it, and the others stay', async () => {
   const [shown, left] = await Promise.all([run(MAX_SESSION + 1), run(7)]);
   left.cluster.save = Cluster.prototype.save;
-  const { session, tooLong } = sessionOf({ origin: {}, shown, stays: [left], panels: {} });
+  const { session, tooLong } = sessionOf(newStore([left]), {}, shown);
   expect(tooLong).toEqual([shown.cluster]);
-  const again = await reopen(structuredClone(session), sight());
-  expect(again?.isAnew).toBe(true);
+  const again = await restore(structuredClone(session), newStore());
+  expect(again?.isRestarted).toBe(true);
   expect(again?.shown.cluster.seed).toBe(MAX_SESSION + 1);
-  expect(again?.stays.map(({ cluster }) => cluster.seed)).toEqual([7]);
+  expect(again?.stack.map(({ cluster }) => cluster.seed)).toEqual([7]);
 });
 
 test('a text that is too long itself is not begun anew: the page opens what it asks for', async () => {
   const shown = { ...(await run(MAX_SESSION + 1)), source: { text: ' '.repeat(MAX_SESSION + 1) } };
-  const { session } = sessionOf({ origin: { servers: 5 }, shown, stays: [], panels: {} });
+  const { session } = sessionOf(newStore([]), { servers: 5 }, shown);
   expect(session.runs).toMatchObject([{ recording: null, source: { servers: 5 } }]);
 });
 
 test('what is damaged in a run is lost alone', async () => {
   const shown = await run(3);
   shown.cluster.save = Cluster.prototype.save;
-  const { session } = sessionOf({ origin: {}, shown, stays: [], panels: {} });
+  const { session } = sessionOf(newStore([]), {}, shown);
   const [kept] = session.runs;
   const damage = {
     selection: { kind: 'server', id: 9 },
@@ -60,10 +63,10 @@ test('what is damaged in a run is lost alone', async () => {
     breakpoints: [null, { when: {} }],
     author: { draft: {} },
   };
-  const its = sight();
-  const again = await reopen(damaged as unknown as Session, its);
-  expect(again?.stays).toEqual([]);
-  expect(again?.shown).toMatchObject({ sight: { selection: null, explained: null, subject: null } });
+  const its = newStore();
+  const again = await restore(damaged as unknown as Session, its);
+  expect(again?.stack).toEqual([]);
+  expect(again?.shown).toMatchObject({ view: { selection: null, explained: null, subject: null } });
   expect(its.author.draft).toBeNull();
   expect(again && its.branches.list(again.shown.cluster).map(({ name }) => name)).toEqual(['main']);
 });

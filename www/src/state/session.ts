@@ -1,16 +1,15 @@
 import { type Packed, sizeOf } from '../engine/transcript.js';
 import type { Cluster } from '../engine.js';
-import type { Selection } from '../model/index.js';
 import type { BreakWhen } from '../model/breakpoints.js';
-import type { AuthorNotes } from './author-state.js';
+import type { Selection } from '../model/index.js';
 import type { Mark } from './author-marks.js';
+import type { AuthorNotes } from './author-state.js';
 import type { BranchNotes } from './branches.js';
-import type { Panel } from '../playground/layout.js';
 import type { Notes } from './panel-state.js';
-import type { Sight } from '../playground/sight.js';
 import type { Source } from './source.js';
-import type { TrailNotes } from './undo-stack.js';
-import type { Stay } from './run-stack.js';
+import type { Store } from './store.js';
+import type { StackedRun } from './ui-state.js';
+import type { UndoNotes } from './undo-stack.js';
 
 /** A run as it is kept: the recording has the actions, the branches and the moment. */
 export interface KeptRun {
@@ -21,12 +20,12 @@ export interface KeptRun {
   /** What was said about its moments while it was recorded. */
   marks?: Mark[];
   /** What was done to it, to be taken back. */
-  trail?: TrailNotes;
+  trail?: UndoNotes;
   selection: Selection | null;
   explained: readonly [branch: number, event: number] | null;
   subject: Selection | null;
   /** What it was left for; `null` is the run that is shown. */
-  leftFor: Stay['leftFor'] | null;
+  leftFor: StackedRun['leftFor'] | null;
 }
 
 /** What survives a reload. */
@@ -35,7 +34,8 @@ export interface Session {
   origin: string;
   /** The runs that were left, oldest first, and at the end the one that is shown. */
   runs: KeptRun[];
-  panel: Panel;
+  /** The open tab. A name that is not a tab opens the default one. */
+  panel: string;
   speed: number;
   quorums: boolean;
   playing: boolean;
@@ -48,40 +48,31 @@ export interface Session {
 /** Recordings that are kept are together no longer than this, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
 
-/** What a playground is at. */
-export interface Present {
-  /** What the page asked for. */
-  origin: Source;
-  shown: Omit<Stay, 'leftFor'>;
-  stays: readonly Stay[];
-  panels: Record<string, Notes>;
-}
-
-/** What of it is kept, and the runs that are too long for that. The one that is shown comes first, then the earliest. */
-export function sessionOf({ origin, shown, stays, panels }: Present): { session: Session; tooLong: Cluster[] } {
-  const { cluster, sight } = shown;
+/** The session to store, and the runs that are too long for it. The current run has the first claim to space, then the oldest. */
+export function sessionOf(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Cluster[] } {
+  const { state, breakpoints, author, panels } = store;
   const tooLong: Cluster[] = [];
   let room = MAX_SESSION;
-  const kept = (run: Omit<Stay, 'leftFor'>, leftFor: Stay['leftFor'] | null): KeptRun[] => {
-    const its = keptRun(run, leftFor, sight);
-    if (sizeOf(its.recording) > room) {
+  const kept = (run: StackedRun, leftFor: KeptRun['leftFor']): KeptRun[] => {
+    const stored = keptRun(run, leftFor, store);
+    if (sizeOf(stored.recording) > room) {
       tooLong.push(run.cluster);
       return [];
     }
-    room -= sizeOf(its.recording);
-    return [its];
+    room -= sizeOf(stored.recording);
+    return [stored];
   };
   const [last = beginning(shown.source, origin)] = kept(shown, null);
   const session = {
     origin: originOf(origin),
-    runs: [...stays.flatMap((stay) => kept(stay, stay.leftFor)), last],
-    panel: sight.panel,
-    speed: sight.speed,
-    quorums: sight.quorums,
-    playing: sight.playing,
-    breakpoints: sight.breakpoints.list(cluster).map(({ when, enabled, hits }) => ({ when, enabled, hits })),
-    author: sight.author.notes(),
-    panels,
+    runs: [...state.stack.flatMap((run) => kept(run, run.leftFor)), last],
+    panel: state.tab,
+    speed: state.speed,
+    quorums: state.quorums,
+    playing: state.playing,
+    breakpoints: breakpoints.list(shown.cluster).map(({ when, enabled, hits }) => ({ when, enabled, hits })),
+    author: author.notes(),
+    panels: panels.collect(shown.cluster),
   };
   return { session, tooLong };
 }
@@ -100,17 +91,17 @@ function beginning(source: Source, origin: Source): KeptRun {
 }
 
 function keptRun(
-  { cluster, source, sight }: Omit<Stay, 'leftFor'>,
-  leftFor: Stay['leftFor'] | null,
-  { branches, author }: Sight,
+  { cluster, source, view }: StackedRun,
+  leftFor: StackedRun['leftFor'] | null,
+  { branches, author }: Store,
 ): KeptRun & { recording: Packed } {
-  const { selection, explained, subject, trail } = sight;
+  const { selection, explained, subject, undo } = view;
   return {
     recording: cluster.pack(),
     source,
     notes: branches.notes(cluster),
     marks: author.marksOf(cluster),
-    trail: trail.notes(),
+    trail: undo.notes(),
     selection,
     explained,
     subject,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '../engine/link.js';
 import type { Selection } from '../model/index.js';
-import { kindOf } from './file-kind.js';
-import { fileName } from '../util/file-name.js';
 import { selectionIn, selectionText } from '../model/selection.js';
+import { fileName } from '../util/file-name.js';
+import { kindOf } from './file-kind.js';
 import { originOf } from './session.js';
 
 test('what is selected is the same after it has been in a link', () => {

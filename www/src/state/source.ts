@@ -66,7 +66,7 @@ async function openRecording(recording: string, source: Source): Promise<Cluster
   return openScenario(JSON.stringify(scenario), { rule: source.rule });
 }
 
-/** A scenario usually names its seed and rules; a reader may ask for another run of the same script, or for a variant. */
+/** A scenario usually names its seed and rules; a user may ask for another run of the same script, or for a variant. */
 async function openScenario(json: string, { seed, rule, variant }: Source): Promise<Cluster> {
   if (variant !== undefined) return openVariant(await Cluster.fromScenario(json), variant, { seed, rule });
   const isOn = switched(rule);

@@ -6,7 +6,7 @@ export interface Moment {
   step: number;
 }
 
-/** A deed: the moment before it, and the branch on which it is. */
+/** A action: the moment before it, and the branch on which it is. */
 export interface Done {
   before: Moment;
   branch: number;
@@ -18,43 +18,43 @@ export interface Undone extends Done {
 }
 
 /** What survives a reload. */
-export interface TrailNotes {
+export interface UndoNotes {
   done: Done[];
   undone: Undone[];
 }
 
-/** Deeds that can be taken back. */
-export const MAX_DEEDS = 200;
+/** Actions that can be taken back. */
+export const MAX_UNDO = 200;
 
 /**
- * What the reader did to a run, one deed after the other. Nothing is lost by taking one back: the run only goes to the moment
+ * What the user did to a run, one action after the other. Nothing is lost by taking one back: the run only goes to the moment
  * before it, and whoever acts there opens a branch.
  */
-export class Trail {
+export class UndoStack {
   readonly #done: Done[];
   readonly #undone: Undone[];
 
-  constructor({ done, undone }: TrailNotes = { done: [], undone: [] }) {
+  constructor({ done, undone }: UndoNotes = { done: [], undone: [] }) {
     this.#done = done;
     this.#undone = undone;
   }
 
-  notes(): TrailNotes {
+  notes(): UndoNotes {
     return { done: this.#done, undone: this.#undone };
   }
 
   /** Does something to a run. What is refused is not noted. */
-  act<T>(cluster: Cluster, deed: () => T): T {
+  act<T>(cluster: Cluster, action: () => T): T {
     this.follow(cluster);
     const before = momentOf(cluster);
-    const outcome = deed();
+    const outcome = action();
     this.#done.push({ before, branch: momentOf(cluster).branch });
-    this.#done.splice(0, this.#done.length - MAX_DEEDS);
+    this.#done.splice(0, this.#done.length - MAX_UNDO);
     this.#undone.length = 0;
     return outcome;
   }
 
-  /** The run has gone on: past a deed that was taken back it has happened again, and can be taken back again. */
+  /** The run has gone on: past a action that was taken back it has happened again, and can be taken back again. */
   follow(cluster: Cluster): void {
     const { branch, step } = momentOf(cluster);
     while (true) {
@@ -66,7 +66,7 @@ export class Trail {
   }
 
   /**
-   * The moment before the deed that was taken back last, as long as the run stands there or earlier and would come to that deed
+   * The moment before the action that was taken back last, as long as the run stands there or earlier and would come to that action
    * again. One that had opened a branch stays there.
    */
   undoneIn(cluster: Cluster): Moment | null {
@@ -76,7 +76,7 @@ export class Trail {
     return before && branch === before.branch && now.branch === branch && now.step <= before.step ? before : null;
   }
 
-  /** Goes to the moment before the last deed. `false`: there is none. */
+  /** Goes to the moment before the last action. `false`: there is none. */
   undo(cluster: Cluster): boolean {
     this.follow(cluster);
     const last = this.#done.pop();
@@ -86,7 +86,7 @@ export class Trail {
     return true;
   }
 
-  /** Goes back to where the last deed was taken back. `false`: none was. */
+  /** Goes back to where the last action was taken back. `false`: none was. */
   redo(cluster: Cluster): boolean {
     this.follow(cluster);
     const last = this.#undone.pop();

@@ -4,7 +4,7 @@ const canBeUsed = (element: Element): boolean =>
   element.isConnected && !element.matches(':disabled') && element.checkVisibility({ visibilityProperty: true });
 
 /**
- * To be called before something that may take away the control that the reader is at. What is returned is called after it: whoever
+ * To be called before something that may take away the control that the user is at. What is returned is called after it: whoever
  * was there goes on beside it.
  */
 export function holdFocus(root: ShadowRoot): () => void {

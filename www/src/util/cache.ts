@@ -9,7 +9,7 @@ export class Cache<T> {
   #askedAt = 0;
   #cost = 0;
 
-  /** `urgent` asks whenever the key has changed, as when nothing moves and the reader looks closely. */
+  /** `urgent` asks whenever the key has changed, as when nothing moves and the user looks closely. */
   get(key: string, urgent: boolean, ask: () => T): T {
     const now = performance.now();
     const fresh = key === this.#key || (!urgent && now - this.#askedAt < this.#cost * SHARE);

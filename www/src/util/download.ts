@@ -7,7 +7,7 @@ export function dragOut(data: DataTransfer, blob: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 
-/** Hands a file to the reader. */
+/** Hands a file to the user. */
 export function download(blob: Blob, name: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);

@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
+import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, Scenario, Words } from '../../model/index.js';
 import { Portions } from '../../ui/portions.js';
 import { adopt } from '../../ui/sheet.js';
@@ -8,7 +9,6 @@ import css from './author.css?inline';
 import { type Gift, give } from './give.js';
 import type { Problem } from './problem.js';
 import { linesOf, type Row, stepList, textOf } from './steps.js';
-import type { AuthorWish } from '../../model/author-command.js';
 
 export interface AuthorState {
   /** The moment of the run that is shown. */
@@ -62,7 +62,7 @@ export class AuthorView extends PanelView {
   #state: AuthorState | null = null;
   /** A step whose caption is to be written next. */
   #writing: number | null = null;
-  /** Whether the reader has just opened the editor. */
+  /** Whether the user has just opened the editor. */
   #isOpening = false;
 
   constructor(host: PanelHost, words: AuthorWords) {
@@ -112,8 +112,14 @@ export class AuthorView extends PanelView {
   #bar(state: AuthorState): TemplateResult {
     const words = this.#words;
     const { isRecording, draft, nowMs, recorded, canUndo } = state;
-    const button = (name: string, label: string | TemplateResult, hint: string, wish: AuthorWish, isMain = false) =>
-      html`<button type="button" class=${isMain ? 'primary' : ''} data-do=${name} title=${hint} @click=${() => this.#wish(wish)}>${label}</button>`;
+    const button = (
+      name: string,
+      label: string | TemplateResult,
+      hint: string,
+      command: AuthorCommand,
+      isMain = false,
+    ) =>
+      html`<button type="button" class=${isMain ? 'primary' : ''} data-do=${name} title=${hint} @click=${() => this.#command(command)}>${label}</button>`;
     const record = html`<span class="record-mark" aria-hidden="true"></span> ${draft ? words.recordAnew : words.record} <kbd>R</kbd>`;
     return html`
       <div class="buttons author-bar">
@@ -143,7 +149,7 @@ export class AuthorView extends PanelView {
       const details = (event.target as HTMLElement).closest('details');
       const claim = claims[details?.querySelector('select')?.selectedIndex ?? 0];
       if (details) details.open = false;
-      if (claim) this.#wish({ do: 'claimHere', claim });
+      if (claim) this.#command({ do: 'claimHere', claim });
     };
     return html`
       <details class="author-claim">
@@ -214,11 +220,11 @@ export class AuthorView extends PanelView {
     label: string,
     lang: string,
     value: string,
-    wish: (value: string) => AuthorWish,
+    command: (value: string) => AuthorCommand,
   ): TemplateResult {
     const isChinese = lang !== 'en';
     return html`<label lang=${isChinese ? 'zh-Hans' : nothing}>${label}
-      <input type="text" name=${name} lang=${lang} maxlength="300" autocomplete="off" .value=${value} @input=${(event: Event) => this.#wish(wish(textOf(event)))} /></label>`;
+      <input type="text" name=${name} lang=${lang} maxlength="300" autocomplete="off" .value=${value} @input=${(event: Event) => this.#command(command(textOf(event)))} /></label>`;
   }
 
   #editor({ editor }: Draft): TemplateResult {
@@ -228,7 +234,7 @@ export class AuthorView extends PanelView {
       <section class="author-editor">
         <button type="button" data-do="edit-json" aria-expanded=${String(isOpen)} @click=${() => {
           this.#isOpening = !isOpen;
-          this.#wish({ do: 'edit', open: !isOpen });
+          this.#command({ do: 'edit', open: !isOpen });
         }}>${isOpen ? words.editHide : words.edit}</button>
         ${isLoading ? html`<p class="quiet">${words.loadingEditor}</p>` : nothing}
         <div ?hidden=${!isOpen || isLoading}>
@@ -262,10 +268,10 @@ export class AuthorView extends PanelView {
     // While a run is recorded, what was done to it is taken back.
     if (!isUndo || this.#state?.isRecording || target.closest('input, textarea, .author-code')) return;
     event.preventDefault();
-    this.#wish({ do: 'undo' });
+    this.#command({ do: 'undo' });
   }
 
-  readonly #wish = (wish: AuthorWish): void => this.emit('author', wish);
+  readonly #command = (command: AuthorCommand): void => this.emit('author', command);
 
   get #host() {
     return {
@@ -273,7 +279,7 @@ export class AuthorView extends PanelView {
       words: this.#words,
       id: this.id,
       portions: this.#portions,
-      wish: this.#wish,
+      command: this.#command,
       remove: this.#remove,
       move: this.#move,
     };
@@ -281,14 +287,14 @@ export class AuthorView extends PanelView {
 
   /** The focus goes on to the next step, or to what adds one. */
   readonly #remove = (at: number): void => {
-    this.#wish({ do: 'remove', at });
+    this.#command({ do: 'remove', at });
     const rows = linesOf(this.#state?.draft?.rows ?? []);
     const next = this.root.querySelector<HTMLElement>(`[data-step="${Math.min(at, rows - 1)}"] [data-do="remove"]`);
     (next ?? this.root.querySelector<HTMLElement>('[data-do="caption-here"]'))?.focus();
   };
 
   readonly #move = (at: number, by: -1 | 1): void => {
-    this.#wish({ do: 'move', at, by });
+    this.#command({ do: 'move', at, by });
     const button = (name: string) =>
       this.root.querySelector<HTMLElement>(`[data-step="${at + by}"] [data-do="${name}"]`);
     const [same, back] = by < 0 ? ['up', 'down'] : ['down', 'up'];
@@ -300,7 +306,7 @@ export class AuthorView extends PanelView {
     const files = [...(input.files ?? [])];
     // The same file may be chosen again.
     input.value = '';
-    if (files.length > 0) this.#wish({ do: 'open', files });
+    if (files.length > 0) this.#command({ do: 'open', files });
   };
 }
 

@@ -2,10 +2,10 @@ import { type OutputUnit, type Schema, Validator } from '@cfworker/json-schema';
 import schema from '../../../../schemas/scenario.schema.json';
 import { inSlices } from '../../engine/slices.js';
 import { RaftError } from '../../engine.js';
-import type { Problem, Wrong } from './problem.js';
 import { discriminating } from './discriminating.js';
 import { MAX_SCENARIO } from './draft.js';
 import { type Path, Places, pathIn, pathText } from './locate.js';
+import type { Problem, Wrong } from './problem.js';
 
 /** Of longer texts the engine names the first mistake, and the schema is not asked: the page has to answer meanwhile. */
 const MAX_CHECKED = 300_000;

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
+import type { AuthorCommand, Embedding } from '../../model/author-command.js';
 import { fieldFor } from '../../ui/field.js';
 import { lengthOf } from '../../ui/length.js';
-import type { AuthorWish, Embedding } from '../../model/author-command.js';
 
 /** What a scenario is given away as. */
 export interface Gift {
@@ -19,12 +19,12 @@ export interface Gift {
 export interface GiveHost {
   words: AuthorWords;
   id: string;
-  wish: (wish: AuthorWish) => void;
+  command: (command: AuthorCommand) => void;
 }
 
 /** A scenario as a file, a link and HTML. */
 export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, host: GiveHost): TemplateResult {
-  const { words, id, wish } = host;
+  const { words, id, command } = host;
   const isUnready = link === null;
   const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
   const field = fieldFor(embed);
@@ -32,8 +32,8 @@ export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, 
     <section aria-labelledby="${id}-give">
       <h3 id="${id}-give">${words.give}</h3>
       <div class="buttons">
-        <button type="button" class=${isLong ? 'primary' : ''} data-do="save-scenario" ?disabled=${isUnready} @click=${() => wish({ do: 'save' })}>${words.save}</button>
-        <button type="button" data-do="copy-scenario-link" aria-describedby="${id}-length" ?disabled=${isUnready || isTooLong} @click=${() => wish({ do: 'link' })}>${words.copyLink}</button>
+        <button type="button" class=${isLong ? 'primary' : ''} data-do="save-scenario" ?disabled=${isUnready} @click=${() => command({ do: 'save' })}>${words.save}</button>
+        <button type="button" data-do="copy-scenario-link" aria-describedby="${id}-length" ?disabled=${isUnready || isTooLong} @click=${() => command({ do: 'link' })}>${words.copyLink}</button>
         <span class="quiet link-length ${isLong ? 'long' : ''}" id="${id}-length">${isUnready ? '' : `${isLong ? '⚠ ' : ''}${said}`}</span>
       </div>
       <div class="author-embed">
@@ -44,7 +44,7 @@ export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, 
         </div>
         <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
         <div class="buttons">
-          <button type="button" data-do="copy-scenario-embed" ?disabled=${embed === null} @click=${() => wish({ do: 'embed' })}>${words.copyEmbed}</button>
+          <button type="button" data-do="copy-scenario-embed" ?disabled=${embed === null} @click=${() => command({ do: 'embed' })}>${words.copyEmbed}</button>
           ${embedding.from === 'file' ? html`<span class="quiet">${words.embedFileHint(file)}</span>` : nothing}
         </div>
       </div>
@@ -56,10 +56,10 @@ function choice<K extends keyof Embedding>(
   name: K,
   value: Embedding[K],
   options: Record<Embedding[K], string>,
-  { wish }: GiveHost,
+  { command }: GiveHost,
 ): TemplateResult {
   const change = (event: Event) =>
-    wish({ do: 'embedding', embedding: { [name]: (event.target as HTMLSelectElement).value } });
+    command({ do: 'embedding', embedding: { [name]: (event.target as HTMLSelectElement).value } });
   return html`<label class="author-choice">${label} <select name=${name} @change=${change}>
     ${Object.entries<string>(options).map(([key, text]) => html`<option value=${key} .selected=${key === value}>${text}</option>`)}
   </select></label>`;

@@ -1,48 +1,56 @@
 import { MAX_LINES } from '../../engine/shapes.js';
 import type { Cluster } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en-author.js';
+import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, RuleView, Scenario, Words } from '../../model/index.js';
-import { AuthorView, type Draft } from './author.js';
-import { lastRows, type Row } from './steps.js';
-import type { AuthorWish } from '../../model/author-command.js';
-import { download } from '../../util/download.js';
-import type { PanelHost } from '../../ui/view.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
+import { isTooLong } from '../../state/author-marks.js';
+import type { AuthorState } from '../../state/author-state.js';
+import { embedOf } from '../../state/embedding.js';
+import { errorText } from '../../state/failure.js';
+import { beginsModified } from '../../state/modified.js';
+import type { Moment } from '../../state/undo-stack.js';
+import { hooksOf, type Mount, type PaneHooks } from '../../ui/panel.js';
+import { dispatch, type PanelHost } from '../../ui/view.js';
+import { download } from '../../util/download.js';
+import { fileName } from '../../util/file-name.js';
+import { AuthorView, type Draft } from './author.js';
 import { claimsNow, isTrue } from './claims.js';
-import type { Desk } from '../../state/author-state.js';
-import {
-  asking,
-  canMove,
-  captioned,
-  finished,
-  inserted,
-  moved,
-  named,
-  type Said,
-  titled,
-  without,
-} from './draft.js';
+import { asking, canMove, captioned, finished, inserted, moved, named, type Said, titled, without } from './draft.js';
 import { layOut } from './layout-json.js';
 import { Recorder } from './recorder.js';
 import { Stage } from './stage.js';
-import { isTooLong } from '../../state/author-marks.js';
+import { lastRows, type Row } from './steps.js';
 import { after, type Ending, write } from './writing.js';
-import { embedOf } from '../../state/embedding.js';
-import { wordsOf } from '../../state/failure.js';
-import { fileName } from '../../util/file-name.js';
-import type { PaneHooks } from '../../ui/lab/job-panel.js';
-import { beginsModified } from '../../state/modified.js';
-import type { Moment } from '../../state/undo-stack.js';
 
 /** Earlier drafts that are kept for Undo. */
 const MAX_PAST = 100;
 
+export const mount: Mount = async (context) => {
+  const { store, t } = context;
+  const author = new AuthorPane(context, await t.author(), store.author, hooksOf(context));
+  const update = (cluster: Cluster) =>
+    author.update(cluster, store.summary.rules, store.state.playing, store.state.undo.undoneIn(cluster));
+  return {
+    update,
+    commands: {
+      author(command, cluster) {
+        // Recording starts where the user acts. Everything else needs the draft in view.
+        if (command.do !== 'toggle' || store.author.isRecording) store.showTab('author');
+        update(cluster);
+        void author.handle(command);
+      },
+    },
+    dispose: () => author.dispose(),
+  };
+};
+
 /** Makes a scenario of a run: knows the run and the draft, and does what the author wants with them. */
-export class AuthorPane {
+class AuthorPane {
   readonly #host: PanelHost;
   readonly #words: AuthorWords;
-  readonly #hooks: PaneHooks & { onChange: () => void };
-  readonly #desk: Desk;
+  readonly #hooks: PaneHooks;
+  readonly #desk: AuthorState;
   readonly #view: AuthorView;
   readonly #recorder: Recorder;
   readonly #stage: Stage;
@@ -56,7 +64,7 @@ export class AuthorPane {
   #lastChange = '';
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: PanelHost, words: AuthorWords, desk: Desk, hooks: PaneHooks & { onChange: () => void }) {
+  constructor(host: PanelHost, words: AuthorWords, desk: AuthorState, hooks: PaneHooks) {
     this.#host = host;
     this.#words = words;
     this.#hooks = hooks;
@@ -66,7 +74,7 @@ export class AuthorPane {
     this.#stage = new Stage(desk, this.#view, words, {
       onChange: hooks.onChange,
       onDraft: (draft) => this.#keep(draft, 'text'),
-      onFail: (error) => hooks.remark(wordsOf(error, host.t), true),
+      onFail: (error) => hooks.remark(errorText(error, host.t), true),
       say: (text) => hooks.say('author', text),
     });
     if (desk.draft) this.#stage.rehearse(desk.draft, null);
@@ -82,12 +90,12 @@ export class AuthorPane {
     this.#draw();
   }
 
-  async fulfil(wish: AuthorWish): Promise<void> {
+  async handle(command: AuthorCommand): Promise<void> {
     try {
       if (this.#writing) await this.#writing;
-      await this.#do(wish);
+      await this.#do(command);
     } catch (error) {
-      this.#hooks.remark(wordsOf(error, this.#host.t), true);
+      this.#hooks.remark(errorText(error, this.#host.t), true);
     }
     this.#hooks.onChange();
   }
@@ -97,10 +105,10 @@ export class AuthorPane {
     this.#stage.dispose();
   }
 
-  async #do(wish: AuthorWish): Promise<void> {
+  async #do(command: AuthorCommand): Promise<void> {
     const desk = this.#desk;
     const cluster = this.#cluster;
-    switch (wish.do) {
+    switch (command.do) {
       case 'record':
         return this.#record();
       case 'toggle':
@@ -112,23 +120,24 @@ export class AuthorPane {
         if (cluster) this.#captionHere(cluster);
         return;
       case 'claimHere':
-        if (cluster && isTrue(cluster, wish.claim)) this.#say(cluster, this.#claim(wish.claim), this.#words.claimAdded);
+        if (cluster && isTrue(cluster, command.claim))
+          this.#say(cluster, this.#claim(command.claim), this.#words.claimAdded);
         return;
       case 'edit':
-        return this.#stage.open(wish.open);
+        return this.#stage.open(command.open);
       case 'open':
-        return this.#open(wish.files);
+        return this.#open(command.files);
       case 'undo':
         return this.#undo();
       case 'embedding':
-        Object.assign(desk.embedding, wish.embedding);
+        Object.assign(desk.embedding, command.embedding);
         return;
       case 'caption':
       case 'remove':
-        if (desk.isRecording && cluster) return this.#recorder.change(cluster, wish.at, wish);
+        if (desk.isRecording && cluster) return this.#recorder.change(cluster, command.at, command);
         break;
     }
-    if (desk.draft) await this.#give(wish, desk.draft);
+    if (desk.draft) await this.#give(command, desk.draft);
   }
 
   /** Without the rule that the experiment is about other things are true. */
@@ -140,34 +149,33 @@ export class AuthorPane {
   }
 
   /** What is wanted of a draft. */
-  async #give(wish: AuthorWish, draft: Scenario): Promise<void> {
+  async #give(command: AuthorCommand, draft: Scenario): Promise<void> {
     const { t } = this.#host;
     const { remark } = this.#hooks;
     const { times } = this.#stage;
-    switch (wish.do) {
+    switch (command.do) {
       case 'title':
-        return this.#change(titled(draft, wish.title), `title ${changedIn(draft.title, wish.title)}`);
+        return this.#change(titled(draft, command.title), `title ${changedIn(draft.title, command.title)}`);
       case 'question':
-        return this.#change(asking(draft, wish.question), `question ${changedIn(draft.question, wish.question)}`);
+        return this.#change(asking(draft, command.question), `question ${changedIn(draft.question, command.question)}`);
       case 'caption':
-        if (!draft.script[wish.at]?.caption) this.#view.write(wish.at);
+        if (!draft.script[command.at]?.caption) this.#view.write(command.at);
         this.#change(
-          captioned(draft, wish.at, wish.caption, times),
-          `caption ${wish.at} ${changedIn(draft.script[wish.at]?.caption, wish.caption)}`,
+          captioned(draft, command.at, command.caption, times),
+          `caption ${command.at} ${changedIn(draft.script[command.at]?.caption, command.caption)}`,
         );
-        if (this.#lines() < draft.script.length) this.#stage.times = times.toSpliced(wish.at, 1);
+        if (this.#lines() < draft.script.length) this.#stage.times = times.toSpliced(command.at, 1);
         return;
       case 'remove':
-        this.#change(without(draft, wish.at, times), '');
+        this.#change(without(draft, command.at, times), '');
         // The times of the others are known before the draft has been tried again: the next line may go at once.
-        this.#stage.times = times.toSpliced(wish.at, 1);
-        return remark(this.#words.removed(wish.at + 1));
+        this.#stage.times = times.toSpliced(command.at, 1);
+        return remark(this.#words.removed(command.at + 1));
       case 'move':
-        this.#change(moved(draft, wish.at, wish.by), '');
-        return remark(this.#words.moved(wish.at + 1, wish.at + 1 + wish.by));
+        this.#change(moved(draft, command.at, command.by), '');
+        return remark(this.#words.moved(command.at + 1, command.at + 1 + command.by));
       case 'preview': {
-        const detail = { scenario: finished(draft), breaks: null, play: true, leftFor: 'preview' };
-        this.#host.root.dispatchEvent(new CustomEvent('raft-visit', { detail, bubbles: true }));
+        dispatch(this.#host.root, 'visit', { scenario: finished(draft), breaks: null, play: true, leftFor: 'preview' });
         return;
       }
       case 'save': {

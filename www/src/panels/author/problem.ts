@@ -1,4 +1,4 @@
-/** What is wrong with a scenario, to be said in the language of the reader. */
+/** What is wrong with a scenario, to be said in the language of the user. */
 export type Wrong =
   | { kind: 'json' }
   | { kind: 'tooLarge'; bytes: number; max: number }

@@ -1,17 +1,27 @@
 import type { Cluster } from '../../engine.js';
 import type { ScriptStep, Words } from '../../model/index.js';
-import { lastRows, type Row } from './steps.js';
+import {
+  type Deed,
+  deedsOf,
+  inOrder,
+  type Mark,
+  marksOf,
+  read,
+  readOn,
+  type Saved,
+  type Take,
+} from '../../state/author-marks.js';
+import type { AuthorState } from '../../state/author-state.js';
 import type { Moment } from '../../state/undo-stack.js';
-import type { Desk } from '../../state/author-state.js';
 import type { Said } from './draft.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, readOn, type Saved, type Take } from '../../state/author-marks.js';
+import { lastRows, type Row } from './steps.js';
 
 /** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
 export class Recorder {
-  readonly #desk: Desk;
+  readonly #desk: AuthorState;
   #last: { of: Cluster; saved: Saved } | null = null;
 
-  constructor(desk: Desk) {
+  constructor(desk: AuthorState) {
     this.#desk = desk;
   }
 

@@ -4,12 +4,12 @@ import { RaftError } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Scenario } from '../../model/index.js';
+import type { AuthorState } from '../../state/author-state.js';
 import type { Draft, Trial } from './author.js';
-import type { JsonEditor } from './editor.js';
-import type { Problem } from './problem.js';
-import type { Desk } from '../../state/author-state.js';
 import { finished, MAX_SCENARIO, type Times } from './draft.js';
+import type { JsonEditor } from './editor.js';
 import { layOut } from './layout-json.js';
+import type { Problem } from './problem.js';
 import { linkTo, rehearse } from './rehearsal.js';
 import type { Ending } from './writing.js';
 
@@ -32,7 +32,7 @@ type Editing = typeof import('./editing.js');
 export class Stage {
   trial: Trial = { is: 'running' };
   times: Times = [];
-  readonly #desk: Desk;
+  readonly #desk: AuthorState;
   readonly #code: HTMLElement;
   readonly #root: ShadowRoot;
   readonly #words: AuthorWords;
@@ -53,7 +53,7 @@ export class Stage {
   #isAhead = false;
 
   constructor(
-    desk: Desk,
+    desk: AuthorState,
     { code, root }: { code: HTMLElement; root: HTMLElement },
     words: AuthorWords,
     hooks: StageHooks,

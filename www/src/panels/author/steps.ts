@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
+import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, ScriptStep, Words } from '../../model/index.js';
 import type { Portions } from '../../ui/portions.js';
-import type { AuthorWish } from '../../model/author-command.js';
 
 /** A line of the script, and when it is done. */
 export interface Row {
@@ -34,7 +34,7 @@ export interface StepsHost {
   words: AuthorWords;
   id: string;
   portions: Portions;
-  wish: (wish: AuthorWish) => void;
+  command: (command: AuthorCommand) => void;
   /** Removes a row and leaves the focus near it. */
   remove: (at: number) => void;
   /** Moves a row; the focus goes with it. */
@@ -53,7 +53,7 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
 }
 
 function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: StepsHost): TemplateResult {
-  const { words, wish, remove, move } = host;
+  const { words, command, remove, move } = host;
   const { caption } = step;
   const said = sentences(step, isLast, host);
   return html`
@@ -67,7 +67,7 @@ function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: S
         isFixed
           ? nothing
           : html`<span class="buttons">
-              ${caption ? nothing : html`<button type="button" class="small" data-do="caption" aria-label=${words.addCaptionTo(at + 1)} @click=${() => wish({ do: 'caption', at, caption: { en: '' } })}>+ ${words.addCaption}</button>`}
+              ${caption ? nothing : html`<button type="button" class="small" data-do="caption" aria-label=${words.addCaptionTo(at + 1)} @click=${() => command({ do: 'caption', at, caption: { en: '' } })}>+ ${words.addCaption}</button>`}
               ${moves.map((by) => {
                 const label = by < 0 ? words.moveUp(at + 1) : words.moveDown(at + 1);
                 return html`<button type="button" class="small" data-do=${by < 0 ? 'up' : 'down'} title=${label} aria-label=${label} @click=${() => move(at, by)}>${by < 0 ? '↑' : '↓'}</button>`;
@@ -91,12 +91,12 @@ function sentences(step: ScriptStep, isLast: boolean, { t, words }: StepsHost): 
   return said;
 }
 
-function captionFields(at: number, caption: Words, isFixed: boolean, { words, wish }: StepsHost): TemplateResult {
+function captionFields(at: number, caption: Words, isFixed: boolean, { words, command }: StepsHost): TemplateResult {
   const { en, zh = '' } = caption;
   if (isFixed) return html`<p class="said">${en}</p>`;
   const put = (change: Partial<Words>) => {
     const { en, zh = '' } = { ...caption, ...change };
-    wish({ do: 'caption', at, caption: zh === '' ? { en } : { en, zh } });
+    command({ do: 'caption', at, caption: zh === '' ? { en } : { en, zh } });
   };
   return html`
     <div class="author-caption">

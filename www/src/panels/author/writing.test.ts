@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { MAX_LINES } from '../../engine/shapes.js';
 import { Cluster, type Scenario } from '../../engine.js';
 import { author as zh } from '../../i18n/zh-author.js';
-import { Trail } from '../../state/undo-stack.js';
-import { Desk } from '../../state/author-state.js';
+import { isTooLong, type Mark, PORTION } from '../../state/author-marks.js';
+import { AuthorState } from '../../state/author-state.js';
+import { UndoStack } from '../../state/undo-stack.js';
 import { Recorder } from './recorder.js';
 import { linkTo, rehearse } from './rehearsal.js';
-import { isTooLong, type Mark, PORTION } from '../../state/author-marks.js';
 import { write } from './writing.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */
@@ -144,7 +144,7 @@ test('of more deeds than are read at a time each is a line, once and in order', 
 
 test('a deed that was taken back is not part of it', async () => {
   const run = await Cluster.create({ servers: 3, seed: 4 });
-  const trail = new Trail();
+  const trail = new UndoStack();
   run.advance(20);
   trail.act(run, () => run.crash(1));
   run.advance(30);
@@ -152,7 +152,7 @@ test('a deed that was taken back is not part of it', async () => {
   expect(trail.undoneIn(run)).toBeNull();
   trail.undo(run);
   const end = trail.undoneIn(run);
-  const recorder = new Recorder(new Desk());
+  const recorder = new Recorder(new AuthorState());
   expect(recorder.look(run, end).rows).toHaveLength(1);
   const { scenario, ending } = await write(recorder.take(run, end));
   expect(scenario.script.flatMap(({ do: action }) => action ?? [])).toEqual([{ type: 'crash', server: 1 }]);
@@ -166,7 +166,7 @@ test('a deed that was taken back is not part of it', async () => {
 
 test('what is recorded is read from the run: also what nobody told the recorder', async () => {
   const run = await Cluster.create({ servers: 3, seed: 4 });
-  const recorder = new Recorder(new Desk());
+  const recorder = new Recorder(new AuthorState());
   run.advance(50);
   recorder.add(run, { caption: { en: 'first' } });
   run.crash(1);

@@ -3,7 +3,16 @@ import { pause } from '../../engine/pause.js';
 import { inSlices } from '../../engine/slices.js';
 import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model/index.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, reading, type Take, timeOf } from '../../state/author-marks.js';
+import {
+  type Deed,
+  deedsOf,
+  inOrder,
+  type Mark,
+  marksOf,
+  reading,
+  type Take,
+  timeOf,
+} from '../../state/author-marks.js';
 
 /** The shortest time there is. */
 const INSTANT_MS = 0.001;

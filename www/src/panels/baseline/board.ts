@@ -14,7 +14,7 @@ export interface BoardState {
 
 export type Quorums = Extract<Design, { type: 'quorum' }>;
 
-/** What a reader can ask for on the board. */
+/** What a user can ask for on the board. */
 export interface BoardEvents {
   onAct: (action: Action) => void;
   onQuorums: (quorums: Quorums) => void;
@@ -97,15 +97,15 @@ export class ContrastBoard {
       const server = Number(text('server'));
       const asked = { client: text('client'), key: text('key'), ...(server > 0 && { server }) };
       const [value, expected] = [text('value'), text('expected')];
-      const wishes: Record<string, () => Action> = {
+      const commands: Record<string, () => Action> = {
         read: () => ({ type: 'clientRead', ...asked }),
         append: () => ({ type: 'clientAppend', value, ...asked }),
         delete: () => ({ type: 'clientDelete', ...asked }),
         write: () =>
           expected === '' ? { type: 'clientWrite', value, ...asked } : { type: 'clientCas', expected, value, ...asked },
       };
-      const wish = wishes[(event.submitter as HTMLButtonElement | null)?.value ?? 'write'];
-      if (wish) this.#events.onAct(wish());
+      const command = commands[(event.submitter as HTMLButtonElement | null)?.value ?? 'write'];
+      if (command) this.#events.onAct(command());
     };
     return html`
       <form class="contrast-client" aria-label=${t.clients} @submit=${submit}>

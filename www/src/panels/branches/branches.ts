@@ -123,7 +123,7 @@ export class BranchesView extends PanelView {
           <option value="" .selected=${!state.compared}>${words.compareNone}</option>
           ${others.map(({ id, name }) => html`<option value=${id} .selected=${id === a?.id || id === b?.id}>${this.t.branchTitle(name)}</option>`)}
         </select></label>
-        <span class="group">${figureButtons(this.t, 'branches', (wish) => this.emit('figure', wish))}</span>
+        <span class="group">${figureButtons(this.t, 'branches', (command) => this.emit('figure', command))}</span>
       </div>
       ${
         state.deleted

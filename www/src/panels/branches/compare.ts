@@ -1,8 +1,8 @@
 import type { BranchView, Cluster } from '../../engine.js';
 import { appearance } from '../../model/index.js';
+import { keepingPlace } from '../../state/keep-position.js';
 import { align } from './align.js';
 import type { Comparison, ServerState } from './branches.js';
-import { keepingPlace } from '../../state/keep-position.js';
 
 /** Events that are shown before the first difference. */
 const BEFORE = 2;

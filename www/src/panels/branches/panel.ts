@@ -1,13 +1,29 @@
 import type { BranchView, Cluster } from '../../engine.js';
-import { BranchesView, type Comparison } from './branches.js';
-import type { PanelHost } from '../../ui/view.js';
 import type { BranchBook } from '../../state/branches.js';
-import { Comparer } from './compare.js';
-import { count, having } from '../../state/stored-shapes.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
+import { count, having } from '../../state/stored-shapes.js';
+import type { Mount } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
+import { BranchesView, type Comparison } from './branches.js';
+import { Comparer } from './compare.js';
+
+export const mount: Mount = (context) => {
+  const { store, root } = context;
+  const branches = store.panels.attach('branches', new BranchesPane(context));
+  return {
+    update: (cluster) => branches.update(cluster, store.branches, store.state.playing),
+    commands: {
+      compareBranch(other) {
+        branches.compare(other);
+        context.invalidate();
+      },
+    },
+    figure: () => root.querySelector('.branch-figure'),
+  };
+};
 
 /** What the panel of branches needs: the tree, and what two branches have in common. */
-export class BranchesPane implements Resumable {
+class BranchesPane implements Resumable {
   readonly #view: BranchesView;
   readonly #comparer = new Comparer();
   #cluster: Cluster | null = null;

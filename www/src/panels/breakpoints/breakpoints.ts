@@ -1,12 +1,12 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import type { Hit, ListedBreakpoint } from '../../model/breakpoints.js';
 import deletionCss from '../../ui/deletion.css?inline';
 import { deletion, isUndo } from '../../ui/deletion.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './breakpoints.css?inline';
 import { form, formFocus, readForm } from './form.js';
-import type { Hit, ListedBreakpoint } from '../../model/breakpoints.js';
 
 export interface BreakpointsState {
   breakpoints: readonly ListedBreakpoint[];

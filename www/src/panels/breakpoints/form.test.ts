@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
+import { EVENT_GROUPS } from '../../model/breakpoints.js';
 import { INVARIANTS } from '../../model/invariants.js';
 import { whenOf } from './form.js';
-import { EVENT_GROUPS } from '../../model/breakpoints.js';
 
 const en = await withPanelWords(await loadStrings('en'));
 const zh = await withPanelWords(await loadStrings('zh'));

@@ -1,23 +1,16 @@
 import type { Failure, RuleName, ShrinkProgress, ShrunkFailure, SweepResult } from '../../model/index.js';
-import {
-  type ChaosForm,
-  type ChaosState,
-  type ChaosWish,
-  keyOf,
-  type Sweep,
-  type Trial,
-} from './chaos.js';
+import { failureOf } from '../../state/failure.js';
+import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';
 import { wholeNumber } from '../../ui/lab/format.js';
-import type { TakeWish } from '../../ui/lab/found.js';
-import type { SweepConfig, SweepProgress } from '../../workshop.js';
-import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './chaos-notes.js';
-import { failureOf } from '../../state/failure.js';
+import type { TakeCommand } from '../../ui/lab/found.js';
 import type { LabHooks } from '../../ui/lab/job-panel.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
-import { Pace } from '../../util/pace.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
-import type { Notes, Resumable } from '../../state/panel-state.js';
+import { Pace } from '../../util/pace.js';
+import type { SweepConfig, SweepProgress } from '../../workshop.js';
+import { type ChaosCommand, type ChaosForm, type ChaosState, keyOf, type Sweep, type Trial } from './chaos.js';
+import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './chaos-notes.js';
 
 /** What is worth saying aloud. */
 export type ChaosNews =
@@ -30,7 +23,7 @@ export type ChaosNews =
 export class ChaosLab implements Resumable {
   hooks: LabHooks<ChaosNews> | null = null;
   #form: Omit<ChaosForm, 'without'> = { style: 'swarm', first: '0', count: '200', dials: {}, guided: false };
-  /** Rules that the reader has switched off here; `null`: as in the run. */
+  /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;
   #refusal: Refusal | null = null;
   #problem: Failure | null = null;
@@ -56,10 +49,10 @@ export class ChaosLab implements Resumable {
     };
   }
 
-  fulfil(wish: Exclude<ChaosWish, TakeWish>, off: readonly RuleName[]): void {
-    switch (wish.do) {
+  handle(command: Exclude<ChaosCommand, TakeCommand>, off: readonly RuleName[]): void {
+    switch (command.do) {
       case 'form': {
-        const { without, ...form } = wish.form;
+        const { without, ...form } = command.form;
         Object.assign(this.#form, form);
         if (without) this.#without = without;
         this.#changed();
@@ -72,11 +65,11 @@ export class ChaosLab implements Resumable {
         this.#sweeping?.abort();
         return;
       case 'choose':
-        this.#choose(wish.trial);
+        this.#choose(command.trial);
         this.#changed();
         return;
       case 'shrink':
-        void this.#shrink(wish.trial);
+        void this.#shrink(command.trial);
         return;
       case 'cancelShrink':
         this.#stopShrinking();

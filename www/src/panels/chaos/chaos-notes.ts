@@ -1,8 +1,8 @@
 import * as is from '../../engine/arguments.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
+import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
 import type { ChaosForm, Sweep, Trial } from './chaos.js';
 import { DIALS } from './dials.js';
-import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
 
 /** Failures that are kept. A sweep may find a million; nobody reads so many. */
 export const MAX_FAILURES = 1_000;

@@ -12,7 +12,7 @@ import {
   runButtons,
 } from '../../ui/lab/fields.js';
 import { invariantNamed, pace } from '../../ui/lab/format.js';
-import { steps, type TakeWish, takes } from '../../ui/lab/found.js';
+import { steps, type TakeCommand, takes } from '../../ui/lab/found.js';
 import css from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
@@ -36,14 +36,14 @@ export interface Trial {
   seed: number;
 }
 
-export type ChaosWish =
+export type ChaosCommand =
   | { do: 'form'; form: Partial<ChaosForm> }
   | { do: 'start' }
   | { do: 'cancel' }
   | { do: 'choose'; trial: Trial }
   | { do: 'shrink'; trial: Trial }
   | { do: 'cancelShrink' }
-  | TakeWish;
+  | TakeCommand;
 
 export interface Sweep {
   status: 'running' | 'ended' | 'cancelled';

@@ -1,11 +1,23 @@
-import { type ChaosState, ChaosView, type ChaosWish, propertyName } from './chaos.js';
-import type { TakeWish } from '../../ui/lab/found.js';
+import type { TakeCommand } from '../../ui/lab/found.js';
+import { JobPanel } from '../../ui/lab/job-panel.js';
+import { hooksOf, type Mount, type PaneHooks } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';
+import { type ChaosCommand, type ChaosState, ChaosView, propertyName } from './chaos.js';
 import { ChaosLab, type ChaosNews } from './chaos-lab.js';
-import { LabPane, type PaneHooks } from '../../ui/lab/job-panel.js';
 
-/** Shows a laboratory of random trouble, and tells it what the reader wants. */
-export class ChaosPane extends LabPane<ChaosState, Exclude<ChaosWish, TakeWish>, ChaosNews> {
+export const mount: Mount = (context) => {
+  const { store } = context;
+  const job = store.panels.job('chaos', () => new ChaosLab());
+  const panel = new ChaosPane(context, job, hooksOf(context));
+  return {
+    update: () => panel.update(store.summary.rules),
+    commands: { chaos: (command) => panel.handle(command) },
+    dispose: () => panel.dispose(),
+  };
+};
+
+/** Shows a laboratory of random trouble, and tells it what the user wants. */
+class ChaosPane extends JobPanel<ChaosState, Exclude<ChaosCommand, TakeCommand>, ChaosNews> {
   constructor(host: PanelHost, lab: ChaosLab, hooks: PaneHooks) {
     super(host, new ChaosView(host), lab, hooks);
   }
@@ -34,6 +46,3 @@ export class ChaosPane extends LabPane<ChaosState, Exclude<ChaosWish, TakeWish>,
     }
   }
 }
-
-/** The laboratory together with what shows it, so that both are fetched at once. */
-export { ChaosLab };

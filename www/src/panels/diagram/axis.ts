@@ -17,7 +17,7 @@ export interface AxisOptions {
   /** Nothing is drawn beyond this moment, or a little beyond it. */
   endMs: number;
   folding: boolean;
-  /** Folds that the reader has opened. */
+  /** Folds that the user has opened. */
   open: ReadonlySet<number>;
 }
 

@@ -55,5 +55,5 @@ export function spoken(picture: Picture, t: PanelStrings): string {
   return [`${said(event, t)}, ${t.ms(event.timeMs)}.`, ...ways, cones].filter((part) => part !== '').join(' ');
 }
 
-/** What happened, in the reader's language. */
+/** What happened, in the user's language. */
 const said = (event: EventView | undefined, t: PanelStrings): string => (event ? t.happened(event) : '');

@@ -1,9 +1,9 @@
 // Goal: the lanes and arrows say exactly what the engine says, in real runs with everything that can happen to servers and links.
 
 import { expect, test } from 'vitest';
+import { clientOf, envelopeOf, linkChangeOf } from '../../model/event-facts.js';
 import { type EventView, KIND_NAMES } from '../../model/index.js';
 import { busyRun, historyOf, scenario } from './testing.js';
-import { clientOf, envelopeOf, linkChangeOf } from '../../model/event-facts.js';
 
 test('every event about a message tells its kind, its ends and its term', async () => {
   const cluster = await busyRun();

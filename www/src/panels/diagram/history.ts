@@ -1,6 +1,6 @@
+import { clientOf, type Envelope, envelopeOf } from '../../model/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
 import { type Post, Standing } from './standing.js';
-import { clientOf, type Envelope, envelopeOf } from '../../model/event-facts.js';
 
 export interface Lane {
   kind: 'world' | 'server' | 'client';
@@ -47,7 +47,7 @@ export interface Step {
   quiet: boolean;
 }
 
-/** The lane of what no server and no client notices: acts of the reader, verdicts, losses. */
+/** The lane of what no server and no client notices: acts of the user, verdicts, losses. */
 export const WORLD = 0;
 /** More clients share the last lane. */
 const MAX_CLIENTS = 8;

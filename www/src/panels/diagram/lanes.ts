@@ -1,6 +1,6 @@
+import { fitted } from '../../ui/figure/letters.js';
 import { LIGHT } from './cone.js';
 import type { Stretch } from './history.js';
-import { fitted } from '../../ui/figure/letters.js';
 import type { Picture } from './picture.js';
 import type { Colour, Shape } from './shapes.js';
 

@@ -1,13 +1,14 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { Frame, Marker } from '../../model/index.js';
+import { atHead } from '../../state/history-feed.js';
+import type { Notes, Resumable } from '../../state/panel-state.js';
+import { amount, having } from '../../state/stored-shapes.js';
 import type { Picture } from '../../ui/figure/caption.js';
+import type { Mount } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
 import { SpaceTimeView, type Standpoint } from './space-time.js';
 import { KEPT_EVENTS, Trail } from './trail.js';
-import type { PanelHost } from '../../ui/view.js';
-import { atHead } from '../../state/history-feed.js';
-import { amount, having } from '../../state/stored-shapes.js';
-import type { Notes, Resumable } from '../../state/panel-state.js';
 
 /** What the diagram is about. */
 export interface Drawn {
@@ -31,8 +32,20 @@ const standpoint = having<Standpoint>({
   open: is.list(is.integer(-1), 10_000),
 });
 
+export const mount: Mount = (context) => {
+  const { store } = context;
+  const diagram = store.panels.attach('diagram', new DiagramPane(context, context.invalidate));
+  return {
+    update: (cluster) =>
+      diagram.update({ cluster, frame: cluster.frame(), playing: store.state.playing, markers: store.summary.markers }),
+    frame: (cluster) => diagram.glide(cluster.frame()),
+    figure: () => diagram.figure(),
+    dispose: () => diagram.dispose(),
+  };
+};
+
 /** What the space-time diagram needs of the cluster: all events, bit by bit. */
-export class DiagramPane implements Resumable {
+class DiagramPane implements Resumable {
   readonly #view: SpaceTimeView;
   readonly #trail = new Trail();
   readonly #onChange: () => void;

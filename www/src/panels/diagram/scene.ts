@@ -1,8 +1,8 @@
 import { tickStep } from 'd3-array';
+import { fitted } from '../../ui/figure/letters.js';
 import { arrowShapes } from './arrows.js';
 import { GUTTER, SCALE } from './geometry.js';
 import { cutShapes, laneShapes } from './lanes.js';
-import { fitted } from '../../ui/figure/letters.js';
 import { markShapes, ringShapes } from './marks.js';
 import type { Picture } from './picture.js';
 import type { Scene, Shape } from './shapes.js';

@@ -234,7 +234,7 @@ export class SpaceTimeView extends PanelView {
         </div>
         ${check('follow', words.follow, stage.follows, (checked) => stage.setFollows(checked))}
         ${check('fold', words.fold, stage.folding, (checked) => stage.setFolding(checked))}
-        <div class="group export">${figureButtons(t, 'diagram', (wish) => this.emit('figure', wish))}</div>
+        <div class="group export">${figureButtons(t, 'diagram', (command) => this.emit('figure', command))}</div>
       `,
       this.#tools,
     );

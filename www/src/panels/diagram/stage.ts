@@ -1,4 +1,5 @@
 import type { EventView, MessageView } from '../../model/index.js';
+import { readPalette } from '../../ui/figure/palette.js';
 import { Axis } from './axis.js';
 import { cone } from './cone.js';
 import { FIGURE_WIDTH } from './figure.js';
@@ -8,7 +9,6 @@ import type { History } from './history.js';
 import { eventAt, foldAtPoint } from './hits.js';
 import { Overview } from './overview.js';
 import { Painter } from './painter.js';
-import { readPalette } from '../../ui/figure/palette.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
 import type { Palette, Scene } from './shapes.js';
@@ -43,12 +43,12 @@ export interface Place {
   span: number;
   follows: boolean;
   folding: boolean;
-  /** The folds that the reader has opened, by their keys. */
+  /** The folds that the user has opened, by their keys. */
   open: readonly number[];
 }
 
 export interface StageHandlers {
-  /** What happened, in the reader's language. */
+  /** What happened, in the user's language. */
   say(event: EventView): string;
   /** An event was pointed at; -1: an empty place, and when that is. */
   pick(at: number, timeMs: number): void;

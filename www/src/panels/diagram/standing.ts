@@ -1,6 +1,6 @@
+import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js';
 import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
 import { Links } from './links.js';
-import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js';
 
 /** As much of an event as it takes. */
 type Told = Happening & { term: number | null };

@@ -11,7 +11,7 @@ export async function scenario(name: string): Promise<Cluster> {
   return cluster;
 }
 
-/** Everything that a reader can do to servers and links, with losses, copies and two clients, one with an odd name. */
+/** Everything that a user can do to servers and links, with losses, copies and two clients, one with an odd name. */
 export async function busyRun(): Promise<Cluster> {
   const cluster = await Cluster.create({ servers: 5, seed: 7 });
   cluster.act({ type: 'setLoss', permille: 60 });

@@ -1,8 +1,8 @@
 // Goal: zooming keeps the place under the pointer, and some of the run is always in sight.
 
 import { expect, test } from 'vitest';
-import { commandFor } from './keys.js';
 import { fitted as fittedText, widthOf } from '../../ui/figure/letters.js';
+import { commandFor } from './keys.js';
 import { fitted, following, panned, ranged, revealing, zoomed } from './viewport.js';
 
 test('zooming keeps its anchor where it is on the screen', () => {

@@ -1,10 +1,10 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { EventView } from '../../model/index.js';
+import css from '../../ui/event-list.css?inline';
 import { Portions } from '../../ui/portions.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
-import css from '../../ui/event-list.css?inline';
 
 /** Rows drawn at once; the run keeps all of them. */
 const MAX_ROWS = 80;

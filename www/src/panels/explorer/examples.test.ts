@@ -1,9 +1,9 @@
 // Every example of a search finds what it says, after the steps of docs/explorer.md; with all rules nothing is found.
 
 import { afterAll, expect, test } from 'vitest';
-import { configOf } from './explorer-lab.js';
 import { Workshop } from '../../workshop.js';
 import { EXAMPLES, exampleOf } from './examples.js';
+import { configOf } from './explorer-lab.js';
 
 const workshop = new Workshop();
 afterAll(() => workshop.dispose());

@@ -1,23 +1,16 @@
 import type { ExplorerConfig, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
-import { ABOUT_TIME, PLAIN } from './examples.js';
-import {
-  COUNTS,
-  type ExplorerForm,
-  type ExplorerState,
-  type ExplorerWish,
-  type Search,
-  SIZES,
-} from './explorer.js';
+import { failureOf } from '../../state/failure.js';
+import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';
 import { wholeNumber } from '../../ui/lab/format.js';
-import type { TakeWish } from '../../ui/lab/found.js';
-import { type ExplorerNotes, explorerNotes } from './explorer-notes.js';
-import { failureOf } from '../../state/failure.js';
+import type { TakeCommand } from '../../ui/lab/found.js';
 import type { LabHooks } from '../../ui/lab/job-panel.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
-import { Pace } from '../../util/pace.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
-import type { Notes, Resumable } from '../../state/panel-state.js';
+import { Pace } from '../../util/pace.js';
+import { ABOUT_TIME, PLAIN } from './examples.js';
+import { COUNTS, type ExplorerCommand, type ExplorerForm, type ExplorerState, type Search, SIZES } from './explorer.js';
+import { type ExplorerNotes, explorerNotes } from './explorer-notes.js';
 
 /** What is worth saying aloud. */
 export type ExplorerNews = { kind: 'started' | 'cancelled' } | { kind: 'progress' | 'ended'; search: Search };
@@ -29,7 +22,7 @@ const NEVER_ON: RuleName = 'randomisedTimeout';
 export class ExplorerLab implements Resumable {
   hooks: LabHooks<ExplorerNews> | null = null;
   #form = PLAIN;
-  /** Rules that the reader has switched off here; `null`: as in the run. */
+  /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;
   #refusal: Refusal | null = null;
   #problem: Failure | null = null;
@@ -48,10 +41,10 @@ export class ExplorerLab implements Resumable {
     };
   }
 
-  fulfil(wish: Exclude<ExplorerWish, TakeWish>, off: readonly RuleName[]): void {
-    switch (wish.do) {
+  handle(command: Exclude<ExplorerCommand, TakeCommand>, off: readonly RuleName[]): void {
+    switch (command.do) {
       case 'form': {
-        const { without, ...form } = wish.form;
+        const { without, ...form } = command.form;
         this.#form = { ...this.#form, ...form };
         if (without) this.#without = without;
         this.#changed();

@@ -1,7 +1,7 @@
 import * as is from '../../engine/arguments.js';
 import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../model/index.js';
-import { COUNTS, type ExplorerForm, type Search, SIZES } from './explorer.js';
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
+import { COUNTS, type ExplorerForm, type Search, SIZES } from './explorer.js';
 
 /** What survives of searches when the page is loaded again. */
 export interface ExplorerNotes {

@@ -16,7 +16,7 @@ import {
   runButtons,
 } from '../../ui/lab/fields.js';
 import { memory, pace } from '../../ui/lab/format.js';
-import { steps, type TakeWish, takes } from '../../ui/lab/found.js';
+import { steps, type TakeCommand, takes } from '../../ui/lab/found.js';
 import labCss from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
@@ -57,7 +57,11 @@ export interface ExplorerForm {
   without: readonly RuleName[];
 }
 
-export type ExplorerWish = { do: 'form'; form: Partial<ExplorerForm> } | { do: 'start' } | { do: 'cancel' } | TakeWish;
+export type ExplorerCommand =
+  | { do: 'form'; form: Partial<ExplorerForm> }
+  | { do: 'start' }
+  | { do: 'cancel' }
+  | TakeCommand;
 
 export interface Search {
   progress: ExplorerProgress;
@@ -221,7 +225,7 @@ export class ExplorerView extends WideView {
           <button type="button" class="small" data-do="depths-chart" aria-pressed=${!this.#asTable} @click=${() => this.#showAs(false)}>${words.asChart}</button>
           <button type="button" class="small" data-do="depths-table" aria-pressed=${this.#asTable} @click=${() => this.#showAs(true)}>${words.asTable}</button>
         </span>
-        <span class="group">${figureButtons(t, 'explorer', (wish) => this.emit('figure', wish))}</span>
+        <span class="group">${figureButtons(t, 'explorer', (command) => this.emit('figure', command))}</span>
       </div>
       ${this.#asTable ? table(progress.perDepth, t) : chart(progress.perDepth, Math.max(200, this.width), t)}`;
   }

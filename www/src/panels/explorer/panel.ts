@@ -1,13 +1,26 @@
 import type { RuleView } from '../../model/index.js';
-import { type ExplorerState, ExplorerView, type ExplorerWish, verdictOf } from './explorer.js';
 import type { Picture } from '../../ui/figure/caption.js';
-import type { TakeWish } from '../../ui/lab/found.js';
+import type { TakeCommand } from '../../ui/lab/found.js';
+import { JobPanel } from '../../ui/lab/job-panel.js';
+import { hooksOf, type Mount, type PaneHooks } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';
+import { type ExplorerCommand, type ExplorerState, ExplorerView, verdictOf } from './explorer.js';
 import { ExplorerLab, type ExplorerNews } from './explorer-lab.js';
-import { LabPane, type PaneHooks } from '../../ui/lab/job-panel.js';
 
-/** Shows a search through all states, and tells it what the reader wants. */
-export class ExplorerPane extends LabPane<ExplorerState, Exclude<ExplorerWish, TakeWish>, ExplorerNews> {
+export const mount: Mount = (context) => {
+  const { store } = context;
+  const job = store.panels.job('explorer', () => new ExplorerLab());
+  const panel = new ExplorerPane(context, job, hooksOf(context));
+  return {
+    update: () => panel.update(store.summary.rules),
+    commands: { explorer: (command) => panel.handle(command) },
+    figure: () => panel.figure(),
+    dispose: () => panel.dispose(),
+  };
+};
+
+/** Shows a search through all states, and tells it what the user wants. */
+class ExplorerPane extends JobPanel<ExplorerState, Exclude<ExplorerCommand, TakeCommand>, ExplorerNews> {
   readonly #view: ExplorerView;
 
   constructor(host: PanelHost, lab: ExplorerLab, hooks: PaneHooks) {
@@ -51,6 +64,3 @@ export class ExplorerPane extends LabPane<ExplorerState, Exclude<ExplorerWish, T
     }
   }
 }
-
-/** The laboratory together with what shows it, so that both are fetched at once. */
-export { ExplorerLab };

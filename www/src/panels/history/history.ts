@@ -37,7 +37,7 @@ export interface HistoryState {
   judgement: Judgement;
 }
 
-/** Which part of the history the reader looks at. */
+/** Which part of the history the user looks at. */
 export interface Outlook {
   /** `null`: whatever suits the run. */
   span: Span | null;
@@ -75,7 +75,7 @@ export class HistoryView extends WideView {
   #markers: readonly Marker[] | null = null;
   #marks: WorldMark[] = [];
   #span: Span = { fromMs: 0, toMs: 1 };
-  /** The window was chosen by the reader, or else is chosen anew as the run grows. */
+  /** The window was chosen by the user, or else is chosen anew as the run grows. */
   #chosen = false;
   #following = true;
   #active: number | null = null;
@@ -218,7 +218,7 @@ export class HistoryView extends WideView {
             <label class="check"><input type="checkbox" name="follow" .checked=${this.#following} @change=${(event: Event) => this.#follow(event)} /> ${words.follow}</label>
           </span>
           <span class="group">
-            ${figureButtons(t, 'history', (wish) => this.emit('figure', wish), isEmpty)}
+            ${figureButtons(t, 'history', (command) => this.emit('figure', command), isEmpty)}
           </span>
         </div>
         <p class="judged" role="status">${this.#judgedText(state)}</p>

@@ -1,9 +1,9 @@
 import type { Packed } from '../../engine/transcript.js';
 import type { Cluster } from '../../engine.js';
-import type { Judgement } from './history.js';
 import { failureOf } from '../../state/failure.js';
 import { atHead } from '../../state/history-feed.js';
 import { judge } from '../../state/judge.js';
+import type { Judgement } from './history.js';
 
 /** Lets the workshop judge what clients saw, and keeps what it says until the branch is left. */
 export class Judging {

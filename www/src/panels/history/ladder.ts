@@ -59,7 +59,7 @@ export function ladder(
   `;
 }
 
-/** The judges number the clients; a reader knows them by name. */
+/** The judges number the clients; a user knows them by name. */
 function named(why: string, clients: readonly string[]): string {
   return why.replace(/\(client (\d+) /g, (all, number) => {
     const name = clients[Number(number)];

@@ -1,16 +1,17 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { Marker } from '../../model/index.js';
-import { HistoryView, type Outlook } from './history.js';
-import type { Recalled } from './values.js';
-import type { PanelHost } from '../../ui/view.js';
 import { whileAlive } from '../../state/failure.js';
-import { Hindsight } from './state-at-time.js';
 import { HistoryFeed } from '../../state/history-feed.js';
-import { Judging } from './judging.js';
-import { having, orNull, span } from '../../state/stored-shapes.js';
-import { eventOf } from './operation-event.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
+import { having, orNull, span } from '../../state/stored-shapes.js';
+import type { Mount } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
+import { HistoryView, type Outlook } from './history.js';
+import { Judging } from './judging.js';
+import { eventOf } from './operation-event.js';
+import { Hindsight } from './state-at-time.js';
+import type { Recalled } from './values.js';
 
 /** What survives when the page is loaded again. Judges say the same again, so only that they were asked is kept. */
 interface HistoryNotes {
@@ -23,8 +24,19 @@ const historyNotes = having<HistoryNotes>({
   isJudged: is.boolean,
 });
 
+export const mount: Mount = (context) => {
+  const { store } = context;
+  const history = store.panels.attach('history', new HistoryPane(context, context.invalidate));
+  return {
+    update: (cluster) => history.update(cluster, store.summary.markers, store.state.playing),
+    commands: { judge: (on, cluster) => history.judge(cluster, on) },
+    figure: () => history.figure(),
+    dispose: () => history.dispose(),
+  };
+};
+
 /** What the panel of clients needs of the cluster and of the judges. */
-export class HistoryPane implements Resumable {
+class HistoryPane implements Resumable {
   readonly #view: HistoryView;
   readonly #feed = new HistoryFeed();
   readonly #judging: Judging;

@@ -92,7 +92,7 @@ export function unplaced({ verdict, operations, prefix }: LevelReport): number[]
   return left.length > 0 ? left : operations;
 }
 
-/** What a reader would call the first error: what contradicts a promise, else what nobody knows, else what failed. */
+/** What a user would call the first error: what contradicts a promise, else what nobody knows, else what failed. */
 export function firstError(operations: readonly OperationView[], report: HistoryReport | null): number | null {
   const broken = report?.levels.find(({ verdict, operations: named }) => verdict === 'violated' && named.length > 0);
   if (broken) return unplaced(broken)[0] ?? null;

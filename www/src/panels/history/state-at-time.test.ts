@@ -2,9 +2,9 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Cluster } from '../../engine.js';
-import type { Recalled } from './values.js';
-import { Hindsight } from './state-at-time.js';
 import { holdingsOf } from './past.js';
+import { Hindsight } from './state-at-time.js';
+import type { Recalled } from './values.js';
 
 let cluster: Cluster;
 let answered = (): void => {};

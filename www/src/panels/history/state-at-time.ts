@@ -1,8 +1,8 @@
 import type { Cluster } from '../../engine.js';
 import type { Failure } from '../../model/index.js';
 import { startWorker } from '../../trusted.js';
-import type { Holdings, Recalled } from './values.js';
 import type { Past, PastRequest } from './past.js';
+import type { Holdings, Recalled } from './values.js';
 
 interface Moment {
   cluster: Cluster;

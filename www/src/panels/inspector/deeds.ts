@@ -41,7 +41,7 @@ const onLink = (a: number, b: number): Deed[] => [
 export class DeedsView extends PanelView {
   #selection: Selection | null = null;
   #chosen = 0;
-  /** What the field says, as soon as the reader has written into it. */
+  /** What the field says, as soon as the user has written into it. */
   #draft: string | null = null;
 
   update(selection: Selection | null): void {

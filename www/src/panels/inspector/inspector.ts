@@ -8,8 +8,8 @@ import {
   type Selection,
   type ServerView,
 } from '../../model/index.js';
-import { messageActions } from './actions.js';
 import { View } from '../../ui/view.js';
+import { messageActions } from './actions.js';
 
 export interface InspectorState {
   frame: Frame;

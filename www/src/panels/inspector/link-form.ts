@@ -26,7 +26,7 @@ export class LinkForm extends PanelView {
   #pair = '';
   #next = '';
   #links: LinkQualities = NO_FACTS.links;
-  /** What the fields say; the reader may be in the middle of writing it. */
+  /** What the fields say; the user may be in the middle of writing it. */
   #draft = { min: '', max: '', loss: '' };
 
   constructor(host: PanelHost) {
@@ -110,13 +110,13 @@ export class LinkForm extends PanelView {
       }} />`;
   }
 
-  /** The fields follow the link until the reader writes into them. */
+  /** The fields follow the link until the user writes into them. */
   #show(about: string, { latencyMs: [min, max], lossPermille }: LinkQuality): void {
     const now = `${about} ${min} ${max} ${lossPermille}`;
     if (now === this.#about) return;
     this.#about = now;
     this.#draft = { min: String(min), max: String(max), loss: String(lossPermille / 10) };
-    // Lit knows what it has written into the fields, not what the reader has.
+    // Lit knows what it has written into the fields, not what the user has.
     for (const [name, value] of Object.entries(this.#draft)) {
       const field = this.root.querySelector<HTMLInputElement>(`.link-form [name="${name}"]`);
       if (field) field.value = value;

@@ -18,7 +18,7 @@ export interface MessageListState {
   playing: boolean;
 }
 
-/** All messages in flight, each under the reader's hand. */
+/** All messages in flight, each under the user's hand. */
 export class MessageListView extends PanelView {
   readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
   #state: MessageListState = { messages: [], selection: null, playing: false };

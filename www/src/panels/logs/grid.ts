@@ -21,7 +21,7 @@ export interface Grid {
   upright: boolean;
   /** The one cell that Tab reaches. */
   stop: Place;
-  /** The index that the reader looks at. */
+  /** The index that the user looks at. */
   current: number | null;
   /** Of a server that is out of sight there are only its name, and cells that say what they hold. */
   isInSight(row: LogRow): boolean;

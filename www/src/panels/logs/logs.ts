@@ -66,7 +66,7 @@ export class LogsView extends View {
     this.#resize.observe(this.root);
   }
 
-  /** Forgets where the reader was: what comes next is another cluster. */
+  /** Forgets where the user was: what comes next is another cluster. */
   reset(): void {
     this.#follow = true;
     this.#focus = null;
@@ -253,7 +253,7 @@ export class LogsView extends View {
     this.#across = (this.#upright ? scrollLeft / scrollWidth : scrollTop / scrollHeight) || 0;
     if (passed !== this.#serversPassed) this.#draw();
     const to = this.#upright ? scrollTop : scrollLeft;
-    // Not the reader has moved it, but this view, and it may be about to do so again.
+    // Not the user has moved it, but this view, and it may be about to do so again.
     if (Math.abs(to - this.#scroll) < 1) return;
     this.#scroll = to;
     const first = firstAt(this.#axis, this.#scroll, this.#cellPx);
@@ -269,7 +269,7 @@ export class LogsView extends View {
     this.#onMove();
   };
 
-  /** The two scrollbars change their meanings: where they stood is not the reader's wish. */
+  /** The two scrollbars change their meanings: where they stood is not the user's command. */
   #turn(): void {
     this.#scroll = this.#across = 0;
     this.root.querySelector('.log-scroller')?.scrollTo(0, 0);
@@ -390,7 +390,7 @@ export class LogsView extends View {
     this.#draw();
   };
 
-  /** On its own moves only: what a jump brings under a pointer that stands still is not what the reader asks for. */
+  /** On its own moves only: what a jump brings under a pointer that stands still is not what the user asks for. */
   readonly #onPointer = (event: Event): void => {
     const at = event.type === 'pointerleave' ? null : indexOfCell(event.target);
     if (at?.server === this.#hover?.server && at?.index === this.#hover?.index) return;

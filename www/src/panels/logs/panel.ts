@@ -1,14 +1,30 @@
+import { inSlices } from '../../engine/slices.js';
 import { type Cluster, ROLE, STATUS } from '../../engine.js';
+import type { Strings } from '../../i18n/index.js';
 import { appearance, type Frame, type FrameServer, type LogWindow, type Selection } from '../../model/index.js';
+import { whileAlive } from '../../state/failure.js';
+import type { Panel, PanelContext } from '../../ui/panel.js';
+import type { ViewHost } from '../../ui/view.js';
 import { extentOf } from './axis.js';
+import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
 import { LogsView } from './logs.js';
 import type { LogRow } from './rows.js';
-import type { ViewHost } from '../../ui/view.js';
-import { whileAlive } from '../../state/failure.js';
-import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
+
+export function mount(context: PanelContext<Strings>): Panel {
+  const logs = new LogsPane(context);
+  return {
+    update(cluster) {
+      logs.refresh(cluster, context.store.state.selection);
+      while (logs.grow());
+    },
+    figure: () => inSlices(logs.pose()),
+    releaseFigure: () => void inSlices(logs.relax()),
+    dispose: () => logs.dispose(),
+  };
+}
 
 /** Asks the cluster for the part of the logs that is seen, and where they differ. */
-export class LogsPane {
+class LogsPane {
   readonly #view: LogsView;
   #cluster: Cluster | null = null;
   #selection: Selection | null = null;

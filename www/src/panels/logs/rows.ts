@@ -25,7 +25,7 @@ export interface LogState {
   rows: readonly LogRow[];
   /** Whose log the others are compared with: the leader, or while nobody leads, who has the most up-to-date one. */
   reference: LogRow;
-  /** The server that the reader has picked out. */
+  /** The server that the user has picked out. */
   chosen: number | null;
 }
 

@@ -1,11 +1,11 @@
 import type { BranchView, Cluster } from '../../engine.js';
 import type { Failure, MetricsReport } from '../../model/index.js';
-import { startWorker } from '../../trusted.js';
-import type { MetricsState, Overlay } from './metrics.js';
 import { failureOf } from '../../state/failure.js';
-import type { MeasureRequest } from './measure.js';
-import { type MetricsNotes, metricsNotes, type Pin } from './metrics-notes.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
+import { startWorker } from '../../trusted.js';
+import type { MeasureRequest } from './measure.js';
+import type { MetricsState, Overlay } from './metrics.js';
+import { type MetricsNotes, metricsNotes, type Pin } from './metrics-notes.js';
 
 /** At most this share of the time is spent on measuring a run that goes on: one part in so many. */
 const SHARE = 3;

@@ -3,10 +3,10 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Failure, MetricsReport } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
-import { download } from '../../util/download.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
+import { download } from '../../util/download.js';
 import { type Chart, charts, windowOf } from './charts.js';
 import { csv } from './csv.js';
 import { DASHES, figure, type Palette } from './figure.js';
@@ -113,7 +113,7 @@ export class MetricsView extends WideView {
           <button type="button" class="small" data-do="pin" title=${words.pinHint} ?disabled=${!report || state.isOutdated} @click=${() => this.emit('pin')}>${words.pin}</button>
           <span class="group" role="group" aria-label=${words.exportLabel}>
             <button type="button" class="small" data-export="csv" ?disabled=${!report || state.isOutdated} @click=${() => this.#saveTable()}>CSV</button>
-            ${figureButtons(this.t, 'metrics', (wish) => this.emit('figure', wish), !report)}
+            ${figureButtons(this.t, 'metrics', (command) => this.emit('figure', command), !report)}
           </span>
         </div>
         ${state.error === null ? nothing : html`<p class="problem" role="alert">${words.failed(this.t.error(state.error))}</p>`}

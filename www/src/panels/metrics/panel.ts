@@ -1,18 +1,37 @@
 import * as is from '../../engine/arguments.js';
 import type { BranchView, Cluster } from '../../engine.js';
-import type { Picture } from '../../ui/figure/caption.js';
-import { MetricsView } from './metrics.js';
-import type { PanelHost } from '../../ui/view.js';
-import type { Briefing } from '../../state/run-summary.js';
-import { fileName } from '../../util/file-name.js';
-import { having } from '../../state/stored-shapes.js';
-import { Measurer } from './measurer.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
+import type { RunSummary } from '../../state/run-summary.js';
+import { having } from '../../state/stored-shapes.js';
+import type { Picture } from '../../ui/figure/caption.js';
+import type { Mount } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
+import { fileName } from '../../util/file-name.js';
+import { Measurer } from './measurer.js';
+import { MetricsView } from './metrics.js';
 
 const own = having<{ measured: unknown; asTable: boolean }>({ measured: (value) => value, asTable: is.boolean });
 
+export const mount: Mount = (context) => {
+  const { store, t } = context;
+  const metrics = store.panels.attach('metrics', new MetricsPane(context, context.invalidate));
+  return {
+    update(cluster) {
+      const branches = store.branches.list(cluster).map((branch) => ({ ...branch, name: t.branchTitle(branch.name) }));
+      metrics.update(cluster, branches, store.summary, store.state.playing);
+    },
+    commands: {
+      overlay: (other) => metrics.measurer.overlay(other),
+      metricsWindow: (windowMs) => metrics.measurer.window(windowMs),
+      pin: (_, cluster) => store.say(metrics.pin(t.words(cluster.experiment.title)) ?? ''),
+    },
+    figure: () => metrics.figure(),
+    dispose: () => metrics.dispose(),
+  };
+};
+
 /** What the panel of metrics needs: the shown run, measured, and another one to compare it with. */
-export class MetricsPane implements Resumable {
+class MetricsPane implements Resumable {
   readonly measurer: Measurer;
   readonly #view: MetricsView;
   readonly #t: PanelHost['t'];
@@ -25,11 +44,11 @@ export class MetricsPane implements Resumable {
     this.measurer = new Measurer(onChange);
   }
 
-  /** `branches` are those to compare with, under the names that the reader knows them by. */
+  /** `branches` are those to compare with, under the names that the user knows them by. */
   update(
     cluster: Cluster,
     branches: readonly BranchView[],
-    { scenario, rulesOffOnBranch }: Briefing,
+    { scenario, rulesOffOnBranch }: RunSummary,
     playing: boolean,
   ): void {
     const { length: off } = rulesOffOnBranch;

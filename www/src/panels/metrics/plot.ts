@@ -21,7 +21,7 @@ export interface Grid {
   at: number;
   /** The moment that the cluster shows. */
   timeMs: number;
-  /** The crosshair was put there by the reader; otherwise it stands at the present moment. */
+  /** The crosshair was put there by the user; otherwise it stands at the present moment. */
   isChosen: boolean;
 }
 

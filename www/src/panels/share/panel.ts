@@ -1,17 +1,16 @@
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { RuleView, Selection } from '../../model/index.js';
-import { download, dragOut } from '../../util/download.js';
-import { ShareView, type ShareWish } from './share.js';
-import type { PanelHost } from '../../ui/view.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
 import type { BranchBook } from '../../state/branches.js';
 import { embedOf } from '../../state/embedding.js';
-import { part, wordsOf } from '../../state/failure.js';
-import { fileName } from '../../util/file-name.js';
-import type { PaneHooks } from '../../ui/lab/job-panel.js';
-import { fetchMarkers } from '../../state/marker-feed.js';
+import { errorText, part } from '../../state/failure.js';
 import { rulesEverOffOnBranch } from '../../state/modified.js';
+import { hooksOf, type Mount, type PaneHooks } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
+import { download, dragOut } from '../../util/download.js';
+import { fileName } from '../../util/file-name.js';
 import { Throttle } from '../../util/pace.js';
+import { type ShareCommand, ShareView } from './share.js';
 
 /** What is shared. */
 export interface Shared {
@@ -20,8 +19,6 @@ export interface Shared {
   selection: Selection | null;
   /** What makes it another protocol than Raft. */
   rulesOff: readonly RuleView[];
-  /** A long run has just been opened, and not all of its markers are known yet. */
-  isBehind: boolean;
 }
 
 /** While a run plays, its link is made anew at this distance. */
@@ -37,8 +34,26 @@ const ENDINGS: Record<ExportFormat, string> = {
   edn: 'history.edn',
 };
 
+export const mount: Mount = (context) => {
+  const { store } = context;
+  const share = new SharePane(context, hooksOf(context));
+  return {
+    update: (cluster) =>
+      share.update({
+        cluster,
+        branches: store.branches,
+        selection: store.state.selection,
+        rulesOff: store.summary.rulesOff,
+      }),
+    commands: {
+      share: (command) => void (command.do === 'open' ? store.loader.openFile(command.files) : share.handle(command)),
+    },
+    dispose: () => share.dispose(),
+  };
+};
+
 /** What the panel of sharing needs: the link of the run as it is now, and files made of it. */
-export class SharePane {
+class SharePane {
   readonly #view: ShareView;
   readonly #host: PanelHost;
   readonly #hooks: PaneHooks;
@@ -62,13 +77,13 @@ export class SharePane {
     this.#measure.ask();
   }
 
-  async fulfil(wish: Exclude<ShareWish, { do: 'open' }>): Promise<void> {
+  async handle(command: Exclude<ShareCommand, { do: 'open' }>): Promise<void> {
     const shared = this.#shared;
     if (!shared) return;
     const { t } = this.#host;
     const { remark } = this.#hooks;
     try {
-      switch (wish.do) {
+      switch (command.do) {
         case 'link':
           remark(await copyAddress(await addressOf(shared.cluster, shared), t));
           return;
@@ -77,18 +92,16 @@ export class SharePane {
           remark(t.share.embedCopied);
           return;
         case 'recording':
-          // Its name depends on them.
-          await fetchMarkers(shared.cluster);
           this.#save(recordingOf(shared), recordingName(shared));
           return;
         case 'drag':
-          dragOut(wish.data, recordingOf(shared), recordingName(shared));
+          dragOut(command.data, recordingOf(shared), recordingName(shared));
           return;
         case 'export':
-          await this.#export(shared, wish.format);
+          await this.#export(shared, command.format);
       }
     } catch (error) {
-      remark(wordsOf(error, t), true);
+      remark(errorText(error, t), true);
     }
   }
 
@@ -143,8 +156,6 @@ export class SharePane {
       embed: this.#link === null ? null : embedOf(hashOf(this.#link), 'full'),
       formats: EXPORT_FORMATS,
       making: this.#making,
-      // A drag cannot wait for the markers that the name of its file depends on.
-      canDrag: this.#shared?.isBehind === false,
       modified: off > 0 ? this.#host.t.modified(off) : '',
     });
   }

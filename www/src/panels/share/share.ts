@@ -1,15 +1,15 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { ExportFormat } from '../../model/index.js';
-import { figureButtons } from '../../ui/figure/buttons.js';
 import { FIGURES } from '../../model/figure-command.js';
+import type { ExportFormat } from '../../model/index.js';
+import { fieldFor } from '../../ui/field.js';
+import { figureButtons } from '../../ui/figure/buttons.js';
+import { lengthOf } from '../../ui/length.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
-import { fieldFor } from '../../ui/field.js';
-import { lengthOf } from '../../ui/length.js';
 import css from './share.css?inline';
 
-/** What a reader can ask for in the panel. */
-export type ShareWish =
+/** What a user can ask for in the panel. */
+export type ShareCommand =
   | { do: 'link' }
   | { do: 'embed' }
   | { do: 'recording' }
@@ -28,8 +28,6 @@ export interface ShareState {
   /** HTML that embeds the run. */
   embed: string | null;
   formats: readonly ExportFormat[];
-  /** The recording can be dragged out of the page. */
-  canDrag: boolean;
   /** What is being made just now. */
   making: ExportFormat | null;
   /** What makes the run another protocol than Raft; empty if it is Raft. */
@@ -53,7 +51,7 @@ export class ShareView extends PanelView {
           ${state.modified === '' ? nothing : html`<p class="modified-mark">${words.modified(state.modified)}</p>`}
           <ul class="share-files">
             <li>
-              <button type="button" class="small" data-do="save-recording" draggable=${state.canDrag} @dragstart=${this.#onDrag} aria-label=${words.save(words.recording)} @click=${() => this.emit('share', { do: 'recording' })}>${words.recording}</button>
+              <button type="button" class="small" data-do="save-recording" draggable="true" @dragstart=${this.#onDrag} aria-label=${words.save(words.recording)} @click=${() => this.emit('share', { do: 'recording' })}>${words.recording}</button>
               <span>${words.recordingText}</span>
             </li>
             ${state.formats.map((format) => this.#format(format, state.making))}
@@ -100,7 +98,7 @@ export class ShareView extends PanelView {
           ${FIGURES.map(
             (of) => html`
               <li>
-                <span class="group">${figureButtons(this.t, of, (wish) => this.emit('figure', wish))}</span>
+                <span class="group">${figureButtons(this.t, of, (command) => this.emit('figure', command))}</span>
                 <span>${words.view[of]}</span>
               </li>`,
           )}

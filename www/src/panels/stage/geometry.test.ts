@@ -1,4 +1,4 @@
-// A stroke across the ring parts the servers as a reader means it.
+// A stroke across the ring parts the servers as a user means it.
 
 import { expect, test } from 'vitest';
 import { type Point, partedBy, ringGeometry, serverAt, spanOf, stretchOf } from './geometry.js';

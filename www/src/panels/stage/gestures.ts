@@ -39,7 +39,7 @@ export class Gestures {
     const target = event.target instanceof Element ? event.target : null;
     const server = target?.closest<SVGElement>('[data-server]');
     const picking = this.#drawing.picking();
-    // On a touch screen a stroke scrolls the page, unless it begins at a server or the reader has asked to draw a partition.
+    // On a touch screen a stroke scrolls the page, unless it begins at a server or the user has asked to draw a partition.
     if (target?.closest('[data-message]') || (event.pointerType === 'touch' && !server && !picking)) return;
     if (server && picking) return;
     this.#from = server ? Number(server.dataset.server) : null;

@@ -3,7 +3,7 @@ import type { Point } from './geometry.js';
 /** How near to a mark a hand must be to mean it soon: a mark's own target, and the way it may fly meanwhile. */
 const REACH = 36;
 
-/** Where the reader's pointer or finger is, or was last. */
+/** Where the user's pointer or finger is, or was last. */
 export class Hand {
   readonly #root: HTMLElement;
   #at: Point | null = null;

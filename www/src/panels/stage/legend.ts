@@ -1,9 +1,9 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import type { Frame } from '../../model/index.js';
 import { type Quorums, sharedBy } from '../../model/stage-facts.js';
+import { View } from '../../ui/view.js';
 import { bodyPath, cross, SIGNS, tick } from './message-mark.js';
 import { star } from './server-mark.js';
-import { View } from '../../ui/view.js';
 
 export interface LegendState {
   frame: Frame;

@@ -1,13 +1,13 @@
+import { directionKey } from '../../model/stage-facts.js';
 import type { StrokeLook, Strokes } from './brush.js';
 import { type Easel, setUpEasel } from './easel.js';
-import { directionKey } from '../../model/stage-facts.js';
 import type { Lane, RingGeometry } from './geometry.js';
 import { Hand } from './hand.js';
 import { MarkPicture, type Subject } from './mark-picture.js';
 import type { MessageMark } from './message-mark.js';
 import type { ServerMark } from './server-mark.js';
 
-/** Frames between two looks at the colours of the page, which the reader may change at any time. */
+/** Frames between two looks at the colours of the page, which the user may change at any time. */
 const LOOK_EVERY = 8;
 /** Looks that are learnt for one frame. Messages differ by the number of their entries, and each look takes milliseconds. */
 const NEXT_FACES = 4;

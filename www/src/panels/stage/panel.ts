@@ -1,49 +1,54 @@
+import { html, render } from 'lit';
 import type { Cluster } from '../../engine.js';
-import type { Marker, Scenario } from '../../model/index.js';
-import { NO_FACTS, type RingFacts, usualQuality } from '../../model/stage-facts.js';
-import { type RingState, RingView } from './ring.js';
-import type { ViewHost } from '../../ui/view.js';
-import { LinkHistory } from '../../state/link-history.js';
+import type { Strings } from '../../i18n/index.js';
+import { NO_FACTS } from '../../model/stage-facts.js';
+import { childHost, type Panel, type PanelContext } from '../../ui/panel.js';
+import { dispatch } from '../../ui/view.js';
+import { LegendView } from './legend.js';
 import { Losses } from './losses.js';
-import { QuorumFinder } from '../../state/quorum-finder.js';
+import { RingView } from './ring.js';
 
-/** Events are read in pieces, and each takes a few milliseconds. */
-const PIECES = 1;
+/** The servers, their links and the messages in flight. */
+export function mount(context: PanelContext<Strings>): Panel {
+  const { store, t, root } = context;
+  const ring = new RingView(childHost(context, 'ring-view'));
+  const corner = childHost(context, 'stage-corner').root;
+  const askWhy = () => dispatch(root, 'why', null);
+  render(
+    html`<details class="stage-legend"><summary>${t.legendTitle}</summary><div class="legend"></div></details>
+      <button type="button" class="small ask-why" @click=${askWhy}>${t.stallTitle} <kbd>Y</kbd></button>`,
+    corner,
+  );
+  const legend = new LegendView({ ...context, root: corner.querySelector('.legend') as HTMLElement });
+  const losses = new Losses();
+  // Finding quorums reads events, which is too slow for every frame.
+  let facts = NO_FACTS;
+  let factsOf: Cluster | null = null;
 
-/** What of the ring depends on the reader alone. */
-export type RingSight = Pick<RingState, 'selection' | 'picked' | 'still' | 'playing' | 'quorums' | 'compact'>;
-
-/** Asks the cluster for what the ring shows: the losses at every frame, who decided what when it is read. */
-export class StagePane {
-  readonly ring: RingView;
-  readonly #losses = new Losses();
-  readonly #finder = new QuorumFinder();
-  readonly #links = new LinkHistory();
-  facts: RingFacts = NO_FACTS;
-
-  constructor(host: ViewHost) {
-    this.ring = new RingView(host);
-  }
-
-  draw(cluster: Cluster, { selection, picked, still, playing, quorums, compact }: RingSight): void {
+  const drawRing = (cluster: Cluster) => {
     const frame = cluster.frame();
-    const losses = this.#losses.recent(cluster, frame);
-    const { facts } = this;
-    this.ring.update({ frame, selection, picked, still, playing, quorums, compact, losses, facts });
-  }
-
-  /** Who decided is still being looked for: `learn` goes on with it. */
-  get isBehind(): boolean {
-    return this.#finder.isBehind;
-  }
-
-  /** Finds out what is drawn from now on besides the state of the cluster. */
-  learn(cluster: Cluster, markers: readonly Marker[], scenario: Scenario): void {
-    const frame = cluster.frame();
-    const usual = usualQuality(scenario.cluster.network);
-    this.facts = {
-      quorums: this.#finder.find(cluster, frame, markers, PIECES),
-      links: this.#links.at(frame.header.step, frame.header.servers, markers, usual),
-    };
-  }
+    const { selection, picked, still, playing, quorums, compact } = store.state;
+    if (!playing || cluster !== factsOf) facts = store.summary.facts;
+    factsOf = cluster;
+    ring.update({
+      frame,
+      selection,
+      picked,
+      still,
+      playing,
+      quorums,
+      compact,
+      facts,
+      losses: losses.recent(cluster, frame),
+    });
+  };
+  return {
+    frame: drawRing,
+    update(cluster) {
+      facts = store.summary.facts;
+      legend.update({ frame: cluster.frame(), quorums: facts.quorums, shown: store.state.quorums });
+    },
+    figure: () => ring.pose(),
+    dispose: () => ring.dispose(),
+  };
 }

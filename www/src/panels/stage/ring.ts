@@ -1,7 +1,7 @@
 import type { Frame, FrameServer, Selection } from '../../model/index.js';
+import { type Loss, NO_FACTS, type RingFacts } from '../../model/stage-facts.js';
 import { afterPicture } from '../../ui/after-picture.js';
 import { View, type ViewHost } from '../../ui/view.js';
-import { type Loss, NO_FACTS, type RingFacts } from '../../model/stage-facts.js';
 import { CROWD, type RingGeometry, ringGeometry } from './geometry.js';
 import { Gestures } from './gestures.js';
 import { LinkMark } from './link-mark.js';
@@ -28,7 +28,7 @@ export interface RingState {
   selection: Selection | null;
   /** Servers picked for one side of a partition, while that is being drawn. */
   picked: ReadonlySet<number> | null;
-  /** The reader prefers no motion. */
+  /** The user prefers no motion. */
   still: boolean;
   playing: boolean;
   /** There is no room for what mends again: nothing is cut here. */

@@ -19,7 +19,7 @@ const NEXT_MARKS = 80;
  * All messages in flight, each of them an element that can be pointed at, reached with the keyboard and read aloud.
  *
  * To move hundreds of elements sixty times a second, a browser styles, lays out and draws the whole ring anew. In a crowd they
- * are therefore hidden while they fly, and painted on a canvas instead; all but those that the reader may be about to use.
+ * are therefore hidden while they fly, and painted on a canvas instead; all but those that the user may be about to use.
  */
 export class Traffic {
   readonly element = svg('g', { class: 'messages' });

@@ -3,7 +3,7 @@ import type { Strings } from '../../i18n/index.js';
 export type StepName = keyof Strings['tour']['steps'];
 
 /**
- * What the tour points at, in its order: each a selector of a thing that is always there. `tellsOf` is what the reader is to watch
+ * What the tour points at, in its order: each a selector of a thing that is always there. `tellsOf` is what the user is to watch
  * meanwhile.
  */
 export const STEPS: readonly { name: StepName; target: string; tellsOf?: string }[] = [

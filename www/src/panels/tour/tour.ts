@@ -10,7 +10,7 @@ export interface TourState {
   step: number | null;
   /** Nothing may glide. */
   still: boolean;
-  /** The reader has asked for this step: the focus goes there. */
+  /** The user has asked for this step: the focus goes there. */
   asked: boolean;
 }
 

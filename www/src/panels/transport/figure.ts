@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3-scale';
 import type { PanelStrings } from '../../i18n/index.js';
+import type { MarkKind } from '../../model/timeline-marks.js';
 import type { Picture } from '../../ui/figure/caption.js';
+import { widthOf } from '../../ui/figure/letters.js';
 import { type Mark, path, text } from '../../ui/figure/marks.js';
 import { pictured } from '../../ui/figure/portrait.js';
-import { widthOf } from '../../ui/figure/letters.js';
-import type { MarkKind } from '../../model/timeline-marks.js';
 
 const SIZE = 11;
 /** Times stand about so far apart at least, in pixels. */

@@ -22,7 +22,6 @@ export class ViolationsView extends PanelView {
     const kinds = firstOfEach(violations);
     const first = kinds.find(({ invariant }) => invariant === focus) ?? kinds[0];
     const others = kinds.filter((violation) => violation !== first);
-    this.root.hidden = first === undefined;
     render(
       first === undefined
         ? nothing

@@ -6,7 +6,7 @@ import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './explain.css?inline';
 import { type Finding, findings, remedies, type Scene, since, stops } from './stalls.js';
 
-/** Longer chains begin here, until the reader asks for all of it. */
+/** Longer chains begin here, until the user asks for all of it. */
 const MAX_CAUSES = 12;
 
 export interface ExplainState {

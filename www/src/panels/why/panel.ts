@@ -1,9 +1,10 @@
 import type { Cluster } from '../../engine.js';
 import type { EventView, Frame, LogWindow, Marker, RuleView, Selection } from '../../model/index.js';
-import { ExplainView } from './explain.js';
-import type { PanelHost } from '../../ui/view.js';
-import { deedBehind, lastMessages } from './link-actions.js';
 import { eventBehind } from '../../state/causal-lookup.js';
+import type { Mount } from '../../ui/panel.js';
+import type { PanelHost } from '../../ui/view.js';
+import { ExplainView } from './explain.js';
+import { deedBehind, lastMessages } from './link-actions.js';
 
 /** More entries than these wait in no log that somebody looks at. */
 const MAX_WAITING = 48;
@@ -25,8 +26,23 @@ interface LinkAnswer {
   messages: readonly EventView[];
 }
 
+export const mount: Mount = (context) => {
+  const why = new WhyPane(context);
+  return {
+    update(cluster) {
+      const { summary, state } = context.store;
+      why.update(cluster, {
+        rules: summary.rules,
+        markers: summary.markers,
+        explained: state.explained,
+        subject: state.subject,
+      });
+    },
+  };
+};
+
 /** Asks the cluster for what the panel of reasons shows. */
-export class WhyPane {
+class WhyPane {
   readonly #view: ExplainView;
   /** What was found out about a link when it was asked about, and after which deed. */
   #link: LinkAnswer | null = null;
@@ -59,7 +75,7 @@ export class WhyPane {
     });
   }
 
-  /** The answer stays while the reader follows it to other moments; on another branch it may be another one. */
+  /** The answer stays while the user follows it to other moments; on another branch it may be another one. */
   #askAbout(cluster: Cluster, subject: Extract<Selection, { kind: 'link' }>, markers: readonly Marker[]) {
     const { branch } = cluster.frame().header;
     const latest = markers.findLast(({ event }) => event === 'acted')?.id ?? -1;

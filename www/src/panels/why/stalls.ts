@@ -231,7 +231,7 @@ function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
 
 const flying = (frame: Frame): FrameMessage[] => frame.messages.slice(0, frame.header.messages);
 
-/** Messages that wait for the reader's hand, not for a server that stands still. */
+/** Messages that wait for the user's hand, not for a server that stands still. */
 function heldBack(frame: Frame): FrameMessage[] {
   return flying(frame).filter(({ arrivesMs, to }) => arrivesMs < 0 && frame.servers[to - 1]?.status !== 2);
 }

@@ -1,12 +1,12 @@
 import { html, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import { FIGURE_FORMATS, type FigureWish } from '../../model/figure-command.js';
+import { FIGURE_FORMATS, type FigureCommand } from '../../model/figure-command.js';
 
 /** A button for each format that a view is saved in. */
 export function figureButtons(
   { share }: PanelStrings,
-  of: FigureWish['of'],
-  save: (wish: FigureWish) => void,
+  of: FigureCommand['of'],
+  save: (command: FigureCommand) => void,
   disabled = false,
 ): TemplateResult[] {
   return FIGURE_FORMATS.map((format) => {

@@ -1,6 +1,6 @@
+import type { FigureCommand } from '../../model/figure-command.js';
 import { type Drawing, type Mark, n, type Rectangle } from './marks.js';
 import { paint } from './paint.js';
-import type { FigureWish } from '../../model/figure-command.js';
 
 /** Dots of a picture for each unit. */
 export const PICTURE_SCALE = 2;
@@ -9,7 +9,7 @@ export const PICTURE_SCALE = 2;
 export interface Order {
   drawing: Drawing;
   title: string;
-  format: FigureWish['format'];
+  format: FigureCommand['format'];
 }
 
 export async function toFile({ drawing, title, format }: Order): Promise<Blob> {

@@ -44,7 +44,7 @@ function line({ timeMs, action }: Step, t: PanelStrings): TemplateResult {
 }
 
 /** Takes a run that was found along. */
-export interface TakeWish {
+export interface TakeCommand {
   do: 'take';
   as: 'link' | 'file';
   scenario: Scenario;
@@ -54,7 +54,7 @@ export interface TakeWish {
 export interface Takes {
   open: (() => void) | null;
   play: (() => void) | null;
-  take: (as: TakeWish['as']) => void;
+  take: (as: TakeCommand['as']) => void;
 }
 
 export function takes({ open, play, take }: Takes, t: PanelStrings): TemplateResult {

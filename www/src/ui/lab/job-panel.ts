@@ -1,23 +1,14 @@
 import { Cluster } from '../../engine.js';
 import type { RuleName, RuleView } from '../../model/index.js';
-import { download } from '../../util/download.js';
-import type { TakeWish } from './found.js';
-import type { PanelHost } from '../view.js';
 import { addressWith, copyAddress } from '../../state/addresses.js';
-import { wordsOf } from '../../state/failure.js';
-import { fileName } from '../../util/file-name.js';
+import { errorText } from '../../state/failure.js';
 import { beginsModified } from '../../state/modified.js';
+import { download } from '../../util/download.js';
+import { fileName } from '../../util/file-name.js';
 import { Throttle } from '../../util/pace.js';
-
-/** What a pane of a laboratory needs of the playground. */
-export interface PaneHooks {
-  /** Through the live region. */
-  say: (kind: string, text: string) => void;
-  /** In the line above the playback. */
-  remark: (text: string, problem?: boolean) => void;
-  /** Something has changed that is worth keeping. */
-  remember: () => void;
-}
+import type { PaneHooks } from '../panel.js';
+import type { PanelHost } from '../view.js';
+import type { TakeCommand } from './found.js';
 
 /** How often numbers on their way are drawn. */
 const SHOW_EVERY_MS = 150;
@@ -31,17 +22,17 @@ export interface LabHooks<News> {
 }
 
 /** Long work in the background, as data; `off` are the rules that are off in the run. */
-interface Lab<State, Wish, News> {
+interface Lab<State, Command, News> {
   hooks: LabHooks<News> | null;
   state(rules: readonly RuleName[], off: readonly RuleName[]): State;
-  fulfil(wish: Wish, off: readonly RuleName[]): void;
+  handle(command: Command, off: readonly RuleName[]): void;
 }
 
-/** Shows a laboratory, tells it what the reader wants, and says aloud what comes of it. */
-export abstract class LabPane<State, Wish extends { do: string }, News extends { kind: string }> {
+/** Shows a laboratory, tells it what the user wants, and says aloud what comes of it. */
+export abstract class JobPanel<State, Command extends { do: string }, News extends { kind: string }> {
   protected readonly host: PanelHost;
   readonly #hooks: PaneHooks;
-  readonly #lab: Lab<State, Wish, News>;
+  readonly #lab: Lab<State, Command, News>;
   readonly #view: { update(state: State): void };
   readonly #show = new Throttle(() => this.#draw(), SHOW_EVERY_MS);
   #rules: readonly RuleView[] = [];
@@ -50,7 +41,7 @@ export abstract class LabPane<State, Wish extends { do: string }, News extends {
   protected constructor(
     host: PanelHost,
     view: { update(state: State): void },
-    lab: Lab<State, Wish, News>,
+    lab: Lab<State, Command, News>,
     hooks: PaneHooks,
   ) {
     this.host = host;
@@ -69,10 +60,10 @@ export abstract class LabPane<State, Wish extends { do: string }, News extends {
     this.#show.now();
   }
 
-  fulfil(wish: Wish | TakeWish): void {
+  handle(command: Command | TakeCommand): void {
     // A laboratory has no page to take anything along from.
-    if (isTake(wish)) void this.#take(wish);
-    else this.#lab.fulfil(wish, this.#off());
+    if (isTake(command)) void this.#take(command);
+    else this.#lab.handle(command, this.#off());
     // What somebody does is shown at once.
     this.#show.now();
   }
@@ -99,7 +90,7 @@ export abstract class LabPane<State, Wish extends { do: string }, News extends {
   }
 
   /** Puts a link to the start of a run on the clipboard, or the run into a file. Both tell when it is not Raft as published. */
-  async #take({ as, scenario }: TakeWish): Promise<void> {
+  async #take({ as, scenario }: TakeCommand): Promise<void> {
     const { t } = this.host;
     const { remark } = this.#hooks;
     const isModified = beginsModified(scenario, this.#rules);
@@ -115,7 +106,7 @@ export abstract class LabPane<State, Wish extends { do: string }, News extends {
       download(new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }), name);
       remark(t.share.saved(name));
     } catch (error) {
-      remark(wordsOf(error, t), true);
+      remark(errorText(error, t), true);
     }
   }
 
@@ -127,6 +118,6 @@ export abstract class LabPane<State, Wish extends { do: string }, News extends {
   }
 }
 
-function isTake(wish: { do: string }): wish is TakeWish {
-  return wish.do === 'take';
+function isTake(command: { do: string }): command is TakeCommand {
+  return command.do === 'take';
 }

@@ -6,9 +6,9 @@ import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import type { RuleName } from '../../model/index.js';
 import { ChaosLab, configOf as sweepOf } from '../../panels/chaos/chaos-lab.js';
 import { ExplorerLab, configOf as searchOf } from '../../panels/explorer/explorer-lab.js';
+import type { Notes } from '../../state/panel-state.js';
 import { Pace } from '../../util/pace.js';
 import { refusalOf } from './refusal.js';
-import type { Notes } from '../../state/panel-state.js';
 
 const zh = await withPanelWords(await loadStrings('zh'));
 
@@ -30,7 +30,13 @@ function chaos() {
   lab.hooks = { onChange: () => {}, onNews: ({ kind }) => kind !== 'progress' && news.push(kind) };
   const state = () => lab.state(RULES, ['majority']);
   const idle = () => expect.poll(() => state().busy || state().shrinking !== null, { timeout: 30_000 }).toBe(false);
-  return { lab, news, state, idle, do: (wish: Parameters<ChaosLab['fulfil']>[0]) => lab.fulfil(wish, ['majority']) };
+  return {
+    lab,
+    news,
+    state,
+    idle,
+    do: (command: Parameters<ChaosLab['handle']>[0]) => lab.handle(command, ['majority']),
+  };
 }
 
 function explorer() {
@@ -40,8 +46,8 @@ function explorer() {
   lab.hooks = { onChange: () => {}, onNews: ({ kind }) => kind !== 'progress' && news.push(kind) };
   const state = () => lab.state(RULES, ['majority']);
   const idle = () => expect.poll(() => state().busy, { timeout: 30_000 }).toBe(false);
-  const set = (form: Partial<ReturnType<typeof state>['form']>) => lab.fulfil({ do: 'form', form }, []);
-  return { lab, news, state, idle, set, start: () => lab.fulfil({ do: 'start' }, ['majority']) };
+  const set = (form: Partial<ReturnType<typeof state>['form']>) => lab.handle({ do: 'form', form }, []);
+  return { lab, news, state, idle, set, start: () => lab.handle({ do: 'start' }, ['majority']) };
 }
 
 test('a sweep runs without the rules that are off in the run, and its failures can be shrunk to scenarios', async () => {
@@ -240,7 +246,7 @@ test('dials out of range are refused at the dials', async () => {
   expect(it.state().sweep).toBeNull();
 });
 
-test('a bug or a failed download is no mistake of the reader', () => {
+test('a bug or a failed download is no mistake of the user', () => {
   const at = () => 'count';
   expect(refusalOf(new RaftError('panic', 'seeds: no', { path: 'seeds' }), at)).toBeNull();
   expect(refusalOf(new TypeError('no'), at)).toBeNull();

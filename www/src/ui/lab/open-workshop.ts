@@ -1,5 +1,5 @@
-import type { Workshop } from '../../workshop.js';
 import { part } from '../../state/failure.js';
+import type { Workshop } from '../../workshop.js';
 
 /** Fetches what searches, unless that is cancelled first. */
 export async function openWorkshop(signal: AbortSignal): Promise<Workshop> {

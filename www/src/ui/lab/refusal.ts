@@ -13,7 +13,7 @@ export function refusalOf(error: unknown, fieldAt: FieldAt): Refusal | null {
   return field === null ? null : { field, message: withoutPath(error.message, path) };
 }
 
-/** The reader sees at which field it stands, and has never heard of a path. */
+/** The user sees at which field it stands, and has never heard of a path. */
 function withoutPath(message: string, path: string): string {
   const rest = message.startsWith(path) ? message.slice(path.length) : message;
   return rest.replace(/^:?\s+/, '');

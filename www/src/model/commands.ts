@@ -1,0 +1,90 @@
+import type { ChaosCommand } from '../panels/chaos/chaos.js';
+import type { ExplorerCommand } from '../panels/explorer/explorer.js';
+import type { ShareCommand } from '../panels/share/share.js';
+import type { Visit } from '../ui/lab/found.js';
+import type { AuthorCommand } from './author-command.js';
+import type { BreakpointCommand } from './breakpoints.js';
+import type { FigureCommand } from './figure-command.js';
+import type { Action, Selection } from './index.js';
+import type { Layout, Tab } from './tabs.js';
+
+/** Every command that a view or a key can dispatch, with the type of its argument. */
+export interface Commands {
+  act: Action;
+  select: Selection;
+  seekStep: number;
+  seekTime: number;
+  togglePlay: undefined;
+  /** Number of steps; negative goes back. */
+  step: number;
+  /** Go to the last recorded step, or to the first breakpoint on the way. */
+  end: undefined;
+  speed: number;
+  /** Write what the client's form says. */
+  write: undefined;
+  fork: undefined;
+  /** Go to the moment before the user's last action, and forward again. */
+  undo: undefined;
+  redo: undefined;
+  branch: number;
+  /** Show a moment of a branch. */
+  goTo: { branch: number; step: number };
+  renameBranch: { branch: number; name: string };
+  /** Delete a branch and all that left it. */
+  deleteBranch: number;
+  /** Take the latest deletion back. */
+  restoreBranch: undefined;
+  /** Lay another branch beside the one that is shown; `null` ends the comparison. */
+  compareBranch: number | null;
+  breakpoint: BreakpointCommand;
+  /** Play as fast as it goes to the next hit: of this breakpoint, or of any that is enabled. */
+  runToNext: number | null;
+  /** Go to the next mark of the scrubber, or to the one before. */
+  mark: 1 | -1;
+  /** Show why an event happened; `null` closes the explanation. */
+  explain: number | null;
+  /** Show why something is as it is; `null` asks why nothing happens. */
+  why: Selection | null;
+  /** Servers picked for one side of a partition; `null` leaves the mode. */
+  pick: number[] | null;
+  /** Choose the link between two servers and go on in its form. */
+  editLink: { a: number; b: number };
+  /** Show or hide the quorums of the last election and commit. */
+  quorums: boolean;
+  reset: undefined;
+  /** Begin the experiment again with the rule that it is about on or off. */
+  tryRule: boolean;
+  copyLink: undefined;
+  /** Start or stop the consistency check of the client history. */
+  judge: boolean;
+  /** What is compared with the metrics of the run: `branch:ID`, the id of a pinned run, or nothing. */
+  overlay: string;
+  /** How long a window of the metrics is; 0: whatever fits. */
+  metricsWindow: number;
+  /** Keep the metrics of this run. */
+  pin: undefined;
+  chaos: ChaosCommand;
+  explorer: ExplorerCommand;
+  /** Show a run that was found; the present one is kept for the way back. */
+  visit: Visit;
+  back: undefined;
+  share: ShareCommand;
+  author: AuthorCommand;
+  /** Save what a view shows. */
+  figure: FigureCommand;
+  /** Open a tab, in whichever layout has it. */
+  showPanel: Tab;
+  /** Open the tab of a layout that was open last. */
+  showLayout: Layout;
+  /** Open or close the share dialog. */
+  sharing: boolean;
+  help: boolean;
+  /** Go to a step of the tour; `null` ends it. */
+  tour: number | null;
+}
+
+/** One command with its argument. */
+export type Command = { [K in keyof Commands]: { name: K; detail: Commands[K] } }[keyof Commands];
+
+/** The DOM event that carries a `Command` from a view to the shell. */
+export const COMMAND_EVENT = 'raft-command';

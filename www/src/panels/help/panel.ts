@@ -1,0 +1,7 @@
+import type { Mount } from '../../ui/panel.js';
+import { HelpView } from './help.js';
+
+export const mount: Mount = (context) => {
+  const view = new HelpView(context);
+  return { update: () => view.update({ open: context.store.state.help }) };
+};

@@ -1,0 +1,54 @@
+import { html, render } from 'lit';
+import { linkOf } from '../../model/selection.js';
+import type { Mount } from '../../ui/panel.js';
+import { DeedsView } from './deeds.js';
+import { InspectorView } from './inspector.js';
+import { LinkForm } from './link-form.js';
+import { MessageListView } from './message-list.js';
+
+/** The selected server, message or link, and the messages in flight. */
+export const mount: Mount = ({ store, root, t, id, invalidate }) => {
+  render(
+    html`<div class="inspector"></div>
+      <div class="link-slot"></div>
+      <details class="more-deeds" @toggle=${invalidate}><summary>${t.moreDeeds}</summary><div></div></details>
+      <details class="messages" @toggle=${invalidate}><summary>${t.panels.messages}</summary><div></div></details>`,
+    root,
+  );
+  const host = (name: string, selector: string) => ({
+    t,
+    id: `${id}-${name}`,
+    root: root.querySelector(selector) as HTMLElement,
+  });
+  const isOpen = (selector: string) => root.querySelector(`${selector}[open]`) !== null;
+  const inspector = new InspectorView(host('details', '.inspector'));
+  const link = new LinkForm(host('link', '.link-slot'));
+  const actions = new DeedsView(host('actions', '.more-deeds > div'));
+  const messages = new MessageListView(host('messages', '.messages > div'));
+  let focusesLink = false;
+  return {
+    update(cluster) {
+      const { selection, playing } = store.state;
+      const frame = cluster.frame();
+      inspector.update({
+        frame,
+        selection,
+        server: selection?.kind === 'server' ? cluster.inspect(selection.id) : null,
+        message:
+          selection?.kind === 'message' ? (cluster.messages().find(({ id }) => id === selection.id) ?? null) : null,
+      });
+      link.update(selection?.kind === 'link' ? { frame, links: store.summary.facts.links, ...selection } : null);
+      if (focusesLink) link.focus();
+      focusesLink = false;
+      if (isOpen('.more-deeds')) actions.update(selection);
+      if (isOpen('.messages')) messages.update({ messages: cluster.messages(), selection, playing });
+    },
+    commands: {
+      editLink(ends) {
+        store.set({ selection: linkOf(ends) });
+        store.showTab('inspect');
+        focusesLink = true;
+      },
+    },
+  };
+};

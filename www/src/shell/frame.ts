@@ -1,0 +1,111 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Strings } from '../i18n/index.js';
+import type { Command } from '../model/commands.js';
+import { type Layout, layoutOf, TABS, type Tab } from '../model/tabs.js';
+import type { UiState } from '../state/ui-state.js';
+import { icon } from '../ui/icons.js';
+import type { Controls } from './layouts.js';
+import type { PanelName } from './registry.js';
+
+export interface FrameProps {
+  t: Strings;
+  /** Prefix that keeps ids unique. */
+  id: string;
+  controls: Controls;
+  state: UiState;
+  visible: ReadonlySet<PanelName>;
+  hasRun: boolean;
+  dispatch(command: Command): void;
+}
+
+/** The markup around the panels. Each `data-slot` is the root of the panel of that name, and Lit leaves its children alone. */
+export function frame(props: FrameProps): TemplateResult {
+  const { t, id, controls, state, visible, hasRun, dispatch } = props;
+  const layout = controls === 'full' ? layoutOf(state.tab) : 'figure';
+  const slot = (name: PanelName, className: string = name) =>
+    html`<div class=${className} data-slot=${name} ?hidden=${!visible.has(name)}></div>`;
+  const tabPanel = (tab: Tab) => html`
+    <div class="panel ${tab}" role="tabpanel" id="${id}-panel-${tab}" aria-labelledby="${id}-tab-${tab}" tabindex="-1" ?hidden=${tab !== state.tab}>
+      ${tab === 'events' ? slot('why') : nothing}
+      <div data-slot=${tab}></div>
+    </div>`;
+  const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
+  return html`
+    <div class="playground ${controls} ${status}" data-layout=${layout} part="playground" lang=${t.tag}>
+      <div class="main">
+        <header class="top">${slot('scenario')} ${corner(props)}</header>
+        ${slot('toolbar', 'tools')} ${slot('stage')}
+        <div class="logs" ?hidden=${!visible.has('logs')}><div class="log-view" data-slot="logs"></div></div>
+        <div class="dock">
+          <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p>
+          <div class="transport" part="toolbar" data-slot="transport"></div>
+        </div>
+        <div class="side">
+          ${wayBack(props)} ${slot('violations')}
+          <div class="panels" ?hidden=${controls !== 'full'}>
+            ${tabList(props)} ${[...TABS.sandbox, ...TABS.lab].map(tabPanel)}
+          </div>
+        </div>
+        <section class="share-sheet" role="dialog" tabindex="-1" aria-labelledby="${id}-share" ?hidden=${!visible.has('share')}>
+          <header>
+            <h2 id="${id}-share">${t.panels.share}</h2>
+            <button type="button" class="small" data-do="closeShare" @click=${() => dispatch({ name: 'sharing', detail: false })}>${t.closeSheet}</button>
+          </header>
+          <div class="share" data-slot="share"></div>
+        </section>
+      </div>
+      <div class="fatal" data-slot="fatal" ?hidden=${!state.fatal}></div>
+      <div data-slot="help"></div>
+      <div data-slot="tour"></div>
+      <div class="visually-hidden" aria-live="polite" data-slot="live"></div>
+    </div>
+  `;
+}
+
+function corner({ t, state, dispatch }: FrameProps): TemplateResult {
+  const on = (command: Command) => () => dispatch(command);
+  const layoutButton = (layout: Layout) =>
+    html`<button type="button" data-layout=${layout} aria-pressed=${layoutOf(state.tab) === layout} @click=${on({ name: 'showLayout', detail: layout })}>${t.layouts[layout]}</button>`;
+  return html`
+    <div class="group corner">
+      <div class="segmented layout-switch" part="layout-switch" role="group" aria-label=${t.layoutsLabel}>${layoutButton('sandbox')}${layoutButton('lab')}</div>
+      <button type="button" class="icon-button" data-do="reset" title=${t.reset} aria-label=${t.reset} @click=${on({ name: 'reset', detail: undefined })}>${icon('reset')}</button>
+      <button type="button" class="icon-button" data-do="copyLink" title=${t.copyLink} aria-label=${t.copyLink} @click=${on({ name: 'copyLink', detail: undefined })}>${icon('link')}</button>
+      <button type="button" class="open-share" data-do="share" aria-haspopup="dialog" aria-expanded=${state.sharing} @click=${on({ name: 'sharing', detail: !state.sharing })}>${t.panels.share}</button>
+      <button type="button" class="icon-button" data-do="help" title="${t.help} (?)" aria-label=${t.help} @click=${on({ name: 'help', detail: true })}>${icon('help')}</button>
+    </div>
+  `;
+}
+
+/** The tabs of the current layout. Left and right move between them. */
+function tabList({ t, id, state, dispatch }: FrameProps): TemplateResult {
+  const tabs: readonly Tab[] = TABS[layoutOf(state.tab)];
+  const onKey = (event: KeyboardEvent) => {
+    const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (!move) return;
+    event.preventDefault();
+    const list = event.currentTarget as HTMLElement;
+    const tab = tabs.at((tabs.indexOf(state.tab) + move) % tabs.length) as Tab;
+    dispatch({ name: 'showPanel', detail: tab });
+    list.querySelector<HTMLElement>(`[data-panel="${tab}"]`)?.focus();
+  };
+  return html`
+    <div class="tabs" role="tablist" aria-label=${t.panelsLabel} @keydown=${onKey}>
+      ${[...TABS.sandbox, ...TABS.lab].map(
+        (
+          tab,
+        ) => html`<button type="button" role="tab" id="${id}-tab-${tab}" data-panel=${tab} aria-controls="${id}-panel-${tab}"
+          aria-selected=${tab === state.tab} tabindex=${tab === state.tab ? 0 : -1} ?hidden=${!tabs.includes(tab)}
+          @click=${() => dispatch({ name: 'showPanel', detail: tab })}>${t.panels[tab]}</button>`,
+      )}
+    </div>
+  `;
+}
+
+/** The way back to the run that was left last. */
+function wayBack({ t, state: { stack }, dispatch }: FrameProps): TemplateResult {
+  const leftFor = stack.at(-1)?.leftFor;
+  const label = leftFor === 'other' ? t.visits.toOther : stack.length === 1 ? t.visits.back : t.visits.backOnce;
+  const button = html`<button type="button" data-do="come-back" @click=${() => dispatch({ name: 'back', detail: undefined })}>${label}</button>`;
+  return html`<div class="visit" ?hidden=${!leftFor}>${leftFor ? html`<p>${t.visits[leftFor]}</p>${button}` : nothing}</div>`;
+}

@@ -1,0 +1,58 @@
+import { type Strings, withPanelWords } from '../i18n/index.js';
+import * as logs from '../panels/logs/panel.js';
+import * as scenario from '../panels/scenario/panel.js';
+import * as stage from '../panels/stage/panel.js';
+import * as toolbar from '../panels/toolbar/panel.js';
+import * as transport from '../panels/transport/panel.js';
+import type { PanelCommand } from '../state/commands.js';
+import type { Mount, PanelContext } from '../ui/panel.js';
+
+/** A panel whose code, strings and styles are downloaded when it is first shown. */
+function lazy(load: () => Promise<{ mount: Mount }>): Mount<Strings> {
+  return async (context: PanelContext<Strings>) => {
+    const [{ mount }, t] = await Promise.all([load(), withPanelWords(context.t)]);
+    return mount({ ...context, t });
+  };
+}
+
+/** Every panel. `layouts.ts` says where each is shown. */
+export const PANELS = {
+  scenario: scenario.mount,
+  toolbar: toolbar.mount,
+  stage: stage.mount,
+  logs: logs.mount,
+  transport: transport.mount,
+  inspect: lazy(() => import('../panels/inspector/panel.js')),
+  violations: lazy(() => import('../panels/violations/panel.js')),
+  why: lazy(() => import('../panels/why/panel.js')),
+  events: lazy(() => import('../panels/events/panel.js')),
+  rules: lazy(() => import('../panels/rules/panel.js')),
+  diagram: lazy(() => import('../panels/diagram/panel.js')),
+  history: lazy(() => import('../panels/history/panel.js')),
+  metrics: lazy(() => import('../panels/metrics/panel.js')),
+  chaos: lazy(() => import('../panels/chaos/panel.js')),
+  explorer: lazy(() => import('../panels/explorer/panel.js')),
+  breakpoints: lazy(() => import('../panels/breakpoints/panel.js')),
+  branches: lazy(() => import('../panels/branches/panel.js')),
+  author: lazy(() => import('../panels/author/panel.js')),
+  share: lazy(() => import('../panels/share/panel.js')),
+  help: lazy(() => import('../panels/help/panel.js')),
+  tour: lazy(() => import('../panels/tour/panel.js')),
+} satisfies Record<string, Mount<Strings>>;
+
+export type PanelName = keyof typeof PANELS;
+
+/** The panel that handles each command that is not in the store's command table. */
+export const COMMAND_OWNERS: Record<Exclude<PanelCommand, 'figure'>, PanelName> = {
+  write: 'toolbar',
+  editLink: 'inspect',
+  share: 'share',
+  author: 'author',
+  chaos: 'chaos',
+  explorer: 'explorer',
+  judge: 'history',
+  overlay: 'metrics',
+  metricsWindow: 'metrics',
+  pin: 'metrics',
+  compareBranch: 'branches',
+};

@@ -1,0 +1,210 @@
+import { computed, untracked } from '@preact/signals-core';
+import { render } from 'lit';
+import type { Cluster } from '../engine.js';
+import { withPanelWords } from '../i18n/index.js';
+import { COMMAND_EVENT, type Command } from '../model/commands.js';
+import type { FigureCommand } from '../model/figure-command.js';
+import { COMMANDS } from '../state/commands.js';
+import { errorText, part } from '../state/failure.js';
+import type { Store } from '../state/store.js';
+import { holdFocus } from '../ui/focus.js';
+import type { Panel } from '../ui/panel.js';
+import { Announcer } from './announcer.js';
+import { FatalView } from './fatal.js';
+import { FileDrop } from './file-drop.js';
+import { frame } from './frame.js';
+import { commandsFor, pressOf } from './keyboard.js';
+import { type Controls, visiblePanels } from './layouts.js';
+import { COMMAND_OWNERS, PANELS, type PanelName } from './registry.js';
+import type { RenderScheduler, TaskHandle } from './scheduler.js';
+import { styles } from './styles.js';
+
+/** These draw their own closed state, so they are updated when hidden too. */
+const OVERLAYS: ReadonlySet<PanelName> = new Set(['help', 'tour']);
+
+/** The views of one store in one language: it mounts the visible panels and routes commands. */
+export class Shell {
+  readonly announcer: Announcer;
+  readonly #root: ShadowRoot;
+  readonly #container = document.createElement('div');
+  readonly #store: Store;
+  readonly #scheduler: RenderScheduler;
+  readonly #id: string;
+  readonly #controls: Controls;
+  readonly #fatal: FatalView;
+  readonly #tasks: TaskHandle[] = [];
+  readonly #panels = new Map<PanelName, Panel>();
+  readonly #loading = new Map<PanelName, Promise<Panel | undefined>>();
+  /** Panels whose download failed. The next command tries again. */
+  readonly #failed = new Set<PanelName>();
+  readonly #hasRun = computed(() => this.#store.cluster !== null);
+  readonly #hasViolations = computed(() => (this.#store.cluster?.frame().header.violations ?? 0) > 0);
+  readonly #visible = computed(
+    () => new Set(visiblePanels(this.#controls, this.#store.state, this.#hasViolations.value)),
+  );
+  readonly #frameTask: TaskHandle;
+  #isDisposed = false;
+
+  constructor(root: ShadowRoot, store: Store, scheduler: RenderScheduler, id: string, controls: Controls) {
+    this.#root = root;
+    this.#store = store;
+    this.#scheduler = scheduler;
+    this.#id = id;
+    this.#controls = controls;
+    const sheet = styles();
+    if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [sheet];
+    this.#container.className = 'shell';
+    root.replaceChildren(this.#container);
+    this.#render();
+    this.announcer = new Announcer(this.#slot('live'));
+    this.#fatal = new FatalView({ root: this.#slot('fatal'), t: store.t, id: `${id}-fatal` });
+    this.#container.addEventListener(COMMAND_EVENT, (event) => this.dispatch((event as CustomEvent<Command>).detail));
+    this.#container.addEventListener('keydown', (event) => this.press(event));
+    if (controls === 'full')
+      new FileDrop(this.#container, store.t.dropHere, (files) => void store.loader.openFile(files));
+    this.#frameTask = this.#addTask(() => this.#drawFrame(), true);
+    this.#addTask(() => store.cluster && store.reportPosition());
+    // A job that is running announces its result even while its panel is closed.
+    for (const name of Object.keys(PANELS) as PanelName[]) if (store.panels.hasJob(name)) void this.mount(name);
+  }
+
+  /** Carries out a command and draws its result. */
+  dispatch(command: Command): void {
+    const restoreFocus = holdFocus(this.#root);
+    this.#store.attempt(() => this.#route(command));
+    if (this.#failed.size > 0) this.#frameTask.invalidate();
+    this.#failed.clear();
+    this.#scheduler.flush();
+    this.#moveFocus(command);
+    restoreFocus();
+  }
+
+  /** Handles a key that was pressed in the playground, or on the page while nothing had the focus. */
+  press(event: KeyboardEvent): void {
+    const { cluster, state } = this.#store;
+    const press = pressOf(event);
+    if (event.key === 'Escape' && state.sharing && !state.help) this.dispatch({ name: 'sharing', detail: false });
+    else if (press && cluster && !this.#container.querySelector('dialog:popover-open')) {
+      const commands = commandsFor(press, { ...state, frame: cluster.frame() });
+      if (commands) event.preventDefault();
+      for (const command of commands ?? []) this.dispatch(command);
+    }
+  }
+
+  /** The controller of a panel, which is mounted on first use. `undefined`: its download failed. */
+  mount(name: PanelName): Promise<Panel | undefined> {
+    const loading = this.#loading.get(name) ?? this.#load(name);
+    this.#loading.set(name, loading);
+    return loading;
+  }
+
+  /** Unmounts the views. Their state and their jobs stay in the store. */
+  dispose(): void {
+    this.#isDisposed = true;
+    this.#store.panels.detachViews(this.#store.cluster);
+    for (const task of this.#tasks) task.remove();
+    for (const panel of this.#panels.values()) panel.dispose?.();
+    this.announcer.dispose();
+    this.#container.remove();
+  }
+
+  #route({ name, detail }: Command): void {
+    const store = this.#store;
+    if (name in COMMANDS) COMMANDS[name as keyof typeof COMMANDS](store, detail as never);
+    else if (name === 'figure') void store.report(this.#saveFigure(detail));
+    else {
+      const owner = COMMAND_OWNERS[name as keyof typeof COMMAND_OWNERS];
+      const handle = (panel?: Panel) => store.cluster && panel?.commands?.[name]?.(detail as never, store.cluster);
+      if (this.#panels.has(owner)) handle(this.#panels.get(owner));
+      else void this.mount(owner).then((panel) => store.attempt(() => handle(panel)));
+    }
+  }
+
+  /** Moves the focus to what a command has opened, or back from what it has closed. */
+  #moveFocus({ name, detail }: Command): void {
+    let target: string | undefined;
+    if (name === 'why' || (name === 'explain' && detail !== null)) target = '.panel.events';
+    else if (name === 'back') target = '[role="tab"][aria-selected="true"]';
+    else if (name === 'sharing') target = detail ? '.share-sheet' : '[data-do="share"]';
+    const element = target && this.#container.querySelector<HTMLElement>(target);
+    if (!element) return;
+    element.scrollTop = 0;
+    element.focus();
+  }
+
+  #render(): void {
+    const { t, state } = this.#store;
+    const props = { t, state, id: this.#id, controls: this.#controls, hasRun: this.#hasRun.value };
+    render(
+      frame({ ...props, visible: this.#visible.value, dispatch: (command) => this.dispatch(command) }),
+      this.#container,
+    );
+  }
+
+  #drawFrame(): void {
+    const { t, state } = this.#store;
+    this.#render();
+    if (state.fatal) this.#fatal.update({ ...state.fatal, message: errorText(state.fatal.error, t) });
+    if (!this.#hasRun.value) return;
+    const missing = [...this.#visible.value].filter((name) => !this.#failed.has(name));
+    untracked(() => {
+      for (const name of missing) void this.mount(name);
+    });
+  }
+
+  async #load(name: PanelName): Promise<Panel | undefined> {
+    const store = this.#store;
+    const tasks: TaskHandle[] = [];
+    const invalidate = () => {
+      for (const task of tasks) task.invalidate();
+      store.loader.remember();
+    };
+    let panel: Panel;
+    try {
+      const mounted = PANELS[name]({
+        root: this.#slot(name),
+        t: store.t,
+        id: `${this.#id}-${name}`,
+        store,
+        invalidate,
+      });
+      panel = mounted instanceof Promise ? await part(mounted) : mounted;
+    } catch (error) {
+      this.#loading.delete(name);
+      this.#failed.add(name);
+      if (!this.#isDisposed) store.say(errorText(error, store.t), true);
+      return undefined;
+    }
+    if (this.#isDisposed) return void panel.dispose?.();
+    this.#panels.set(name, panel);
+    const isShown = computed(() => OVERLAYS.has(name) || this.#visible.value.has(name));
+    const whenShown = (draw: (cluster: Cluster) => void) => () => isShown.value && store.cluster && draw(store.cluster);
+    tasks.push(this.#addTask(whenShown((cluster) => panel.update(cluster))));
+    if (panel.frame) {
+      const drawFrame = whenShown((cluster) => panel.frame?.(cluster));
+      tasks.push(this.#addTask(drawFrame, true));
+    }
+    return panel;
+  }
+
+  #addTask(draw: () => void, perFrame = false): TaskHandle {
+    const task = this.#scheduler.add(() => {
+      const restoreFocus = holdFocus(this.#root);
+      this.#store.attempt(draw);
+      restoreFocus();
+    }, perFrame);
+    this.#tasks.push(task);
+    return task;
+  }
+
+  #slot(name: PanelName | 'live' | 'fatal'): HTMLElement {
+    return this.#container.querySelector(`[data-slot="${name}"]`) as HTMLElement;
+  }
+
+  async #saveFigure(command: FigureCommand): Promise<string> {
+    const store = this.#store;
+    const [{ saveFigure }, t] = await Promise.all([part(import('./figure-export.js')), withPanelWords(store.t)]);
+    const views = { root: this.#root, store, scheduler: this.#scheduler, mount: (name: PanelName) => this.mount(name) };
+    return saveFigure(views, command, t);
+  }
+}

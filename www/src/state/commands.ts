@@ -1,0 +1,187 @@
+import type { Cluster } from '../engine.js';
+import { withPanelWords } from '../i18n/index.js';
+import type { Commands } from '../model/commands.js';
+import type { Action, Selection } from '../model/index.js';
+import { layoutOf } from '../model/tabs.js';
+import { nextMark } from '../model/timeline-marks.js';
+import type { Player } from '../player.js';
+import { eventBehind } from './causal-lookup.js';
+import { part } from './failure.js';
+import type { Store } from './store.js';
+import { newRunView } from './ui-state.js';
+
+/** Commands that need a view, or code that is loaded with one. The shell routes them. */
+export type PanelCommand =
+  | ('write' | 'editLink' | 'figure' | 'share' | 'author' | 'chaos' | 'explorer')
+  | ('judge' | 'overlay' | 'metricsWindow' | 'pin' | 'compareBranch');
+
+type Handler<Detail> = (store: Store, detail: Detail) => void;
+
+interface Context {
+  store: Store;
+  cluster: Cluster;
+  player: Player;
+}
+
+/** A command about the run. Without a run it does nothing. */
+function onRun<Detail>(handle: (context: Context, detail: Detail) => void): Handler<Detail> {
+  return (store, detail) => {
+    const { cluster, player } = store;
+    if (!cluster || !player) return;
+    handle({ store, cluster, player }, detail);
+    store.changed();
+  };
+}
+
+/** The same for a command that moves to another moment, and so pauses first. */
+function paused<Detail>(handle: (context: Context, detail: Detail) => void): Handler<Detail> {
+  return onRun((context, detail) => {
+    context.player.pause();
+    handle(context, detail);
+  });
+}
+
+/** What each command does to the store. */
+export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<Commands[K]> } = {
+  act: onRun(act),
+  fork: onRun((context) => {
+    context.cluster.fork();
+    sayForked(context);
+  }),
+  undo: paused(({ store, cluster }) =>
+    store.say(store.state.undo.undo(cluster) ? store.t.undone : store.t.nothingToUndo),
+  ),
+  redo: paused(({ store, cluster }) =>
+    store.say(store.state.undo.redo(cluster) ? store.t.redone : store.t.nothingToRedo),
+  ),
+
+  togglePlay: onRun(({ store, player }) => (player.playing ? player.pause() : store.play())),
+  speed: onRun(({ player }, speed) => {
+    player.speed = speed;
+  }),
+  step: onRun(({ store, player }, steps) => {
+    store.say('');
+    if (steps < 0) player.stepBack(-steps);
+    else player.step(steps);
+  }),
+  end: onRun(({ store, cluster, player }) => {
+    const { headStep } = cluster.frame().header;
+    store.say('');
+    if (store.breakpoints.aim(null)) player.rush(headStep);
+    else player.seek(headStep);
+  }),
+  seekStep: onRun(({ player }, step) => player.seek(step)),
+  seekTime: paused(({ cluster }, timeMs) => cluster.seekTime(Math.min(timeMs, cluster.frame().header.endTimeMs))),
+  mark: onRun(jumpToMark),
+
+  branch: paused(({ cluster }, branch) => cluster.switchBranch(branch)),
+  goTo: paused(({ cluster }, { branch, step }) => cluster.switchBranch(branch, step)),
+  renameBranch: onRun(({ store, cluster }, { branch, name }) => store.branches.rename(cluster, branch, name)),
+  deleteBranch: paused(({ store, cluster }, branch) => store.branches.remove(cluster, branch)),
+  restoreBranch: onRun(({ store, cluster }) => store.branches.restore(cluster)),
+
+  breakpoint: onRun(({ store }, command) => store.breakpoints.handle(command)),
+  runToNext: onRun(runToBreakpoint),
+
+  select,
+  pick: (store, servers) => store.set({ picked: servers && new Set(servers) }),
+  quorums: (store, quorums) => store.set({ quorums }),
+  explain: onRun((context, event) => {
+    if (event === null) context.store.set({ explained: null, subject: null, asksWhy: false });
+    else explain(context, event, null);
+  }),
+  why: onRun((context, subject) => {
+    explain(context, subject && eventBehind(context.cluster, subject, context.store.summary.markers), subject);
+  }),
+
+  showPanel: (store, tab) => store.showTab(tab),
+  showLayout: (store, layout) => store.showTab(store.state.lastTabs[layout]),
+  sharing: (store, sharing) => store.set({ sharing }),
+  help: (store, help) => store.set({ help }),
+  tour: (store, tour) => {
+    if (tour !== null) store.showTab(store.state.lastTabs.sandbox);
+    store.set({ tour });
+  },
+
+  reset: (store) => store.loader.reset(),
+  tryRule: (store, on) => {
+    if (!store.host.switchRule?.(on)) void store.loader.again({ rule: on ? 'on' : 'off' });
+  },
+  visit: (store, visit) => void store.loader.visit(visit),
+  back: (store) => store.loader.goBack(),
+  copyLink: onRun(({ store, cluster }) => void store.report(copyLink(store, cluster))),
+};
+
+function act(context: Context, action: Action): void {
+  const { store, cluster, player } = context;
+  // A search for a breakpoint returns to its start if it finds nothing, which would take this action back.
+  if (player.rushing) player.pause();
+  const { selection, undo } = store.state;
+  const isGone = selection?.kind === 'message' && !cluster.messages().some(({ id }) => id === selection.id);
+  const outcome = undo.act(cluster, () => cluster.act(action));
+  store.say('');
+  if (outcome.forked) {
+    sayForked(context);
+    // On the new branch, its id may be given to another message.
+    if (isGone) store.set({ selection: newRunView().selection });
+  }
+  const refusal = cluster.events({ since: outcome.firstEvent, limit: 8 }).find(({ kind }) => kind === 'refused');
+  if (refusal) void store.report(withPanelWords(store.t).then((t) => t.happened(refusal)));
+  if ('client' in action && outcome.operation != null) store.summary.noteRequest(outcome.operation);
+}
+
+function sayForked({ store, cluster }: Context): void {
+  const branch = store.branches.current(cluster);
+  if (branch) store.say(store.t.forked(store.t.branchTitle(branch.name)));
+}
+
+function select(store: Store, selection: Selection): void {
+  store.set({ selection });
+  // The next key acts on it.
+  if (selection.kind === 'server') store.host.announce('select', `S${selection.id}`);
+  if (layoutOf(store.state.tab) === 'sandbox') store.showTab('inspect');
+}
+
+function explain({ store, cluster }: Context, event: number | null, subject: Selection | null): void {
+  const explained = event === null ? null : ([cluster.frame().header.branch, event] as const);
+  // A copy, so that asking again about the same subject explains its current state.
+  store.set({ explained, subject: subject && { ...subject }, asksWhy: true });
+  store.showTab('events');
+}
+
+/** Goes to the next or previous mark of the timeline, and names it. */
+function jumpToMark({ store, cluster, player }: Context, direction: 1 | -1): void {
+  const { markers } = store.summary;
+  const mark = nextMark(markers, cluster.frame().header.step, direction);
+  if (!mark) {
+    store.say(store.t.noMark(direction));
+    return;
+  }
+  player.seek(mark.step);
+  // A violation's marker names its invariant only from that step on.
+  const there = markers.filter(({ step }) => step === mark.step);
+  const named = cluster.markers({ since: there[0]?.id ?? 0, commits: false, limit: there.length });
+  store.say(store.t.markName(nextMark(named, mark.step - 1, 1) ?? mark));
+}
+
+/** Runs to the next hit of a breakpoint. If there is none, returns to the step where it began. */
+function runToBreakpoint({ store, cluster, player }: Context, id: number | null): void {
+  store.allowMore();
+  const isAimed = store.breakpoints.aim(id);
+  store.say(isAimed ? store.t.searching : store.t.noBreakpoint);
+  if (!isAimed) return;
+  const from = cluster.frame().header.step;
+  player.rush(undefined, (isDone) => {
+    const { step } = cluster.frame().header;
+    if (step !== from && store.breakpoints.list(cluster).some(({ here }) => here)) return;
+    // An interrupted search stays where it is, and so does one that found a violation.
+    if (!isDone || cluster.violations().some((violation) => violation.step === step)) return store.say('');
+    player.seek(from);
+    store.say(store.t.notFound(step));
+  });
+}
+
+async function copyLink(store: Store, cluster: Cluster): Promise<string> {
+  const [{ addressOf, copyAddress }, t] = await Promise.all([part(import('./addresses.js')), withPanelWords(store.t)]);
+  return copyAddress(await addressOf(cluster, { branches: store.branches, selection: store.state.selection }), t);
+}

@@ -1,0 +1,225 @@
+import { batch, type Signal, signal, untracked } from '@preact/signals-core';
+import { type Cluster, RaftError } from '../engine.js';
+import type { Strings } from '../i18n/index.js';
+import type { Hit } from '../model/breakpoints.js';
+import { layoutOf, type Tab } from '../model/tabs.js';
+import { type Going, Player, type Scheduler } from '../player.js';
+import { AuthorState } from './author-state.js';
+import { BranchBook } from './branches.js';
+import { Breakpoints } from './breakpoints.js';
+import { errorText } from './failure.js';
+import { PanelState } from './panel-state.js';
+import { PlayableRun } from './playable.js';
+import { RunLoader } from './run-loader.js';
+import { type Notify, RunMonitor } from './run-monitor.js';
+import { RunSummary } from './run-summary.js';
+import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
+
+/** What the store needs from the page. */
+export interface Host {
+  /** Gives the player its frames. */
+  scheduler: Scheduler;
+  /** Dispatches an event of the element. */
+  notify: Notify;
+  /** Offers the page a switch of the experiment's rule. `true`: the page reopens the run itself. */
+  switchRule?(on: boolean): boolean;
+  /** Speaks through the live region. A later text of the same kind replaces one that is still waiting. */
+  announce(kind: string, text: string): void;
+}
+
+interface OpenRun {
+  cluster: Cluster;
+  player: Player;
+  monitor: RunMonitor;
+  summary: RunSummary;
+}
+
+/**
+ * The state of one playground. It outlives the views, so a change of language or controls only mounts them again.
+ *
+ * Each field of `state` is a signal, and so is the run as a whole: a panel is redrawn when something that it read has changed.
+ * The run itself stays in wasm; `changed()` tells its readers to pull it again.
+ */
+export class Store {
+  /** The strings of the current language. */
+  t: Strings;
+  readonly state: Readonly<UiState>;
+  readonly host: Host;
+  readonly branches = new BranchBook();
+  readonly breakpoints = new Breakpoints();
+  readonly author = new AuthorState();
+  readonly panels = new PanelState();
+  readonly loader = new RunLoader(this);
+  readonly #fields: { [K in keyof UiState]: Signal<UiState[K]> };
+  readonly #revision = signal(0);
+  #run: OpenRun | null = null;
+  #suspended = false;
+  /** The breakpoint hit that the player is stopping at. */
+  #hit: Hit | null = null;
+
+  constructor(t: Strings, host: Host, initial: Partial<UiState> = {}) {
+    this.t = t;
+    this.host = host;
+    const fields = Object.entries({ ...initialState(), ...initial }).map(
+      ([key, value]) => [key, signal(value)] as const,
+    );
+    this.#fields = Object.fromEntries(fields) as never;
+    const getters = fields.map(([key, field]) => [key, { enumerable: true, get: () => field.value }]);
+    this.state = Object.defineProperties({}, Object.fromEntries(getters)) as UiState;
+  }
+
+  /** The run that is shown. */
+  get cluster(): Cluster | null {
+    void this.#revision.value;
+    return this.#run?.cluster ?? null;
+  }
+
+  get player(): Player | null {
+    return this.#run?.player ?? null;
+  }
+
+  /** What several panels need to know about the run, computed once for each change. There must be a run. */
+  get summary(): RunSummary {
+    if (!this.#run) throw new RaftError('disposed', 'there is no run');
+    return this.#run.summary.at(this.#revision.value, this.#run.player.playing);
+  }
+
+  set(patch: Partial<UiState>): void {
+    batch(() => {
+      for (const [key, value] of Object.entries(patch)) (this.#fields[key as keyof UiState] as Signal).value = value;
+    });
+    this.loader.remember();
+  }
+
+  showTab(tab: Tab): void {
+    this.set({ tab, lastTabs: { ...this.state.lastTabs, [layoutOf(tab)]: tab } });
+  }
+
+  /** Shows a line of text above the transport. An empty text removes it. */
+  say(text: string, problem = false): void {
+    if (text !== this.#fields.notice.peek().text) this.set({ notice: { text, problem } });
+  }
+
+  /** The run, its branches or its breakpoints have changed. */
+  changed(): void {
+    this.#revision.value = this.#revision.peek() + 1;
+    this.attempt(() => {
+      if (!this.#run) return;
+      this.state.undo.follow(this.#run.cluster);
+      this.set({ hurrying: this.#run.player.hurrying });
+      this.#run.monitor.look();
+    });
+  }
+
+  /** Dispatches the element's `step` event if the position has changed. */
+  reportPosition(): void {
+    untracked(() => this.#run?.monitor.reportPosition());
+  }
+
+  /** Shows a run from its current step. `breaks` names an invariant that it is known to violate. */
+  open(cluster: Cluster, view: RunView = newRunView(), breaks?: string): void {
+    this.breakpoints.meet(cluster);
+    const player = new Player(new PlayableRun(cluster, this.breakpoints), {
+      scheduler: this.host.scheduler,
+      speed: this.state.speed,
+      onChange: (change) => (change === 'state' ? this.#onPlayerState(player) : this.changed()),
+      onError: (error) => this.fail(error),
+      shouldStop: (how) => this.#shouldStop(how),
+    });
+    player.suspend(this.#suspended);
+    const monitor = new RunMonitor(cluster, () => this.t, this.host, breaks);
+    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster) };
+    this.set({ ...view, playing: false, fatal: null, asksWhy: view.explained !== null || view.subject !== null });
+    this.say('');
+    this.changed();
+    const { seed, experiment } = cluster;
+    this.host.notify('ready', { servers: cluster.frame().header.servers, seed, scenario: experiment.id });
+  }
+
+  /** Stops showing the run. With `keep`, the caller disposes of its cluster later. */
+  close(keep = false): void {
+    this.#run?.player.dispose();
+    if (!keep) this.#run?.cluster.dispose();
+    this.#run = null;
+    this.#revision.value = this.#revision.peek() + 1;
+  }
+
+  play(): void {
+    this.allowMore();
+    this.breakpoints.aim(null);
+    this.#run?.player.play();
+  }
+
+  /** The user asked for more of the run: it may pass the limit or the ending at which it stopped. */
+  allowMore(): void {
+    this.say('');
+    this.#run?.monitor.allowMore();
+  }
+
+  /** Holds the player while nobody can see the run. */
+  suspend(hidden: boolean): void {
+    this.#suspended = hidden;
+    this.#run?.player.suspend(hidden);
+  }
+
+  /** Runs `work` and reports what it throws. */
+  attempt(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  /** Shows the text that a task resolves to, or its error. */
+  async report(task: Promise<string>): Promise<void> {
+    try {
+      const text = await task;
+      if (text) this.say(text);
+    } catch (error) {
+      this.say(errorText(error, this.t), true);
+    }
+  }
+
+  /**
+   * A refused action becomes a notice, and so does a run that fails to load while another is shown. A panic, or a failed load with
+   * nothing else to show, replaces the cluster with an explanation. A figure has no room for a notice about loading.
+   */
+  fail(error: unknown, loading = false): void {
+    const known = error instanceof RaftError ? error : null;
+    const message = error instanceof Error ? error.message : String(error);
+    this.host.notify('error', { code: known?.code ?? 'internal', message });
+    const isPanic = known?.code === 'panic';
+    if (loading ? this.#run && !this.state.compact : known && !isPanic) {
+      this.say(errorText(error, this.t), true);
+      return;
+    }
+    this.close();
+    const report = isPanic ? JSON.stringify(known.details, null, 1) : '';
+    this.set({ fatal: { kind: known && !isPanic ? 'load' : 'panic', error, report } });
+  }
+
+  dispose(): void {
+    this.loader.dispose();
+    this.close();
+    this.panels.dispose();
+  }
+
+  #onPlayerState({ playing, speed }: Player): void {
+    if (playing !== this.state.playing) this.host.announce('state', this.t.saysState(playing));
+    this.set({ playing, speed });
+    this.changed();
+    // Last, because a listener may resume the run.
+    const hit = this.#hit;
+    this.#hit = null;
+    if (hit) this.host.notify('breakpoint', hit);
+  }
+
+  #shouldStop(how: Going): boolean {
+    const hit = this.breakpoints.take();
+    this.#hit = hit;
+    const reason = hit ? this.t.stoppedAt(hit) : how === 'go' ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
+    if (reason) this.say(reason);
+    return reason !== null;
+  }
+}

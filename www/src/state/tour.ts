@@ -1,0 +1,30 @@
+import type { Store } from './store.js';
+
+/** Set in localStorage once the user has finished or skipped the tour. */
+const KEY = 'raft-playground-tour';
+
+/** Limits the offer to one for each page load, also where storage is forbidden. */
+let offered = false;
+
+/** Starts the tour for a user who has neither finished nor skipped it. */
+export function offerTour(store: Store): void {
+  if (offered || store.state.compact || isOver()) return;
+  offered = true;
+  store.set({ tour: 0 });
+}
+
+export function rememberTourIsOver(): void {
+  try {
+    localStorage.setItem(KEY, 'over');
+  } catch {
+    // Without storage, the next visit offers it again.
+  }
+}
+
+function isOver(): boolean {
+  try {
+    return localStorage.getItem(KEY) !== null;
+  } catch {
+    return false;
+  }
+}

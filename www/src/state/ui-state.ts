@@ -1,0 +1,92 @@
+import type { Cluster } from '../engine.js';
+import type { Selection } from '../model/index.js';
+import type { Layout, Tab } from '../model/tabs.js';
+import type { Source } from './source.js';
+import { UndoStack } from './undo-stack.js';
+
+/** The part of the UI state that belongs to one run. */
+export interface RunView {
+  selection: Selection | null;
+  /** Servers picked for one side of a partition, while that mode lasts. */
+  picked: ReadonlySet<number> | null;
+  /** Branch and id of the event that is being explained. */
+  explained: readonly [branch: number, event: number] | null;
+  /** The server, message or link that is being explained. */
+  subject: Selection | null;
+  undo: UndoStack;
+}
+
+/** A run that was left for another one. The user can go back to it. */
+export interface StackedRun {
+  cluster: Cluster;
+  source: Source;
+  view: RunView;
+  /** What replaced it. */
+  leftFor: 'found' | 'file' | 'preview' | 'anew' | 'other';
+  /** The tab that was open. */
+  tab?: Tab;
+}
+
+/** Why there is no run to show. */
+export interface Fatal {
+  kind: 'panic' | 'load';
+  error: unknown;
+  /** JSON for a bug report; empty unless the engine panicked. */
+  report: string;
+}
+
+/** Everything that panels show besides the run itself. */
+export interface UiState extends RunView {
+  tab: Tab;
+  /** For each layout, the tab that was open last. */
+  lastTabs: Readonly<Record<Layout, Tab>>;
+  /** The Events tab shows an explanation. */
+  asksWhy: boolean;
+  /** The stage shows the quorums of the last election and commit. */
+  quorums: boolean;
+  sharing: boolean;
+  help: boolean;
+  /** The step of the tour that is shown. */
+  tour: number | null;
+  playing: boolean;
+  speed: number;
+  /** An idle stretch is being played faster than `speed`. */
+  hurrying: boolean;
+  /** A figure: only playback can be controlled. */
+  compact: boolean;
+  /** The user prefers reduced motion. */
+  still: boolean;
+  notice: { text: string; problem: boolean };
+  fatal: Fatal | null;
+  /** The runs that were left, the latest one last. */
+  stack: readonly StackedRun[];
+}
+
+export function newRunView(): RunView {
+  return { selection: { kind: 'server', id: 1 }, picked: null, explained: null, subject: null, undo: new UndoStack() };
+}
+
+export function runViewOf({ selection, picked, explained, subject, undo }: RunView): RunView {
+  return { selection, picked, explained, subject, undo };
+}
+
+export function initialState(): UiState {
+  return {
+    ...newRunView(),
+    tab: 'inspect',
+    lastTabs: { sandbox: 'inspect', lab: 'diagram' },
+    asksWhy: false,
+    quorums: false,
+    sharing: false,
+    help: false,
+    tour: null,
+    playing: false,
+    speed: 1,
+    hurrying: false,
+    compact: false,
+    still: false,
+    notice: { text: '', problem: false },
+    fatal: null,
+    stack: [],
+  };
+}

@@ -1,0 +1,64 @@
+import type { Cluster } from '../engine.js';
+import type { PanelStrings, Strings } from '../i18n/index.js';
+import type { Commands } from '../model/commands.js';
+import type { Store } from '../state/store.js';
+import type { Picture } from './figure/caption.js';
+import type { ViewHost } from './view.js';
+
+/** What a panel is mounted with. `root` is the element that it owns. */
+export interface PanelContext<T extends Strings = PanelStrings> extends ViewHost<T> {
+  store: Store;
+  /** Asks for another `update`, after a change that the store does not know of. */
+  invalidate(): void;
+}
+
+/**
+ * The controller of a panel: it pulls from the store and the cluster what its view shows.
+ *
+ * The scheduler calls `update` and `frame` while the panel is visible, and again when a part of the store that they read has changed.
+ */
+export interface Panel {
+  /** Draws what is read. During playback this is called at most ten times a second. */
+  update(cluster: Cluster): void;
+  /** Draws what moves, in every frame. */
+  frame?(cluster: Cluster): void;
+  /** Handlers of the commands that the registry routes to this panel. */
+  commands?: { [K in keyof Commands]?: (detail: Commands[K], cluster: Cluster) => void };
+  /** What to export as a figure. `null`: it is not ready yet; `undefined`: there is nothing to export. */
+  figure?(): Element | Picture | null | undefined | Promise<Element | Picture | null>;
+  /** Called when the figure has been captured. */
+  releaseFigure?(): void;
+  dispose?(): void;
+}
+
+/** The signature of `mount`, which the `panel.ts` of each panel exports. */
+export type Mount<T extends Strings = PanelStrings> = (context: PanelContext<T>) => Panel | Promise<Panel>;
+
+/** A host for one of several views of a panel, in a new child element. */
+export function childHost<T extends Strings>({ root, t, id }: ViewHost<T>, className: string): ViewHost<T> {
+  const child = document.createElement('div');
+  child.className = className;
+  root.append(child);
+  return { root: child, t, id: `${id}-${className}` };
+}
+
+/** How a controller reaches the user outside its own view. */
+export interface PaneHooks {
+  /** Speaks through the live region. */
+  say: (kind: string, text: string) => void;
+  /** Shows a notice above the transport. */
+  remark: (text: string, problem?: boolean) => void;
+  /** Schedules a write of the session. */
+  remember: () => void;
+  /** Asks for another `update`. */
+  onChange: () => void;
+}
+
+export function hooksOf({ store, invalidate }: PanelContext): PaneHooks {
+  return {
+    say: (kind, text) => store.host.announce(kind, text),
+    remark: (text, problem) => store.say(text, problem),
+    remember: () => store.loader.remember(),
+    onChange: invalidate,
+  };
+}
