@@ -9,16 +9,16 @@ const NORMAL: u32 = 1_000;
 
 /// A clock that may run fast, slow, or not at all, and jump.
 ///
-/// Ticks only ever come: after a jump back the node is told of none until the clock shows again what it showed before. This
-/// is what the monotonic clocks of operating systems do when somebody sets the time.
+/// Ticks are monotonic. After a jump back, the node gets none until the clock reaches its earlier reading, as with an
+/// operating system's monotonic clock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Clock {
     rate_permille: u32,
     is_stopped: bool,
-    // At simulated time `since` the clock showed `shown_us`: less than nothing, if it was set back far enough.
+    // At simulated time `since` the clock showed `shown_us`, which is negative if it was set back far enough.
     since: Time,
     shown_us: i64,
-    // Ticks that the node was told of: as many as the clock has ever shown when it was asked.
+    // Ticks delivered to the node: the highest reading so far.
     told: u64,
 }
 
@@ -47,7 +47,7 @@ impl Clock {
         self.shown_us = self.shown_us.saturating_add(ms.saturating_mul(1_000));
     }
 
-    /// How much time it must show to pass before the node hears of any, because it was set back.
+    /// How far the clock must advance after a jump back before the node gets ticks again.
     pub(crate) fn behind(&self, now: Time) -> Time {
         let told_us = self.told.saturating_mul(Time::TICK_US) as i64;
         Time(u64::try_from(told_us.saturating_sub(self.shown_at(now))).unwrap_or_default())
@@ -61,7 +61,7 @@ impl Clock {
         Ticks(news)
     }
 
-    /// The first moment at which `ticks` more will have passed than the node was told of.
+    /// The first moment at which the node is due `ticks` more ticks.
     pub(crate) fn when(&self, ticks: Ticks) -> Option<Time> {
         if self.is_stopped {
             return None;

@@ -1,7 +1,7 @@
-//! The disk of one server: writes become durable after a while, and a power loss takes what has not.
+//! The disk of one server. Writes become durable after a delay, and a power loss discards the rest.
 //!
-//! A disk may also lie: it calls a write durable and forgets it when the power fails. `durable` is what the disk says, which
-//! is all that the server can know; `Lie::held` is what it would still have after a power loss.
+//! A disk may also lie: it reports a write as durable but loses it in a power loss. `durable` is what the disk reports,
+//! which is all that the server can know. `Lie::held` is what would survive a power loss.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -13,7 +13,7 @@ use crate::base::random::Stream;
 use crate::base::time::Time;
 use crate::model::event::EventId;
 
-/// What is durable, and what is on its way there.
+/// The durable state and the pending writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Disk {
     /// Shortest and longest time that a sync takes.
@@ -23,21 +23,21 @@ pub(crate) struct Disk {
     waiting: VecDeque<(Write, Option<EventId>)>,
     // How many of them the running sync covers.
     syncing: usize,
-    /// The event that told of the running sync.
+    /// The event that started the current sync.
     pub(crate) sync_event: Option<EventId>,
-    // Told apart from syncs that a crash ended.
+    // Incremented by each crash, to invalidate the sync in progress.
     epoch: u32,
     /// Writes that took no time. Only counted.
     instant: u32,
     lie: Option<Box<Lie>>,
 }
 
-/// A disk that does not do what it says.
+/// The true state of a lying disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Lie {
     // What it really holds.
     held: Persisted,
-    // Writes that it called durable and does not hold.
+    // Number of writes that it reported as durable but does not hold.
     writes: u32,
 }
 
@@ -48,25 +48,25 @@ pub(crate) struct Sync {
     pub(crate) upto: WriteNumber,
 }
 
-/// How the work of a disk ends when its server stops.
+/// What happens to pending writes when a server crashes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ending {
-    /// The program is gone, the power is there: everything that was written becomes durable.
+    /// Only the process crashes, so all pending writes become durable.
     Finish,
     /// Everything that is not durable is lost.
     PowerLoss,
-    /// The same, but of the entries on their way this many are found afterwards.
+    /// A power loss in which this many of the pending entries survive.
     Torn(u32),
 }
 
-/// What a power loss took.
+/// What a power loss discarded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Losses {
-    /// Writes that nobody was told of.
+    /// Pending writes.
     pub(crate) waiting: u32,
-    /// Writes that the disk had called durable.
+    /// Writes that the disk had reported as durable.
     pub(crate) durable: u32,
-    /// The last entry that is found of a write that was torn.
+    /// The last entry that survived a torn write.
     pub(crate) torn: Option<LogIndex>,
 }
 
@@ -103,7 +103,7 @@ impl Disk {
         self.lie.as_ref().map_or(&self.durable, |lie| &lie.held)
     }
 
-    /// From now on it only says that writes are durable; or what it has said becomes true.
+    /// Starts or stops lying. Stopping makes everything that it reported durable.
     pub(crate) fn set_lying(&mut self, is_lying: bool) {
         if !is_lying {
             self.lie = None;
@@ -112,7 +112,7 @@ impl Disk {
         }
     }
 
-    /// The last durable entry that no write on its way replaces.
+    /// The last durable entry that no pending write replaces.
     pub(crate) fn settled_index(&self) -> LogIndex {
         let appends = self.waiting.iter().filter_map(|(write, _)| write.append.as_ref());
         appends.map(|append| append.first_index.prev()).fold(self.durable.log.last_index(), LogIndex::min)
@@ -138,8 +138,8 @@ impl Disk {
         false
     }
 
-    /// Starts a sync, unless one runs or nothing waits: of everything that waits, or only of the first write if writes do
-    /// not share syncs. The cause is that of the first write.
+    /// Starts a sync unless one is running or nothing is pending. It covers all pending writes with group commit, and
+    /// only the first otherwise. Its cause is that of the first write.
     pub(crate) fn start_sync(&mut self, is_shared: bool) -> Option<(Sync, Option<EventId>)> {
         if self.syncing > 0 {
             return None;
@@ -176,7 +176,7 @@ impl Disk {
             return Losses::default();
         }
         if let Some(lie) = &mut self.lie {
-            // What was torn came after what is gone, so it is of no use either.
+            // A torn write comes after the lost ones, so it is lost too.
             self.durable = lie.held.clone();
             let durable = core::mem::take(&mut lie.writes);
             return Losses { waiting: waiting.len() as u32, durable, torn: None };
@@ -196,11 +196,12 @@ impl Disk {
         losses
     }
 
-    /// Takes the beginning of a write: its term and vote, its snapshot, and the first of its entries. Returns the last index.
+    /// Applies a prefix of a write: its term and vote, its snapshot, and its first `entries` entries. Returns the last
+    /// index.
     ///
-    /// A log file of records with checksums gives just that after recovery: what comes after the first bad record counts for
-    /// nothing. It is sound because term and vote come before the entries, and the first entries of an AppendEntries are
-    /// what a shorter one would have brought.
+    /// This is what recovery of a log of checksummed records gives, since it ignores everything after the first bad
+    /// record. It is safe because term and vote precede the entries, and a prefix of an AppendEntries equals a shorter
+    /// AppendEntries.
     fn tear(&mut self, write: &Write, entries: usize) -> LogIndex {
         let append = write.append.as_ref().filter(|_| entries > 0).map(|append| Append {
             first_index: append.first_index,
@@ -255,8 +256,8 @@ mod tests {
         persisted.log.iter_from(LogIndex(1)).map(|(_, entry)| entry.term.0).collect()
     }
 
-    /// Goal: of a torn write the disk holds term and vote and as many entries as said; of the writes before it everything, of
-    /// those after it nothing. An entry that was not reached does not take the place of an older one.
+    /// Goal: a torn write keeps its term, its vote and the given number of entries. Earlier writes survive and later
+    /// ones are lost. An entry that was not reached does not replace an older one.
     #[test]
     fn a_torn_write_leaves_a_prefix() {
         let table = [
@@ -281,7 +282,7 @@ mod tests {
         }
     }
 
-    /// Goal: an entry counts as durable only as long as the server has it, too, and not another in its place.
+    /// Goal: an entry counts as durable only while no pending write replaces it.
     #[test]
     fn what_is_being_replaced_is_not_settled() {
         let mut disk = busy();
@@ -291,8 +292,8 @@ mod tests {
         assert_eq!(disk.settled_index(), LogIndex(4));
     }
 
-    /// Goal: a disk that lies says what an honest one would say, and holds what it held when it began, once the power fails;
-    /// when it stops lying, what it has said is true.
+    /// Goal: a lying disk reports the same as an honest one, but a power loss resets it to when it began lying. When it
+    /// stops lying, everything that it reported is durable.
     #[test]
     fn a_lie_shows_when_the_power_fails() {
         for (is_cured, ending, log, durable) in [

@@ -1,4 +1,4 @@
-//! The replicated state machine: keys and values, and what it remembers of its clients.
+//! The replicated state machine: a key-value store with client sessions.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ pub(crate) struct Machine {
     sessions: Arc<LiteMap<Box<str>, LastCommand>>,
 }
 
-/// What is remembered of a client's last command: enough to answer a copy of it.
+/// A client's last command: enough to answer a duplicate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct LastCommand {
     serial: u64,
@@ -32,7 +32,7 @@ pub(crate) enum Answer {
     Mismatch,
     /// Nothing was changed: the value would be longer than [`MAX_TEXT_BYTES`].
     TooLong,
-    /// A copy of a command that was not the client's last one: what became of that one is forgotten.
+    /// A duplicate of a command before the client's last one. Its result is no longer known.
     Forgotten,
 }
 
@@ -43,13 +43,13 @@ pub(crate) struct Applied<'a> {
     pub(crate) session: Option<(&'a str, u64)>,
     /// What the client is told.
     pub(crate) answer: Answer,
-    /// Whether it was carried out now; otherwise it was recognised as a copy.
+    /// Whether it was executed now, rather than detected as a duplicate.
     pub(crate) is_new: bool,
 }
 
 impl Machine {
-    /// Applies one entry; `None` if it is no command. With sessions, a command is carried out only if it is newer than the
-    /// client's last one; a copy of the last one gets the first answer again.
+    /// Applies one entry; `None` if it is not a command. With sessions, a command is executed only if it is newer than
+    /// the client's last one, and a duplicate of the last one gets the original answer.
     pub(crate) fn apply<'a>(&mut self, entry: &'a Entry, has_sessions: bool) -> Option<Applied<'a>> {
         let EntryKind::Command(command) = &entry.kind else { return None };
         let Command { session, change } = Command::parse(command.as_bytes())?;
@@ -105,15 +105,15 @@ impl Machine {
     fn set(&mut self, key: &str, value: &str) {
         let state = Arc::make_mut(&mut self.state);
         if let Some(known) = state.get_mut(key) {
-            // Its memory is used again.
+            // Reuse the allocation.
             value.clone_into(known);
         } else {
             state.insert(key.into(), value.into());
         }
     }
 
-    /// The whole state in bytes: the number of keys; for every key its length, itself, the length of its value, the value;
-    /// then for every client the same with its last serial number and the answer to it.
+    /// Serialises the state: the number of keys, then each key and value with a length prefix, then likewise each
+    /// client with its last serial number and answer.
     pub(crate) fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = Vec::from((self.state.len() as u32).to_le_bytes());
         let mut push = |text: &str| {
@@ -131,7 +131,7 @@ impl Machine {
         bytes
     }
 
-    /// The state that [`Machine::to_bytes`] made bytes of.
+    /// Deserialises the output of [`Machine::to_bytes`].
     pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
         let Some((count, mut bytes)) = bytes.split_first_chunk() else { return Self::default() };
         let mut next = || {
@@ -154,7 +154,7 @@ impl Machine {
         Self { state: Arc::new(state), sessions: Arc::new(sessions) }
     }
 
-    /// The same state, as if no client had ever been heard of.
+    /// The same state without client sessions.
     pub(crate) fn without_sessions(mut self) -> Self {
         self.sessions = Arc::default();
         self
@@ -172,7 +172,7 @@ impl Machine {
 }
 
 impl Answer {
-    /// How it stands in a snapshot.
+    /// Its encoding in a snapshot.
     const fn mark(self) -> &'static str {
         match self {
             Self::Done => "",
@@ -217,9 +217,9 @@ mod tests {
         }
     }
 
-    /// Goal (dissertation §6.3): for every kind of change a copy of the client's last command gets the first answer, also
-    /// after a snapshot, and changes nothing; of an earlier command the answer is forgotten. Without sessions the copy is
-    /// carried out on what the first one left.
+    /// Goal (dissertation §6.3): for every kind of change, a duplicate of the client's last command gets the original
+    /// answer and changes nothing, also after a snapshot. The answer to an earlier command is forgotten. Without
+    /// sessions the duplicate is executed again.
     #[test]
     fn a_copy_gets_the_first_answer() {
         let long = "y".repeat(MAX_TEXT_BYTES - 1);
@@ -260,8 +260,7 @@ mod tests {
         assert_eq!(machine.get("x").map(str::len), Some(MAX_TEXT_BYTES));
     }
 
-    /// Goal: the state survives the way through bytes, sessions and their answers included; bytes that are cut short give
-    /// some state and no panic.
+    /// Goal: the state survives serialisation, including sessions and their answers. Truncated bytes cause no panic.
     #[test]
     fn a_snapshot_is_the_state() {
         let mut machine = Machine::default();

@@ -1,4 +1,4 @@
-//! Clients call and are answered.
+//! The start and end of client operations.
 
 use std::sync::Arc;
 
@@ -9,8 +9,8 @@ use super::{Operation, OperationKind, Reply, Session, load, requests};
 use crate::model::event::{EventId, OperationId, Outcome};
 use crate::parts::state_machine::Answer;
 
-/// A client asks for something, of a server that is named or of whoever serves clients. Returns the index of the entry if a
-/// server took a command there and then; the answer may take a while, and stands in the operation.
+/// Starts an operation at the given server, or at whichever one serves clients. Returns the entry's index if a server
+/// accepted a command immediately. The result is stored in the operation when it arrives.
 pub(crate) fn ask(
     world: &mut impl Service,
     client: &str,
@@ -23,7 +23,7 @@ pub(crate) fn ask(
     requests::start(world, operation, at, false)
 }
 
-/// A client sends a write again. That nobody takes it now does not tell what became of the first one.
+/// Retries a write. If no server accepts the retry, the outcome of the first attempt stays unknown.
 pub(crate) fn retry(world: &mut impl Service, id: OperationId, at: Option<NodeId>) -> Option<LogIndex> {
     let clients = world.clients_mut();
     clients.pending.retain(|pending| pending.operation != id);
@@ -32,7 +32,7 @@ pub(crate) fn retry(world: &mut impl Service, id: OperationId, at: Option<NodeId
     requests::start(world, id, at, true)
 }
 
-/// Notes an operation. What follows, follows from its call.
+/// Records the call of an operation, which becomes the cause of the following events.
 pub(super) fn call(world: &mut impl Service, session: u32, key: Arc<str>, kind: OperationKind) -> OperationId {
     let id = world.clients().next_operation();
     let trigger = *world.trigger();
@@ -61,7 +61,7 @@ pub(super) fn call(world: &mut impl Service, session: u32, key: Arc<str>, kind: 
     id
 }
 
-/// A client hears the answer to its request.
+/// Handles the reply to a client's request.
 pub(super) fn hear(world: &mut impl Service, id: OperationId, reply: Reply) {
     let has_sessions = world.has_sessions();
     let clients = world.clients_mut();
@@ -71,7 +71,7 @@ pub(super) fn hear(world: &mut impl Service, id: OperationId, reply: Reply) {
             tell_match(world, id, answer == Answer::Done);
             end(world, id, Outcome::Ok);
         }
-        // An earlier copy got the same answer, unless nobody remembers.
+        // With sessions, an earlier attempt got the same answer, unless the state machine has forgotten it.
         Reply::Written { answer, .. } => {
             let is_open = clients.pending.iter().find(|pending| pending.operation == id).is_some_and(|p| p.is_open);
             let is_certain = !is_open || has_sessions && answer == Answer::TooLong;
@@ -96,7 +96,7 @@ pub(super) fn hear(world: &mut impl Service, id: OperationId, reply: Reply) {
     }
 }
 
-/// Tells a client how its operation ended. A read that was not answered has failed in any case: it changed nothing.
+/// Ends an operation. An unanswered read counts as failed, because it changed nothing.
 pub(super) fn end(world: &mut impl Service, id: OperationId, outcome: Outcome) {
     let (now, trigger) = (world.time(), *world.trigger());
     let clients = world.clients_mut();
@@ -114,10 +114,10 @@ pub(super) fn end(world: &mut impl Service, id: OperationId, outcome: Outcome) {
     load::go_on(world, id, outcome);
 }
 
-/// Tells a client whether its compare-and-set found what it expected.
+/// Records whether a compare-and-set matched.
 fn tell_match(world: &mut impl Service, id: OperationId, has_matched: bool) {
     let is_cas = |operation: &Operation| matches!(operation.kind, OperationKind::Cas { .. });
-    // Nearly all writes are others, and a change of an operation costs a copy.
+    // Most writes are not compare-and-sets, and updating an operation copies it.
     if world.clients().operation(id).is_some_and(is_cas) {
         world.clients_mut().update(id, |operation| {
             if let OperationKind::Cas { matched, .. } = &mut operation.kind {

@@ -1,4 +1,4 @@
-//! What the clients of one world remember and wait for.
+//! The state of all clients of a world.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use crate::model::client_config::ClientsConfig;
 use crate::model::config::ClusterConfig;
 use crate::model::event::{EventId, OperationId, Outcome};
 
-/// How the names of the clients of a load begin.
+/// The name prefix of the load's clients.
 const LOAD_CLIENT: &str = "load-";
 
 /// The clients of one world.
@@ -23,17 +23,17 @@ const LOAD_CLIENT: &str = "load-";
 pub(crate) struct Clients {
     /// What they asked for, in the order of their calls.
     pub(super) operations: SharedVec<Operation>,
-    /// The operations whose clients wait, in the order of their deadlines.
+    /// The operations that await a reply, ordered by deadline.
     pub(super) pending: Vec<Pending>,
-    /// Those whose clients rest before they ask again.
+    /// The operations that are backing off before another attempt.
     pub(super) resting: Vec<Pending>,
-    /// Requests that reached a server which did not listen.
+    /// Requests queued at a paused or busy server.
     pub(super) at_door: Vec<(NodeId, OperationId, u32, EventId)>,
     pub(super) next_request: u32,
     pub(super) sessions: Vec<Session>,
-    /// How long requests and answers travel; `None` if they arrive at once.
+    /// The random stream for client latency; `None` if there is no latency.
     pub(super) travel: Option<Stream>,
-    /// The clients of the load, unless it is nothing but puts that are called at once.
+    /// The clients of the load, unless it is a plain open loop of puts.
     pub(super) workload: Option<Workload>,
     pub(super) load_interval: Option<Time>,
     pub(super) tally: ClientTally,
@@ -71,28 +71,28 @@ impl Clients {
         OperationId(self.operations.len() as u32)
     }
 
-    /// The operations whose clients wait, in the order of their deadlines.
+    /// The operations that await a reply, ordered by deadline.
     pub(crate) fn pending(&self) -> &[Pending] {
         &self.pending
     }
 
-    /// How often they had to go out of their way so far.
+    /// The counts of redirects, retries, timeouts and shed operations so far.
     pub(crate) const fn tally(&self) -> &ClientTally {
         &self.tally
     }
 
-    /// Who gives up next, and when.
+    /// The next operation to time out, and when.
     pub(crate) fn first_deadline(&self) -> Option<(Time, OperationId)> {
         self.pending.first().map(|first| (first.deadline, first.operation))
     }
 
-    /// When the oldest operation was called that is still under way.
+    /// The call event of the oldest operation in progress.
     pub(crate) fn oldest_call(&self) -> Option<EventId> {
         let under_way = self.pending.iter().chain(&self.resting).map(|pending| pending.operation).min()?;
         self.operation(under_way).map(|operation| operation.called)
     }
 
-    /// Whether what was planned still means anything.
+    /// Whether a scheduled event is still relevant.
     pub(crate) fn is_live(&self, due: &Due) -> bool {
         let is_among = |operations: &[Pending], operation: OperationId, request: u32| {
             operations.iter().any(|pending| pending.is(operation, request))
@@ -104,7 +104,7 @@ impl Clients {
         }
     }
 
-    /// The last write of a client, if the client does not know what became of it.
+    /// A client's last write, if its outcome is unknown.
     pub(crate) fn unanswered_write(&self, client: &str) -> Result<OperationId, SimError> {
         let mut operations = self.operations.iter().enumerate().rev();
         let last = operations.find(|(_, operation)| &*operation.client == client && operation.is_write());
@@ -118,7 +118,7 @@ impl Clients {
         }
     }
 
-    /// Refuses the name that nobody may use by hand.
+    /// Rejects a client name that is invalid or reserved for the load.
     pub(super) fn check_name(&self, client: &str) -> Result<(), SimError> {
         check_length(client)?;
         if client.contains(char::is_control) {
@@ -173,7 +173,7 @@ impl Clients {
         self.workload.as_mut().map_or(0, |workload| workload.add(session))
     }
 
-    /// Keeps those who wait in the order of their deadlines.
+    /// Adds a pending operation, keeping the order of deadlines.
     pub(super) fn await_answer(&mut self, pending: Pending) {
         let at = self.pending.partition_point(|other| other.deadline <= pending.deadline);
         self.pending.insert(at, pending);
@@ -200,7 +200,7 @@ impl Clients {
 }
 
 impl Hash for Clients {
-    /// Everything that can still make a difference.
+    /// Hashes all state that can affect the future.
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.operations, &self.pending, &self.sessions).hash(state);
         if !self.sessions.is_empty() {

@@ -1,4 +1,4 @@
-//! Clients that ask by themselves, in open and closed loops.
+//! The built-in load: open and closed loops.
 
 use raft_core::NodeId;
 
@@ -37,7 +37,7 @@ pub(super) fn next(world: &mut impl Service, number: u32) {
         calls::ask(world, "load", key, OperationKind::Put { value: number.to_string().into() }, None);
         return;
     };
-    // One client has one operation outstanding, or its session would not tell its commands apart.
+    // A client may have only one operation outstanding, because its session tracks one command at a time.
     let has_room = workload.workers() < MAX_LOAD_CLIENTS;
     match workload.take_idle() {
         Some(worker) => work(world, worker),
@@ -56,13 +56,13 @@ pub(super) fn work(world: &mut impl Service, worker: u32) {
     let (key, kind) = workload.next(worker, &load);
     let session = workload.session_of(worker);
     let has_home = matches!(kind, OperationKind::Get { mode, .. } if Workload::has_home(mode));
-    // Spares come last, and know nothing unless they have joined.
+    // Spares are excluded: they have no data until they join.
     let home = NodeId(u64::from(worker) % world.settings().servers as u64 + 1);
     let operation = calls::call(world, session, key, kind);
     requests::start(world, operation, has_home.then_some(home), false);
 }
 
-/// An operation has ended: if its client belongs to the load, it learns from it and is free.
+/// Handles the end of an operation. A client of the load records the result and becomes free.
 pub(super) fn go_on(world: &mut impl Service, id: OperationId, outcome: Outcome) {
     let now = world.time();
     let clients = world.clients_mut();
@@ -79,7 +79,7 @@ pub(super) fn go_on(world: &mut impl Service, id: OperationId, outcome: Outcome)
     }
     let (load, config) = (&world.settings().load, &world.settings().clients);
     let rest = if outcome == Outcome::Ok { Time(0) } else { config.rest(0) };
-    // Answers may take no time, but time must pass.
+    // Replies may be instant, so make sure that time passes.
     let earliest = called_at.after(Time::of_ticks(1));
     let time = now.after(load.think_ms.max(rest)).max(earliest);
     if load.lasts_until(time) {

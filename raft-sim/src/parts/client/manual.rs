@@ -1,4 +1,4 @@
-//! What people and scripts have clients do.
+//! Client operations that users and scripts request.
 
 use raft_core::{LogIndex, NodeId};
 
@@ -9,8 +9,7 @@ use crate::base::limits::MAX_TEXT_BYTES;
 use crate::model::action::Action;
 use crate::model::event::OperationId;
 
-/// A client does what an action says, if that is about a client. Returns its operation, and the index of the entry if a server
-/// took a command there and then.
+/// Performs a client action. Returns its operation, and the entry's index if a server accepted a command immediately.
 pub(crate) fn act(world: &mut impl Service, action: &Action) -> Option<(OperationId, Option<LogIndex>)> {
     let server = action.server().map(NodeId);
     if let Action::ClientRetry { client, .. } = action {
@@ -22,7 +21,7 @@ pub(crate) fn act(world: &mut impl Service, action: &Action) -> Option<(Operatio
     Some((operation, calls::ask(world, client, key, kind, server)))
 }
 
-/// Who asks for what in an action.
+/// The client, key and operation of an action.
 fn wish(action: &Action) -> Option<(&str, &str, OperationKind)> {
     Some(match action {
         Action::ClientWrite { client, key, value, .. } => {
@@ -42,11 +41,11 @@ fn wish(action: &Action) -> Option<(&str, &str, OperationKind)> {
     })
 }
 
-/// Refuses what no client can ask for.
+/// Rejects an invalid client action.
 pub(crate) fn check(clients: &Clients, action: &Action) -> Result<(), SimError> {
     let check_key = |key: &str| {
         check_length(key)?;
-        // What a key may not hold gives commands their form.
+        // These characters are separators in the command encoding.
         if key.is_empty() || key.contains(|character: char| character == '=' || character.is_control()) {
             let message = "a key has at least one character, none of them = or a control character";
             return Err(SimError::new(ErrorCode::OutOfRange, message));
@@ -78,7 +77,7 @@ pub(crate) fn check(clients: &Clients, action: &Action) -> Result<(), SimError> 
     }
 }
 
-/// Refuses a text that is longer than any may be.
+/// Rejects a text that exceeds the length limit.
 pub(crate) fn check_length(text: &str) -> Result<(), SimError> {
     if text.len() > MAX_TEXT_BYTES {
         let message = format!("the text has {} bytes, at most {MAX_TEXT_BYTES} are allowed", text.len());

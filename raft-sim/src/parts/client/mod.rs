@@ -1,5 +1,5 @@
-//! Clients: what they ask for, how they find a server, and what they experienced. The same in every world: a world is a
-//! [`Service`], and tells its clients when what they planned is due.
+//! Clients: their operations, how they find a server, and the results. They are the same in every world. A world
+//! implements [`Service`] and calls them back when a scheduled event is due.
 
 mod calls;
 mod clients;
@@ -25,7 +25,7 @@ pub use session::ClientTally;
 pub(crate) use session::{Pending, Reply, Session, Wait};
 pub(crate) use workload::Workload;
 
-/// What a client asked for, from call to return.
+/// A client operation, from call to return.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
     /// Who asked.
@@ -41,11 +41,11 @@ pub struct Operation {
     pub session: u32,
     /// When it was asked.
     pub called_at: Time,
-    /// The event of that. Of what happens at one time, events tell the order.
+    /// The call event. Event ids order things that happen at the same time.
     pub called: EventId,
     /// When and how it ended.
     pub returned: Option<(Time, Outcome)>,
-    /// The event of that, once it has ended.
+    /// The return event, once it has ended.
     pub ended: EventId,
     /// The server that took it.
     pub server: Option<NodeId>,
@@ -54,24 +54,24 @@ pub struct Operation {
 /// What a client asks for, and what it is told.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OperationKind {
-    /// To be told the value of the key.
+    /// Reads the key.
     Get {
         /// What the server does before it answers.
         mode: ReadName,
         /// The answer, once there is one: `None` if the key is not set.
         result: Option<Arc<str>>,
     },
-    /// To set the key.
+    /// Sets the key.
     Put {
         /// The new value.
         value: Arc<str>,
     },
-    /// To add to the end of the value; a key that is not set counts as empty.
+    /// Appends to the value. An unset key counts as empty.
     Append {
         /// What is added.
         value: Arc<str>,
     },
-    /// To set the key if it has a certain value (compare and set).
+    /// Sets the key if it has the expected value (compare and set).
     Cas {
         /// The value that it must have; `None`: it must not be set.
         expected: Option<Arc<str>>,
@@ -80,10 +80,9 @@ pub enum OperationKind {
         /// Whether it had that value and was set, once the client was told.
         matched: Option<bool>,
     },
-    /// To unset the key.
+    /// Unsets the key.
     Delete,
-    /// That what it reads next in its session, at whichever server, is not older than what is committed now (ZooKeeper's
-    /// `sync`).
+    /// Makes the session's next read, at any server, reflect everything that is committed now (ZooKeeper's `sync`).
     Sync,
 }
 
@@ -123,7 +122,7 @@ impl Hash for Operation {
 }
 
 impl Operation {
-    /// When and what a read was answered, if it is one and was: `None` if the key was not set.
+    /// The time and result of a successful read. The result is `None` if the key was unset.
     pub fn answer(&self) -> Option<(Time, Option<&str>)> {
         match (&self.kind, self.returned) {
             (OperationKind::Get { result, .. }, Some((time, Outcome::Ok))) => Some((time, result.as_deref())),
@@ -141,7 +140,7 @@ impl Operation {
         self.returned.map(|(_, outcome)| outcome)
     }
 
-    /// The command that a write puts into the log: in a session, so that a copy is recognised.
+    /// The log command of a write. It includes the session, so that duplicates are detected.
     pub(crate) fn command(&self) -> Option<String> {
         let key = &*self.key;
         let change = match &self.kind {

@@ -1,7 +1,7 @@
-//! How requests find a server, and what clients do when they do not.
+//! Routing of requests: redirects, retries and timeouts.
 //!
-//! An operation fails only if no copy of it was carried out or ever will be: every copy that was sent has been refused, or
-//! another entry stands where its entry stood. A copy of which nothing was heard makes the outcome unknown.
+//! An operation fails only if no attempt was or ever will be executed: every attempt was refused, or its entry was
+//! overwritten. An unanswered attempt makes the outcome unknown.
 
 use raft_core::{LogIndex, NodeId};
 
@@ -66,7 +66,7 @@ fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
 pub(super) fn arrive(world: &mut impl Service, server: NodeId, operation: OperationId, request: u32, sent: EventId) {
     let is_up = world.is_up(server);
     if is_up && !world.is_listening(server) {
-        // It waits at the door until the server goes on, see `open_door`.
+        // The request is queued until the server resumes: see `open_door`.
         world.clients_mut().at_door.push((server, operation, request, sent));
         return;
     }
@@ -75,7 +75,7 @@ pub(super) fn arrive(world: &mut impl Service, server: NodeId, operation: Operat
     world.take_request(server, operation, request);
 }
 
-/// Requests that waited at the door of a server come in.
+/// Delivers the requests that were queued at a server.
 pub(crate) fn open_door(world: &mut impl Service, server: NodeId) {
     let now = world.time();
     let at_door = core::mem::take(&mut world.clients_mut().at_door);
@@ -86,7 +86,7 @@ pub(crate) fn open_door(world: &mut impl Service, server: NodeId) {
     }
 }
 
-/// Clients lose their connections to a server that stops, and cannot know what became of their requests.
+/// Drops the connections to a crashed server. Its clients cannot know the outcome of their requests.
 pub(crate) fn disconnect(world: &mut impl Service, server: NodeId) {
     let clients = world.clients_mut();
     let is_at_door = |pending: &Pending, at_door: &[(NodeId, OperationId, u32, EventId)]| {
@@ -102,7 +102,7 @@ pub(crate) fn disconnect(world: &mut impl Service, server: NodeId) {
     }
 }
 
-/// A server answers, if anybody still waits for it.
+/// Sends a server's reply, if the client is still waiting.
 pub(crate) fn reply(world: &mut impl Service, operation: OperationId, request: u32, reply: Reply) {
     let trigger = *world.trigger();
     let latency = world.settings().clients.latency_ms;
@@ -129,14 +129,14 @@ pub(super) fn reply_arrives(world: &mut impl Service, operation: OperationId, re
     }
 }
 
-/// A client has waited long enough.
+/// A client times out.
 pub(crate) fn give_up(world: &mut impl Service, operation: OperationId) {
     world.clients_mut().tally.timeouts += 1;
     ask_again(world, operation, None, true);
 }
 
-/// A request was in vain: its client follows the hint, turns to the next server, sends it again, or ends the operation.
-/// `may_be_taken`: for all that the client knows, a server has taken it.
+/// Handles a failed attempt: the client follows the hint, tries the next server, retries, or ends the operation.
+/// `may_be_taken` means that, as far as the client knows, a server may have accepted the request.
 pub(super) fn ask_again(world: &mut impl Service, operation: OperationId, hint: Option<NodeId>, may_be_taken: bool) {
     let (now, servers, trigger) = (world.time(), world.server_count(), *world.trigger());
     let clients = world.clients_mut();
@@ -171,7 +171,7 @@ pub(super) fn ask_again(world: &mut impl Service, operation: OperationId, hint: 
     world.clients_mut().resting.push(pending);
 }
 
-/// A client has rested and asks again.
+/// A client's backoff ends and it tries again.
 pub(super) fn end_rest(world: &mut impl Service, operation: OperationId, request: u32) {
     let deadline = world.time().after(world.settings().clients.timeout_ms);
     let clients = world.clients_mut();
@@ -204,7 +204,7 @@ fn believe(world: &mut impl Service, operation: OperationId, leader: NodeId) {
     }
 }
 
-/// The server that a client believes to lead; the first time a guess.
+/// The server that a client believes to be leader. The first time it is a random guess.
 fn believed_leader(world: &mut impl Service, operation: OperationId) -> NodeId {
     let last = world.server_count();
     let clients = world.clients_mut();

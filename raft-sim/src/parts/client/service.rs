@@ -1,4 +1,4 @@
-//! What clients need of a world, whatever its servers are.
+//! The interface that clients need from a world of any design.
 
 use std::hash::{Hash, Hasher};
 
@@ -17,20 +17,20 @@ pub(crate) trait Service {
     fn settings(&self) -> &ClusterConfig;
     /// The present moment.
     fn time(&self) -> Time;
-    /// The event that the present step follows from.
+    /// The event that caused the current step.
     fn trigger(&mut self) -> &mut Option<EventId>;
     /// Appends to the event stream; returns the id of the new event.
     fn tell(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId;
-    /// Has [`happen`] called at a time.
+    /// Schedules a call of [`happen`].
     fn plan(&mut self, time: Time, due: Due);
 
     /// How many servers there are, with ids from 1.
     fn server_count(&self) -> u64;
     /// Whether a server is not crashed.
     fn is_up(&self, server: NodeId) -> bool;
-    /// Whether a server that is up takes in what comes.
+    /// Whether a running server is processing its input.
     fn is_listening(&self, server: NodeId) -> bool;
-    /// The server that a client ends up at which finds its way without a detour. If there is none, an event says so.
+    /// The server that a client without latency reaches. If there is none, an event records that.
     fn server_for_clients(&mut self) -> Option<NodeId>;
     /// A server takes a client's request, or refuses it; it says so with [`requests::reply`], now or later. Returns the index of
     /// the entry that a write became, if servers have a log.
@@ -44,7 +44,7 @@ pub(crate) trait Service {
     fn has_ended(&mut self, operation: OperationId, outcome: Outcome, event: EventId);
 }
 
-/// What clients do that others can see.
+/// A client event.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Note {
     /// An operation began.
@@ -59,7 +59,7 @@ pub(crate) enum Note {
     Returned(OperationId, Outcome),
 }
 
-/// Something of clients that will happen at a known time.
+/// A scheduled client event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
     /// The next operation of an open loop, by its number.
@@ -70,11 +70,11 @@ pub(crate) enum Due {
     Request(NodeId, OperationId, u32, EventId),
     /// An answer reaches its client; with its cause.
     Reply(OperationId, u32, EventId),
-    /// A client has rested.
+    /// A client's backoff ends.
     AskAgain(OperationId, u32),
 }
 
-/// What was planned happens.
+/// Runs a scheduled event.
 pub(crate) fn happen(world: &mut impl Service, due: Due) {
     match due {
         Due::Load(number) => load::next(world, number),
@@ -86,7 +86,8 @@ pub(crate) fn happen(world: &mut impl Service, due: Due) {
 }
 
 impl Hash for Due {
-    /// The numbers go on from those of a world's own plans. What an event was called makes no difference.
+    /// The tags continue those of the world's own scheduled events. Event ids do not affect the future, so they are
+    /// omitted.
     fn hash<H: Hasher>(&self, state: &mut H) {
         match *self {
             Self::Load(number) => (3_u8, number).hash(state),

@@ -1,4 +1,4 @@
-//! What a client remembers, and what it waits for.
+//! A client's session and its pending operation.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ pub(crate) struct Session {
     pub(crate) seen: LogIndex,
     /// The server that it believes to lead, once it has asked one.
     pub(crate) leader: Option<NodeId>,
-    /// When its last request arrives: what it sends does not overtake itself.
+    /// When its last request arrives. A client's requests are never reordered.
     pub(crate) arrival: Time,
 }
 
@@ -26,9 +26,9 @@ pub(crate) struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Pending {
     pub(crate) operation: OperationId,
-    /// The number of the request among those of all clients: an answer to an earlier one is not listened to.
+    /// The request's number among those of all clients. Replies to earlier requests are ignored.
     pub(crate) request: u32,
-    /// The server that was named, and no other will do.
+    /// The server that the caller specified, which disables redirects.
     pub(crate) named: Option<NodeId>,
     /// The server that it asks.
     pub(crate) server: Option<NodeId>,
@@ -37,7 +37,7 @@ pub(crate) struct Pending {
     pub(crate) deadline: Time,
     /// How often it was sent again.
     pub(crate) retries: u32,
-    /// How often it was redirected without a rest.
+    /// Number of redirects since the last backoff.
     pub(crate) hops: u32,
     /// Whether an earlier copy may have been carried out, or may be yet.
     pub(crate) is_open: bool,
@@ -48,7 +48,7 @@ pub(crate) struct Pending {
 /// What a client waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Wait {
-    /// Its request travels, or waits at the door of a server.
+    /// Its request is in flight, or queued at a server.
     Request,
     /// A write: for its entry to be applied.
     Entry { index: LogIndex, term: Term },
@@ -56,24 +56,24 @@ pub(crate) enum Wait {
     Node,
     /// A session read: for what the client has seen to be applied.
     Applied { index: LogIndex },
-    /// The answer travels.
+    /// The reply is in flight.
     Reply(Reply),
-    /// Nothing: it rests before it asks again. `is_retry`: with a copy, and a deadline of its own.
+    /// It is backing off. With `is_retry`, the next attempt is a retry with a new deadline.
     Rest { is_retry: bool },
 }
 
-/// What a client hears.
+/// A reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Reply {
     /// Its entry was applied.
     Written { index: LogIndex, answer: Answer },
-    /// Another entry stands where its entry stood: it will never be applied.
+    /// Its entry was overwritten and will never be applied.
     Overwritten,
     /// What the key holds, and up to which entry that is known.
     Value { value: Option<Arc<str>>, seen: LogIndex },
     /// Everything up to this entry was committed.
     Synced { seen: LogIndex },
-    /// The server does not take it; this one may.
+    /// The server refused the request, with a hint at the leader.
     Refused { leader: Option<NodeId> },
     /// The connection is gone, or the server has lost track.
     Lost,
@@ -93,15 +93,15 @@ impl Wait {
     }
 }
 
-/// How often clients had to go out of their way.
+/// Counts of the clients' redirects, retries, timeouts and shed operations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientTally {
-    /// A request went on to another server, which a server had named or which was the next one.
+    /// Requests sent on to another server: the hinted one or the next one.
     pub redirects: u64,
-    /// A request was sent again that may have been taken before.
+    /// Requests sent again that may already have been accepted.
     pub retries: u64,
-    /// No answer came in time.
+    /// Requests that timed out.
     pub timeouts: u64,
-    /// An operation of an open loop was not called, because all its clients waited.
+    /// Operations of an open loop that were skipped because all its clients were busy.
     pub shed: u64,
 }

@@ -1,4 +1,4 @@
-//! Clients that ask by themselves.
+//! Generates the operations of the built-in load.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,10 +18,10 @@ const KEYS: u32 = 8;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Workload {
     stream: Stream,
-    /// Number of operations so far. Every value is a number of its own.
+    /// Number of operations so far. It makes every written value unique.
     called: u64,
     workers: Vec<Worker>,
-    /// The workers of an open loop that wait for nothing.
+    /// The idle workers of an open loop.
     idle: BTreeSet<u32>,
     keys: Vec<Key>,
 }
@@ -37,7 +37,7 @@ struct Worker {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Key {
     name: Arc<str>,
-    /// What a client of the load was told last that it holds.
+    /// The last value that a client of the load saw.
     known: Option<Arc<str>>,
     appended: u32,
 }
@@ -65,7 +65,7 @@ impl Workload {
         self.workers.len() as u32 - 1
     }
 
-    /// A worker that waits for nothing: the first one, so that there are no more of them than are needed.
+    /// Takes the lowest idle worker, which keeps the number of active workers small.
     pub(crate) fn take_idle(&mut self) -> Option<u32> {
         self.idle.pop_first()
     }
@@ -131,7 +131,7 @@ impl Workload {
         }
     }
 
-    /// Whether reads of this mode ask a server of the client's own.
+    /// Whether reads of this mode go to a fixed server for each client.
     pub(crate) const fn has_home(mode: ReadName) -> bool {
         matches!(mode, ReadName::Local | ReadName::Session)
     }

@@ -1,4 +1,4 @@
-//! What is done to links, and what cannot be: the same in every world.
+//! Actions on links and their validation, the same in every world.
 
 use raft_core::NodeId;
 
@@ -7,9 +7,9 @@ use crate::base::error::{ErrorCode, SimError};
 use crate::model::action::{Action, MessageSelector};
 use crate::model::event::MessageId;
 
-/// What is refused.
+/// Validation.
 impl<M: Addressed> Network<M> {
-    /// Refuses a number that no server has.
+    /// Rejects an unknown server id.
     pub(crate) fn check_server(&self, id: u64) -> Result<(), SimError> {
         let count = self.servers;
         if (1..=count as u64).contains(&id) {
@@ -18,7 +18,7 @@ impl<M: Addressed> Network<M> {
         Err(SimError::new(ErrorCode::UnknownServer, format!("there is no server {id}; they are 1 to {count}")))
     }
 
-    /// Refuses what cannot be done to links and messages. Other actions are not its business.
+    /// Rejects an invalid action on links or messages. Ignores other actions.
     pub(crate) fn check(&self, action: &Action) -> Result<(), SimError> {
         self.check_links(action)?;
         match action {
@@ -31,7 +31,7 @@ impl<M: Addressed> Network<M> {
         }
     }
 
-    /// Refuses links and groups that there cannot be, whatever happens.
+    /// Rejects links and groups that are invalid in any state.
     pub(crate) fn check_links(&self, action: &Action) -> Result<(), SimError> {
         match action {
             Action::Cut { a, b, .. }
@@ -56,7 +56,7 @@ impl<M: Addressed> Network<M> {
         Ok(())
     }
 
-    /// Refuses ends that name neither one link nor all of them.
+    /// Rejects endpoints that select neither one link nor all links.
     fn check_ends(&self, a: Option<u64>, b: Option<u64>, one_way: bool) -> Result<(), SimError> {
         match (a, b) {
             (None, None) if !one_way => Ok(()),
@@ -76,7 +76,7 @@ impl<M: Addressed> Network<M> {
         Ok(())
     }
 
-    /// The message that is meant, or why there is none.
+    /// The selected message, or an error that says why there is none.
     pub(crate) fn select(&self, selector: &MessageSelector) -> Result<Slot, SimError> {
         self.find(selector).ok_or_else(|| {
             let message = match selector {
@@ -90,10 +90,10 @@ impl<M: Addressed> Network<M> {
     }
 }
 
-/// What is done.
+/// Actions.
 impl<M: Addressed> Network<M> {
-    /// Does to links what an action says, but for flapping, which takes time. Returns the messages that they had kept and now let
-    /// go, to arrive now in this order.
+    /// Applies an action to links, except flapping, which needs scheduling. Returns the released messages, which should
+    /// arrive now in this order.
     #[must_use]
     pub(crate) fn act(&mut self, action: &Action) -> Vec<Slot> {
         match action {
@@ -129,7 +129,7 @@ impl<M: Addressed> Network<M> {
         }
     }
 
-    /// Breaks a link for good, or mends it; it does not flap any more.
+    /// Cuts or reconnects a link, and stops its flapping.
     fn set_cut(&mut self, a: u64, b: u64, one_way: bool, is_cut: bool) {
         self.set_links(Some(a), Some(b), one_way, |link| {
             link.is_cut = is_cut;
@@ -137,7 +137,7 @@ impl<M: Addressed> Network<M> {
         });
     }
 
-    /// Cuts every link that does not lie within a group. Who is in none is alone.
+    /// Cuts every link that is not within a group. A server in no group is isolated.
     fn partition(&mut self, groups: &[Vec<u64>]) {
         let group_of = |id: u64| groups.iter().position(|group| group.contains(&id));
         let ids = 1..=self.servers as u64;
@@ -149,8 +149,7 @@ impl<M: Addressed> Network<M> {
         }
     }
 
-    /// Mends everything that can be wrong with links, but for latency, loss and duplication. Returns the messages that they had
-    /// kept.
+    /// Clears all link faults except latency, loss and duplication. Returns the released messages.
     fn heal(&mut self) -> Vec<Slot> {
         let mut kept = Vec::new();
         for link in self.links_mut() {
@@ -161,21 +160,21 @@ impl<M: Addressed> Network<M> {
         self.waiting(&kept)
     }
 
-    /// From now on a link keeps what would arrive over it.
+    /// Makes a link hold the messages that would arrive over it.
     fn hold_link(&mut self, a: u64, b: u64, one_way: bool) {
         self.set_links(Some(a), Some(b), one_way, |link| {
             link.held.get_or_insert_default();
         });
     }
 
-    /// A link lets go. Returns the messages that it had kept.
+    /// Stops holding a link. Returns the released messages.
     fn release_link(&mut self, a: u64, b: u64, one_way: bool) -> Vec<Slot> {
         let mut kept = Vec::new();
         self.set_links(Some(a), Some(b), one_way, |link| kept.extend(link.held.take().unwrap_or_default()));
         self.waiting(&kept)
     }
 
-    /// A message has come to the end of its link. Whether that keeps it.
+    /// Holds an arriving message if its link is held. Returns whether it did.
     pub(crate) fn keeps(&mut self, slot: Slot) -> bool {
         let Some((id, from, to)) = self.get(slot).map(|one| (one.id, one.message.from(), one.message.to())) else {
             return false;
@@ -188,12 +187,12 @@ impl<M: Addressed> Network<M> {
         true
     }
 
-    /// Whether a link has kept a message, which may have been let in since.
+    /// Whether a link has held this message, even if it was released by hand since.
     pub(crate) fn has_kept(&self, from: NodeId, to: NodeId, id: MessageId) -> bool {
         self.link(from, to).held.as_ref().is_some_and(|held| held.contains(&id))
     }
 
-    /// The copy of a message that a link has kept is kept as well, and let go with it.
+    /// Holds the duplicate of a held message too, so that both are released together.
     pub(crate) fn keep_beside(&mut self, from: NodeId, to: NodeId, original: MessageId, copy: MessageId) {
         let Some(held) = &mut self.link_mut(from, to).held else { return };
         if let Some(at) = held.iter().position(|id| *id == original) {
@@ -201,7 +200,8 @@ impl<M: Addressed> Network<M> {
         }
     }
 
-    /// A link begins to flap: it works first. Returns the directions that do, each to be told by [`Network::flap`] when to change.
+    /// Starts flapping, with the link up. Returns the affected directions; call [`Network::flap`] for each at every
+    /// change.
     #[must_use]
     pub(crate) fn begin_flap(&mut self, a: u64, b: u64, one_way: bool, flap: Flap) -> Vec<(NodeId, NodeId)> {
         self.set_links(Some(a), Some(b), one_way, |link| {
@@ -211,7 +211,7 @@ impl<M: Addressed> Network<M> {
         directions(a, b, one_way).collect()
     }
 
-    /// A flapping link breaks or recovers. Whether it is cut now, and how it flaps.
+    /// Toggles a flapping link. Returns whether it is now cut, and its flap settings.
     pub(crate) fn flap(&mut self, from: NodeId, to: NodeId) -> Option<(bool, Flap)> {
         let link = self.link_mut(from, to);
         let flap = link.flap?;
@@ -219,7 +219,7 @@ impl<M: Addressed> Network<M> {
         Some((link.is_cut, flap))
     }
 
-    /// Of the messages that links have kept, those that still wait: somebody may have given one another time meanwhile.
+    /// The held messages that are still waiting. An action may have rescheduled some in the meantime.
     fn waiting(&self, kept: &[MessageId]) -> Vec<Slot> {
         if kept.is_empty() {
             return Vec::new();

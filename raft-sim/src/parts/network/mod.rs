@@ -12,9 +12,9 @@ use crate::model::event::{EventId, MessageId};
 
 /// What a network must know of a message to carry it.
 pub(crate) trait Addressed {
-    /// Who sent it.
+    /// The sender.
     fn from(&self) -> NodeId;
-    /// Who shall have it.
+    /// The receiver.
     fn to(&self) -> NodeId;
     /// Whether it is of this kind. Kinds are those of Raft.
     fn is_of(&self, kind: KindName) -> bool;
@@ -45,11 +45,11 @@ pub struct InFlight<M = Message> {
     pub sent_at: Time,
     /// When it will arrive; `None` while it is held.
     pub arrives_at: Option<Time>,
-    /// It has arrived at a paused server and comes in when that goes on.
+    /// It is queued at a paused server and is delivered when the server resumes.
     pub is_at_door: bool,
     /// The event of its sending.
     pub sent_event: EventId,
-    /// Chance has decided that it will be lost on arrival.
+    /// It was randomly chosen to be lost on arrival.
     pub is_doomed: bool,
 }
 
@@ -77,7 +77,7 @@ pub struct Flap {
     pub up: Time,
     /// How long it is cut.
     pub down: Time,
-    /// The event of the action that made it so; the changes follow from it.
+    /// The event of the action that started the flapping. It is the cause of each change.
     pub since: EventId,
 }
 
@@ -85,14 +85,14 @@ impl Hash for Link {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self { is_cut, latency, loss_permille, duplicate_permille, flap, held } = self;
         (is_cut, latency, loss_permille).hash(state);
-        // A link without these faults has the hash that it has where they are unknown.
+        // Hash these faults only if present, so that runs without them keep their hashes.
         if duplicate_permille.is_some() || flap.is_some() || held.is_some() {
             (duplicate_permille, flap, held).hash(state);
         }
     }
 }
 
-/// Where a message lies. Slots are used again; the message's id tells whether it is still the same.
+/// The storage position of a message. Slots are reused, so compare the message's id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Slot(u32);
 
@@ -181,12 +181,12 @@ impl<M: Addressed> Network<M> {
         Some(message)
     }
 
-    /// The messages in flight, in the order of their slots, which means nothing.
+    /// The messages in flight, in no particular order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &InFlight<M>> {
         self.slots.iter().flatten()
     }
 
-    /// Where the messages in flight lie.
+    /// The messages in flight, with their slots.
     pub(crate) fn slots(&self) -> impl Iterator<Item = (Slot, &InFlight<M>)> {
         let slots = self.slots.iter().enumerate();
         slots.filter_map(|(at, message)| message.as_ref().map(|message| (Slot(at as u32), message)))
@@ -219,7 +219,7 @@ impl<M: Addressed> Network<M> {
 }
 
 impl MessagePattern {
-    /// Whether a message is like this.
+    /// Whether a message matches.
     pub(crate) fn fits(&self, message: &impl Addressed) -> bool {
         self.kind.is_none_or(|kind| message.is_of(kind))
             && self.from.is_none_or(|from| from == message.from().0)
