@@ -1,24 +1,24 @@
-//! Copies of the world along a branch, from which any of its moments is a short run away.
+//! Copies of the world along a branch, so that any step is a short replay away.
 
 use std::sync::Arc;
 
 use crate::world::simulation::Course;
 
-/// Work between checkpoints of a short run. A step is one unit of it, and more if it handles many entries.
+/// The initial work between checkpoints. A step is one unit of work, or more if it handles many entries.
 const FIRST_SPACING: u64 = 1_024;
-/// So many entries take as long to append or to apply as an ordinary step does.
+/// The number of entries that take as long to append or apply as an ordinary step.
 const ENTRIES_PER_STEP: u64 = 4;
-/// Most checkpoints of a branch. In a million ordinary steps, which is all that a page records, none is more than 2,048 from
-/// the next.
+/// Most checkpoints per branch. In a million ordinary steps, the most that the UI records, they are at most 2,048 steps
+/// apart.
 const MAX_CHECKPOINTS: usize = 512;
 
-/// In the order of their steps, the start of the run first; about twice the spacing apart at most.
+/// The checkpoints in step order, beginning with the start of the run. They are at most about twice the spacing apart.
 #[derive(Clone)]
 pub(super) struct Checkpoints<W> {
     /// Each with the multiple of the spacing that the work had just reached.
     worlds: Vec<(u64, Arc<W>)>,
     spacing: u64,
-    /// Of all steps so far.
+    /// The total work of all steps so far.
     work: u64,
 }
 
@@ -46,15 +46,15 @@ impl<W: Course> Checkpoints<W> {
         &self.worlds[self.count_up_to(step) - 1].1
     }
 
-    /// Those up to a step, which the copy shares with these. The steps since the last of them count as ordinary ones.
+    /// The checkpoints up to a step, sharing their worlds. Steps after the last one count as one unit of work each.
     pub(super) fn up_to(&self, step: u32) -> Self {
         let worlds = self.worlds[..self.count_up_to(step)].to_vec();
         let (reached, last) = &worlds[worlds.len() - 1];
         Self { work: reached + u64::from(step - last.steps()), spacing: self.spacing, worlds }
     }
 
-    /// Gives up the oldest that twice the spacing has no use for. Only one: to free hundreds of large worlds would make a
-    /// single step take as long as thousands.
+    /// Drops the oldest checkpoint that twice the spacing does not need. It drops only one, because freeing hundreds of
+    /// large worlds would make one step as slow as thousands.
     fn thin_out(&mut self) {
         loop {
             let wider = 2 * self.spacing;
@@ -95,7 +95,7 @@ mod tests {
         run
     }
 
-    /// Goal: however long a run gets, its checkpoints stay few and near to every step, and go one at a time.
+    /// Goal: however long a run gets, its checkpoints stay few and close to every step, and are dropped one at a time.
     #[test]
     fn a_long_run_is_thinned_out_evenly() {
         let mut world = World::begin(&Scenario::of_cluster(ClusterConfig::of(3, 1))).unwrap();

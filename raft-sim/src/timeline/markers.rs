@@ -1,4 +1,4 @@
-//! The events of a branch that a reader may want to jump to.
+//! Markers: the events of a branch that a user may want to jump to.
 
 use std::iter;
 
@@ -6,8 +6,7 @@ use crate::base::time::Time;
 use crate::model::event::EventId;
 use crate::world::simulation::Landmark;
 
-/// Commitments stand apart from the rest: there are several for each command, and nobody who looks for an election should
-/// have to go through them.
+/// Commits are stored separately. There are several per command, and a search for an election should not scan them.
 #[derive(Clone, Default)]
 pub(super) struct Landmarks {
     marks: Vec<Mark>,
@@ -17,14 +16,14 @@ pub(super) struct Landmarks {
 #[derive(Clone, Copy)]
 struct Mark {
     event: EventId,
-    /// The highest term that anybody has begun by then.
+    /// The highest term started so far.
     term: u64,
 }
 
 #[derive(Clone, Copy)]
 struct Commit {
     event: EventId,
-    /// The highest index that anybody has committed by then. Each entry has an event, so their numbers have room for it.
+    /// The highest index committed so far. Each entry has an event, so the index fits the width of an event id.
     index: u32,
     time: Time,
 }
@@ -57,20 +56,19 @@ impl Landmarks {
         })
     }
 
-    /// The highest term that anybody has begun with an event or before it.
+    /// The highest term started up to and including an event.
     pub(super) fn term_at(&self, event: EventId) -> u64 {
         self.split_marks(EventId(event.0 + 1)).0.last().map_or(0, |mark| mark.term)
     }
 
-    /// The event, before `end`, that decided the highest committed entry. Followers hear of a commitment later: whoever is
-    /// first with an index has decided it.
+    /// The event before `end` that first committed the highest committed entry. Followers learn of a commit later.
     pub(super) fn last_decision(&self, end: EventId) -> Option<EventId> {
         let (past, _) = self.split_commits(end);
         let highest = past.last()?.index;
         Some(past[past.partition_point(|commit| commit.index < highest)].event)
     }
 
-    /// The time of the first commitment in each window of this length that has one.
+    /// The time of the first commit in each window of this length that has one.
     pub(super) fn commit_times(&self, window: Time) -> impl Iterator<Item = Time> {
         let window_of = move |commit: &Commit| commit.time.0 / window.0.max(1);
         let mut rest = self.commits.as_slice();

@@ -7,8 +7,7 @@ use crate::world::baseline::ContrastWorld;
 use crate::world::metrics::Metrics;
 
 impl Metrics {
-    /// Measures what a timeline shows: its current branch from the beginning up to the moment that is looked at. The run is
-    /// repeated for that.
+    /// Measures a timeline's current branch from its start to the current moment, by replaying it.
     pub fn of(timeline: &Timeline, window: Time) -> MetricsReport {
         let mut metrics = Self::new(window);
         timeline.retrace(|world, events| metrics.observe(world, events));

@@ -1,7 +1,7 @@
 //! Any moment of a run, and every branch of it.
 //!
-//! A run is kept as its actions, a stream of events and a few checkpoints. A past moment is the nearest checkpoint before it,
-//! run forward. Acting in the past opens a branch; the old one stays as it was.
+//! A run is stored as its actions, its event stream and a few checkpoints. Seeking replays from the nearest earlier
+//! checkpoint. An action in the past creates a new branch and leaves the old one unchanged.
 
 mod checkpoints;
 mod markers;
@@ -35,18 +35,18 @@ pub(crate) use recording::Route;
 pub use replay::Replay;
 use trace::Trace;
 
-/// Moments that are kept after they were left: enough to look at the beginning and the end of two branches, and come back.
+/// Number of recently visited worlds to cache: enough to visit the start and end of two branches and return.
 const MAX_LEFT: usize = 8;
 
-/// A run with all its branches, and the moment of it that is looked at.
+/// A run with all its branches, and a current moment.
 pub struct Timeline<W: Course = World> {
     scenario: Arc<Scenario>,
-    /// The same as text, once it was asked for.
+    /// The scenario as JSON, cached on first use.
     written: OnceLock<Box<RawValue>>,
     branches: Vec<Branch<W>>,
     current: BranchId,
     world: W,
-    /// Where it was before, the latest first. Who looks somewhere else mostly comes back.
+    /// Recently visited worlds, the latest first. Users often return to them.
     left: Vec<(BranchId, W)>,
     /// The moment that is shown: at or after the last step, before the next.
     shown: Time,
@@ -57,12 +57,12 @@ pub struct Timeline<W: Course = World> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub usize);
 
-/// One course of events, from the start of the run.
+/// One sequence of events from the start of the run.
 #[derive(Clone)]
 pub struct Branch<W: Course = World> {
-    /// The branch it left, and the step at which it did.
+    /// Its parent branch, and the step at which it forked.
     pub origin: Option<(BranchId, u32)>,
-    /// What a person calls it.
+    /// Its display name.
     pub name: String,
     interventions: Vec<Intervention>,
     events: Trace<W::Kind>,
@@ -79,7 +79,7 @@ struct Intervention {
     step: u32,
     time: Time,
     action: Action,
-    /// The whole as text: a page that keeps a long run writes it every few seconds.
+    /// The action as JSON, cached because the UI saves a long run every few seconds.
     written: Arc<RawValue>,
 }
 
@@ -129,7 +129,7 @@ impl<W: Course> Timeline<W> {
         &self.scenario
     }
 
-    /// The moment that is looked at.
+    /// The world at the current moment.
     pub const fn world(&self) -> &W {
         &self.world
     }
@@ -139,12 +139,12 @@ impl<W: Course> Timeline<W> {
         self.shown
     }
 
-    /// The branch that is looked at.
+    /// The current branch.
     pub fn branch(&self) -> &Branch<W> {
         &self.branches[self.current.0]
     }
 
-    /// The number of the branch that is looked at.
+    /// The id of the current branch.
     pub const fn current(&self) -> BranchId {
         self.current
     }
@@ -154,7 +154,7 @@ impl<W: Course> Timeline<W> {
         &self.branches
     }
 
-    /// The events up to the moment that is looked at.
+    /// The events up to the current moment.
     pub fn events(&self, from: EventId, limit: usize) -> impl Iterator<Item = (EventId, Event<W::Kind>)> {
         let end = (from.0 as usize).saturating_add(limit).min(self.world.events() as usize);
         self.branch().events.range(from.0 as usize..end)
@@ -179,26 +179,26 @@ impl<W: Course> Timeline<W> {
         Ok(chain)
     }
 
-    /// The events of the branch, from one on, that a reader may want to jump to, each with the highest term that anybody has
-    /// begun by then. Commitments, of which there are many, only if they are wanted.
+    /// The branch's markers from an event on, each with the highest term started by then. Commits are numerous and
+    /// included only if `commits` is set.
     pub fn landmarks(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
         let branch = self.branch();
         let events = branch.events.pick(branch.landmarks.since(since, commits));
         events.map(|(id, event)| (id, branch.landmarks.term_at(id), event))
     }
 
-    /// The commitment that decided the highest entry, up to the moment that is looked at: the first one of that index.
+    /// The event that first committed the highest committed entry, up to the current moment.
     pub fn last_decision(&self) -> Option<EventId> {
         self.branch().landmarks.last_decision(EventId(self.world.events()))
     }
 
-    /// When anybody committed on the whole branch: the first time in each window of this length, counted from the start of
-    /// the run. It costs by the windows, however many commitments there are.
+    /// The time of the first commit in each window of this length, over the whole branch. Windows are counted from the
+    /// start of the run. The cost depends on the number of windows, not of commits.
     pub fn commit_times(&self, window: Time) -> impl Iterator<Item = Time> {
         self.branch().landmarks.commit_times(window)
     }
 
-    /// Executes the next step; on a recorded stretch the recorded one. `false`: nothing is left to happen.
+    /// Executes the next step, or replays it if it is already recorded. Returns `false` if nothing is left to happen.
     pub fn step(&mut self) -> bool {
         self.step_until(Time(u64::MAX))
     }
@@ -263,8 +263,8 @@ impl<W: Course> Timeline<W> {
         intervention.map(|intervention| intervention.time).or_else(|| self.world.next_time())
     }
 
-    /// Repeats the current branch from its beginning up to the moment that is looked at, and shows the world after every
-    /// step with what happened in it.
+    /// Replays the current branch from its start to the current moment, and calls `visit` with the world and the events
+    /// of every step.
     pub fn retrace(&self, mut visit: impl FnMut(&W, &[Event<W::Kind>])) {
         let branch = self.branch();
         let mut world = branch.checkpoints.before(0).clone();
@@ -282,12 +282,12 @@ impl<W: Course> Timeline<W> {
         }
     }
 
-    /// Looks at the moment after `step` steps of the current branch.
+    /// Moves to the moment after `step` steps of the current branch.
     pub fn seek(&mut self, step: u32) -> Result<(), SimError> {
         self.go(self.current, step)
     }
 
-    /// Runs forward to a step of a branch from the nearest world that is at hand: the present one, one that was left, or a
+    /// Moves to a step of a branch by replaying from the nearest available world: the current one, a recent one, or a
     /// checkpoint.
     fn go(&mut self, id: BranchId, step: u32) -> Result<(), SimError> {
         let branch = &self.branches[id.0];
@@ -308,10 +308,10 @@ impl<W: Course> Timeline<W> {
         Ok(())
     }
 
-    /// Looks at a time of the current branch, or at its end if that is earlier.
+    /// Moves to a time on the current branch, or to its end if that is earlier.
     pub fn seek_time(&mut self, time: Time) -> Result<(), SimError> {
         self.seek(self.step_at(time))?;
-        // Steps in which nothing happened are no less over.
+        // Steps without events must be replayed too.
         while self.world.steps() < self.branch().head_step && self.step_until(time) {}
         self.show(time.min(self.branch().end_time));
         Ok(())
@@ -331,7 +331,8 @@ impl<W: Course> Timeline<W> {
         }
         let intervention = Intervention::new(self.world.steps(), self.shown, action.clone());
         let branch = &mut self.branches[self.current.0];
-        // Later moments without a step may have been shown: what follows from the action can happen before them.
+        // The branch may have been shown at a later time without a step. The action's effects can come before that
+        // time.
         branch.end_time = self.shown;
         branch.interventions.push(intervention);
         self.scratch.clear();
@@ -340,7 +341,7 @@ impl<W: Course> Timeline<W> {
         Ok(outcome)
     }
 
-    /// Opens a branch at the present moment and looks at it.
+    /// Forks a branch at the current moment and switches to it.
     pub fn fork(&mut self) -> Result<BranchId, SimError> {
         if self.branches.len() >= MAX_BRANCHES {
             let message = format!("a run has at most {MAX_BRANCHES} branches");
@@ -353,7 +354,7 @@ impl<W: Course> Timeline<W> {
         Ok(id)
     }
 
-    /// The branch that the present moment belongs to: what the current one shares with its parent is not its own.
+    /// The branch that owns the current moment. Steps shared with a parent belong to the parent.
     fn owner(&self) -> BranchId {
         let mut id = self.current;
         while let Some((parent, fork_step)) = self.branches[id.0].origin
@@ -364,7 +365,7 @@ impl<W: Course> Timeline<W> {
         id
     }
 
-    /// Looks at another branch, at its end or after `step` steps.
+    /// Switches to another branch, at its end or after `step` steps.
     pub fn switch_branch(&mut self, id: BranchId, step: Option<u32>) -> Result<(), SimError> {
         let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("there is no branch {}", id.0));
         let branch = self.branches.get(id.0).ok_or_else(unknown)?;
@@ -402,12 +403,12 @@ impl<W: Course> Branch<W> {
         self.events.len()
     }
 
-    /// Number of actions from outside, without those from before it left another branch.
+    /// Number of external actions since the fork.
     pub fn action_count(&self) -> usize {
         self.own_interventions().len()
     }
 
-    /// The step at which it left another branch; 0 if it did not.
+    /// The step at which it forked; 0 for the first branch.
     pub fn fork_step(&self) -> u32 {
         self.origin.map_or(0, |(_, step)| step)
     }

@@ -57,12 +57,12 @@ impl<W: Course> Timeline<W> {
         self.record_as((*self.scenario).clone(), |own| own.iter().map(RecordedAction::of).collect())
     }
 
-    /// The run as a document, to be written. Its scenario and its actions are text already.
+    /// The run as a serialisable document, using the cached JSON of its scenario and actions.
     pub fn document(&self) -> impl Serialize {
         self.record_as(self.written_scenario(), |own| own.iter().map(|intervention| &*intervention.written).collect())
     }
 
-    /// The same without what may be long: its scenario is null, and its branches lack their actions.
+    /// The document without its long parts: the scenario is null, and the branches have no actions.
     pub fn outline(&self) -> impl Serialize {
         self.record_as(RawValue::NULL, |_| Vec::<&RawValue>::new())
     }
@@ -90,7 +90,7 @@ impl<W: Course> Timeline<W> {
         }
     }
 
-    /// The present branch up to the present moment as data, as if there had never been another.
+    /// The current branch up to the current moment, as a recording with a single branch.
     pub fn record_present(&self) -> Recording {
         let (branch, step) = (self.branch(), self.world.steps());
         let done = branch.interventions.iter().filter(|intervention| intervention.step < step);
@@ -109,7 +109,7 @@ impl<W: Course> Timeline<W> {
 }
 
 impl<W: Course> Branch<W> {
-    /// What was done by hand on this branch since it left, each as the JSON text that a recording has. They are only ever added to.
+    /// The external actions of this branch since its fork, each as its JSON in a recording. The list only grows.
     pub fn written_actions(&self) -> impl Iterator<Item = &RawValue> {
         self.own_interventions().iter().map(|intervention| &*intervention.written)
     }
@@ -140,8 +140,8 @@ impl Recording {
         }
     }
 
-    /// What is run, the actions from outside with the number of steps before each and its time, and the number of steps:
-    /// of a recording without branches.
+    /// The scenario, the external actions with their steps and times, and the step count of a recording with a single
+    /// branch.
     pub(crate) fn route(&self) -> Result<Route<'_>, SimError> {
         let wrong = |message: &str, at: String| Err(SimError::new(ErrorCode::InvalidScenario, message).at(at));
         let [only] = self.branches.as_slice() else {
@@ -166,7 +166,7 @@ pub(crate) struct Route<'a> {
     pub(crate) scenario: &'a Scenario,
     pub(crate) actions: Vec<(u32, Time, &'a Action)>,
     pub(crate) steps: u32,
-    /// The moment that it was left at: the last step or later.
+    /// The time at which the recording ends: that of the last step or later.
     pub(crate) end: Time,
 }
 

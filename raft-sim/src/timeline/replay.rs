@@ -1,4 +1,4 @@
-//! Running a recording again: at once, or a slice at a time for whoever has other things to do meanwhile.
+//! Replays a recording, either at once or in slices.
 
 use super::recording::{RecordedBranch, Recording};
 use super::{BranchId, Timeline};
@@ -7,7 +7,7 @@ use crate::base::limits::{MAX_BRANCHES, MAX_TRACE_STEPS};
 use crate::world::raft::World;
 use crate::world::simulation::Course;
 
-/// A recording that is being run again, branch by branch.
+/// A recording that is being replayed, branch by branch.
 pub struct Replay<W: Course = World> {
     recording: Recording,
     timeline: Timeline<W>,
@@ -18,21 +18,21 @@ pub struct Replay<W: Course = World> {
 #[derive(Default)]
 struct Place {
     branch: usize,
-    /// Whether the branch has left the one that it comes from.
+    /// Whether the branch has been forked from its parent.
     has_left: bool,
     /// How many of its actions are done.
     actions: usize,
 }
 
 impl Timeline {
-    /// Runs a recording again, branch by branch, and looks at the moment at which it was made.
+    /// Replays a recording, branch by branch, and moves to the moment at which it was saved.
     pub fn replay(recording: &Recording) -> Result<Self, SimError> {
         Self::repeat(recording)
     }
 }
 
 impl<W: Course> Replay<W> {
-    /// The beginning of a recording.
+    /// Starts replaying a recording.
     pub fn new(recording: Recording) -> Result<Self, SimError> {
         recording.check_version()?;
         if recording.branches.len() > MAX_BRANCHES {
@@ -49,7 +49,7 @@ impl<W: Course> Replay<W> {
         Ok(Self { recording, timeline, place: Place::default() })
     }
 
-    /// Executes at most so many steps. Whether the recording is over.
+    /// Executes at most `steps` steps. Returns whether the replay is complete.
     pub fn advance(&mut self, mut steps: usize) -> Result<bool, SimError> {
         let Self { recording, timeline, place } = self;
         while let Some(recorded) = recording.branches.get(place.branch) {
@@ -62,7 +62,7 @@ impl<W: Course> Replay<W> {
         Ok(true)
     }
 
-    /// Runs what is left of it, and looks at the moment at which it was made.
+    /// Replays the rest, and moves to the moment at which the recording was saved.
     pub fn finish(mut self) -> Result<Timeline<W>, SimError> {
         self.advance(usize::MAX)?;
         let Self { recording, mut timeline, .. } = self;
@@ -73,12 +73,12 @@ impl<W: Course> Replay<W> {
 }
 
 impl<W: Course> Timeline<W> {
-    /// Runs a recording again in the world that it was made in, like [`Timeline::replay`].
+    /// Like [`Timeline::replay`], for a world of any design.
     pub fn repeat(recording: &Recording) -> Result<Self, SimError> {
         Replay::new(recording.clone())?.finish()
     }
 
-    /// Goes on with a branch for at most `left` steps. Whether it is over.
+    /// Replays at most `left` steps of a branch. Returns whether the branch is complete.
     fn repeat_branch(
         &mut self,
         recorded: &RecordedBranch,
@@ -91,7 +91,7 @@ impl<W: Course> Timeline<W> {
         }
         while let Some(next) = recorded.actions.get(place.actions) {
             let at = |error: SimError| error.at(format!("actions[{}]", place.actions));
-            // An action is itself a step of the branch, and only those were counted when the recording was let in.
+            // An action is itself a step of the branch, and only the branch's steps were checked against the limit.
             if next.step < self.world.steps() || next.step >= recorded.head_step {
                 let message = format!("actions stand in the order of their steps, up to {}", recorded.head_step);
                 return Err(at(SimError::new(ErrorCode::InvalidScenario, message).at("step")));
@@ -117,7 +117,7 @@ impl<W: Course> Timeline<W> {
             None if number == 0 => Ok(()),
             Some(parent) if parent < number => {
                 self.switch_branch(BranchId(parent), Some(recorded.fork_step)).map_err(|error| error.at("parent"))?;
-                // Its parent may have stood still long after the branch left.
+                // The parent may have been shown at a time long after the fork.
                 self.shown = self.world.now();
                 self.fork().map(drop)
             }
@@ -128,7 +128,7 @@ impl<W: Course> Timeline<W> {
         }
     }
 
-    /// Executes steps until there are so many, at most `left`. Whether there are.
+    /// Executes at most `left` steps towards `step`. Returns whether it was reached.
     fn repeat_steps(&mut self, step: u32, left: &mut usize) -> Result<bool, SimError> {
         while self.world.steps() < step {
             if *left == 0 {

@@ -1,6 +1,6 @@
-//! Finding the long lists of a JSON text by its brackets alone, which unlike parsing can be left off anywhere.
+//! Finds the long lists in a JSON text by scanning its brackets. Unlike parsing, the scan can pause anywhere.
 //!
-//! Nothing is checked here. A text is JSON if its outline and all its items are.
+//! Nothing is validated here. A text is valid JSON if its outline and all its items are.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -8,19 +8,19 @@ use std::ops::Range;
 /// No long list lies deeper.
 const DEPTH: usize = 3;
 
-/// The way to a value: in each object or list around it, its name (empty in a list) and its number.
+/// The path to a value: for each enclosing object or list, the key (empty in a list) and the position.
 pub(crate) type Path<'a> = [(&'a str, usize)];
 
-/// A text that is being taken apart. `L` names a list.
+/// The state of a scan. `L` identifies a list.
 pub(super) struct Skim<L> {
     /// The text without the items of its long lists.
     pub(super) outline: String,
-    /// Where those stand in the text.
+    /// The byte ranges of those items.
     pub(super) items: VecDeque<(L, Range<usize>)>,
     /// The next byte to look at, and the first that is neither in the outline nor in an item.
     at: usize,
     left: usize,
-    /// The latest string, and whether it goes on.
+    /// The latest string, and whether the scan is still inside it.
     string: Range<usize>,
     is_in_string: bool,
     depth: usize,
@@ -44,7 +44,7 @@ impl<L: Copy> Skim<L> {
         }
     }
 
-    /// Looks at so many more bytes of the text. Whether those were the last.
+    /// Scans up to `bytes` more bytes. Returns whether the scan is complete.
     pub(super) fn advance(&mut self, text: &str, bytes: usize, list_at: fn(&Path<'_>) -> Option<L>) -> bool {
         let end = self.at.saturating_add(bytes).min(text.len());
         while self.at < end {

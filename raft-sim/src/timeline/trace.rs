@@ -1,7 +1,7 @@
 //! The events of a branch, packed.
 //!
-//! A run has tens of thousands of events, and most of them repeat what the one before said: the moment, the step, a cause
-//! close by. Packed they take a seventh of the memory, which on a machine that hands out memory page by page is time as well.
+//! A run has tens of thousands of events, and most share the time and step of the previous one and have a nearby cause.
+//! Packing cuts their memory to a seventh, which also saves the time of page faults.
 
 use std::marker::PhantomData;
 use std::ops::Range;
@@ -218,7 +218,7 @@ mod tests {
     use crate::model::action::Action;
     use crate::model::event::{Deed, Envelope, EventKind, Loss, MessageId, OperationId, Outcome};
 
-    /// Goal: whatever is packed comes out as it went in, at every place, after every cut, and by every way of asking.
+    /// Goal: every access method returns the events that were pushed, at every position and after every truncation.
     #[test]
     fn a_trace_is_a_vector_of_events() {
         let events = eventful(3 * BLOCK + 7);

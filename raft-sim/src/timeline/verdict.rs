@@ -5,11 +5,11 @@ use crate::scenario::expected_violation::Breaks;
 use crate::world::simulation::Course;
 
 impl Scenario {
-    /// What did not go as the scenario says in a run of it, for a person to read; nothing if all went well.
+    /// The ways in which a run deviated from its scenario, as text. Empty if it went as expected.
     ///
-    /// Every expectation must hold. With the rule that the experiment is about, no invariant may be violated, and what would
-    /// break without the rule must not be broken; without the rule it must be. A run that is about no rule but says what
-    /// breaks leaves the bounds within which Raft promises anything, and breaks it.
+    /// Every expectation must hold. With the experiment's rule on, no invariant may be violated, and the property in
+    /// `breaks` must hold. With the rule off, that property must be violated. A scenario with `breaks` but no rule
+    /// leaves Raft's fault model, and must violate the property.
     pub fn problems(&self, world: &impl Course) -> Vec<String> {
         let mut problems = self.problems_but_contradictions(world);
         if !self.is_rule_off(world) {
@@ -23,7 +23,7 @@ impl Scenario {
         self.rule.map_or(self.breaks.is_some(), |rule| !world.rules().has(rule))
     }
 
-    /// The same without the violations, for who has these as data.
+    /// The same without the invariant violations, for callers that have them as data.
     pub fn problems_but_contradictions(&self, world: &impl Course) -> Vec<String> {
         let mut problems = Vec::new();
         let script = world.script();
