@@ -1,4 +1,4 @@
-//! What waits at a server and why, as data.
+//! What is blocked at a server and why, as data.
 
 use raft_core::{CommitBlock, Node, NodeId};
 

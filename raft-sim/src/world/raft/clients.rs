@@ -1,4 +1,4 @@
-//! Servers take what clients and others ask of them, or refuse it, and answer.
+//! How servers accept, refuse and answer requests.
 
 use raft_core::{LogIndex, Node, NodeId, Read, ReadAbort, ReadId, ReadMode, ReadOutcome};
 
@@ -11,7 +11,7 @@ use crate::parts::server::Server;
 use crate::parts::state_machine::Answer;
 
 impl World {
-    /// Changes who belongs to the cluster. Returns the index of the configuration if the change was taken.
+    /// Proposes a membership change. Returns the index of its entry if it was accepted.
     pub(super) fn change_membership(&mut self, at: Option<NodeId>, change: &Membership) -> Option<LogIndex> {
         let (server, index) = self.ask(at, |node| node.propose_membership(&change.into()))?;
         self.settle(server);
@@ -29,8 +29,8 @@ impl World {
         self.ask(Some(id), |node| node.propose(command.into())).map(|(_, index)| index)
     }
 
-    /// Asks a server, or the leader that a client finds, for something. If it was refused, an event says why; otherwise the
-    /// caller settles the server.
+    /// Makes a request of a server, or of the leader that a client would find. A refusal is recorded as an event.
+    /// Otherwise the caller must settle the server.
     fn ask<T, E: Into<Refusal>>(
         &mut self,
         at: Option<NodeId>,
@@ -51,7 +51,7 @@ impl World {
         None
     }
 
-    /// Says why something that was asked of a server is not done.
+    /// Records why a request was refused.
     pub(super) fn refuse(&mut self, server: Option<NodeId>, why: impl Into<Refusal>) {
         self.event(server, self.trigger, EventKind::Refused(why.into()));
     }
@@ -126,8 +126,8 @@ impl World {
         requests::reply(self, operation, request, Reply::Refused { leader });
     }
 
-    /// Answers the clients of a server whose commands were applied or overwritten there. `answers` are those of the commands
-    /// applied just now that are more than "done", by index.
+    /// Answers the clients whose commands a server has applied or overwritten. `answers` lists, by index, the answers
+    /// other than `Done` to the commands just applied.
     pub(super) fn answer_clients(&mut self, id: NodeId, answers: &[(LogIndex, Answer)]) {
         let Some(node) = self.server(id).node() else { return };
         let last_applied = node.last_applied();
@@ -142,7 +142,7 @@ impl World {
                     Wait::Entry { index, term } if index <= last_applied || self.answers_early() => {
                         let answer = answers.binary_search_by_key(&index, |(index, _)| *index);
                         let answer = answer.map_or(Answer::Done, |at| answers[at].1);
-                        // A snapshot that came from the leader does not tell which entries it stands for.
+                        // A snapshot from the leader does not reveal which entries it covers.
                         let reply = match term_at(node, index) {
                             Some(found) if found == term => Reply::Written { index, answer },
                             Some(_) => Reply::Overwritten,
@@ -169,7 +169,7 @@ impl World {
         }
     }
 
-    /// A node says how a read ended.
+    /// Handles the outcome of a read from a node.
     pub(super) fn end_read(&mut self, server: NodeId, read: Read) {
         let (operation, request) = (OperationId(read.id.0 as u32), (read.id.0 >> 32) as u32);
         // The client may have given up.
@@ -198,7 +198,7 @@ impl World {
         }
     }
 
-    /// Answers a read from the state machine of a server as it is now. Returns the entry up to which that goes.
+    /// Answers a read from the server's current state machine. Returns the applied index.
     fn answer_read(&mut self, id: NodeId, operation: OperationId, request: u32) -> LogIndex {
         let server = self.server(id);
         let seen = server.node().map(Node::last_applied).unwrap_or_default();

@@ -17,7 +17,7 @@ impl Breaks {
             Self::Liveness(property) => !has_come_true(property, world),
             Self::Habit(habit) => world.lapses().iter().any(|lapse| lapse.habit == habit),
             Self::Level(level) => world.history().keeps(level) == Some(false),
-            // The expectations of the run are judged with all others.
+            // These expectations are checked together with all others.
             Self::Expectation => {
                 world.script().lines().iter().any(|line| line.expect_off.is_some() || line.meanwhile_off.is_some())
             }
@@ -44,15 +44,15 @@ fn has_come_true(property: Liveness, world: &World) -> bool {
             is_resolved && writes.next_back().is_none_or(is_ok)
         }
         Liveness::ReconfigurationEnds => {
-            // Who has left may never hear that the change is over.
+            // A removed server may never learn that the change is complete.
             known.is_some_and(|known| !known.is_joint()) && Condition::Converged.holds(world)
         }
-        // The end of a script does not tell; `Breaks::all` leaves it out.
+        // The final state cannot decide this, so `Breaks::all` omits it.
         Liveness::LeaderStays => true,
     }
 }
 
-/// Whether a command stands in the log of a node. What a snapshot stands for cannot be told.
+/// Whether a command is in a node's log. Compacted entries cannot be checked.
 fn holds(node: &Node, command: &[u8]) -> bool {
     let mut entries = node.log().iter_from(LogIndex(1));
     entries.any(|(_, entry)| matches!(&entry.kind, EntryKind::Command(payload) if payload.as_bytes() == command))

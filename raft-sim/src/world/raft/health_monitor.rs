@@ -1,8 +1,8 @@
-//! How a cluster behaves when nothing stands in its way: what safety does not promise, but users expect.
+//! The health monitor: checks behaviour that users expect but safety does not guarantee.
 //!
-//! Some safeguards of Raft protect no data; they keep the cluster available, or cheap. A monitor watches the events of a
-//! run and names the habit that was broken. The habits hold where their assumptions do (see each of them); under arbitrary
-//! faults they need not.
+//! Some rules of Raft protect no data but keep the cluster available or efficient. The monitor watches the events of a
+//! run and reports violated health properties. Each property holds under its stated assumptions, not under arbitrary
+//! faults.
 
 use litemap::LiteMap;
 use raft_core::{Event as NodeEvent, LogIndex, MessageKind, Node, NodeId, ProgressState, QuorumRule, Term};
@@ -13,11 +13,11 @@ use crate::model::event::{Event, EventKind};
 use crate::parts::server::{Server, Status};
 use crate::world::raft::World;
 
-/// Steps back in a log that a leader may take besides those for divergent terms: one to its end, and one because that may
-/// move meanwhile.
+/// Backtracking steps allowed besides those for divergent terms: one to reach the end of the follower's log, and one
+/// because that end may move.
 const FREE_STEPS: usize = 2;
 
-/// A habit that was broken.
+/// A violation of a health property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lapse {
     /// Which one.
@@ -28,21 +28,21 @@ pub struct Lapse {
     pub fact: String,
 }
 
-/// Watches a run.
+/// The health monitor of a run.
 #[derive(Clone, Debug)]
 pub struct Conduct {
-    /// The habits that are watched.
+    /// The properties to check.
     habits: Vec<Habit>,
-    /// When anybody last did anything to the cluster.
+    /// The time of the last action on the cluster.
     disturbed: Time,
     leaderless: Option<Time>,
-    /// When each server was last seen frozen.
+    /// When each server was last seen paused.
     frozen: LiteMap<NodeId, Time>,
-    /// When each server was last asked by its leader to take over.
+    /// When each server last received a TimeoutNow.
     asked: LiteMap<NodeId, Time>,
     leaderships: LiteMap<NodeId, Leadership>,
-    /// For each follower and leader, since when and until when it accepted something from it again and again, without a pause
-    /// as long as the shortest election timeout.
+    /// For each follower and leader, the start and end of the latest period in which the follower accepted
+    /// AppendEntries without a gap as long as the minimum election timeout.
     followed: LiteMap<(NodeId, NodeId), (Time, Time)>,
     /// For each server the writes that were waiting when a sync ended, and how many syncs may pass until they are durable.
     unsynced: LiteMap<NodeId, Vec<(u64, u32)>>,
@@ -59,9 +59,9 @@ struct Leadership {
     inherited: LogIndex,
     /// First indices of the messages that each follower has not acknowledged.
     windows: LiteMap<NodeId, Vec<LogIndex>>,
-    /// How often the leader has gone back to find where the log of each follower parts from its own, and how often it may.
+    /// For each follower, the backtracking steps taken and the number allowed.
     repairs: LiteMap<NodeId, (usize, usize)>,
-    /// Followers whose place it has found. What they refuse later came out of order.
+    /// Followers whose match point has been found. Later rejections from them are due to reordering.
     found: Vec<NodeId>,
 }
 
@@ -71,7 +71,7 @@ impl Conduct {
         Self::of_habits(world, Habit::ALL.to_vec())
     }
 
-    /// Watches only some of the habits.
+    /// Checks only the given properties.
     pub(crate) fn of_habits(world: &World, habits: Vec<Habit>) -> Self {
         let mut voters = LiteMap::new();
         for node in world.nodes() {
@@ -91,12 +91,12 @@ impl Conduct {
         }
     }
 
-    /// What went wrong so far.
+    /// The violations so far.
     pub fn lapses(&self) -> &[Lapse] {
         &self.lapses
     }
 
-    /// Looks at what happened in one step; `world` is as it is after the step.
+    /// Checks the events of one step, given the world after it.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         for event in events {
             self.note(world, event);
@@ -127,15 +127,15 @@ impl Conduct {
                 self.unsynced.remove(&id);
                 self.followed.retain(|(follower, _), _| *follower != id);
             }
-            // What was not durable is forgotten, a configuration, too.
+            // A restart loses a configuration that was not durable.
             EventKind::Restarted => drop(self.note_voters(world, id)),
             EventKind::WriteDurable(number) => self.check_syncs(world, id, *number, event.time),
             EventKind::Node(NodeEvent::ConfigurationChanged { .. }) => {
                 self.check_voters(world, id, event.time);
-                // Who leaves and comes back is looked for again.
+                // A server that leaves and rejoins is probed again.
                 if let Some(leadership) = self.leaderships.get_mut(&id) {
                     leadership.repairs.clear();
-                    // Others make a quorum from now on.
+                    // The quorum has changed.
                     leadership.since = event.time;
                     leadership.answered.clear();
                 }
@@ -151,7 +151,7 @@ impl Conduct {
                 *since = if until.after(gap) > event.time { *since } else { event.time };
                 *until = event.time;
             }
-            // A refusal is an answer, too. What was sent before is on its way no more, or for nothing.
+            // A rejection is also a reply. Messages sent before it no longer count against the window.
             EventKind::Node(NodeEvent::ProgressChanged { follower, state }) => {
                 let Some(leadership) = self.leaderships.get_mut(&id) else { return };
                 leadership.windows.remove(follower);
@@ -199,7 +199,7 @@ impl Conduct {
         self.leaderships.insert(id, Leadership { term, since: time, answered, inherited, windows, repairs, found });
     }
 
-    /// The time of a frozen server stands still.
+    /// Time does not pass for a paused server.
     fn note_frozen(&mut self, world: &World) {
         for server in world.servers().iter().filter(|server| server.status() == Status::Paused) {
             self.frozen.insert(server.id(), world.now());
@@ -222,12 +222,12 @@ impl Conduct {
         }
     }
 
-    /// A candidate needs a majority of voters that have heard no leader for a while. Who has followed one again and again has
-    /// not agreed to anything since, and whoever did so before has been answered long ago.
+    /// A candidate needs a majority of voters that have not heard from a leader recently. A server that has followed a
+    /// leader continuously has granted nothing in that period, and its earlier grants arrived long ago.
     fn check_election(&mut self, world: &World, id: NodeId, time: Time) {
         let lease = Time::of_ticks(world.config().options().election_timeout_min.0);
         let (_, slowest) = world.config().network.latency_ms;
-        // Who was frozen may find answers at its door that are as old as that.
+        // A resumed server may find queued replies that are as old as its pause.
         let patience = Time::of_ticks(world.config().options().election_timeout_max.0);
         if self.frozen.get(&id).is_some_and(|thawed| thawed.after(patience) > time) {
             return;
@@ -294,7 +294,7 @@ impl Conduct {
         }
     }
 
-    /// Remembers the voters that a server knows; the ones that it knew before.
+    /// Records a server's voters and returns the previous ones.
     fn note_voters(&mut self, world: &World, id: NodeId) -> Vec<NodeId> {
         let node = world.nodes().find(|node| node.id() == id);
         let voters = node.map(|node| node.configuration().voters().to_vec()).unwrap_or_default();
@@ -361,7 +361,7 @@ impl Conduct {
     }
 
     fn lapse(&mut self, habit: Habit, time: Time, fact: String) {
-        // What is wrong once is wrong at every later look; the first time is the one to understand.
+        // A violation recurs at every later check. Report only the first.
         if self.habits.contains(&habit) && !self.lapses.iter().any(|lapse| lapse.habit == habit) {
             self.lapses.push(Lapse { habit, time, fact });
         }
@@ -378,7 +378,7 @@ fn is_quorum(world: &World, agrees: impl Fn(NodeId) -> bool) -> bool {
     world.furthest().is_some_and(|node| node.configuration().is_quorum(QuorumRule::Majority, agrees))
 }
 
-/// How many terms of the last entries of a follower's log the leader's has not at their places.
+/// The number of distinct terms in the suffix of a follower's log that diverges from the leader's.
 fn terms_alone(follower: &Node, leader: &Node) -> usize {
     let (theirs, mine) = (follower.log(), leader.log());
     let alone =

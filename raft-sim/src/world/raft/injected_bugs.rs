@@ -1,5 +1,5 @@
-//! Bugs of the program around a node, planted to see who finds them. No rule of Raft is touched, and no document can ask for
-//! one: only the campaign that counts who finds them (`tools/chaos/campaign.rs`).
+//! Bugs injected into the code around a node, to test which checkers find them. They change no rule of Raft, and no
+//! document can request one: only the campaign in `tools/chaos/campaign.rs` does.
 
 use raft_core::{
     Append, Committed, Entry, LogIndex, Message, Node, NodeId, Persisted, Read, ReadId, ReadMode, ReadOutcome, Rpc,
@@ -14,7 +14,8 @@ use crate::parts::state_machine::{Answer, Machine};
 
 macro_rules! sabotages {
     ($($(#[$doc:meta])* $variant:ident = $name:literal;)*) => {
-        /// A bug in what surrounds a node: the driver, the disk, the state machine, the network code, the clients' front.
+        /// An injected bug in the code around a node: the driver, the disk, the state machine, the network code or the
+        /// client interface.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Sabotage { $($(#[$doc])* $variant,)* }
 
@@ -55,7 +56,7 @@ sabotages! {
     RestoreIgnored = "restore-ignored";
     /// A linearizable read is answered from the server's own state.
     LocalRead = "local-read";
-    /// A leader that hands over its office goes on answering reads by its lease.
+    /// A leader that transfers its leadership keeps serving reads from its lease.
     LeaseKept = "lease-kept";
     /// Clocks differ by more than the leases allow for.
     ExcessDrift = "excess-drift";
@@ -67,7 +68,7 @@ sabotages! {
     PreVoteCounts = "pre-vote-counts";
 }
 
-/// What a bug needs to remember.
+/// The state of an injected bug.
 #[derive(Clone, Debug)]
 pub(super) struct Spoils {
     pub(super) sabotage: Sabotage,
@@ -75,12 +76,12 @@ pub(super) struct Spoils {
     before: Vec<Machine>,
     /// For each server the entries that were truncated last, and the index of the first.
     truncated: Vec<Option<(LogIndex, Vec<Entry>)>>,
-    /// For each server until when it trusts the lease of an office that it has handed over.
+    /// For each server, until when it trusts its lease after transferring leadership.
     trusts_until: Vec<Time>,
 }
 
 impl World {
-    /// Plants a bug.
+    /// Injects a bug.
     pub(crate) fn plant(&mut self, sabotage: Sabotage) {
         let count = self.servers.len();
         if sabotage == Sabotage::ExcessDrift && self.options.lease_drift_permille.is_some() {
@@ -162,7 +163,7 @@ impl World {
         }
     }
 
-    /// Whether the state of a snapshot is taken over.
+    /// Whether a snapshot is restored into the state machine.
     pub(super) fn restores(&self) -> bool {
         !self.suffers(Sabotage::RestoreIgnored)
     }
@@ -180,7 +181,7 @@ impl World {
         reply
     }
 
-    /// Remembers a leader that hands over its office.
+    /// Records that a leader started a leadership transfer.
     pub(super) fn note_transfer(&mut self, id: NodeId) {
         let until = self.now.after(Time::of_ticks(self.options.election_timeout_min.0));
         if let Some(spoils) = &mut self.spoils {
@@ -188,7 +189,7 @@ impl World {
         }
     }
 
-    /// Answers a read at once that had to wait; whether it did.
+    /// Answers a read at once although it should wait. Returns whether it did.
     pub(super) fn spoil_read(&mut self, id: NodeId, operation: OperationId, request: u32, mode: ReadMode) -> bool {
         let Some(spoils) = &self.spoils else { return false };
         let is_trusted = mode == ReadMode::Lease && self.now < spoils.trusts_until[id.0 as usize - 1];
@@ -208,7 +209,7 @@ impl World {
         true
     }
 
-    /// What reaches a node of a message.
+    /// Alters a message before a node receives it.
     pub(super) fn spoil_message(&self, message: &mut Message) {
         let Some(spoils) = &self.spoils else { return };
         let term = self.server(message.to).node().map_or(message.term, Node::current_term);

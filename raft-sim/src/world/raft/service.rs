@@ -1,4 +1,4 @@
-//! This world as its clients see it.
+//! Connects the Raft world to the clients.
 
 use raft_core::{LogIndex, NodeId};
 

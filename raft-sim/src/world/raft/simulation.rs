@@ -1,4 +1,4 @@
-//! The world of Raft as timelines and scripts see it.
+//! Connects the Raft world to timelines and scripts.
 
 use raft_core::Event as NodeEvent;
 
@@ -14,7 +14,7 @@ use crate::scenario::expected_violation::Breaks;
 use crate::world::script_runner::Cursor;
 use crate::world::simulation::{Course, Landmark};
 
-/// To carry so many entries in a message is as much work as to append one.
+/// Sending this many entries in a message costs as much as appending one.
 const CARRIED_PER_ENTRY: u32 = 16;
 
 impl Course for World {
