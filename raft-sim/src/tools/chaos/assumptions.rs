@@ -1,4 +1,4 @@
-//! What every trial takes for granted, whoever thinks of its actions: no protocol survives a disk that lies to a quorum.
+//! The assumptions of every trial, wherever its actions come from. No protocol survives lying disks on a quorum.
 
 use raft_core::NodeId;
 
@@ -6,7 +6,7 @@ use crate::model::action::{Action, Membership};
 use crate::parts::server::Server;
 use crate::world::raft::World;
 
-/// The action as a trial may do it; `None`: not at all.
+/// The action, adjusted to respect the assumptions; `None` if it must be skipped.
 pub(super) fn fair(mut action: Action, world: &World) -> Option<Action> {
     spare_liars(&mut action, world);
     let is_fair = match &action {
@@ -20,7 +20,7 @@ pub(super) fn fair(mut action: Action, world: &World) -> Option<Action> {
     is_fair.then_some(action)
 }
 
-/// Only the disk of a server that has never had a vote may lie.
+/// Only servers that were never voters get a lying disk.
 pub(super) fn may_lie(server: u64, world: &World) -> bool {
     server > world.config().servers as u64 && !world.nodes().any(|node| node.configuration().is_voter(NodeId(server)))
 }
@@ -29,7 +29,7 @@ pub(super) fn lies(world: &World, server: u64) -> bool {
     world.server_with_id(server).is_ok_and(Server::disk_lies)
 }
 
-/// A server whose disk lies must not lose power: so its crashes leave the disk alone.
+/// A server with a lying disk must not lose power, so its crashes keep their pending writes.
 pub(super) fn spare_liars(action: &mut Action, world: &World) {
     if let Action::Crash { server, .. } | Action::Tear { server, .. } = *action
         && lies(world, server)

@@ -1,9 +1,9 @@
-//! Who finds a bug: bugs are planted one at a time, and random schedules of all styles in turn look for it.
+//! The bug campaign: injects one bug at a time and runs random schedules of every style to find it.
 
 use super::{Chaos, Failure, Sabotage, Style, Trial};
 use crate::model::rules::RuleName;
 
-/// A planted bug: a rule that is switched off, or something wrong in what surrounds the nodes.
+/// An injected bug: a disabled rule, or a defect in the code around the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bug {
     /// A safeguard is missing.
@@ -40,7 +40,7 @@ impl Bug {
         }
     }
 
-    /// What trouble finds of it. Where something goes wrong without the bug as well, nothing is found.
+    /// The failure that this chaos finds with the bug. `None` if the trial passes, or if it also fails without the bug.
     pub fn found_by(self, chaos: Chaos) -> Option<Failure> {
         let failure = self.trial(chaos.clone()).failure()?;
         Trial::of(chaos, &[]).run().is_ok().then_some(failure)

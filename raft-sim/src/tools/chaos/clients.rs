@@ -1,4 +1,4 @@
-//! What clients ask for in the middle of it.
+//! The client operations of a trial.
 
 use super::Chaos;
 use crate::base::random::Stream;
@@ -21,14 +21,14 @@ const MIXES: [OperationMix; 5] = [
     OperationMix { put: 2, append: 2, cas: 2, delete: 1, ..OperationMix::NONE },
 ];
 
-/// The writes of a seed.
+/// Draws the mix of writes for a seed.
 pub(super) fn draw(stream: &mut Stream) -> OperationMix {
     MIXES[stream.between(0, MIXES.len() as u64 - 1) as usize]
 }
 
 impl Chaos {
     pub(super) fn read(&mut self, server: Option<u64>) -> Action {
-        // Only who writes can ask to read its own writes.
+        // Session reads use the writing clients, so that they test read-your-writes.
         let in_session = self.mix.reads == ReadName::Session;
         let client = if in_session { format!("c{}", self.below(3)) } else { format!("r{}", self.below(2)) };
         let key = KEYS[self.below(KEYS.len())].into();
@@ -38,8 +38,8 @@ impl Chaos {
         Action::ClientRead { client, key, server, mode: self.mix.reads }
     }
 
-    /// Every value is written once, so that it can be told what became of each write. A client that does not know what
-    /// became of its last one sends that again.
+    /// Draws a write. Every value is unique, so each write can be traced. A client whose last write has an unknown
+    /// outcome retries that instead.
     pub(super) fn write(&mut self, world: &World, server: Option<u64>) -> Action {
         self.commands += 1;
         let client = format!("c{}", self.below(3));
@@ -51,7 +51,7 @@ impl Chaos {
         }
         let (value, OperationMix { put, append, cas, delete, .. }) = (self.commands.to_string(), self.mix.operations);
         let chosen = self.clients.between(1, (put + append + cas + delete).into()) as u32;
-        // Some server's value, so that it is now the present one and now an old one.
+        // Expect the value of a random server, which is sometimes current and sometimes stale.
         let at = self.clients.between(1, world.servers().len() as u64);
         if chosen <= put {
             Action::ClientWrite { client, key, value, server }

@@ -1,4 +1,4 @@
-//! What clients saw of a trial, judged when it is over.
+//! Checks the client history of a finished trial for consistency.
 
 use super::Unhealthy;
 use super::recorded_run::Course;
@@ -6,23 +6,23 @@ use crate::check::consistency::{History, Level, Verdict};
 use crate::model::action::ReadName;
 use crate::parts::client::OperationKind;
 
-/// Steps that the judges of one trial may take at each level. Nearly all need as many as there are operations.
+/// The search budget for each consistency level. Most trials need one step per operation.
 const MAX_STEPS: u64 = 100_000;
 
-/// What a read promises.
+/// The guarantee of a read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Promise {
-    /// To see everything that was done before.
+    /// It sees every operation that completed before it.
     Latest,
-    /// To go on from where its client was.
+    /// It sees at least what its client has seen.
     Session,
     /// Nothing.
     Nothing,
 }
 
 impl Course {
-    /// Whether what clients saw can be explained: writes and the reads that promise it are linearizable, and sessions see what
-    /// they have seen and written. Reads from a server's own state promise nothing and are left out.
+    /// Checks the client history: writes and linearizable reads must be linearizable, and sessions must see what they
+    /// have read and written. Local reads guarantee nothing and are omitted.
     pub(super) fn judge(&mut self) -> Result<(), Unhealthy> {
         let all = self.world().history();
         let seen_by = |promise: Promise| {
@@ -48,7 +48,7 @@ impl Course {
         Ok(())
     }
 
-    /// What an operation promises if it is a read; `None`: it writes.
+    /// The guarantee of a read; `None` for a write.
     fn promise(&self, operation: u64) -> Option<Promise> {
         match self.world().operations().get(operation as usize)?.kind {
             OperationKind::Get { mode: ReadName::ReadIndex | ReadName::Lease, .. } => Some(Promise::Latest),

@@ -1,8 +1,8 @@
-//! Which situations of the protocol a run has come through.
+//! Coverage: the abstract protocol states, called situations, that a run has reached.
 //!
-//! A situation is what the servers are to each other, without names and numbers: roles, whose term and commitment are behind,
-//! whose log ends where the best one ends, before it, or apart from it, what the membership is about to become, and what is on
-//! its way. Two runs in the same situations have tried the same things.
+//! A situation describes the servers relative to each other, without ids or numbers: their roles, whose term and commit
+//! index lag, whether each log equals the most up-to-date one, is a prefix of it or diverges, any pending membership
+//! change, and the messages in flight. Two runs with the same situations have tested the same things.
 
 use std::collections::BTreeSet;
 
@@ -17,12 +17,12 @@ use crate::world::raft::World;
 pub struct Coverage(BTreeSet<u64>);
 
 impl Coverage {
-    /// Takes in the present situation.
+    /// Records the current situation.
     pub(super) fn look(&mut self, world: &World) {
         self.0.insert(situation(world));
     }
 
-    /// Takes in the situations of another run.
+    /// Adds the situations of another run.
     pub fn extend(&mut self, other: &Self) {
         self.0.extend(&other.0);
     }
@@ -38,7 +38,7 @@ impl Coverage {
     }
 }
 
-/// What all servers have in common with the best of each.
+/// The highest term, the highest commit index and the most up-to-date log among all servers.
 struct Best<'a> {
     term: Term,
     commit: LogIndex,
@@ -60,7 +60,7 @@ fn situation(world: &World) -> u64 {
     PortableHasher::hash_of(&(servers, on_its_way))
 }
 
-/// What one server is to the others.
+/// A hash of one server's state relative to the others.
 fn standing(server: &Server, best: &Best<'_>) -> u64 {
     let Some(node) = server.node() else { return PortableHasher::hash_of(&0_u8) };
     let log = node.log();
@@ -86,7 +86,7 @@ fn standing(server: &Server, best: &Best<'_>) -> u64 {
     ))
 }
 
-/// What is worth telling apart of a message under way.
+/// The features of a message in flight that count towards a situation, if any.
 fn rare(kind: MessageKind, is_old: bool) -> Option<(u8, bool)> {
     let is_rare = !matches!(kind, MessageKind::AppendEntries | MessageKind::AppendEntriesReply);
     (is_old || is_rare).then_some((kind as u8, is_old))

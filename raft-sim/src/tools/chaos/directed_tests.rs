@@ -1,4 +1,4 @@
-//! Drills: one kind of trouble each, on an otherwise healthy cluster, to see a habit kept or broken.
+//! Directed tests: each injects one kind of fault into a healthy cluster to test a health property.
 
 use raft_core::{Rule, Rules};
 
@@ -14,7 +14,7 @@ use crate::scenario::condition::Condition;
 use crate::world::raft::World;
 use crate::world::raft::health_monitor::{Conduct, Lapse};
 
-/// A kind of trouble, and the habit that it puts to the test.
+/// A directed test: one kind of fault, aimed at one health property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Drill {
     /// All servers start at the same moment, on a network that is equally fast everywhere.
@@ -42,7 +42,7 @@ impl Drill {
         Self::SlowFollower,
     ];
 
-    /// The drill that shows what a rule is for, if the rule protects a habit.
+    /// The directed test that shows a rule's purpose, if the rule protects a health property.
     pub const fn of(rule: Rule) -> Option<(Self, Habit)> {
         match rule {
             Rule::RandomisedTimeout | Rule::RedrawTimeout => Some((Self::ColdStart, Habit::LeaderAppears)),
@@ -55,7 +55,7 @@ impl Drill {
         }
     }
 
-    /// Runs it; what was not as it should be.
+    /// Runs the test and returns the violations.
     pub fn run(self, seed: u64, rules: Rules) -> Vec<Lapse> {
         let mut stage = Stage::new(self, seed, rules);
         match self {
@@ -73,7 +73,7 @@ impl Drill {
         let mut cluster = ClusterConfig::of(stream.between(3, 5) as usize, seed);
         cluster.network.latency_ms = (Time::of_ticks(1), Time::of_ticks(8));
         if self == Self::ColdStart {
-            // With equal delays, chance has no other way in than the timeouts.
+            // With equal latencies, the timeouts are the only source of randomness.
             cluster.servers = [2, 2, 4, 5][stream.between(0, 3) as usize];
             cluster.network.latency_ms = (Time::of_ticks(1), Time::of_ticks(1));
             cluster.options.election_timeout_ms = Some((150, 170));
@@ -149,7 +149,7 @@ impl Stage {
                 }
             }
             self.wait(200);
-            // Only a new leader starts at the end of its log; the one before has been probing all the while.
+            // Only a new leader starts probing at the end of its log. The current one has been probing all along.
             if let Some(server) = self.world.leader().map(|node| node.id().0) {
                 self.act(&Action::Crash { server, lose_unsynced: true });
                 self.act(&Action::Restart { server });
@@ -164,7 +164,7 @@ impl Stage {
         let Some(leader) = self.wait_for_leader() else { return };
         self.wait(200);
         self.act(&Action::Propose { server: leader, command: "inherited=1".into() });
-        // Long enough for the entry to reach somebody, too short for the news of its commitment.
+        // Long enough for the entry to reach a follower, but too short for the commit to reach it.
         let delay = self.stream.between(3, 9);
         self.wait(delay);
         self.act(&Action::Crash { server: leader, lose_unsynced: true });
@@ -208,7 +208,7 @@ impl Stage {
         }
     }
 
-    /// Does something; if the cluster refuses, the drill goes on without it.
+    /// Performs an action. If the cluster refuses it, the test continues without it.
     fn act(&mut self, action: &Action) {
         self.scratch.clear();
         if self.world.act(action, self.now, &mut self.scratch).is_ok() {

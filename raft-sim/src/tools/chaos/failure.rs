@@ -1,4 +1,4 @@
-//! A trial that went wrong, as data: what was done, to what, and which property failed.
+//! A failed trial as data: the cluster, the actions and the property that failed.
 
 use super::recorded_run::{Course, Source};
 use super::recovery::Recovery;
@@ -13,7 +13,7 @@ use crate::scenario::expected_violation::Breaks;
 use crate::scenario::script::{ScriptStep, Text};
 use crate::world::raft::World;
 
-/// A run that goes wrong, and can be had again.
+/// A reproducible failing run.
 #[derive(Clone)]
 pub struct Failure {
     pub(crate) case: Case,
@@ -23,13 +23,13 @@ pub struct Failure {
     pub(crate) problem: Unhealthy,
     /// Everything that was done, healing included.
     all_actions: Vec<(Time, Action)>,
-    /// What chance lost, and when it would have arrived.
+    /// The randomly lost messages, and when they would have arrived.
     pub(crate) lost_by_chance: Vec<(Time, MessageSelector)>,
     /// When it went wrong.
     pub(crate) time: Time,
 }
 
-/// What a list of actions is done to, and how that is judged.
+/// The cluster that a list of actions runs against, and the checks to apply.
 #[derive(Clone, Debug)]
 pub(crate) struct Case {
     pub(crate) cluster: ClusterConfig,
@@ -39,9 +39,9 @@ pub(crate) struct Case {
     pub(crate) recovers: bool,
     /// How it is healed.
     pub(crate) recovery: Recovery,
-    /// The habits that it must keep meanwhile.
+    /// The health properties to check.
     pub(crate) habits: Vec<Habit>,
-    /// A bug that was planted.
+    /// The injected bug, if any.
     pub(crate) sabotage: Option<Sabotage>,
 }
 
@@ -101,12 +101,13 @@ impl Failure {
         self.actions.len()
     }
 
-    /// Whether it goes wrong by itself.
+    /// Whether it fails without any action.
     pub const fn is_empty(&self) -> bool {
         self.actions.is_empty()
     }
 
-    /// The run as a scenario: every action a line, and in the end what must not be. If one rule is off, it is about that one.
+    /// The run as a scenario, with one line per action and a final check of the failed property. If exactly one rule is
+    /// off, it becomes the scenario's rule.
     pub fn scenario(&self) -> Scenario {
         let mut lines: Vec<_> = self
             .all_actions
@@ -126,7 +127,7 @@ impl Failure {
         let mut off = self.case.cluster.rules.iter().filter(|(_, on)| !**on).map(|(rule, _)| *rule);
         let rule = off.next().filter(|_| off.next().is_none());
         let mut last = ScriptStep {
-            // The moment at which it shows is over then.
+            // Check just after the moment of the failure.
             at_ms: Some(Time(self.time.0 / Time::TICK_US * Time::TICK_US).after(Time(Time::TICK_US))),
             caption: Some(Text { en: self.problem.to_string(), zh: None }),
             ..ScriptStep::default()
@@ -169,7 +170,7 @@ mod tests {
     use crate::model::action::Membership;
     use crate::model::rules::RuleSet;
 
-    /// A shrinker tries lists that nobody would draw: what is in them must not break what every trial takes for granted.
+    /// The shrinker tries lists that chaos would never draw. They must still respect the assumptions of every trial.
     #[test]
     fn no_list_of_actions_makes_a_lying_disk_lose_power() {
         let mut actions = vec![

@@ -1,21 +1,21 @@
-//! The ways of doing harm, and of mending it.
+//! The faults and their repairs.
 
 use super::Trap;
 
-/// One way of doing harm, or of mending it.
+/// A fault or a repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
-    /// A server stops.
+    /// A server crashes.
     Crash,
-    /// A server stops and starts again at once.
+    /// A server crashes and restarts at once.
     Bounce,
     /// A crashed server starts.
     Restart,
-    /// A server freezes.
+    /// A server is paused.
     Pause,
-    /// A frozen server goes on.
+    /// A paused server resumes.
     Resume,
-    /// The servers fall into two groups, and perhaps some loners.
+    /// The servers split into two groups, and some may be isolated.
     Partition,
     /// One server loses all its links.
     Isolate,
@@ -41,13 +41,13 @@ pub enum Fault {
     Heartbeat,
     /// A client writes at the leader that it finds.
     Write,
-    /// A client writes at any server that believes to lead.
+    /// A client writes at any server that considers itself leader.
     WriteSomewhere,
     /// A message is lost.
     Drop,
     /// A message is held.
     Hold,
-    /// A held message travels on; where none is held, the last one arrives before all others.
+    /// A held message is released. If none is held, the newest message overtakes all others.
     Release,
     /// A message is late.
     Delay,
@@ -77,24 +77,24 @@ pub enum Fault {
     Tear,
     /// A disk begins to say that writes are durable when they are not.
     Lie,
-    /// A disk that lied makes true what it said.
+    /// A lying disk makes its reported writes durable.
     Truth,
     /// A clock jumps.
     ClockJump,
-    /// A link keeps its messages.
+    /// A link holds its messages.
     HoldLink,
-    /// What a link kept arrives.
+    /// A link releases its held messages.
     ReleaseLink,
-    /// A link comes and goes.
+    /// A link flaps.
     Flap,
     /// A state machine becomes slower or faster.
     SlowApply,
-    /// A link doubles messages, or no more.
+    /// A link starts or stops duplicating messages.
     Doubling,
     /// A leader takes many commands at once.
     Burst,
     /// Every server loses power, and all start again at once.
     Blackout,
-    /// Harm waits for its moment.
+    /// A targeted fault, which waits for a particular protocol state.
     Trap(Trap),
 }

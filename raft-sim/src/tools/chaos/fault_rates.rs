@@ -1,7 +1,8 @@
-//! Dials: how often a kind of fault occurs, where somebody says so instead of the seed.
+//! Explicit fault rates, which override what the seed draws.
 //!
-//! A dial takes its kind away from what the seed draws and, unless it stands at 0, makes it by itself, with random numbers of its
-//! own. So turning one dial changes neither the draws of the seed nor those of another dial.
+//! Setting a rate removes that kind of fault from the seed's draws. Unless the rate is 0, the faults are then generated
+//! from a separate random stream. Changing one rate therefore affects neither the seed's draws nor those of another
+//! rate.
 
 use std::collections::BTreeMap;
 
@@ -20,13 +21,14 @@ use crate::model::config::ClusterConfig;
 use crate::world::raft::World;
 
 const MINUTE_US: u64 = 60_000_000;
-/// The first random stream of dials; each has its own.
+/// The first random stream for explicit rates. Each kind of fault has its own.
 const CONCERN: u64 = mix::CONCERN + 16;
 
-/// How often faults occur whose rate is said rather than drawn. A kind that is absent is left to the seed; 0: never.
+/// Explicit fault rates. A kind that is absent is left to the seed, and 0 disables it.
 ///
-/// Losses and copies are told in thousandths of all messages, every other kind in faults per simulated minute; what can be
-/// mended is mended as often. A fault that makes no sense at its moment does not occur, so a rate is the most that there is.
+/// Loss and duplication are in thousandths of all messages. Every other kind is in faults per simulated minute, and is
+/// repaired at the same rate if it has a repair. A fault that does not apply at its moment is skipped, so a rate is an
+/// upper bound.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Dials(BTreeMap<FaultKind, u32>);
 
@@ -36,7 +38,7 @@ impl Dials {
         document::parse(json, MAX_SCENARIO_BYTES)
     }
 
-    /// The highest rate of a kind; `None`: it has no dial, as it comes of other faults and of chance.
+    /// The highest rate of a kind. `None` if it has no rate, because it results from other faults and from chance.
     pub const fn most(kind: FaultKind) -> Option<u32> {
         match kind {
             FaultKind::Reorder => None,
@@ -55,7 +57,7 @@ impl Dials {
         Ok(())
     }
 
-    /// Sets a rate as one writes it: `crash=60`, or `crash=off`.
+    /// Sets a rate from text: `crash=60` or `crash=off`.
     pub fn turn(&mut self, text: &str) -> Result<(), SimError> {
         let (name, rate) = text.split_once('=').unwrap_or((text, ""));
         let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::most(*kind).is_some());
@@ -79,7 +81,7 @@ impl Dials {
         self.0.is_empty()
     }
 
-    /// The kinds that have a dial.
+    /// The kinds that can have a rate.
     pub fn kinds() -> impl Iterator<Item = FaultKind> {
         FaultKind::ALL.iter().copied().filter(|kind| Self::most(*kind).is_some())
     }
@@ -88,7 +90,7 @@ impl Dials {
         self.get(kind).is_some_and(|rate| rate > 0)
     }
 
-    /// Whether the seed may do this, and how gently.
+    /// Adjusts an action that the seed drew, and returns whether it is still allowed.
     fn leaves(&self, action: &mut Action, world: &World) -> bool {
         self.soften(action);
         let kind = match action {
@@ -102,7 +104,7 @@ impl Dials {
         kind.is_none_or(|kind| self.get(kind).is_none())
     }
 
-    /// A crash takes no writes along where a dial says how often writes are lost.
+    /// If lost writes have an explicit rate, crashes lose none.
     fn soften(&self, action: &mut Action) {
         if let Action::Crash { lose_unsynced, .. } = action {
             *lose_unsynced &= self.get(FaultKind::LostWrite).is_none();
@@ -124,7 +126,7 @@ impl FromJson for Dials {
     }
 }
 
-/// A kind of fault that comes at a rate.
+/// The generator for one kind of fault with an explicit rate.
 #[derive(Clone, Debug)]
 pub(super) struct Dialed {
     harm: &'static [Fault],
@@ -150,7 +152,7 @@ impl Dialed {
     }
 }
 
-/// What a dial does, and what mends that.
+/// The faults of a kind, and their repairs.
 const fn faults(kind: FaultKind) -> (&'static [Fault], &'static [Fault]) {
     match kind {
         // The network does these by itself.
@@ -170,7 +172,7 @@ const fn faults(kind: FaultKind) -> (&'static [Fault], &'static [Fault]) {
 }
 
 impl Chaos {
-    /// The same trouble with some kinds of fault at rates that are said.
+    /// The same chaos with explicit rates for some kinds of fault.
     #[must_use]
     pub fn with_dials(mut self, dials: &Dials) -> Self {
         dials.prepare(&mut self.mix, &mut self.cluster);
@@ -180,13 +182,13 @@ impl Chaos {
         self
     }
 
-    /// The dial that comes before whatever the seed does next.
+    /// The generator that is due before the seed's next fault, if any.
     pub(super) fn due_dial(&self) -> Option<usize> {
         let first = (0..self.dialed.len()).min_by_key(|&at| self.dialed[at].next_time)?;
         (self.dialed[first].next_time < self.next_time).then_some(first)
     }
 
-    /// What a dial does.
+    /// The next actions of a generator.
     pub(super) fn strike_dialed(&mut self, at: usize, world: &World) -> Vec<Action> {
         std::mem::swap(&mut self.stream, &mut self.dialed[at].stream);
         let Dialed { harm, mend, gap_us, mends, .. } = self.dialed[at];
@@ -205,7 +207,7 @@ impl Chaos {
         actions
     }
 
-    /// Takes away what is not left to the seed.
+    /// Removes the actions whose kind has an explicit rate.
     pub(super) fn sift(&self, mut actions: Vec<Action>, world: &World) -> Vec<Action> {
         if !self.dials.is_empty() {
             actions.retain_mut(|action| self.dials.leaves(action, world));
@@ -215,7 +217,7 @@ impl Chaos {
 }
 
 impl Dials {
-    /// What must be so for the faults to make sense.
+    /// Adapts the mix and the cluster to these rates.
     fn prepare(&self, mix: &mut FaultMix, cluster: &mut ClusterConfig) {
         if let Some(permille) = self.get(FaultKind::Drop) {
             cluster.network.loss_permille = permille;
@@ -223,14 +225,14 @@ impl Dials {
         if let Some(permille) = self.get(FaultKind::Duplicate) {
             cluster.network.duplicate_permille = permille;
         }
-        // A cluster that suffers more than its style allows for need not keep its habits.
+        // The health properties need not hold under more faults than the style allows.
         mix.is_calm &= !Self::kinds().any(|kind| self.makes(kind));
-        // A lease trusts clocks, so it has no place where they go as they like.
+        // Leases rely on clocks, so disable them under clock faults.
         if [FaultKind::ClockRate, FaultKind::ClockJump, FaultKind::Pause].into_iter().any(|kind| self.makes(kind)) {
             cluster.options.lease_drift_permille = None;
             mix.clock_rates = mix::CLOCK_RATES.to_vec();
         }
-        // Somebody must be there to join, or to lie without a vote.
+        // Membership changes and lying disks need a spare.
         if self.makes(FaultKind::Membership) || self.makes(FaultKind::LostFsync) {
             cluster.spares = cluster.spares.max(1);
         }
@@ -242,8 +244,7 @@ mod tests {
     use super::*;
     use crate::tools::chaos::{Style, Trial};
 
-    /// Goal: names and values of every dial are read and written the same, and what is no dial or out of range is refused at its
-    /// place.
+    /// Goal: rates survive a JSON round trip, and an unknown kind or an out-of-range rate is rejected with its path.
     #[test]
     fn dials_are_read_strictly() {
         let text = r#"{"drop":50,"partition":0,"crash":60}"#;
@@ -268,8 +269,8 @@ mod tests {
         }
     }
 
-    /// Goal: a dial at 0 lets no fault of its kind occur, in any style; one at a rate makes about as many as it says. Method: the
-    /// faults of many trials, counted by what counts every trial.
+    /// Goal: a rate of 0 allows no fault of its kind in any style, and a positive rate produces about that many.
+    /// Method: count the faults of many trials with the trials' own tally.
     #[test]
     fn dials_say_how_often() {
         let count = |kind: FaultKind, rate: u32| -> (u64, u64) {
@@ -288,7 +289,7 @@ mod tests {
         for kind in Dials::kinds() {
             assert_eq!(count(kind, 0).0, 0, "{}", kind.name());
         }
-        // Those that hardly ever lack somebody to suffer them.
+        // These kinds almost always have a target.
         for kind in [FaultKind::ClockRate, FaultKind::OneWayCut, FaultKind::ClockJump] {
             let (faults, ms) = count(kind, 600);
             let wanted = ms / 100;
@@ -299,8 +300,8 @@ mod tests {
         }
     }
 
-    /// Goal: no dial is no change, and a dial changes nothing about what the others and the seed draw: only what it takes away and
-    /// adds is different. Method: the actions of a source that nobody carries out.
+    /// Goal: setting no rate changes nothing, and setting one changes only the faults of its own kind. Method: compare
+    /// the generated actions without executing them.
     #[test]
     fn dials_do_not_reshuffle() {
         let strikes = |seed: u64, dials: &str| -> Vec<(Time, Action)> {

@@ -1,6 +1,6 @@
-//! Coverage as guidance: of several strikes the one that leads to most situations in which the run has not been.
+//! Coverage guidance: of several candidate faults, picks the one that reaches the most new situations.
 //!
-//! The choice depends on the run alone, so a guided seed makes the same trouble wherever and whenever it is tried.
+//! The choice depends only on the run, so a guided seed is reproducible.
 
 use super::{Chaos, Coverage, mix};
 use crate::base::limits::MAX_SEED;
@@ -9,16 +9,17 @@ use crate::base::time::Time;
 use crate::model::action::Action;
 use crate::world::raft::World;
 
-/// How often a strike is chosen at all, out of a thousand. The others are as they are drawn: what a bug needs is not always new.
+/// How often a fault is chosen by coverage, in thousandths. The rest stay as drawn, because a bug does not always need
+/// a new situation.
 const CHOSEN_PERMILLE: u32 = 500;
-/// Strikes that are weighed against each other.
+/// Number of candidate faults to compare.
 const CANDIDATES: u64 = 4;
-/// Steps that each of them is given to show what comes of it.
+/// Number of steps to simulate for each candidate.
 const MAX_STEPS: usize = 40;
 
-/// A strike and what comes of it.
+/// A candidate fault and its outcome.
 struct Prospect {
-    /// The trouble after it.
+    /// The generator's state after it.
     chaos: Chaos,
     actions: Vec<Action>,
     situations: Coverage,
@@ -26,8 +27,8 @@ struct Prospect {
 }
 
 impl Chaos {
-    /// The same kind of trouble, but led by coverage if `is_on`: every other strike is the one of a few that brings about most that
-    /// is new to the run. A trial takes several times as long.
+    /// The same chaos, guided by coverage if `is_on`: about half the faults are the best of a few candidates at
+    /// reaching new situations. A trial then takes several times as long.
     #[must_use]
     pub fn guided(mut self, is_on: bool) -> Self {
         self.seen = is_on.then(Coverage::default);
@@ -37,7 +38,7 @@ impl Chaos {
     pub(super) fn strike_guided(&mut self, mut seen: Coverage, world: &World) -> Vec<Action> {
         let candidates = if self.stream.happens(CHOSEN_PERMILLE) { CANDIDATES } else { 1 };
         let prospects = (0..candidates).map(|turn| self.prospect(turn, &seen, world));
-        // Of several that are equally good the first one counts.
+        // On a tie, the first one wins.
         let best = prospects.reduce(|best, other| if other.news > best.news { other } else { best });
         let Some(Prospect { chaos, actions, situations, .. }) = best else { return Vec::new() };
         seen.extend(&situations);
@@ -46,7 +47,7 @@ impl Chaos {
         actions
     }
 
-    /// What would come of other draws.
+    /// Draws a candidate and simulates it.
     fn prospect(&self, turn: u64, seen: &Coverage, world: &World) -> Prospect {
         let mut chaos = self.clone();
         if turn > 0 {
@@ -60,11 +61,11 @@ impl Chaos {
     }
 }
 
-/// The situations from one strike to the next.
+/// The situations reached between one fault and the next.
 fn look_ahead(mut world: World, actions: &[Action], (now, next): (Time, Time)) -> Coverage {
     let (mut situations, mut events) = (Coverage::default(), Vec::new());
     for action in actions {
-        // What makes no sense is refused, as it will be in the run.
+        // An action that does not apply is refused, as it will be in the real run.
         drop(world.act(action, now, &mut events));
     }
     situations.look(&world);

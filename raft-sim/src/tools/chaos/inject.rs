@@ -1,4 +1,4 @@
-//! What the faults do.
+//! Converts faults into actions.
 
 use raft_core::{Configuration, Node};
 
@@ -130,7 +130,7 @@ impl Chaos {
         }
     }
 
-    /// A change of the membership that some server that believes to lead may take.
+    /// A membership change for a server that considers itself leader.
     pub(super) fn change(&mut self, fault: Fault, world: &World) -> Option<Action> {
         let server = self.pick(world, leads)?;
         let configuration = configuration_at(world, server);
@@ -194,7 +194,7 @@ impl Chaos {
     pub(super) fn pick(&mut self, world: &World, fits: impl Fn(&Server) -> bool) -> Option<u64> {
         let fitting: Vec<_> =
             world.servers().iter().filter(|server| fits(server)).map(|server| server.id().0).collect();
-        // Drawn even if there is nobody, so that what follows depends on the world as little as can be.
+        // Draw even if there is no candidate, so that later draws depend on the world as little as possible.
         let at = self.below(fitting.len().max(1));
         fitting.get(at).copied()
     }
@@ -205,7 +205,7 @@ impl Chaos {
         (count > 1).then(|| (a, (a - 1 + step) % count + 1))
     }
 
-    /// Two groups, of which now and then neither is a majority because some servers stand alone.
+    /// Two groups. Some servers may be isolated, so sometimes neither group is a majority.
     fn groups(&mut self, world: &World) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(), Vec::new()];
         for server in world.servers() {
@@ -229,7 +229,7 @@ impl Chaos {
     }
 }
 
-/// The configuration that a running server goes by.
+/// The active configuration of a running server.
 fn configuration_at(world: &World, server: u64) -> Configuration {
     let node = world.nodes().find(|node| node.id().0 == server);
     node.map_or_else(Configuration::default, |node| Configuration::clone(node.configuration()))

@@ -10,7 +10,7 @@ use crate::model::rules::WorldRule;
 
 /// The random stream of the mix and of the faults; the world's own concerns come before it.
 pub(super) const CONCERN: u64 = 16;
-/// From a third of the normal rate of a clock to three times it, and now and then right.
+/// Clock rates from a third of normal to three times normal.
 pub(super) const CLOCK_RATES: [u32; 7] = [333, 700, 950, 1_000, 1_050, 1_400, 3_000];
 
 /// What one seed does to its cluster.
@@ -22,19 +22,19 @@ pub struct FaultMix {
     pub weights: Vec<(Fault, u32)>,
     /// How often a victim is a leader, out of a thousand.
     pub leader_permille: u32,
-    /// How often a crash leaves what was on its way to the disk, out of a thousand.
+    /// How often a crash keeps its pending writes, out of a thousand.
     pub gentle_crash_permille: u32,
     /// Longest delay of a message that is made late, in milliseconds.
     pub late_ms: u64,
     /// Time that the faults last, in milliseconds.
     pub span_ms: u64,
-    /// What reads do before they are answered.
+    /// How reads are served.
     pub reads: ReadName,
-    /// How often clients write in which way.
+    /// The mix of writes.
     pub operations: OperationMix,
     /// The rates that clocks run at, out of a thousand.
     pub clock_rates: Vec<u32>,
-    /// Whether the trouble is so rare and plain that the cluster must keep its habits.
+    /// Whether faults are so rare and simple that all health properties must hold.
     pub is_calm: bool,
 }
 
@@ -94,7 +94,7 @@ impl Draw<'_> {
             LateDuplicate, Latency, Loss, Mend, Partition, Pause, Release, Restart, Resume, Timeout, Write,
             WriteSomewhere,
         };
-        // What harms, with what mends it: a mix never has the first without the second.
+        // Each fault with its repair. A mix never has one without the other.
         let groups: &[&[Fault]] = &[
             &[Crash, Restart],
             &[Bounce],
@@ -161,7 +161,7 @@ impl Draw<'_> {
             mix.weights.extend(group.iter().map(|&fault| (fault, weight)).filter(|_| weight > 0));
         }
         mix.reads = self.one_of(&[ReadName::ReadIndex, ReadName::Lease, ReadName::Local]);
-        // A lease trusts clocks, so it has no place where they go as they like. A frozen server's clock stands still.
+        // Leases rely on clocks, so disable them under clock faults. A paused server's clock stops.
         let trusts_clocks = !mix.weights.iter().any(|(fault, _)| matches!(fault, Fault::ClockRate | Fault::Pause));
         if trusts_clocks {
             cluster.options.lease_drift_permille = self.one_of(&[None, Some(1), Some(100)]);

@@ -1,4 +1,4 @@
-//! The styles that make one kind of trouble each.
+//! The styles that focus on one kind of fault each.
 
 use super::Fault;
 use super::mix::{Draw, FaultMix};
@@ -75,7 +75,7 @@ impl Draw<'_> {
 
     /// Leaders change the membership, are cut off or crash in the middle of it, and others do the same (dissertation §4.1).
     pub(super) fn reconfiguration(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
-        // Majorities of an even number and of one more or less can just miss each other.
+        // With an even number of voters, two concurrent single-server changes can have disjoint majorities.
         cluster.servers = self.one_of(&[2, 3, 4, 4, 4]);
         cluster.spares = self.one_of(&[1, 2, 3]);
         cluster.network.latency_ms = (Time::of_ticks(1), Time::of_ticks(self.one_of(&[5, 20, 40])));
@@ -121,7 +121,7 @@ impl Draw<'_> {
         if mix.reads == ReadName::Lease {
             cluster.options.lease_drift_permille = Some(50);
         } else {
-            // A leader that was frozen does not know how long; no lease would survive that.
+            // A resumed leader does not know how long it was paused, which would break any lease.
             mix.weights.extend([(Fault::Pause, 3), (Fault::Resume, 4)]);
         }
     }

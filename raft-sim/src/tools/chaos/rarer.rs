@@ -1,4 +1,4 @@
-//! What the rarer faults do.
+//! Converts the rarer faults into actions.
 
 use super::assumptions::may_lie;
 use super::{Chaos, Fault, leads};
@@ -59,7 +59,7 @@ impl Chaos {
             }
             Fault::Trap(trap) => {
                 self.trap = Some((trap, self.next_time.after(super::targeted_faults::PATIENCE)));
-                // Most traps wait for something to happen to a write.
+                // Most targeted faults need a write to trigger them.
                 Some(vec![self.write(world, None)])
             }
             _ => None,

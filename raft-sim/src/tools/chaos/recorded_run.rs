@@ -1,4 +1,4 @@
-//! A run in which every action is written down, so that it can be had again: in full, in part, or as a scenario.
+//! A run that records every action, so that it can be replayed in full, in part, or as a scenario.
 
 use raft_core::{Entry, EntryKind, LogIndex, Node, NodeSetup};
 use std::collections::BTreeSet;
@@ -17,17 +17,17 @@ const MAX_STEPS: u32 = 2_000_000;
 
 /// Where actions come from.
 pub(crate) trait Source {
-    /// When something is done next; `None` when it has run dry.
+    /// The time of the next actions; `None` if there are no more.
     fn next_time(&self) -> Option<Time>;
 
-    /// What is done then. Some of it may be refused; that is no harm.
+    /// The next actions. The world may refuse some, which is harmless.
     fn strike(&mut self, world: &World) -> Vec<Action>;
 }
 
-/// A world, what was done to it, and what it must remember to be judged.
+/// A world, its actions, and the data that the final checks need.
 ///
-/// Actions come before everything else that is due at the same moment, as the lines of a script do. So the same
-/// actions at the same times, as a script, are the same run to the bit.
+/// Actions run before anything else that is due at the same moment, as the lines of a script do. A script with the same
+/// actions and times therefore gives an identical run.
 #[derive(Clone)]
 pub(crate) struct Course {
     world: World,
@@ -36,11 +36,11 @@ pub(crate) struct Course {
     applied: Vec<Entry>,
     tally: Tally,
     conduct: Conduct,
-    /// What chance lost, and when it would have arrived.
+    /// The randomly lost messages, and when they would have arrived.
     lost_by_chance: Vec<(Time, MessageSelector)>,
-    /// Whether a judge gave up.
+    /// Whether a consistency checker ran out of budget.
     is_undecided: bool,
-    /// The situations it has come through, if somebody wants to know.
+    /// The situations reached, if coverage is enabled.
     coverage: Option<Coverage>,
     scratch: Vec<Event>,
 }
@@ -60,7 +60,7 @@ impl Course {
         }
     }
 
-    /// Plants a bug.
+    /// Injects a bug.
     pub(crate) fn plant(&mut self, sabotage: Sabotage) {
         self.world.plant(sabotage);
     }
@@ -79,7 +79,7 @@ impl Course {
         &self.tally
     }
 
-    /// From now on the situations are remembered.
+    /// Starts recording coverage.
     pub(super) fn cover(&mut self) {
         self.coverage = Some(Coverage::default());
     }
@@ -88,7 +88,7 @@ impl Course {
         self.coverage.as_ref()
     }
 
-    /// Whether a judge could not say in time if what clients saw can be explained.
+    /// Whether a consistency checker ran out of budget.
     pub(super) const fn is_undecided(&self) -> bool {
         self.is_undecided
     }
@@ -97,22 +97,22 @@ impl Course {
         self.is_undecided = true;
     }
 
-    /// From now on all is healed: what happens is no fault.
+    /// Starts the recovery phase, in which nothing counts as a fault.
     pub(super) const fn begin_recovery(&mut self) {
         self.tally.is_over = true;
     }
 
-    /// A leader was watched, and stayed.
+    /// Records that a leader passed the stability check.
     pub(super) const fn note_stay(&mut self) {
         self.tally.stays += 1;
     }
 
-    /// What chance lost, and when it would have arrived.
+    /// The randomly lost messages, and when they would have arrived.
     pub(super) fn lost_by_chance(&self) -> &[(Time, MessageSelector)] {
         &self.lost_by_chance
     }
 
-    /// Does what a source says until `end`, and lets time pass until then. Ends at the first thing that must not be.
+    /// Runs a source's actions and the world until `end`. Stops at the first violation.
     pub(crate) fn endure(&mut self, source: &mut impl Source, end: Time) -> Result<(), Unhealthy> {
         while let Some(time) = source.next_time().filter(|&time| time <= end) {
             self.run_before(time)?;
@@ -126,11 +126,11 @@ impl Course {
         self.run_before(end.after(Time(1)))
     }
 
-    /// Does something at a moment to which the run has not come yet, once everything that is due before is done. What makes no
-    /// sense any more is refused, and then it is as if it had not been drawn.
+    /// Runs the world up to `time` and performs an action. An action that no longer applies is refused and not
+    /// recorded.
     pub(crate) fn act(&mut self, action: &Action, time: Time) -> Result<(), Unhealthy> {
         debug_assert!(time >= self.world.now(), "the past is over");
-        // What the action before has brought about may be overdue.
+        // The effects of the previous action may be overdue.
         self.run_before(time)?;
         let Some(action) = assumptions::fair(self.renamed(action), &self.world) else { return Ok(()) };
         self.scratch.clear();
@@ -159,7 +159,7 @@ impl Course {
         Ok(())
     }
 
-    /// Runs until something is true, but not to `deadline`; whether it is.
+    /// Runs until a predicate is true or `deadline` is reached. Returns whether it is true.
     pub(crate) fn run_until(&mut self, deadline: Time, is_true: impl Fn(&World) -> bool) -> Result<bool, Unhealthy> {
         while !is_true(&self.world) {
             if !self.world.has_step_before(deadline) {
@@ -170,7 +170,7 @@ impl Course {
         Ok(true)
     }
 
-    /// The commands in a node's log, those included that its snapshot stands for.
+    /// The commands in a node's log, including compacted ones.
     pub(crate) fn commands<'a>(&'a self, node: &'a Node) -> BTreeSet<&'a [u8]> {
         let covered = node.log().last_included_index().0 as usize;
         let present = node.log().iter_from(LogIndex(1)).map(|(_, entry)| entry);
@@ -187,7 +187,7 @@ impl Course {
         self.look()
     }
 
-    /// Takes in what just happened.
+    /// Records and checks the latest events.
     fn look(&mut self) -> Result<(), Unhealthy> {
         self.tally.count_events(&self.scratch);
         self.remember();
@@ -216,7 +216,7 @@ impl Course {
         }
     }
 
-    /// Lets two copies of a server that was just restarted hear what is on its way to it.
+    /// Checks restart equivalence: two copies of a restarted server receive the messages in flight to it.
     fn check_restart(&self, server: u64) -> Result<(), Unhealthy> {
         let Ok(server) = self.world.server_with_id(server) else { return Ok(()) };
         let Some(node) = server.node() else { return Ok(()) };
@@ -227,8 +227,8 @@ impl Course {
             .map_or(Ok(()), |found| Err(Unhealthy::Violation(found)))
     }
 
-    /// The same action, with its message named by what it is instead of by its number where that is enough: numbers change
-    /// with everything that was sent before.
+    /// The same action with its message selected by pattern instead of by id, where possible. Ids shift whenever an
+    /// earlier message is added or removed.
     fn renamed(&self, action: &Action) -> Action {
         let mut action = action.clone();
         if let Action::Deliver { message }

@@ -1,4 +1,4 @@
-//! Two nodes that start from the same disk and are told the same must do the same (I36).
+//! Restart equivalence (I36): two nodes that start from the same disk and get the same input must behave the same.
 
 use raft_core::{Append, Message, Node, NodeSetup, Persisted, Ready, Ticks, Write, WriteNumber};
 
@@ -43,7 +43,7 @@ impl Twin {
     }
 }
 
-/// Starts two nodes, one from a disk and one from a disk to which the same was written anew, and lets both hear the same.
+/// Starts one node from a disk and one from a rewritten copy of it, gives both the same input, and compares them.
 pub(super) fn differ(setup: NodeSetup, disk: &Persisted, messages: &[&Message]) -> Option<Violation> {
     compare(setup, disk.clone(), rewritten(disk), messages)
 }
@@ -69,7 +69,7 @@ fn compare(setup: NodeSetup, one: Persisted, other: Persisted, messages: &[&Mess
     None
 }
 
-/// A disk to which what another one holds was written in one go.
+/// A fresh disk with the same contents, stored in a single write.
 fn rewritten(disk: &Persisted) -> Persisted {
     let log = &disk.log;
     let mut copy = Persisted::bootstrap((**log.configuration_at(log.last_included_index())).clone());

@@ -1,4 +1,4 @@
-//! The character of the trouble.
+//! The styles of chaos.
 
 use serde::Serialize;
 
@@ -6,7 +6,7 @@ use super::mix::{Draw, FaultMix};
 use crate::base::random::Stream;
 use crate::model::config::ClusterConfig;
 
-/// The character of the trouble: which mixes a seed draws from.
+/// A style of chaos: the family of fault mixes that a seed draws from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
@@ -25,10 +25,10 @@ pub enum Style {
     Reconfiguration,
     /// Clients read while leaders are cut off (dissertation §6.4).
     Reads,
-    /// Harm that waits for the worst moment: leaders crash between commitment and its news, are cut off as soon as they have
-    /// won, change the membership with half of the others; old messages come again in later terms.
+    /// Targeted faults at the worst moment: leaders crash between a commit and its announcement, are partitioned right
+    /// after winning, or change the membership with half of the others. Old messages reappear in later terms.
     Schemes,
-    /// Little goes wrong, and seldom, so that the cluster must keep its habits.
+    /// Few and simple faults, under which all health properties must hold.
     Calm,
     /// Everything at once.
     Full,

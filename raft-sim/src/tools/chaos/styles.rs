@@ -1,4 +1,4 @@
-//! The styles that put several kinds of trouble together, and the one with hardly any.
+//! The styles that combine several kinds of fault, and the calm style.
 
 use raft_core::Rule;
 
@@ -48,14 +48,14 @@ impl Draw<'_> {
                 cluster.rules.insert(RuleName::from(rule), false);
             }
         }
-        // A leader may inherit as many bytes as it may leave uncommitted. Without an entry of its own that costs none of them
-        // it can take no proposal, and so commit nothing (§5.4.2): neither ever changes.
+        // A leader may inherit enough uncommitted bytes to reach its limit. Without a no-op, which is exempt, it could
+        // never accept a proposal and so never commit (§5.4.2).
         if cluster.rules.contains_key(&RuleName::from(Rule::NoOp)) {
             cluster.options.max_uncommitted_bytes = None;
         }
     }
 
-    /// Traps, and what keeps a cluster busy meanwhile.
+    /// Targeted faults, with background activity that triggers them.
     pub(super) fn schemes(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
         cluster.servers = self.one_of(&[2, 3, 3, 4, 4, 5, 5]);
         cluster.spares = self.one_of(&[0, 0, 1, 2]);
@@ -80,7 +80,7 @@ impl Draw<'_> {
         for _ in 0..some {
             let trap = self.one_of(Trap::ALL);
             mix.weights.push((Fault::Trap(trap), self.one_of(&[2, 4, 8])));
-            // What is held must come again, and not before its moment.
+            // A held message must be released by a targeted fault, not earlier at random.
             if trap == Trap::Acknowledged {
                 mix.weights.retain(|(fault, _)| *fault != Fault::Release);
                 mix.weights.push((Fault::Trap(Trap::Revived), 6));
@@ -107,7 +107,8 @@ impl Draw<'_> {
         }
     }
 
-    /// Few, plain disturbances, long apart, on a fast network with good disks: then habits are kept (see [`crate::conduct`]).
+    /// Rare, simple faults on a fast network with good disks, under which the health properties hold (see
+    /// [`crate::conduct`]).
     pub(super) fn calm(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
         cluster.servers = self.one_of(&[2, 3, 3, 4, 5]);
         let latency = self.one_of(&[1, 8]);

@@ -1,4 +1,4 @@
-//! What a run went through, counted.
+//! Counts the faults and elections of a run.
 
 use std::collections::BTreeMap;
 
@@ -29,11 +29,11 @@ pub enum FaultKind {
     Partition,
     /// A server stops.
     Crash,
-    /// A crash takes writes that were on their way to the disk, or half of one.
+    /// A crash loses pending writes, or tears one.
     LostWrite,
     /// A disk says that a write is durable when it is not.
     LostFsync,
-    /// A server freezes.
+    /// A server is paused.
     Pause,
     /// A clock jumps.
     ClockJump,
@@ -84,8 +84,8 @@ impl FaultKind {
         }
     }
 
-    /// The fault that an action is, if it does harm: what mends, or sets something to what it is without any fault, does not.
-    /// What chance does to messages, and what a crash takes with it, shows only in the events.
+    /// The kind of fault that an action is. `None` for a repair or a reset to normal. Random message faults and writes
+    /// lost in a crash appear only in events.
     pub fn of(action: &Action, world: &World) -> Option<Self> {
         let is_slow = |max: Time| max > world.config().network.latency_ms.1;
         Some(match action {
@@ -114,11 +114,11 @@ impl FaultKind {
 pub(super) struct Tally {
     /// How often each kind of fault occurred before all was healed.
     pub(super) faults: BTreeMap<FaultKind, u32>,
-    /// How much harm was done by an action, not by chance.
+    /// Number of faults caused by actions rather than by chance.
     pub(super) harms: u32,
     /// Whether all is healed.
     pub(super) is_over: bool,
-    /// How often a leader was watched while others were away, and stayed.
+    /// How often a leader stayed stable while other servers were unreachable.
     pub(super) stays: u32,
     /// How often a server became a leader.
     pub(super) elections: u32,

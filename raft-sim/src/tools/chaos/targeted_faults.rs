@@ -1,4 +1,4 @@
-//! Harm that waits for its moment: it looks at the state of the world, and chance decides what it does then.
+//! Targeted faults: each waits for a particular protocol state and then injects a random fault.
 
 use raft_core::{AppendOutcome, LogIndex, Message, MessageKind, Node, Rpc};
 
@@ -8,12 +8,12 @@ use crate::model::action::{Action, MessageSelector};
 use crate::parts::server::{Server, Status};
 use crate::world::raft::World;
 
-/// Time between two looks.
+/// Time between two checks of the trigger.
 pub(super) const LOOK_EVERY: Time = Time(1_000);
-/// How long harm waits.
+/// How long a targeted fault waits for its trigger.
 pub(super) const PATIENCE: Time = Time(150_000);
 
-/// A moment that is worth waiting for.
+/// The trigger of a targeted fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Trap {
     /// A leader has committed an entry, and nobody else knows.
@@ -32,7 +32,7 @@ pub enum Trap {
     Reading,
     /// Leadership is being handed over.
     Transferring,
-    /// Two servers believe to lead.
+    /// Two servers consider themselves leader.
     TwoLeaders,
     /// An acknowledgement is on its way whose term is over, or a message waits that was held.
     Stale,
@@ -42,7 +42,7 @@ pub enum Trap {
     Revived,
 }
 
-/// Who is there to be harmed.
+/// The target of a fault.
 pub(super) struct Prey {
     server: u64,
     /// A message from it, with its number and its receiver.
@@ -66,7 +66,7 @@ impl Trap {
         Self::Revived,
     ];
 
-    /// Whom the moment has brought, if it has come.
+    /// The target, if the trigger condition holds.
     pub(super) fn prey(self, world: &World) -> Option<Prey> {
         let leaders = || {
             world
@@ -149,7 +149,7 @@ impl Trap {
 }
 
 impl Chaos {
-    /// What harm does when its moment has come.
+    /// The actions of a targeted fault whose trigger has fired.
     pub(super) fn spring(&mut self, trap: Trap, prey: &Prey, world: &World) -> Vec<Action> {
         let server = prey.server;
         let others: Vec<_> = world.servers().iter().map(|at| at.id().0).filter(|&id| id != server).collect();
@@ -181,7 +181,7 @@ impl Chaos {
             _ => vec![with_friend].into_iter().chain(campaign).collect(),
         };
         match trap {
-            // Somebody else must be heard before the one who was cut off is asked.
+            // Write at another server before reading from the partitioned one.
             Trap::TwoLeaders | Trap::Reading | Trap::Transferring => {
                 let write = self.write(world, None);
                 let read = self.read(Some(server));
@@ -191,7 +191,7 @@ impl Chaos {
             Trap::Acknowledged => {
                 let Some((id, leader)) = prey.message else { return actions };
                 actions = vec![Action::Hold { message: MessageSelector::Id(id) }];
-                // The two go on without the others, and the others without them.
+                // Partition these two from the others.
                 if self.stream.happens(500) {
                     let (pair, rest): (Vec<_>, Vec<_>) =
                         others.into_iter().chain([server]).partition(|id| [server, leader].contains(id));
@@ -206,7 +206,7 @@ impl Chaos {
                     let message = MessageSelector::Id(id);
                     vec![Action::Mend { a: server, b: receiver, one_way: true }, Action::Release { message }]
                 } else {
-                    // Who is to receive it gets an office back, and the sender knows nothing of that.
+                    // Make the receiver leader again, without the sender's knowledge.
                     vec![alone, Action::TransferLeadership { server: None, target: receiver }]
                 };
             }
@@ -222,7 +222,7 @@ impl Chaos {
         actions
     }
 
-    /// Whether servers freeze in this mix: no lease survives that.
+    /// Whether this mix pauses servers, which would break any lease.
     fn freezes(&self) -> bool {
         self.mix.weights.iter().any(|(fault, _)| *fault == Fault::Pause)
     }

@@ -38,7 +38,7 @@ impl Trial {
         Self::of(Chaos::new(style, seed), rules)
     }
 
-    /// The trial that this trouble makes, with some rules switched off.
+    /// The trial for this chaos, with some rules switched off.
     pub fn of(chaos: Chaos, rules: &[RuleName]) -> Self {
         let habits = chaos.habits();
         let chaos = chaos.without(rules);
@@ -47,7 +47,7 @@ impl Trial {
         Self { course: Course::new(world, habits.clone()), chaos, habits, sabotage: None }
     }
 
-    /// The trial that this trouble makes, with a bug in what surrounds the nodes.
+    /// The trial for this chaos, with a bug injected into the code around the nodes.
     #[doc(hidden)]
     pub fn sabotaged(chaos: Chaos, sabotage: Sabotage) -> Self {
         let mut trial = Self::of(chaos, &[]);
@@ -61,38 +61,38 @@ impl Trial {
         self.course.world()
     }
 
-    /// Where the trouble comes from.
+    /// The fault generator.
     pub const fn chaos(&self) -> &Chaos {
         &self.chaos
     }
 
-    /// Everything that was done to the cluster and not refused, and when: before whatever else was due at that moment. The
-    /// same actions at the same times are the same run.
+    /// The accepted actions and their times. Each ran before anything else that was due at its moment, so the same list
+    /// gives the same run.
     pub fn actions(&self) -> &[(Time, Action)] {
         self.course.actions()
     }
 
-    /// How much harm was done to the cluster by an action, not by chance.
+    /// Number of faults caused by actions rather than by chance.
     pub const fn harms(&self) -> u32 {
         self.course.tally().harms
     }
 
-    /// From now on the situations that it comes through are remembered.
+    /// Starts recording coverage.
     pub fn cover(&mut self) {
         self.course.cover();
     }
 
-    /// The situations that it came through since [`Self::cover`].
+    /// The situations reached since [`Self::cover`].
     pub const fn coverage(&self) -> Option<&Coverage> {
         self.course.coverage()
     }
 
-    /// Whether a judge could not say in time if what clients saw can be explained.
+    /// Whether a consistency checker ran out of budget.
     pub const fn is_undecided(&self) -> bool {
         self.course.is_undecided()
     }
 
-    /// How often a leader was watched while others were away, and stayed.
+    /// How often a leader stayed stable while other servers were unreachable.
     pub const fn stays(&self) -> u32 {
         self.course.tally().stays
     }
@@ -128,7 +128,7 @@ impl Trial {
         self.recover()
     }
 
-    /// The whole trial; what went wrong, as something to be had again and to be shrunk.
+    /// Runs the whole trial and returns its failure, if any, in a form that can be replayed and shrunk.
     pub fn failure(&mut self) -> Option<Failure> {
         let end = Time::of_ticks(self.chaos.mix().span_ms);
         let (cluster, recovery, habits) =
@@ -149,8 +149,8 @@ impl Trial {
         self.course.endure(&mut self.chaos, end)
     }
 
-    /// Heals everything. The cluster must then elect a leader, take a write, agree, and have kept every promise; and what clients
-    /// saw all the while must have an explanation.
+    /// Heals everything. The cluster must then elect a leader, accept a write, converge and hold every acknowledged
+    /// write, and the client history must be consistent.
     pub fn recover(&mut self) -> Result<(), Unhealthy> {
         self.course.recover(self.chaos.recovery())?;
         self.course.judge()

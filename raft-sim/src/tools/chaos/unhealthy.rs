@@ -11,7 +11,7 @@ use crate::world::raft::health_monitor::Lapse;
 /// Why a cluster did not pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unhealthy {
-    /// The checker found a contradiction.
+    /// An invariant was violated.
     Violation(Violation),
     /// Nobody led in time after everything was healed.
     NoLeader,
@@ -19,14 +19,14 @@ pub enum Unhealthy {
     Diverged,
     /// A new write was not acknowledged in time.
     NoProgress,
-    /// A write that a client was told had happened is not in this server's log.
+    /// An acknowledged write is missing from this server's log.
     Forgotten {
         /// The server.
         server: u64,
         /// The command.
         command: String,
     },
-    /// A write that a client was told had not happened is in this server's log.
+    /// A write that was reported as failed is in this server's log.
     Undead {
         /// The server.
         server: u64,
@@ -39,13 +39,13 @@ pub enum Unhealthy {
     Unsettled,
     /// A client was not answered in time.
     Unresolved,
-    /// A habit was broken.
+    /// A health property was violated.
     Lapse(Lapse),
-    /// What clients saw cannot be explained.
+    /// The client history is inconsistent.
     Unexplained {
         /// At which level.
         level: Level,
-        /// What contradicts what.
+        /// The conflict, as text.
         words: String,
     },
     /// A leader that a majority followed did not stay.
@@ -55,13 +55,13 @@ pub enum Unhealthy {
         /// Its term.
         term: u64,
     },
-    /// The checker's memory does not agree with the world, or the run does not end.
+    /// The checker's shadows disagree with the world, or the run does not end.
     Confused(String),
 }
 
 impl Unhealthy {
-    /// The property that failed: `I5` of an invariant, `L1` of a liveness property, `C4` of a habit, `linearizable` and the like
-    /// of what clients saw, `audit` when the checker's memory and the world do not agree.
+    /// The id of the failed property: an invariant (`I5`), a liveness property (`L1`), a health property (`C4`), a
+    /// consistency level (`linearizable`), or `audit` if the checker's shadows disagree with the world.
     pub const fn property(&self) -> &'static str {
         match self {
             Self::Violation(violation) => violation.invariant.id(),
@@ -75,7 +75,7 @@ impl Unhealthy {
         }
     }
 
-    /// What should have come true by then, where a condition says so.
+    /// The condition that should have become true, if one expresses it.
     pub(crate) fn wanted(&self) -> Option<Condition> {
         match self {
             Self::NoLeader => Some(Condition::Leader { server: None, term: None }),

@@ -1,4 +1,4 @@
-//! Actions that do less, and come sooner.
+//! Simplifies actions and moves them earlier.
 
 use super::Actions;
 use crate::base::time::Time;
@@ -10,7 +10,7 @@ const FORMS: usize = 3;
 /// How many ways there are to shorten a gap: to nothing, to a tenth, by half, to whole milliseconds.
 const WAYS: usize = 4;
 
-/// The simplification with a number; `None`: there are no more. `Some(None)`: it changes nothing.
+/// Applies simplification `number`. `None` if there are no more, `Some(None)` if it changes nothing.
 #[allow(clippy::option_option, reason = "two different kinds of nothing")]
 pub(super) fn simpler(actions: &[(Time, Action)], number: usize) -> Option<Option<Actions>> {
     let (at, form) = (number / FORMS, number % FORMS);
@@ -71,7 +71,7 @@ fn rounded(time: Time) -> Time {
     Time(time.0 / Time::TICK_US * Time::TICK_US)
 }
 
-/// The shortening with a number: an action, and with it all later ones, comes sooner.
+/// Applies shortening `number`, which moves an action and all later ones earlier.
 #[allow(clippy::option_option, reason = "two different kinds of nothing")]
 pub(super) fn quicker(failure: &Failure, number: usize) -> Option<Option<(Case, Actions)>> {
     let (at, way) = (number / WAYS, number % WAYS);

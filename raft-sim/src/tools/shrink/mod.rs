@@ -1,4 +1,4 @@
-//! Shrinking: a failing run loses everything that it does not need in order to fail.
+//! Shrinking: reduces a failing run to what it needs in order to fail.
 //!
 //! Delta debugging over the actions, then over the cluster, the actions' details and the times. Every candidate is run for
 //! real; one is taken if the same property fails. Nothing is random, so the same failure shrinks to the same run.
@@ -24,7 +24,7 @@ use crate::base::time::Time;
 use crate::model::action::Action;
 use crate::tools::chaos::{Case, Failure};
 
-/// A failure on its way to a smaller one. To stop, drop it: the best so far is always whole.
+/// A shrink in progress. Drop it to stop; the best failure so far is always valid.
 #[derive(Clone)]
 pub struct Shrinker {
     best: Failure,
@@ -39,7 +39,7 @@ pub struct Shrinker {
     attempts: u64,
 }
 
-/// What is tried, one after the other, until a whole round brings nothing.
+/// The passes, which repeat in order until a whole round gains nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
     /// Runs of actions are left out, long ones first.
@@ -48,9 +48,9 @@ enum Pass {
     Surroundings,
     /// Actions are left out one by one, with another seed.
     Seeds,
-    /// Actions do less.
+    /// Actions are simplified.
     Details,
-    /// Time passes more quickly.
+    /// The gaps between actions are shortened.
     Times,
     Over,
 }
@@ -97,13 +97,13 @@ impl Shrinker {
     fn attempt(&mut self, case: &Case, actions: &[(Time, Action)]) {
         self.attempts += 1;
         let found = case.fails(actions).filter(|found| found.problem().property() == self.property);
-        // Healing afterwards is worth leaving out, too.
+        // Never add a recovery phase that the best failure does not need.
         let found = found.filter(|found| self.best.case.recovers || !found.case.recovers);
         match found {
             Some(found) => {
                 self.best = found;
                 self.has_gained = true;
-                // What comes next has moved to this place. Details and surroundings may go on getting smaller.
+                // Keep the position: the next actions have moved here, and a detail or setting may shrink again.
             }
             None => self.position += if self.pass == Pass::Actions { self.chunk } else { 1 },
         }

@@ -1,4 +1,4 @@
-//! Simpler clusters in simpler worlds.
+//! Simplifies the cluster and its environment.
 
 use super::Actions;
 use crate::base::time::Time;
@@ -6,13 +6,13 @@ use crate::model::action::{Action, Membership};
 use crate::model::config::{ClusterConfig, DiskConfig, OptionsConfig};
 use crate::tools::chaos::{Case, Failure};
 
-/// Makes one thing of a case simpler; `false`: it is simple already.
+/// Simplifies one aspect of a case. Returns `false` if it is already simple.
 type Simplify = fn(&mut Case, &mut Actions, &Failure) -> bool;
 
 /// In the order in which they are tried.
 const ALL: &[Simplify] = &[
     |case, _, _| std::mem::take(&mut case.recovers),
-    // Later than it went wrong nothing matters.
+    // Nothing after the failure matters.
     |case, actions, failure| {
         let last = if case.recovers { actions.last().map_or(Time(0), |(time, _)| *time) } else { failure.time };
         let end = last.after(Time(1));
@@ -69,7 +69,7 @@ const ALL: &[Simplify] = &[
     },
 ];
 
-/// The simplification with a number; `None`: there are no more. `Some(None)`: it changes nothing.
+/// Applies simplification `number`. `None` if there are no more, `Some(None)` if it changes nothing.
 #[allow(clippy::option_option, reason = "two different kinds of nothing")]
 pub(super) fn simpler(failure: &Failure, number: usize) -> Option<Option<(Case, Actions)>> {
     let simplify = ALL.get(number)?;
@@ -122,7 +122,7 @@ fn fewer_servers(cluster: &mut ClusterConfig, actions: &mut Actions) -> bool {
     true
 }
 
-/// What chance lost is lost by hand, and chance loses nothing more.
+/// Replaces random message loss with explicit drops.
 fn drops_by_hand(case: &mut Case, actions: &mut Actions, failure: &Failure) -> bool {
     if case.cluster.network.loss_permille == 0 && !actions.iter().any(|(_, action)| loses(action)) {
         return false;
@@ -131,7 +131,7 @@ fn drops_by_hand(case: &mut Case, actions: &mut Actions, failure: &Failure) -> b
     actions.retain(|(_, action)| !loses(action));
     let by_hand = failure.lost_by_chance.iter().filter(|(time, _)| *time <= case.end);
     actions.extend(by_hand.map(|(time, message)| (*time, Action::Drop { message: message.clone() })));
-    // Stable: what was done at the same moment came before.
+    // The sort is stable, so existing actions stay before drops at the same time.
     actions.sort_by_key(|(time, _)| *time);
     true
 }

@@ -1,4 +1,4 @@
-//! Sweeps: many trials, one after the other or shared out, and a line about each.
+//! Sweeps: many trials, run in sequence or in shards, with one result line each.
 //!
 //! ```
 //! use raft_sim::sweep::{Sweep, SweepConfig};
@@ -32,26 +32,26 @@ use crate::scenario::Scenario;
 use crate::tools::chaos::{Chaos, Coverage, Dials, FaultKind, Style, Trial, Unhealthy};
 use crate::tools::shrink::Shrinker;
 
-/// What is tried.
+/// The configuration of a sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SweepConfig {
     /// The seeds, up to 2^53.
     pub seeds: Range<u64>,
-    /// The styles of trouble; each seed is tried in each of them.
+    /// The styles of chaos. Each seed runs in each of them.
     pub styles: Vec<Style>,
     /// The rules that are switched off.
     pub without: Vec<RuleName>,
-    /// How often faults occur whose rate is not left to the seed.
+    /// Explicit fault rates.
     pub dials: Dials,
-    /// Which part of it.
+    /// The shard to run.
     pub shard: Shard,
     /// How many runs may be tried to shrink a failure; 0: none is shrunk.
     pub shrink_runs: u64,
-    /// Whether some servers stay away for long after the faults, in every trial.
+    /// Whether every trial leaves some servers unreachable for a long time after the faults.
     pub outsiders: bool,
-    /// Whether the situations of the protocol are counted that a trial comes through.
+    /// Whether to count the protocol situations that each trial reaches.
     pub covers: bool,
-    /// Whether those situations lead the trouble ([`Chaos::guided`]).
+    /// Whether coverage guides the faults ([`Chaos::guided`]).
     pub guided: bool,
 }
 
@@ -100,31 +100,31 @@ impl FromStr for Shard {
     }
 }
 
-/// What came of one trial. Its JSON is one line of a sweep's output.
+/// The result of one trial. Its JSON is one line of a sweep's output.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct SweepResult {
     /// The seed.
     pub seed: u64,
-    /// The style of trouble.
+    /// The style of chaos.
     pub style: Style,
-    /// How often faults occurred whose rate was not left to the seed.
+    /// The explicit fault rates.
     #[serde(skip_serializing_if = "Dials::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "Partial<Record<Exclude<FaultKind, 'reorder'>, number>>"))]
     pub dials: Dials,
-    /// Whether coverage led the trouble.
+    /// Whether coverage guided the faults.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub guided: bool,
     /// How it ended.
     pub outcome: TrialOutcome,
-    /// The property that failed: an invariant (`I4`), a liveness property (`L1`), a habit (`C4`) or what clients are promised
-    /// (`linearizable`).
+    /// The property that failed: an invariant (`I4`), a liveness property (`L1`), a health property (`C4`) or a
+    /// consistency level (`linearizable`).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub property: Option<&'static str>,
-    /// What contradicts what, in words.
+    /// The failure, as text.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub problem: Option<String>,
@@ -132,7 +132,7 @@ pub struct SweepResult {
     pub servers: u64,
     /// Number of actions that were done to the cluster.
     pub actions: u64,
-    /// How much harm was done by an action, not by chance.
+    /// Number of faults caused by actions rather than by chance.
     pub harms: u32,
     /// How often each kind of fault occurred before all was healed.
     #[cfg_attr(feature = "ts", tsify(type = "Partial<Record<FaultKind, number>>"))]
@@ -146,11 +146,11 @@ pub struct SweepResult {
     /// Those situations.
     #[serde(skip)]
     pub coverage: Option<Coverage>,
-    /// Whether a leader was watched while some servers stayed away, and kept its office.
+    /// Whether a leader stayed stable while some servers were unreachable.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub stayed: bool,
-    /// Whether the judges could not say in time if what clients saw can be explained.
+    /// Whether a consistency checker ran out of budget.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub undecided: bool,
@@ -162,7 +162,7 @@ pub struct SweepResult {
     #[serde(rename = "simMs")]
     #[cfg_attr(feature = "ts", tsify(type = "number"))]
     pub sim_time: Time,
-    /// What is left of a failure after shrinking, as a scenario.
+    /// The shrunk failure, as a scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub shrunk: Option<Scenario>,
@@ -175,11 +175,11 @@ pub struct SweepResult {
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum TrialOutcome {
-    /// All was well.
+    /// The trial passed.
     Ok,
-    /// Something happened that must not.
+    /// An invariant, a health property, a consistency level or the audit failed.
     Violation,
-    /// Something did not happen that must.
+    /// A liveness property failed.
     Liveness,
 }
 
@@ -230,12 +230,12 @@ impl SweepResult {
         }
     }
 
-    /// Whether all was well.
+    /// Whether the trial passed.
     pub fn is_ok(&self) -> bool {
         self.outcome == TrialOutcome::Ok
     }
 
-    /// One line of JSON, without its end.
+    /// One line of JSON, without the newline.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("texts and numbers are JSON")
     }
@@ -285,7 +285,7 @@ impl Sweep {
         Ok(Self { config, first, next: first, end })
     }
 
-    /// What is tried.
+    /// The configuration.
     pub const fn config(&self) -> &SweepConfig {
         &self.config
     }

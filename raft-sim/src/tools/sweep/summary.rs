@@ -1,4 +1,4 @@
-//! What came of a whole sweep, in numbers.
+//! The totals of a sweep.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -15,21 +15,21 @@ use crate::tools::chaos::{Coverage, FaultKind};
 pub struct SweepSummary {
     /// Number of trials.
     pub trials: u64,
-    /// Those in which something happened that must not.
+    /// Trials that failed other than by liveness.
     pub violations: u64,
-    /// Those in which something did not happen that must.
+    /// Trials in which a liveness property failed.
     pub liveness_failures: u64,
     /// Those in which nobody led in time after all was healed.
     pub leaderless: u64,
-    /// Those in which a leader was watched while some servers stayed away, and kept its office.
+    /// Trials in which a leader stayed stable while some servers were unreachable.
     pub stayed: u64,
-    /// Those of which the judges could not say in time if what clients saw can be explained.
+    /// Trials in which a consistency checker ran out of budget.
     pub undecided: u64,
-    /// How much harm was done by an action, not by chance.
+    /// Number of faults caused by actions rather than by chance.
     pub harms: u64,
     /// In how many trials each kind of fault occurred.
     pub trials_with: BTreeMap<FaultKind, u64>,
-    /// The situations of the protocol that the trials came through, if they were counted; of JSON their number.
+    /// The protocol situations that the trials reached, if counted. JSON has only their number.
     #[serde(serialize_with = "count", skip_serializing_if = "Option::is_none")]
     pub situations: Option<Coverage>,
     /// Number of events.
@@ -39,7 +39,7 @@ pub struct SweepSummary {
 }
 
 impl SweepSummary {
-    /// Takes in one result.
+    /// Adds one result.
     pub fn add(&mut self, result: &SweepResult) {
         self.trials += 1;
         self.violations += u64::from(result.outcome == TrialOutcome::Violation);
