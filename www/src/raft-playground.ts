@@ -23,6 +23,7 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @attr lang - Language of the interface, `en` or `zh`; without it that of the page around it.
  * @attr keep - With it, the run and all around it survive a reload of the tab; its value tells the elements of a page apart.
  * @attr page-keys - Its keys also work while nothing on the page has the focus: for a page that is about this element.
+ * @attr page-nav - Hides the buttons for Sandbox and Lab: for a page that sets `layout` or `tab` from its own navigation.
  * @attr loading - `lazy` waits until the element comes near the visible part of the page.
  * @attr autoplay - Plays when ready, unless the user prefers reduced motion.
  * @attr tour - With `full` controls: offers a tour to who is here for the first time.
@@ -40,7 +41,6 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @csspart node - One server of the ring.
  * @csspart message - One message of the ring.
  * @csspart link - The way between two servers of the ring.
- * @csspart layout-switch - The buttons for Sandbox and Lab.
  * @csspart toolbar - The transport.
  * @csspart title - The title of the experiment.
  * @csspart caption - What is happening now.

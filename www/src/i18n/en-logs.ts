@@ -1,17 +1,19 @@
 import type { Cell, Mark, Reference } from '../panels/logs/rows.js';
 
-/** The words of the logs. */
+/** Strings of the logs panel. */
 export const logs = {
   title: 'Logs',
   label: 'Logs of all servers, aligned by index',
   noop: 'no-op',
   configuration: 'config',
   joint: 'joint',
-  snapshot: 'snapshot',
-  /** Has to fit into a cell. */
-  conflict: { differs: '≠', extra: 'extra' },
-  conflictFrom: (index: number, reference: Reference): string =>
-    `differs from the log of ${nameOf(reference)} from index ${index} on`,
+  voter: (name: string): string => `+ voter ${name}`,
+  learner: (name: string): string => `+ learner ${name}`,
+  members: (voters: string[], learners: string[]): string =>
+    `${voters.join(' ')}${learners.length > 0 ? `, learner ${learners.join(' ')}` : ''}`,
+  snapshotThrough: (index: number): string => `snapshot through ${index}`,
+  details: 'Details',
+  detailsHint: 'Show nextIndex, matchIndex, lastApplied and what is on disk',
   mark: {
     commit: 'commitIndex',
     applied: 'lastApplied',
@@ -19,10 +21,8 @@ export const logs = {
     match: 'matchIndex at the leader',
     next: 'nextIndex at the leader',
   } as Record<Mark, string>,
-  legend: 'Solid: committed here · dashed: not known committed · dotted: not yet on disk ·',
-  /** As long for any server: the logs keep their place. */
-  legendConflict: ({ id }: Reference): string => `hatched: not in the log of S${id} (≠: another term there)`,
-  hint: 'Point at an entry, or go through them with the arrow keys.',
+  legend: 'Filled: committed. Dashed: not known to be committed. Dotted: not on disk yet.',
+  legendConflict: ({ id }: Reference): string => `not in the log of S${id}`,
   place: (server: number, first: number, last: number): string =>
     `S${server}, ${first === last ? `index ${first}` : `indexes ${first} to ${last}`}:`,
   /** Everything about a cell that stands at a known place. */
@@ -42,8 +42,8 @@ export const logs = {
     leads(reference) ? `with leader S${reference.id}` : `with S${reference.id}, latest log`,
   comparison: (reference: Reference): string =>
     leads(reference)
-      ? `The logs are compared with that of S${reference.id}: followers give up what differs from their leader’s log (§5.3).`
-      : `Nobody leads. Of those who may be elected, S${reference.id} has the most up-to-date log: the highest last term, then the longest (§5.4.1). The others are compared with it.`,
+      ? `The logs are compared with that of S${reference.id}: a follower deletes entries that conflict with the leader’s log (§5.3).`
+      : `There is no leader. Among the servers that can be elected, S${reference.id} has the most up-to-date log: the highest last term, then the longest (§5.4.1). The others are compared with it.`,
   noIndex: (first: number, last: number): string => `The logs go from index ${first} to ${last}.`,
 };
 

@@ -196,6 +196,9 @@ export const en = {
   // ------------------------------------------------------------ rules, violations, expectations
   modified: (count: number): string =>
     count === 1 ? 'Modified Raft: 1 rule off' : `Modified Raft: ${count} rules off`,
+  modifiedWithout: (rules: RuleName[]): string =>
+    `Modified Raft: ${rules.slice(0, 2).join(', ')}${rules.length > 2 ? ', …' : ''} off`,
+  checks: 'Checks',
   modifiedHint: (rules: string[]): string =>
     `This is not Raft as published. Off, if only for a while: ${rules.join('; ')}`,
   tryRule: (name: string, on: boolean): string => `${name}: ${on ? 'on' : 'off'}`,

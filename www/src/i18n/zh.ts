@@ -195,6 +195,9 @@ export const zh: Strings = {
 
   // ------------------------------------------------------------ rules, violations, expectations
   modified: (count: number): string => `改动过的 Raft：关闭了 ${count} 条规则`,
+  modifiedWithout: (rules: RuleName[]): string =>
+    `改动过的 Raft：已关闭 ${rules.slice(0, 2).join('、')}${rules.length > 2 ? ' 等' : ''}`,
+  checks: '检查项',
   modifiedHint: (rules: string[]): string => `这不是论文中的 Raft。关闭过：${rules.join('；')}`,
   tryRule: (name: string, on: boolean): string => `${name}：${on ? '开' : '关'}`,
   ruleName: (rule: RuleName): string => RULES[rule]?.[0] ?? rule,

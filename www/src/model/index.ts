@@ -112,3 +112,8 @@ export function countBits(bits: number): number {
   for (let rest = bits; rest > 0; rest = Math.floor(rest / 2)) count += rest % 2;
   return count;
 }
+
+/** A server that has never been part of the cluster. It waits with an empty log to be added, and is not drawn until then. */
+export function isSpare(server: { member: number; voters: number; term: number; lastIndex: number }): boolean {
+  return server.member === 0 && server.voters === 0 && server.term === 0 && server.lastIndex === 0;
+}

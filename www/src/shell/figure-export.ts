@@ -66,12 +66,8 @@ async function capture({ store, scheduler, mount }: Views, of: Subject): Promise
       // A view that has just been shown learns its size at the end of the next frame.
       for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
       scheduler.flush();
-      try {
-        const figure = await panel.figure?.();
-        if (figure !== null) return figure instanceof Element ? await inSlices(picturing(figure)) : figure;
-      } finally {
-        panel.releaseFigure?.();
-      }
+      const figure = await panel.figure?.();
+      if (figure !== null) return figure instanceof Element ? await inSlices(picturing(figure)) : figure;
     }
     return null;
   } finally {

@@ -68,7 +68,7 @@ function corner({ t, state, dispatch }: FrameProps): TemplateResult {
     html`<button type="button" data-layout=${layout} aria-pressed=${layoutOf(state.tab) === layout} @click=${on({ name: 'showLayout', detail: layout })}>${t.layouts[layout]}</button>`;
   return html`
     <div class="group corner">
-      <div class="segmented layout-switch" part="layout-switch" role="group" aria-label=${t.layoutsLabel}>${layoutButton('sandbox')}${layoutButton('lab')}</div>
+      <div class="segmented layout-switch" role="group" aria-label=${t.layoutsLabel}>${layoutButton('sandbox')}${layoutButton('lab')}</div>
       <button type="button" class="icon-button" data-do="reset" title=${t.reset} aria-label=${t.reset} @click=${on({ name: 'reset', detail: undefined })}>${icon('reset')}</button>
       <button type="button" class="icon-button" data-do="copyLink" title=${t.copyLink} aria-label=${t.copyLink} @click=${on({ name: 'copyLink', detail: undefined })}>${icon('link')}</button>
       <button type="button" class="open-share" data-do="share" aria-haspopup="dialog" aria-expanded=${state.sharing} @click=${on({ name: 'sharing', detail: !state.sharing })}>${t.panels.share}</button>

@@ -1,5 +1,6 @@
 import type { Cluster } from '../engine.js';
 import type { Marker, RuleView, Scenario } from '../model/index.js';
+import { isSafetyRule } from '../model/rules.js';
 import { markersOf } from './marker-feed.js';
 
 /** What a run is asked for to tell whether it is Raft. */
@@ -11,8 +12,7 @@ interface Known {
 }
 
 /**
- * The safeguards of Raft that were off at any time up to the shown moment, if only for a while: what happened without them stays.
- * Without a rule of the world it is still Raft.
+ * The safety rules that were off at any time up to the current step. Switching one back on does not undo what happened without it.
  */
 export function rulesEverOff(cluster: Cluster, known?: Known): RuleView[] {
   return rulesOffBefore(cluster.frame().header.events, known ?? ask(cluster));
@@ -27,7 +27,7 @@ function rulesOffBefore(events: number, known: Known): RuleView[] {
   const atStart = known.scenario.cluster.rules;
   const switched = new Set(known.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
   return known.rules.filter(
-    ({ name, kind, on }) => kind === 'raft' && (!on || atStart?.[name] === false || switched.has(name)),
+    ({ name, on }) => isSafetyRule(name) && (!on || atStart?.[name] === false || switched.has(name)),
   );
 }
 
@@ -36,9 +36,9 @@ export function ruleOff({ event, data }: Marker): string | null {
   return event === 'acted' && data.type === 'setRule' && !data.on ? data.rule : null;
 }
 
-/** Whether a scenario begins without a safeguard of Raft. */
+/** Whether a scenario begins without a safety rule. */
 export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]): boolean {
-  return rules.some(({ name, kind }) => kind === 'raft' && cluster.rules?.[name] === false);
+  return rules.some(({ name }) => isSafetyRule(name) && cluster.rules?.[name] === false);
 }
 
 function ask(cluster: Cluster): Known {

@@ -26,8 +26,6 @@ export interface Panel {
   commands?: { [K in keyof Commands]?: (detail: Commands[K], cluster: Cluster) => void };
   /** What to export as a figure. `null`: it is not ready yet; `undefined`: there is nothing to export. */
   figure?(): Element | Picture | null | undefined | Promise<Element | Picture | null>;
-  /** Called when the figure has been captured. */
-  releaseFigure?(): void;
   dispose?(): void;
 }
 

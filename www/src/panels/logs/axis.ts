@@ -1,8 +1,4 @@
-/**
- * Which part of all indexes is seen, and where its scrollbar stands. The window moves by whole indexes.
- *
- * The logs are part of the first load, for which a scale of d3 would be too heavy.
- */
+// Which indexes are visible, and where the scrollbar is. The window moves by whole indexes.
 
 export interface Axis {
   first: number;

@@ -1,8 +1,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { termTint } from '../../model/index.js';
+import { widthOf } from '../../ui/figure/letters.js';
 import { type Axis, lengthOf } from './axis.js';
 import { type Cell, LETTER, type LogRow, type LogState, type Mark } from './rows.js';
+
+/** The font size of a cell, as in logs.css, with a margin for wide fonts. */
+const FONT_PX = 12;
+/** What a cell needs besides its text: padding, borders and the gap to the next one. */
+const CELL_PADDING_PX = 16;
 
 /** A cell, by its server and one of its indexes. */
 export interface Place {
@@ -17,178 +23,101 @@ export interface Grid {
   cells: readonly (readonly Cell[])[];
   axis: Axis;
   first: number;
-  /** Servers side by side instead of one below the other. */
-  upright: boolean;
+  /** The width that the cells of a row share. */
+  roomPx: number;
+  /** Shows lastApplied, the last durable entry, matchIndex and nextIndex. */
+  detailed: boolean;
   /** The one cell that Tab reaches. */
   stop: Place;
-  /** The index that the user looks at. */
+  /** The index under the pointer or the focus. */
   current: number | null;
-  /** Of a server that is out of sight there are only its name, and cells that say what they hold. */
-  isInSight(row: LogRow): boolean;
 }
 
-/** The part of the logs that is seen, as a table that knows how large the whole is. */
+const widthFor = (term: number, label: string): number => widthOf(`${term} ${label}`, FONT_PX) + CELL_PADDING_PX;
+
+/** The visible part of the logs, as a table that knows the size of the whole. */
 export function gridOf(grid: Grid): TemplateResult {
-  const { t, state, axis, upright } = grid;
-  const [servers, indexes] = [state.rows.length + 1, lengthOf(axis) + 1];
+  const { t, state, cells, first, axis, current } = grid;
+  const widths = columnWidths(grid);
   return html`
-    <table role="grid" aria-label=${t.logs.label} aria-rowcount=${upright ? indexes : servers} aria-colcount=${upright ? servers : indexes}>
-      ${upright ? uprightRows(grid) : levelRows(grid)}
+    <table role="grid" aria-label=${t.logs.label} aria-rowcount=${state.rows.length + 1} aria-colcount=${lengthOf(axis) + 1}>
+      <colgroup><col class="who" />${widths.map((width) => html`<col width=${width} />`)}</colgroup>
+      <thead>
+        <tr aria-rowindex="1">
+          <th scope="col" class="who corner-cell" aria-colindex="1"><span class="visually-hidden">${t.logs.title}</span></th>
+          ${widths.map((_, i) => html`<th scope="col" class="index ${first + i === current ? 'current' : ''}" aria-colindex=${first + i - axis.first + 2}>${first + i}</th>`)}
+        </tr>
+      </thead>
+      <tbody>
+        ${state.rows.map(
+          (row, i) => html`
+            <tr aria-rowindex=${i + 2} class=${row.id === state.chosen ? 'chosen' : ''}>
+              ${serverHead(grid, row)}
+              ${cells[i]?.map((cell) => cellOf(grid, row, cell, widths[cell.first - first] ?? 0))}
+            </tr>
+          `,
+        )}
+      </tbody>
     </table>
   `;
 }
 
-/** A row for each server. */
-function levelRows(grid: Grid): TemplateResult {
-  const { t, state, cells, first, axis } = grid;
-  const indexes = Array.from({ length: axis.visible }, (_, i) => first + i);
-  return html`
-    <thead>
-      <tr aria-rowindex="1">
-        <th scope="col" class="who corner-cell" aria-colindex="1">${t.logs.title}</th>
-        ${indexes.map((index) => indexHead(grid, index, 'col'))}
-      </tr>
-    </thead>
-    <tbody>
-      ${state.rows.map(
-        (row, i) => html`
-          <tr aria-rowindex=${i + 2} class=${rowClass(row, state)}>
-            ${serverHead(grid, row, 'row', 1)}
-            ${cells[i]?.map((cell) => cellOf(grid, row, cell))}
-          </tr>
-        `,
-      )}
-    </tbody>
-  `;
+/** Equal columns, except that one with a long text takes room from the others if all texts then fit. */
+function columnWidths({ state, first, axis, roomPx }: Grid): number[] {
+  const needs = Array.from({ length: axis.visible }, () => widthOf(String(axis.last), FONT_PX) + CELL_PADDING_PX);
+  for (const { log, labels } of state.rows)
+    for (const { index, term } of log.entries)
+      needs[index - first] = Math.max(needs[index - first] ?? 0, widthFor(term, labels.get(index)?.[0] ?? ''));
+  let [room, columns] = [roomPx, axis.visible];
+  if (needs.reduce((sum, need) => sum + need, 0) > room) return needs.map(() => Math.floor(room / columns));
+  for (const need of needs.toSorted((a, b) => b - a)) {
+    if (need <= room / columns) break;
+    room -= need;
+    columns--;
+  }
+  return needs.map((need) => Math.floor(Math.max(need, room / columns)));
 }
 
-/** A column for each server. */
-function uprightRows(grid: Grid): TemplateResult {
-  const { t, state, cells, first, axis } = grid;
-  const indexes = Array.from({ length: axis.visible }, (_, i) => first + i);
+function serverHead({ t }: Grid, { id, look }: LogRow): TemplateResult {
   return html`
-    <thead>
-      <tr aria-rowindex="1">
-        <th scope="col" class="index corner-cell" aria-colindex="1">${t.logs.index}</th>
-        ${state.rows.map((row, i) => serverHead(grid, row, 'col', i + 2))}
-      </tr>
-    </thead>
-    <tbody>
-      ${indexes.map(
-        (index) => html`
-          <tr aria-rowindex=${index - axis.first + 2}>
-            ${indexHead(grid, index, 'row')}
-            ${state.rows.map((row, i) => {
-              // A cell that began above reaches down here by itself.
-              const cell = cells[i]?.find((one) => one.first === index);
-              return cell ? cellOf(grid, row, cell) : nothing;
-            })}
-          </tr>
-        `,
-      )}
-    </tbody>
-  `;
-}
-
-function indexHead({ axis, current }: Grid, index: number, scope: 'row' | 'col'): TemplateResult {
-  const column = scope === 'row' ? 1 : index - axis.first + 2;
-  return html`<th scope=${scope} class="index${index === current ? ' current' : ''}" aria-colindex=${column}>${index}</th>`;
-}
-
-function serverHead(grid: Grid, row: LogRow, scope: 'row' | 'col', column: number): TemplateResult {
-  const { t, state } = grid;
-  const { id, look } = row;
-  return html`
-    <th scope=${scope} class="who ${rowClass(row, state)}" aria-colindex=${column}>
-      <div class="who-box">
-        <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}>
-          <span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> S${id}
-        </button>
-        ${grid.isInSight(row) ? numbers(grid, row) : nothing}
-      </div>
+    <th scope="row" class="who" aria-colindex="1">
+      <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> S${id}</button>
     </th>
   `;
 }
 
-function numbers({ t, state }: Grid, row: LogRow): TemplateResult {
-  const { progress, firstConflict } = row;
-  const facts: [Mark, number][] = [
-    ['commit', row.commitIndex],
-    ['applied', row.lastApplied],
-    ['durable', row.durableIndex],
-    ...(progress
-      ? ([
-          ['match', progress.matchIndex],
-          ['next', progress.nextIndex],
-        ] as [Mark, number][])
-      : []),
-  ];
-  return html`
-    <div class="numbers">
-      ${facts.map(
-        ([mark, index]) =>
-          html`<span title=${t.logs.mark[mark]}><b class="log-mark ${mark}">${LETTER[mark]}</b>${index}</span>`,
-      )}
-      ${firstConflict === null ? nothing : html`<span class="differs" title=${t.logs.conflictFrom(firstConflict, state.reference)}>≠${firstConflict}</span>`}
-    </div>
-  `;
-}
-
-function rowClass(row: LogRow, state: LogState): string {
-  return row.id === state.chosen ? 'chosen' : '';
-}
-
-function cellOf(grid: Grid, row: LogRow, cell: Cell): TemplateResult {
-  const { t, state, axis, upright, stop } = grid;
+function cellOf({ t, state, axis, stop, detailed }: Grid, row: LogRow, cell: Cell, widthPx: number): TemplateResult {
   const span = cell.last - cell.first + 1;
   const isStop = stop.server === row.id && cell.first <= stop.index && stop.index <= cell.last;
-  const column = upright ? state.rows.indexOf(row) + 2 : cell.first - axis.first + 2;
-  const told = t.logs.cell(cell, state.reference);
-  const isInSight = grid.isInSight(row);
+  const marks = detailed ? cell.marks.filter((mark) => mark !== 'commit') : [];
   return html`
-    <td
-      class="log-cell"
-      tabindex=${isStop ? 0 : -1}
-      colspan=${upright || span === 1 ? nothing : span}
-      rowspan=${upright && span > 1 ? span : nothing}
-      aria-colindex=${column}
-      aria-label=${isInSight ? nothing : told}
-      data-at="${row.id}:${cell.first}:${cell.last}"
-    >${isInSight ? entryOf(t, cell, told) : nothing}${isInSight && cell.marks.length > 0 ? letters(cell.marks) : nothing}</td>
+    <td class="log-cell" tabindex=${isStop ? 0 : -1} colspan=${span === 1 ? nothing : span}
+      aria-colindex=${cell.first - axis.first + 2} data-at="${row.id}:${cell.first}:${cell.last}"
+    >${entryOf(t, row, cell, t.logs.cell(cell, state.reference), widthPx * span)}${
+      cell.marks.includes('commit') ? html`<span class="commit-bar"></span>` : nothing
+    }${marks.length > 0 ? letters(marks) : nothing}</td>
   `;
 }
 
 const letters = (marks: readonly Mark[]): TemplateResult =>
   html`<span class="marks" aria-hidden="true">${marks.map((mark) => html`<b class="log-mark ${mark}">${LETTER[mark]}</b>`)}</span>`;
 
-/** What is `told` is for those who do not see it. As a name, since a hidden text would be laid out all the same. */
-function entryOf(t: Strings, cell: Cell, told: string): TemplateResult {
-  if (cell.kind === 'empty') return html`<span class="entry blank" role="img" aria-label=${told}></span>`;
+/** A text is shown whole or not at all. `description` has everything, for screen readers. */
+function entryOf(t: Strings, row: LogRow, cell: Cell, description: string, widthPx: number): TemplateResult {
+  if (cell.kind === 'empty') return html`<span class="entry blank" role="img" aria-label=${description}></span>`;
   if (cell.kind === 'snapshot') {
-    const { lastIncludedIndex, lastIncludedTerm } = cell;
-    const word = cell.last > cell.first ? `${t.logs.snapshot} ` : '';
-    return html`
-      <span class="entry compacted ${termTint(lastIncludedTerm)}" role="img" aria-label=${told}>
-        <span class="entry-term">${lastIncludedTerm}</span><span class="entry-text">${word}≤ ${lastIncludedIndex}</span>
-      </span>
-    `;
+    const { lastIncludedIndex: index } = cell;
+    const text = [t.logs.snapshotThrough(index), `≤ ${index}`].find((one) => widthOf(one, FONT_PX) < widthPx - 4);
+    return html`<span class="entry compacted" role="img" aria-label=${description}><span class="entry-text">${text}</span></span>`;
   }
-  const { entry, committed, applied, durable, conflict } = cell;
-  const look = `${committed ? 'committed' : 'pending'}${applied ? ' applied' : ''}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}`;
-  const text = label(t, entry);
+  const { entry, committed, durable, conflict } = cell;
+  const look = `${committed ? 'committed' : 'pending'}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}`;
+  const text = row.labels.get(entry.index)?.find((label) => widthFor(entry.term, label) <= widthPx + 1);
   return html`
-    <span class="entry ${termTint(entry.term)} ${look}" role="img" aria-label=${told}>
-      <span class="entry-term">${entry.term}${conflict ? html`<span class="conflict-word"> ${text}</span>` : nothing}</span>
-      <span class="entry-text">${conflict ? t.logs.conflict[conflict.kind] : text}</span>
+    <span class="entry ${termTint(entry.term)} ${look}" role="img" aria-label=${description}>
+      <span class="entry-term">${entry.term}</span>${text ? html` <span class="entry-text">${text}</span>` : nothing}
     </span>
   `;
-}
-
-/** What fits into a cell: which servers a configuration names is told where it is pointed at. */
-function label({ logs }: Strings, { kind, text }: { kind: string; text: string }): string {
-  if (kind === 'noop') return logs.noop;
-  if (kind === 'command') return text;
-  return text.includes('C_old') ? logs.joint : logs.configuration;
 }
 
 /** The cell that an event came from. */

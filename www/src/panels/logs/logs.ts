@@ -4,27 +4,21 @@ import { type Axis, capacity, centred, clampFirst, firstAt, lastFirst, reveal, s
 import { gridOf, indexOfCell, type Place } from './grid.js';
 import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } from './rows.js';
 
-/** Narrower than this, servers stand side by side and indexes run down. */
-const UPRIGHT_BELOW_PX = 480;
-/** As in logs.css. */
-const HEAD_PX = 150;
-const LONG_HEAD_PX = 174;
-const CELL_WIDTH_PX = 47;
-const CELL_HEIGHT_PX = 49;
-const UPRIGHT_VISIBLE = 6;
-/** From this index on, the numbers beside a server need the long head. */
-const LONG_FROM = 9_999;
-/** No more servers than these are in the window, not even in part. */
-const SERVERS_IN_SIGHT = 12;
-/** The logs of so many servers, or so many entries in sight, are a great part of all elements. */
+/** The width of the column of server names, as in logs.css. */
+const HEAD_PX = 48;
+/** The narrowest cell: it shows only its term. Logs that do not fit at this width scroll. */
+const MIN_CELL_PX = 24;
+/** Short logs are followed by empty columns of this width. */
+const EMPTY_CELL_PX = 96;
+/** With more servers than this, the rows are lower. */
+const MANY_SERVERS = 5;
+/** From so many servers, or visible entries, the view has the part name `dense-logs`. */
 const DENSE = { servers: 7, entries: 20 };
-/** The first time, the logs come in so many parts. */
-const PARTS = 3;
 
 /**
- * The logs of all servers, aligned by index; with what the leader knows about each of them.
+ * The logs of all servers, aligned by index and zoomed to fit.
  *
- * Only what fits is drawn: whoever feeds it asks `place` which part that is, and gives that part to `update`.
+ * Only the visible indexes are drawn: the controller asks `place` which they are, and gives those to `update`.
  */
 export class LogsView extends View {
   readonly #onMove: () => void;
@@ -40,16 +34,8 @@ export class LogsView extends View {
   #wantsFocus = false;
   #width = 0;
   #scroll = 0;
-  /** The part of the table that has been scrolled by, from server to server: 0 to 1. */
-  #across = 0;
-  /** So many servers are drawn for a figure, whether in sight or not. */
-  #posed = 0;
-  /** Figures that are being taken. */
-  #figures = 0;
-  #scrollFrame = 0;
   #remark = '';
-  /** How many parts are there; with the last one comes what stands around the logs. */
-  #parts = 1;
+  #detailed = false;
 
   /** `onMove` asks for `place` and `update`, since another part is to be seen. */
   constructor(host: ViewHost, onMove: () => void) {
@@ -58,9 +44,7 @@ export class LogsView extends View {
     this.#resize = new ResizeObserver(([entry]) => {
       const width = Math.floor(entry?.contentRect.width ?? 0);
       if (width === this.#width) return;
-      const wasUpright = this.#upright;
       this.#width = width;
-      if (wasUpright !== this.#upright) this.#turn();
       this.#onMove();
     });
     this.#resize.observe(this.root);
@@ -78,8 +62,8 @@ export class LogsView extends View {
   place({ first, last }: { first: number; last: number }): { first: number; count: number } | null {
     if (this.#width === 0) this.#width = this.root.clientWidth;
     if (this.#width === 0) return null;
-    const headPx = last < LONG_FROM ? HEAD_PX : LONG_HEAD_PX;
-    const visible = this.#upright ? UPRIGHT_VISIBLE : capacity(this.#width, headPx, CELL_WIDTH_PX);
+    const fitting = (cellPx: number) => capacity(this.#width, HEAD_PX, cellPx);
+    const visible = Math.min(Math.max(last - first + 1, fitting(EMPTY_CELL_PX)), fitting(minCellPx(last)));
     this.#axis = { first, last, visible };
     this.#first = this.#follow ? lastFirst(this.#axis) : clampFirst(this.#axis, this.#first);
     // What the keyboard is at does not run away.
@@ -91,107 +75,55 @@ export class LogsView extends View {
     this.#state = state;
     const entries = state.rows.reduce((sum, { log }) => sum + log.entries.length, 0);
     this.root.part.toggle('dense-logs', state.rows.length >= DENSE.servers || entries >= DENSE.entries);
+    this.root.classList.toggle('many', state.rows.length > MANY_SERVERS);
     this.#draw();
     this.#placeFocus();
-    if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) {
-      cancelAnimationFrame(this.#scrollFrame);
-      this.#scrollFrame = requestAnimationFrame(() => this.#placeScrollbar());
-    }
-  }
-
-  /** Adds another part of the logs, since the first `update` has enough to do. Returns whether there was one. */
-  grow(): boolean {
-    if (!this.#state || this.#isWhole) return false;
-    this.#parts++;
-    this.#draw();
-    return true;
-  }
-
-  /** The table with all servers in it, drawn one by one; it does not follow the scrollbars until `relax`. */
-  *pose(): Generator<void, Element | null> {
-    this.#figures++;
-    const servers = this.#state?.rows.length ?? 0;
-    while (this.#posed < servers) {
-      this.#posed++;
-      this.#draw();
-      this.root.getBoundingClientRect();
-      yield;
-    }
-    return this.root.querySelector('table');
-  }
-
-  /** Ends a pose. To take servers out is as much work as to put them in. */
-  *relax(): Generator<void, void> {
-    this.#figures--;
-    this.#onScroll();
-    while (this.#figures === 0 && this.#posed > 0) {
-      this.#posed--;
-      this.#draw();
-      this.root.getBoundingClientRect();
-      yield;
-    }
+    if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) this.#placeScrollbar();
   }
 
   dispose(): void {
     this.#resize.disconnect();
-    cancelAnimationFrame(this.#scrollFrame);
-  }
-
-  get #isWhole(): boolean {
-    return this.#parts === PARTS;
-  }
-
-  get #upright(): boolean {
-    return this.#width < UPRIGHT_BELOW_PX;
-  }
-
-  /** How many servers lie before the window. */
-  get #serversPassed(): number {
-    const servers = this.#state?.rows.length ?? 0;
-    return Math.max(0, Math.min(Math.floor(this.#across * servers), servers - SERVERS_IN_SIGHT));
   }
 
   get #cellPx(): number {
-    return this.#upright ? CELL_HEIGHT_PX : CELL_WIDTH_PX;
+    return minCellPx(this.#axis.last);
   }
 
   // ---------------------------------------------------------------- drawing
 
   #draw(): void {
-    if (!this.#state) return;
-    const { length } = this.#state.rows;
-    const shown = this.#isWhole ? length : Math.ceil((Math.min(length, SERVERS_IN_SIGHT) * this.#parts) / PARTS);
-    const state = { ...this.#state, rows: this.#state.rows.slice(0, shown) };
+    const state = this.#state;
+    if (!state) return;
     const { t } = this;
-    const window = { first: this.#first, count: this.#axis.visible };
-    const cells = state.rows.map((row) => cellsOf(row, state.reference, window));
-    const seen = this.#hover ?? this.#focus;
-    const travel = travelOf(this.#axis, this.#cellPx);
-    const passed = this.#serversPassed;
-    const isInSight = ({ id }: LogRow) => id <= this.#posed || (id > passed && id <= passed + SERVERS_IN_SIGHT);
+    const [axis, first, detailed] = [this.#axis, this.#first, this.#detailed];
+    const cells = state.rows.map((row) => cellsOf(row, state.reference, { first, count: axis.visible }));
+    const seen = this.#hover ?? (this.#hasFocus() || detailed ? this.#focus : null);
+    const grid = { t, state, cells, axis, first, detailed, roomPx: this.#width - HEAD_PX - 1 };
     render(
       html`
-        ${this.#isWhole ? this.#jumps(state) : nothing}
-        <div class="log-scroller ${this.#upright ? 'upright' : 'level'}${this.#axis.last < LONG_FROM ? '' : ' long-numbers'}" @scroll=${this.#onScroll}>
-          <div class="log-extent">
-            ${this.#spacer(travel)}
-            <div class="log-stage" @pointermove=${this.#onPointer} @pointerleave=${this.#onPointer} @focusin=${this.#onFocus} @keydown=${this.#onKey} @click=${this.#onClick}>
-              ${gridOf({ t, state, cells, axis: this.#axis, first: this.#first, upright: this.#upright, stop: this.#stop(state), current: seen?.index ?? null, isInSight })}
+        <button type="button" class="small log-details-toggle" data-do="logDetails" aria-expanded=${detailed} title=${t.logs.detailsHint} @click=${this.#toggleDetails}>${t.logs.details}</button>
+        <div @pointerleave=${this.#onPointer}>
+          <div class="log-scroller" @scroll=${this.#onScroll}>
+            <div class="log-extent">
+              <svg class="log-spacer" aria-hidden="true" width=${travelOf(axis, this.#cellPx) + this.#width} height="1"></svg>
+              <div class="log-stage" @pointermove=${this.#onPointer} @focusin=${this.#onFocus} @keydown=${this.#onKey} @click=${this.#onClick}>
+                ${gridOf({ ...grid, stop: this.#stop(state), current: seen?.index ?? null })}
+              </div>
             </div>
           </div>
+          ${this.#detail(state, cells, seen)}
         </div>
-        ${this.#isWhole ? [this.#detail(state, cells, seen), this.#legend(state)] : nothing}
+        <p class="visually-hidden" role="status">${this.#remark}</p>
+        ${detailed ? [this.#jumps(state), this.#legend(state)] : nothing}
       `,
       this.root,
     );
   }
 
-  /** Makes the scrollbar as long as the logs. An SVG, since its size is no inline style. */
-  #spacer(travel: number): TemplateResult {
-    return this.#upright
-      ? html`<svg class="log-spacer" aria-hidden="true" width="1" height=${travel}></svg>`
-      : html`<svg class="log-spacer" aria-hidden="true" width=${travel + this.#width} height="1"></svg>`;
-  }
+  readonly #toggleDetails = (): void => {
+    this.#detailed = !this.#detailed;
+    this.#draw();
+  };
 
   #jumps(state: LogState): TemplateResult {
     const { t } = this;
@@ -214,6 +146,7 @@ export class LogsView extends View {
     const { t } = this;
     return html`
       <p class="quiet log-legend">${t.logs.legend}
+        <span class="log-key"><i class="commit-swatch" aria-hidden="true"></i> commitIndex</span>
         ${MARKS.map((mark) => html`<span class="log-key"><b class="log-mark ${mark}">${LETTER[mark]}</b> ${t.logs.mark[mark]}</span> `)}
         <span class="log-key"><i class="log-swatch" aria-hidden="true"></i> ${t.logs.legendConflict(reference)}</span>
       </p>
@@ -221,18 +154,16 @@ export class LogsView extends View {
   }
 
   /** Everything about a cell, in words. */
-  #detail(state: LogState, cells: readonly Cell[][], seen: Place | null): TemplateResult {
+  #detail(state: LogState, cells: readonly Cell[][], seen: Place | null): TemplateResult | typeof nothing {
     const { t } = this;
     const at = seen ? state.rows.findIndex(({ id }) => id === seen.server) : -1;
     const row = state.rows[at];
     const cell = seen && cells[at]?.find(({ first, last }) => first <= seen.index && seen.index <= last);
-    const say = (text: TemplateResult | string, more: TemplateResult | typeof nothing = nothing) => html`
-      <div class="log-detail"><p>${text}</p>${more}</div>
-      <p class="visually-hidden" role="status">${this.#remark}</p>
-    `;
+    const say = (text: TemplateResult, more: TemplateResult | typeof nothing = nothing) =>
+      html`<div class="log-detail"><p>${text}</p>${more}</div>`;
     if (this.#remark) return say(html`<span class="log-remark">${this.#remark}</span>`);
-    if (!row || !cell) return say(html`<span class="quiet">${t.logs.hint}</span>`);
-    // Somebody who knows it to be committed answers the question.
+    if (!row || !cell) return nothing;
+    // An entry that any server knows to be committed needs no explanation.
     const known = Math.max(...state.rows.map(({ commitIndex }) => commitIndex));
     const asks = cell.kind === 'entry' && cell.conflict === null && cell.first > known;
     return say(
@@ -247,13 +178,9 @@ export class LogsView extends View {
 
   readonly #onScroll = (): void => {
     const scroller = this.root.querySelector('.log-scroller');
-    if (!scroller || this.#figures > 0) return;
-    const { scrollLeft, scrollTop, scrollWidth, scrollHeight } = scroller;
-    const passed = this.#serversPassed;
-    this.#across = (this.#upright ? scrollLeft / scrollWidth : scrollTop / scrollHeight) || 0;
-    if (passed !== this.#serversPassed) this.#draw();
-    const to = this.#upright ? scrollTop : scrollLeft;
-    // Not the user has moved it, but this view, and it may be about to do so again.
+    if (!scroller) return;
+    const to = scroller.scrollLeft;
+    // This view has moved the scrollbar itself.
     if (Math.abs(to - this.#scroll) < 1) return;
     this.#scroll = to;
     const first = firstAt(this.#axis, this.#scroll, this.#cellPx);
@@ -269,19 +196,11 @@ export class LogsView extends View {
     this.#onMove();
   };
 
-  /** The two scrollbars change their meanings: where they stood is not the user's command. */
-  #turn(): void {
-    this.#scroll = this.#across = 0;
-    this.root.querySelector('.log-scroller')?.scrollTo(0, 0);
-  }
-
   #placeScrollbar(): void {
     const scroller = this.root.querySelector('.log-scroller');
     if (!scroller) return;
-    const to = scrollAt(this.#axis, this.#first, this.#cellPx);
-    if (this.#upright) scroller.scrollTop = to;
-    else scroller.scrollLeft = to;
-    this.#scroll = this.#upright ? scroller.scrollTop : scroller.scrollLeft;
+    scroller.scrollLeft = scrollAt(this.#axis, this.#first, this.#cellPx);
+    this.#scroll = scroller.scrollLeft;
   }
 
   /** Where the keyboard comes in: at the cell it was at, or at the end of the log that the others are compared with. */
@@ -319,18 +238,7 @@ export class LogsView extends View {
     if (!cell || cell === this.focused) return;
     // Along the indexes everything is in view; across them it may not be.
     cell.focus({ preventScroll: true });
-    if (isAsked) this.#revealAcross(cell);
-  }
-
-  #revealAcross(cell: HTMLElement): void {
-    const scroller = this.root.querySelector<HTMLElement>('.log-scroller');
-    const head = scroller?.querySelector('.corner-cell')?.getBoundingClientRect();
-    if (!scroller || !head) return;
-    const [box, view] = [cell.getBoundingClientRect(), scroller.getBoundingClientRect()];
-    if (this.#upright) {
-      scroller.scrollLeft += Math.min(0, box.left - head.right) + Math.max(0, box.right - view.right);
-    } else scroller.scrollTop += Math.min(0, box.top - head.bottom) + Math.max(0, box.bottom - view.bottom);
-    scroller.scrollIntoView({ block: 'nearest' });
+    if (isAsked) cell.closest('tr')?.scrollIntoView({ block: 'nearest' });
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
@@ -350,22 +258,19 @@ export class LogsView extends View {
   };
 
   #afterKey({ key, shiftKey }: KeyboardEvent, { server, index }: Place, { rows }: LogState): Place | null {
-    const [back, forth, previous, next] = this.#upright
-      ? ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight']
-      : ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'];
     const at = rows.findIndex(({ id }) => id === server);
     const row = rows[at];
     const by = shiftKey ? 10 : 1;
     const snapshot = row?.log.lastIncludedIndex ?? 0;
     switch (key) {
-      case back:
+      case 'ArrowLeft':
         return { server, index: index - by };
-      case forth:
+      case 'ArrowRight':
         // A snapshot is one cell, however much it stands for.
         return { server, index: Math.max(index, snapshot) + by };
-      case previous:
+      case 'ArrowUp':
         return { server: rows[at - 1]?.id ?? server, index };
-      case next:
+      case 'ArrowDown':
         return { server: rows[at + 1]?.id ?? server, index };
       case 'PageUp':
         return { server, index: index - this.#axis.visible };
@@ -439,4 +344,7 @@ export class LogsView extends View {
   }
 }
 
-const MARKS: readonly Mark[] = ['commit', 'applied', 'durable', 'match', 'next'];
+/** Wide enough for the highest index. */
+const minCellPx = (last: number): number => Math.max(MIN_CELL_PX, 7 * String(last).length + 8);
+
+const MARKS: readonly Mark[] = ['applied', 'durable', 'match', 'next'];

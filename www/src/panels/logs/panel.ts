@@ -1,11 +1,18 @@
-import { inSlices } from '../../engine/slices.js';
 import { type Cluster, ROLE, STATUS } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
-import { appearance, type Frame, type FrameServer, type LogWindow, type Selection } from '../../model/index.js';
+import {
+  appearance,
+  type Frame,
+  type FrameServer,
+  isSpare,
+  type LogWindow,
+  type Selection,
+} from '../../model/index.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Panel, PanelContext } from '../../ui/panel.js';
 import type { ViewHost } from '../../ui/view.js';
 import { extentOf } from './axis.js';
+import { labelsOf } from './labels.js';
 import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
 import { LogsView } from './logs.js';
 import type { LogRow } from './rows.js';
@@ -13,12 +20,8 @@ import type { LogRow } from './rows.js';
 export function mount(context: PanelContext<Strings>): Panel {
   const logs = new LogsPane(context);
   return {
-    update(cluster) {
-      logs.refresh(cluster, context.store.state.selection);
-      while (logs.grow());
-    },
-    figure: () => inSlices(logs.pose()),
-    releaseFigure: () => void inSlices(logs.relax()),
+    update: (cluster) => logs.refresh(cluster, context.store.state.selection),
+    figure: () => context.root.querySelector('table'),
     dispose: () => logs.dispose(),
   };
 }
@@ -26,6 +29,7 @@ export function mount(context: PanelContext<Strings>): Panel {
 /** Asks the cluster for the part of the logs that is seen, and where they differ. */
 class LogsPane {
   readonly #view: LogsView;
+  readonly #t: Strings;
   #cluster: Cluster | null = null;
   #selection: Selection | null = null;
   #conflicts = new Map<number, number | null>();
@@ -33,6 +37,7 @@ class LogsPane {
   #shown = '';
 
   constructor(host: ViewHost) {
+    this.#t = host.t;
     this.#view = new LogsView(host, () => this.#move());
   }
 
@@ -48,30 +53,13 @@ class LogsPane {
     if (keyOf(cluster.frame(), selection) !== this.#shown) this.#show(cluster);
   }
 
-  /** The first time, the logs come in parts. Returns whether there was another one. */
-  grow(): boolean {
-    return this.#view.grow();
-  }
-
-  /** The table for a figure. */
-  pose(): Generator<void, Element | null> {
-    return this.#view.pose();
-  }
-
-  relax(): Generator<void, void> {
-    return this.#view.relax();
-  }
-
   dispose(): void {
     this.#view.dispose();
   }
 
   /** Another part is to be seen, or the first one, if there was no room before. */
   #move(): void {
-    whileAlive(() => {
-      if (this.#cluster) this.#show(this.#cluster);
-      while (this.#view.grow());
-    });
+    whileAlive(() => this.#cluster && this.#show(this.#cluster));
   }
 
   #show(cluster: Cluster): void {
@@ -82,17 +70,17 @@ class LogsPane {
     this.#shown = keyOf(frame, this.#selection);
     this.#compare(cluster, frame, reference);
     const row = (server: FrameServer) =>
-      this.#row(frame, server, reference, cluster.log(server.id, window.first, window.count));
+      this.#row(cluster, server, reference, cluster.log(server.id, window.first, window.count));
     this.#view.update({
-      rows: frame.servers.map(row),
+      rows: frame.servers.filter((server) => !isSpare(server)).map(row),
       reference: row(reference),
       chosen: this.#selection?.kind === 'server' ? this.#selection.id : null,
     });
   }
 
-  #row(frame: Frame, server: FrameServer, reference: FrameServer, log: LogWindow): LogRow {
+  #row(cluster: Cluster, server: FrameServer, reference: FrameServer, log: LogWindow): LogRow {
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
-    const known = leads(reference) && reference.id !== id ? frame.progress(reference.id, id) : undefined;
+    const known = leads(reference) && reference.id !== id ? cluster.frame().progress(reference.id, id) : undefined;
     return {
       id,
       look: appearance(server),
@@ -104,6 +92,7 @@ class LogsPane {
       progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
       firstConflict: this.#conflicts.get(id) ?? null,
       log,
+      labels: labelsOf(log.entries, log.firstIndex === 1 ? initialVoters(cluster) : null, this.#t),
     };
   }
 
@@ -137,10 +126,26 @@ function keyOf(frame: Frame, selection: Selection | null): string {
     const { id, status, role, term, commitIndex, lastApplied, durableIndex, lastIndex, lastIncludedIndex } = server;
     const known = reference && frame.progress(reference.id, id);
     const progress = [known?.state, known?.matchIndex, known?.nextIndex];
-    return [status, role, term, commitIndex, lastApplied, durableIndex, lastIndex, lastIncludedIndex, ...progress];
+    return [
+      isSpare(server),
+      status,
+      role,
+      term,
+      commitIndex,
+      lastApplied,
+      durableIndex,
+      lastIndex,
+      lastIncludedIndex,
+      ...progress,
+    ];
   });
   const chosen = selection?.kind === 'server' ? selection.id : 0;
   return [branch, logVersion, rulesOff, violations, chosen, reference?.id, ...servers].join(' ');
+}
+
+/** The first configuration, in the form of an entry's text. */
+function initialVoters({ experiment }: Cluster): string {
+  return Array.from({ length: experiment.cluster.servers }, (_, i) => `S${i + 1}`).join(' ');
 }
 
 function comparable(cluster: Cluster, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {

@@ -23,6 +23,7 @@ function row(
     lastIndex,
     progress: null,
     firstConflict: null,
+    labels: new Map(),
     log: { server: id, lastIncludedIndex, lastIncludedTerm, firstIndex, lastIndex, entries },
     ...more,
   };

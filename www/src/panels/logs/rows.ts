@@ -19,6 +19,8 @@ export interface LogRow {
   /** Its first entry that is not in the log it is compared with. */
   firstConflict: number | null;
   log: LogWindow;
+  /** What each entry of `log` says, by index; see `labelsOf`. */
+  labels: ReadonlyMap<number, readonly string[]>;
 }
 
 export interface LogState {

@@ -26,17 +26,17 @@ export class ScenarioView extends View {
           <h2 part="title">${t.words(scenario.title)}</h2>
           ${
             rulesOff.length > 0
-              ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>⚠ ${t.modified(rulesOff.length)}</span>`
+              ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>⚠ ${t.modifiedWithout(rulesOff.map(({ name }) => name))}</span>`
               : nothing
           }
         </div>
         ${scenario.question ? html`<p class="question">${t.words(scenario.question)}</p>` : nothing}
         ${
           rule
-            ? html`<label class="try-rule">
+            ? html`<label class="try-rule" title=${`${t.ruleName(rule.name)} (${t.section(rule.section)})`}>
                 <input type="checkbox" role="switch" class="switch" data-do="tryRule"
                   @change=${(event: Event) => this.emit('tryRule', (event.target as HTMLInputElement).checked)} />
-                <span>${t.tryRule(t.ruleName(rule.name), rule.on)} <span class="section">${t.section(rule.section)}</span></span>
+                <span>${t.tryRule(t.ruleName(rule.name), rule.on)}</span>
               </label>`
             : nothing
         }
@@ -60,7 +60,7 @@ export class ScenarioView extends View {
     return texts.toSorted((a, b) => b.length - a.length).slice(0, LONGEST);
   }
 
-  /** The claims at a glance, one mark each; in words when opened. */
+  /** The scenario's expectations and their results, on demand. */
   #expectations(expectations: readonly ExpectationView[]): TemplateResult {
     const { t } = this;
     const mark = ({ result }: ExpectationView) =>
@@ -68,7 +68,9 @@ export class ScenarioView extends View {
     const held = expectations.filter(({ result }) => result === 'held').length;
     return html`
       <details class="expectations">
-        <summary>${t.claims(held, expectations.length)} ${expectations.map(mark)}</summary>
+        <summary>${t.checks}</summary>
+        <div class="checks">
+        <p class="quiet">${t.claims(held, expectations.length)}</p>
         <ul>
           ${expectations.map(
             (expectation) => html`<li class=${expectation.result}>
@@ -78,6 +80,7 @@ export class ScenarioView extends View {
             </li>`,
           )}
         </ul>
+        </div>
       </details>
     `;
   }

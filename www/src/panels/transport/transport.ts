@@ -54,7 +54,6 @@ export class TransportView extends View {
     const branch = state.branches.find(({ current }) => current);
     render(
       html`
-        ${this.#scrubber(state)}
         <div class="bar">
           <div class="group" role="group" aria-label=${t.transportLabel}>
             <button type="button" class="icon-button" data-do="start" title=${t.toStart} aria-label=${t.toStart} ?disabled=${step === 0} @click=${() => this.emit('seekStep', 0)}>${icon('start')}</button>
@@ -63,13 +62,12 @@ export class TransportView extends View {
             <button type="button" class="icon-button" data-do="step" title=${t.stepForward} aria-label=${t.stepForward} @click=${() => this.emit('step', 1)}>${icon('forward')}</button>
             <button type="button" class="icon-button" data-do="end" title=${t.toEnd} aria-label=${t.toEnd} ?disabled=${step === headStep} @click=${() => this.emit('end')}>${icon('end')}</button>
           </div>
+          ${this.#scrubber(state)}
           <output class="clock" aria-live=${playing ? 'off' : 'polite'}><span class="clock-face"><b>${t.ms(state.timeMs)}</b> <span class="quiet">${t.stepOf(step, headStep)}</span></span></output>
-          <label class="speed">
-            <span class="quiet">${t.speed}</span>
+          <label class="speed" title=${state.hurrying ? t.hurryHint : `${t.speed}: ${t.speedValue(state.speed)}`}>
             <input type="range" min="0" max=${SLIDER_MAX} step="1" .value=${String(sliderAt(state.speed))} aria-label=${t.speed}
               aria-valuetext=${t.speedValue(state.speed)} @input=${(event: Event) => this.emit('speed', speedAt(value(event)))} />
-            <span class="speed-factor" aria-hidden="true">${factor(state.speed)}</span>
-            <span class="speed-value">${t.speedValue(state.speed)}${state.hurrying ? html`<span class="hurry" title=${t.hurryHint}> » ${t.hurry}</span>` : nothing}</span>
+            <span class="speed-factor" aria-hidden="true">${factor(state.speed)}${state.hurrying ? html`<span class="hurry"> »</span>` : nothing}</span>
           </label>
           ${state.compact ? nothing : this.#branches(state.branches, branch)}
         </div>
@@ -149,7 +147,7 @@ export class TransportView extends View {
     return html`
       <div class="group branches">
         ${(['undo', 'redo'] as const).map((name) => html`<button type="button" class="icon-button" data-do=${`${name}-deed`} title=${t[name]} aria-label=${t[name]} @click=${() => this.emit(name)}>${icon(name)}</button>`)}
-        <button type="button" class="icon-text" data-do="fork" title=${t.forkHint} aria-label=${t.fork} @click=${() => this.emit('fork')}>${icon('fork')} <span>${t.fork}</span></button>
+        <button type="button" class="icon-button" data-do="fork" title=${t.forkHint} aria-label=${t.fork} @click=${() => this.emit('fork')}>${icon('fork')}</button>
         ${
           branches.length > 1
             ? html`<label class="branch"><span class="visually-hidden">${t.branch}</span>

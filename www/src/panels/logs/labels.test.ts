@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { Cluster } from '../../engine.js';
+import { en } from '../../i18n/en.js';
+import { labelsOf } from './labels.js';
+
+test('a configuration entry says what it changes', async () => {
+  using cluster = await Cluster.create({ servers: 3, spares: 2, seed: 1 });
+  cluster.timeout(1);
+  cluster.advance(500);
+  const changes: Parameters<Cluster['changeMembership']>[0][] = [
+    { addLearner: 4 },
+    { addVoter: 4 },
+    { remove: 3 },
+    { addLearner: 5 },
+    { voters: [1, 4, 5] },
+  ];
+  for (const change of changes) {
+    cluster.changeMembership(change);
+    cluster.advance(1_000);
+  }
+  const { entries } = cluster.log(1);
+  const full = (labels: Map<number, string[]>) => [...labels.values()].map(([label]) => label);
+  expect(full(labelsOf(entries, 'S1 S2 S3', en))).toEqual([
+    'no-op',
+    '+ learner S4',
+    '+ voter S4',
+    '−S3',
+    '+ learner S5',
+    'C_old,new +S5 −S2',
+    'C_new S1 S4 S5',
+  ]);
+  expect(full(labelsOf(entries.slice(1, 2), null, en))).toEqual(['S1 S2 S3, learner S4']);
+});

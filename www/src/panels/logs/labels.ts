@@ -1,0 +1,57 @@
+import type { Strings } from '../../i18n/index.js';
+import type { LogEntryView } from '../../model/index.js';
+
+/** The members that a configuration entry names. */
+interface Members {
+  voters: string[];
+  /** The voters of C_old; empty unless the configuration is joint. */
+  outgoing: string[];
+  learners: string[];
+}
+
+/** Reads the engine's text of a configuration: `S1 S2 S4 · C_old S1 S2 S3 + S5`. */
+function parse(text: string): Members {
+  const [voting = '', learners = ''] = text.split(' + ');
+  const [voters = '', outgoing = ''] = voting.split(' · C_old ');
+  const names = (list: string) => list.split(' ').filter(Boolean);
+  return { voters: names(voters), outgoing: names(outgoing), learners: names(learners) };
+}
+
+const without = (list: string[], other: string[]): string[] => list.filter((name) => !other.includes(name));
+const signed = (sign: string, names: string[]): string[] => names.map((name) => `${sign}${name}`);
+
+/**
+ * What the cells of a log say, by index: the full text first, then shorter ones for narrow cells.
+ *
+ * `before` is the text of the configuration before the first entry, or `null` if that is not known.
+ */
+export function labelsOf(entries: readonly LogEntryView[], before: string | null, t: Strings): Map<number, string[]> {
+  let previous = before === null ? null : parse(before);
+  return new Map(
+    entries.map(({ index, kind, text }) => {
+      if (kind !== 'configuration') return [index, [kind === 'noop' ? t.logs.noop : text]];
+      const members = parse(text);
+      const labels = describeChange(previous, members, t.logs);
+      previous = members;
+      return [index, labels];
+    }),
+  );
+}
+
+function describeChange(
+  previous: Members | null,
+  { voters, outgoing, learners }: Members,
+  words: Strings['logs'],
+): string[] {
+  if (outgoing.length > 0) {
+    const change = [...signed('+', without(voters, outgoing)), ...signed('−', without(outgoing, voters))];
+    return [`C_old,new ${change.join(' ')}`, 'C_old,new', words.joint];
+  }
+  if (!previous) return [words.members(voters, learners), words.configuration];
+  if (previous.outgoing.length > 0) return [`C_new ${voters.join(' ')}`, 'C_new'];
+  const [promoted, added] = [without(voters, previous.voters), without(learners, previous.learners)];
+  const removed = without([...previous.voters, ...previous.learners], [...voters, ...learners]);
+  const long = [...promoted.map(words.voter), ...added.map(words.learner), ...signed('−', removed)];
+  if (long.length === 0) return [words.members(voters, learners), words.configuration];
+  return [long.join(' '), [...signed('+', [...promoted, ...added]), ...signed('−', removed)].join(' ')];
+}
