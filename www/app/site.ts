@@ -154,5 +154,11 @@ followLanguage(document.querySelector('#language'), (language, tag, isWanted) =>
   playground.lang = contrast.lang = tag;
 });
 
-// For the console: `raft.cluster.view()`, `console.table(raft.cluster.view().servers)`.
+// For the console: `raft` is the element, with the methods that `raft.help()` lists. The page works without them.
 Object.assign(globalThis, { raft: playground });
+const addConsoleApi = () =>
+  playground.debug().then(
+    (api) => Object.assign(playground, api),
+    (error) => console.warn('The console API could not be loaded.', error),
+  );
+playground.addEventListener('ready', addConsoleApi, { once: true });

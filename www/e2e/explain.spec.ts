@@ -37,12 +37,12 @@ test('a leader is asked why: the chain ends with its election, and each cause le
   expect((await causes()).length).toBeGreaterThan(3);
   expect(await element.locator('.cause .section').last().textContent()).toBe('§5.2');
 
-  await element.locator('.cause button').nth(1).click();
+  await element.locator('.cause .plain').nth(1).click();
   const { step, headStep } = await position(element);
   expect(step).toBeLessThan(headStep);
   // The chain stays, and says where in it the reader is.
   await expect.poll(() => element.locator('.cause [aria-current="step"]').count()).toBe(1);
-  await element.locator('.cause button').last().click();
+  await element.locator('.cause .plain').last().click();
   expect((await position(element)).roles[leader - 1]).toBe(3);
   expect(problems).toEqual([]);
 });
@@ -53,7 +53,7 @@ test('Y asks about what is selected, with the keyboard alone', async () => {
   await page.keyboard.press(String(follower));
   await page.keyboard.press('y');
   await expect.poll(async () => (await causes()).at(-1)).toMatch(new RegExp(`^S${follower} is a follower in term`));
-  await element.locator('.cause button').first().focus();
+  await element.locator('.cause .plain').first().focus();
   const before = await position(element);
   await page.keyboard.press('Enter');
   expect((await position(element)).step).toBeLessThan(before.step);
@@ -113,7 +113,7 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   expect(await faultsIn(shownPanel(element))).toEqual([]);
 
   // The answer stays at the moment of the cut, and a message leads to its own causes.
-  await element.locator('.cause button').click();
+  await element.locator('.cause .plain').click();
   await expect.poll(() => element.locator('.cause [aria-current="step"]').count()).toBe(1);
   expect(await causes()).toEqual([`cut the link between S${a} and S${b}`]);
   await element.locator('.over-link button', { hasText: 'does not arrive' }).first().click();
@@ -154,7 +154,7 @@ test('a vote that is refused says which log is behind, and where the rule stands
     node.refresh();
   });
   await openPanel(element, 'events');
-  await element.locator('.event', { hasText: 'last log term' }).first().locator('button').click();
+  await element.locator('.event', { hasText: 'last log term' }).first().locator('.plain').click();
   await expect.poll(async () => (await causes()).at(-1)).toMatch(/^S\d refuses S\d .*last log term .*\d > \d/);
   expect(await element.locator('.cause .section').last().textContent()).toBe('§5.4.1');
   expect(problems).toEqual([]);

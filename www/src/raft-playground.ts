@@ -1,3 +1,5 @@
+import type { DebugTarget } from './devtools/target.js';
+import type { AttachOptions, RaftConsole } from './devtools.js';
 import type { Cluster } from './engine.js';
 import type { Player } from './player.js';
 import type { Controls } from './shell/layouts.js';
@@ -121,7 +123,7 @@ export class RaftPlayground extends Base {
     });
   }
 
-  /** The headless cluster, for the console and for scripts; `null` until `ready`. Call `refresh()` after acting on it. */
+  /** The headless cluster, for the console and for scripts; `null` until `ready`. Acting on it redraws the element. */
   get cluster(): Cluster | null {
     return this.#playground?.store.cluster ?? null;
   }
@@ -175,6 +177,23 @@ export class RaftPlayground extends Base {
   refresh(): void {
     this.#playground?.refresh();
   }
+
+  /** Loads the console API for this element: `globalThis.raft = await element.debug()`. */
+  async debug(options?: AttachOptions): Promise<RaftConsole> {
+    const { attach } = await import('./devtools.js');
+    return attach(this, options);
+  }
+
+  /** What the console API needs from this element. Not part of the public API. */
+  readonly debugTarget: DebugTarget = {
+    cluster: () => this.cluster,
+    breakpoints: () => this.#playground?.store.breakpoints ?? null,
+    pause: () => this.pause(),
+    // Not `this.step`, which the site replaces with the console API's.
+    step: (n) => this.#withPlayer((player) => player.step(n)),
+    refresh: () => this.refresh(),
+    onNewRun: (listener) => this.addEventListener('ready', listener),
+  };
 
   async #activate(): Promise<void> {
     if (this.#state !== 'waiting') return;

@@ -1,6 +1,7 @@
 // Custom tracks in the Performance panel: one lane per server and one per client.
 
-import type { Cluster, EventView, Role } from '../engine.js';
+import { onSettledChange } from '../engine/settled-change.js';
+import { type Cluster, type EventView, RaftError, type Role } from '../engine.js';
 import { ROLE_NAMES } from '../model/index.js';
 
 const TRACK_GROUP = 'Raft';
@@ -35,7 +36,7 @@ interface Span {
   properties: [string, string | number][];
 }
 
-/** Draws what a cluster does until `stop()`. The axis is wall time: the steps of one call are spread over the time since the last. */
+/** Draws what a cluster does until `stop()`. The axis is wall time: new steps are spread over the time since the previous ones. */
 export class Tracks {
   readonly #cluster: Cluster;
   /** The spans that have not ended, by server or operation. */
@@ -46,12 +47,22 @@ export class Tracks {
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.#restart(performance.now());
-    this.#stopListening = cluster.onChange(() => this.#follow());
+    this.#stopListening = onSettledChange(cluster, () => this.#catchUp());
   }
 
   stop(): void {
     this.#stopListening();
+    this.#catchUp();
     this.#closeAll(performance.now());
+  }
+
+  #catchUp(): void {
+    try {
+      this.#follow();
+    } catch (error) {
+      // The cluster has been disposed of, or has failed: there is nothing more to draw.
+      if (!(error instanceof RaftError)) throw error;
+    }
   }
 
   /** Begins again from the current state, as after a seek. */

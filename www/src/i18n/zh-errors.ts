@@ -129,6 +129,7 @@ const MESSAGES: readonly Phrase[] = [
   ],
   [/^(\S+) could not be loaded: (.+)$/, (what, why) => `无法加载 ${what}：${why}`],
   [/^there is no branch (\d+)$/, (id) => `没有分支 ${id}`],
+  [/^(\S+) must be a function$/, (name) => `${name} 须为函数`],
   [/^there is no breakpoint (\d+)$/, (id) => `没有断点 ${id}`],
   [/^there are at most (\d+) breakpoints$/, (most) => `最多 ${most} 个断点`],
   [/^a breakpoint must name something to stop at$/, () => '断点必须至少指定一个条件'],

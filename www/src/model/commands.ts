@@ -43,6 +43,8 @@ export interface Commands {
   mark: 1 | -1;
   /** Show why an event happened; `null` closes the explanation. */
   explain: number | null;
+  /** Repeat the step of an event in the browser's debugger. */
+  debug: number;
   /** Show why something is as it is; `null` asks why nothing happens. */
   why: Selection | null;
   /** Servers picked for one side of a partition; `null` leaves the mode. */

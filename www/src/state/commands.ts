@@ -94,6 +94,8 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     explain(context, subject && eventBehind(context.cluster, subject, context.store.summary.markers), subject);
   }),
 
+  debug: paused(({ store, cluster }, event) => void store.report(debug(store, cluster, event))),
+
   showPanel: (store, tab) => store.showTab(tab),
   showLayout: (store, layout) => store.showTab(store.state.lastTabs[layout]),
   sharing: (store, sharing) => store.set({ sharing }),
@@ -179,6 +181,12 @@ function runToBreakpoint({ store, cluster, player }: Context, id: number | null)
     player.seek(from);
     store.say(store.t.notFound(step));
   });
+}
+
+async function debug(store: Store, cluster: Cluster, event: number): Promise<string> {
+  const [{ stepInto }, t] = await Promise.all([part(import('../devtools/step-into.js')), withPanelWords(store.t)]);
+  store.say(t.debugLoading);
+  return t.debugDone((await stepInto(cluster, event)).event.step);
 }
 
 async function copyLink(store: Store, cluster: Cluster): Promise<string> {

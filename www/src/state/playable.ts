@@ -2,6 +2,9 @@ import type { Cluster } from '../engine.js';
 import type { Playable } from '../player.js';
 import type { Breakpoints } from './breakpoints.js';
 
+/** The events after which another server, or none, may be the leader. */
+const LEADER_EVENTS = ['becomeLeader', 'becomeFollower', 'crashed', 'acted'] as const;
+
 /** The cluster as the player sees it: it only moves in time. */
 export class PlayableRun implements Playable {
   readonly #cluster: Cluster;
@@ -33,7 +36,10 @@ export class PlayableRun implements Playable {
   }
 
   advanceTo(timeMs: number, maxSteps: number): number {
-    return this.#breakpoints.advance(this.#cluster, timeMs, maxSteps);
+    const cluster = this.#cluster;
+    const query = { since: cluster.frame().header.events, kinds: LEADER_EVENTS };
+    // The batch ends with such a step, so that listeners of `leaderchange` find the cluster at that step.
+    return this.#breakpoints.advance(cluster, timeMs, maxSteps, () => cluster.lastEvents(query).length > 0);
   }
 
   stepOnce(): boolean {

@@ -36,6 +36,8 @@ export class RunMonitor {
   readonly #breaks: string | undefined;
   /** The position that the last `step` event reported. */
   #reported = '';
+  /** The position at the last `look()`. */
+  #seen = '';
   #leader: number | null = null;
   #violations = 0;
   #commitIndex = 0;
@@ -55,23 +57,34 @@ export class RunMonitor {
 
   /** Dispatches `step` if the position has changed. */
   reportPosition(): void {
-    const { branch, step, headStep, timeMs } = this.#cluster.frame().header;
-    const position = `${branch} ${step} ${headStep} ${timeMs}`;
+    const { step, headStep, timeMs } = this.#cluster.frame().header;
+    const position = positionOf(this.#cluster);
     if (position === this.#reported) return;
     this.#reported = position;
     this.#listener.notify('step', { step, headStep, timeMs });
   }
 
-  /** Tells the page and the live region what has changed. */
-  look(): void {
-    const frame = this.#cluster.frame();
-    const leader = leaderOf(frame);
+  /** Reports a change of leader. */
+  followLeader(): void {
+    const leader = leaderOf(this.#cluster.frame());
     const id = leader?.id ?? null;
     if (id !== this.#leader) {
       this.#leader = id;
       this.#listener.announce('leader', leader ? this.#t().saysLeader(leader.id, leader.term) : this.#t().saysNoLeader);
       this.#listener.notify('leaderchange', { leader: id, term: leader?.term ?? 0 });
     }
+  }
+
+  /** Whether the run has moved since `look()`. */
+  get hasMoved(): boolean {
+    return positionOf(this.#cluster) !== this.#seen;
+  }
+
+  /** Tells the page and the live region what has changed. */
+  look(): void {
+    this.#seen = positionOf(this.#cluster);
+    this.followLeader();
+    const frame = this.#cluster.frame();
     const commitIndex = Math.max(...frame.servers.map((server) => server.commitIndex));
     if (commitIndex > this.#commitIndex) this.#listener.announce('commit', this.#t().saysCommitted(commitIndex));
     this.#commitIndex = commitIndex;
@@ -117,6 +130,11 @@ export class RunMonitor {
     const claims = this.#cluster.expectations();
     return claims.length > 0 && claims.every(({ result }) => result !== 'pending');
   }
+}
+
+function positionOf(cluster: Cluster): string {
+  const { branch, step, headStep, timeMs } = cluster.frame().header;
+  return `${branch} ${step} ${headStep} ${timeMs}`;
 }
 
 function leaderOf(frame: Frame): FrameServer | undefined {

@@ -70,7 +70,10 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
     speed: state.speed,
     quorums: state.quorums,
     playing: state.playing,
-    breakpoints: breakpoints.list(shown.cluster).map(({ when, enabled, hits }) => ({ when, enabled, hits })),
+    breakpoints: breakpoints
+      .list(shown.cluster)
+      .filter(({ scripted }) => !scripted)
+      .map(({ when, enabled, hits }) => ({ when, enabled, hits })),
     author: author.notes(),
     panels: panels.collect(shown.cluster),
   };

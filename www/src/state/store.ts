@@ -1,4 +1,5 @@
 import { batch, type Signal, signal, untracked } from '@preact/signals-core';
+import { onSettledChange } from '../engine/settled-change.js';
 import { type Cluster, RaftError } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
@@ -32,6 +33,7 @@ interface OpenRun {
   player: Player;
   monitor: RunMonitor;
   summary: RunSummary;
+  stopListening(): void;
 }
 
 /**
@@ -128,7 +130,9 @@ export class Store {
     });
     player.suspend(this.#suspended);
     const monitor = new RunMonitor(cluster, () => this.t, this.host, breaks);
-    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster) };
+    // A script may act on `element.cluster`. The store's own changes have been seen by then, and a panel's seeks undone.
+    const stopListening = onSettledChange(cluster, () => this.attempt(() => monitor.hasMoved && this.changed()));
+    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster), stopListening };
     this.set({ ...view, playing: false, fatal: null, asksWhy: view.explained !== null || view.subject !== null });
     this.say('');
     this.changed();
@@ -138,6 +142,7 @@ export class Store {
 
   /** Stops showing the run. With `keep`, the caller disposes of its cluster later. */
   close(keep = false): void {
+    this.#run?.stopListening();
     this.#run?.player.dispose();
     if (!keep) this.#run?.cluster.dispose();
     this.#run = null;
@@ -220,6 +225,7 @@ export class Store {
     this.#hit = hit;
     const reason = hit ? this.t.stoppedAt(hit) : how === 'go' ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
     if (reason) this.say(reason);
+    this.#run?.monitor.followLeader();
     return reason !== null;
   }
 }

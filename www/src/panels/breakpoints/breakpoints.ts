@@ -57,7 +57,7 @@ export class BreakpointsView extends PanelView {
     );
   }
 
-  #row({ id, when, enabled, hits, here }: ListedBreakpoint): TemplateResult {
+  #row({ id, when, enabled, hits, here, scripted }: ListedBreakpoint): TemplateResult {
     const words = this.t.breakpoints;
     const event = here ? this.#state?.latest?.event : null;
     return html`
@@ -66,7 +66,7 @@ export class BreakpointsView extends PanelView {
           <input type="checkbox" .checked=${enabled} aria-label="${words.number(id)}: ${words.when(when)}"
             @change=${(changed: Event) => this.emit('breakpoint', { do: 'enable', id, on: (changed.target as HTMLInputElement).checked })} />
           <span class="number" aria-hidden="true">${id}</span>
-          <span class="what">${words.when(when)}</span>
+          <span class="what">${words.when(when)}${scripted ? html` <code>breakOn()</code>` : nothing}</span>
         </label>
         <span class="hits ${hits > 0 ? 'some' : ''}">${words.hits(hits)}</span>
         <span class="buttons">

@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { EventView } from '../../model/index.js';
+import { debugButton } from '../../ui/debug-button.js';
 import css from '../../ui/event-list.css?inline';
 import { Portions } from '../../ui/portions.js';
 import { adopt } from '../../ui/sheet.js';
@@ -49,7 +50,7 @@ export class EventListView extends PanelView {
             this.#portions.take(shown, ({ id }) => id, state.playing),
             ({ id }) => id,
             (event) =>
-              html`<li class="row event ${event.level}">${this.#event(event, () => this.emit('explain', event.id))}</li>`,
+              html`<li class="row event ${event.level}">${this.#event(event, () => this.emit('explain', event.id))}${debugButton(t, () => this.emit('debug', event.id))}</li>`,
           )}
         </ol>
       `,

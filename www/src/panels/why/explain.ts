@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
+import { debugButton } from '../../ui/debug-button.js';
 import events from '../../ui/event-list.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
@@ -80,6 +81,7 @@ export class ExplainView extends PanelView {
         ${event.section ? html`<span class="section">${t.section(event.section)}</span>` : nothing}
         ${here ? html`<span class="here">${t.youAreHere}</span>` : nothing}
       </button>
+      ${debugButton(t, () => this.emit('debug', event.id))}
     </li>`;
   }
 
@@ -97,6 +99,7 @@ export class ExplainView extends PanelView {
               <button type="button" class="plain" data-event=${event.id} @click=${() => this.emit('explain', event.id)}>
                 <span class="when">${t.ms(event.timeMs)}</span> <span class="what">${t.happened(event)}</span>
               </button>
+              ${debugButton(t, () => this.emit('debug', event.id))}
             </li>`,
           )}
         </ol>
@@ -108,7 +111,7 @@ export class ExplainView extends PanelView {
     this.#whole = id;
     if (this.#state) this.update(this.#state);
     // The button is gone; the first of the causes that it has brought takes the focus.
-    this.root.querySelector<HTMLElement>('.cause button')?.focus();
+    this.root.querySelector<HTMLElement>('.cause .plain')?.focus();
   }
 
   // ---------------------------------------------------------------- stalls

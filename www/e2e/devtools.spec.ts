@@ -1,0 +1,243 @@
+// Debugging the built site, over the protocol that Chrome's developer tools use.
+
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import type { CDPSession, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { RaftConsole, RaftEvent } from '../src/devtools.js';
+import type { Cluster } from '../src/engine.js';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { useSite } from './harness.js';
+
+declare const raft: RaftConsole & Omit<RaftPlayground, 'step'> & { cluster: Cluster };
+
+const site = useSite();
+const tags = ['quick', 'chromium'];
+
+interface AsyncStack {
+  description?: string;
+  parent?: AsyncStack;
+}
+
+interface Paused {
+  callFrames: { callFrameId: string; functionName: string; location: { scriptId: string } }[];
+  asyncStackTrace?: AsyncStack;
+}
+
+/** The site with a paused cluster at step 0. */
+async function open() {
+  const { page, problems } = await site.visit('#servers=3&seed=4', { reducedMotion: 'reduce' });
+  await page.waitForFunction(() => 'help' in ((globalThis as { raft?: object }).raft ?? {}));
+  return { page, problems, cdp: await page.context().newCDPSession(page) };
+}
+
+/** Enables the debugger. `wasm` gets the URL of every wasm script, by its id. */
+async function attachDebugger(cdp: CDPSession) {
+  const wasm = new Map<string, string>();
+  cdp.on('Debugger.scriptParsed', ({ scriptId, scriptLanguage, url }) => {
+    if (scriptLanguage === 'WebAssembly') wasm.set(scriptId, url);
+  });
+  await cdp.send('Debugger.enable');
+  await cdp.send('Debugger.setAsyncCallStackDepth', { maxDepth: 32 });
+  return {
+    wasm,
+    /** The pause that `start` leads to. */
+    pauseAfter: (start: () => Promise<unknown>) =>
+      new Promise<Paused>((resolve, reject) => {
+        cdp.once('Debugger.paused', resolve);
+        start().catch(reject);
+      }),
+    async evaluate({ callFrames: [top] }: Paused, expression: string) {
+      const { result, exceptionDetails } = await cdp.send('Debugger.evaluateOnCallFrame', {
+        callFrameId: top?.callFrameId ?? '',
+        expression,
+        returnByValue: true,
+      });
+      expect(exceptionDetails).toBeUndefined();
+      return result.value;
+    },
+  };
+}
+
+/** Runs to the first leader, and returns the event of a kind that came last. */
+const electAndFind = (page: Page, kind: RaftEvent['kind']) =>
+  page.evaluate((kind) => {
+    raft.cluster.runUntil({ type: 'leader' });
+    return raft.cluster.lastEvents({ kinds: [kind] })[0] as ReturnType<Cluster['events']>[number];
+  }, kind);
+
+/** The offset in the debug module of the line of election.rs that contains `code`. */
+async function offsetOf(code: string): Promise<number> {
+  const wasm = await (await fetch(new URL('raft_debug_bg.wasm', site.url))).arrayBuffer();
+  const { WebAssembly: api } = globalThis;
+  const module = await api.compile(wasm);
+  // With DWARF in the module, Chrome ignores the source map.
+  for (const name of ['.debug_info', '.debug_line']) expect(api.Module.customSections(module, name)).toEqual([]);
+
+  const payload = (await (await fetch(new URL('raft_debug_bg.wasm.map', site.url))).json()) as SourceMapPayload;
+  expect(payload.sources.filter((source) => !source.startsWith('raft-core/src/'))).toEqual([]);
+  const file = 'raft-core/src/node/election.rs';
+  const line = payload.sourcesContent[payload.sources.indexOf(file)]?.split('\n').findIndex((it) => it.includes(code));
+  const map = new SourceMap(payload);
+  for (let offset = 0; offset < wasm.byteLength; offset += 4) {
+    const entry = map.findEntry(0, offset);
+    if ('originalLine' in entry && entry.originalSource === file && entry.originalLine === line) {
+      return entry.generatedColumn;
+    }
+  }
+  throw new Error(`no instruction is mapped to "${code}"`);
+}
+
+test('stepInto has the causes as its async stack, hits a breakpoint in election.rs and changes nothing', {
+  tags,
+}, async () => {
+  const { page, problems, cdp } = await open();
+  const { wasm, pauseAfter, evaluate } = await attachDebugger(cdp);
+  const event = await electAndFind(page, 'voteGranted');
+  const hash = await page.evaluate(() => raft.cluster.stateHash());
+  const debugScripts = () => [...wasm].filter(([, url]) => url.endsWith('/raft_debug_bg.wasm'));
+  const downloads = () => performance.getEntriesByType('resource').filter(({ name }) => /debug[-_]/.test(name)).length;
+  expect(await page.evaluate(downloads)).toBe(0);
+
+  const stepInto = () => page.evaluate(async (id) => (await raft.stepInto(id)).stateHash, event.id);
+  let done = Promise.resolve('');
+  const first = await pauseAfter(() => (done = stepInto()));
+  const frames: string[] = [];
+  for (let stack = first.asyncStackTrace; stack; stack = stack.parent) frames.push(stack.description ?? '');
+  const causes = await evaluate(first, 'causes.concat(event).map((it) => it.text).reverse()');
+  expect(causes.length).toBeGreaterThan(3);
+  expect(frames.slice(0, causes.length)).toEqual(causes.map((text: string) => expect.stringContaining(text)));
+
+  const [scriptId = ''] = debugScripts()[0] ?? [];
+  const columnNumber = await offsetOf('self.voted_for = Some(candidate);');
+  await cdp.send('Debugger.setBreakpoint', { location: { scriptId, lineNumber: 0, columnNumber } });
+  const inRust = await pauseAfter(() => cdp.send('Debugger.resume'));
+  expect(inRust.callFrames[0]?.functionName).toContain('handle_request_vote');
+  // Halfway through the step: the node has adopted the term and has not voted yet.
+  expect(await evaluate(inRust, 'raft.node()')).toMatchObject({ id: event.server, currentTerm: 1, votedFor: null });
+  expect(await evaluate(inRust, 'raft.servers().length')).toBe(3);
+  await cdp.send('Debugger.resume');
+  const stepped = await done;
+
+  // The replay passes the same line, and must not stop there.
+  const again = await pauseAfter(() => (done = stepInto()));
+  expect(await evaluate(again, 'event.id')).toBe(event.id);
+  await cdp.send('Debugger.disable');
+  await done;
+
+  expect(await page.evaluate(() => raft.cluster.stateHash())).toBe(hash);
+  await page.evaluate((step) => raft.cluster.seek(step), event.step);
+  expect(await page.evaluate(() => raft.cluster.stateHash())).toBe(stepped);
+  expect(problems).toEqual([]);
+});
+
+test('"Debug this" steps into its event', { tags }, async () => {
+  const { page, problems, cdp } = await open();
+  const { pauseAfter, evaluate } = await attachDebugger(cdp);
+  const { id } = await electAndFind(page, 'becomeLeader');
+  await page.getByRole('tab', { name: 'Events' }).click();
+  const row = page.locator('.events .event', { has: page.locator(`[data-event="${id}"]`) });
+  const paused = await pauseAfter(() => row.getByRole('button', { name: 'Debug this' }).click());
+  expect(await evaluate(paused, 'event.id')).toBe(id);
+  await cdp.send('Debugger.resume');
+  await page.locator('.notice', { hasText: 'repeated in the debug engine' }).waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('breakOn and a leaderchange listener stop at the step of the election', { tags }, async () => {
+  const { page, problems, cdp } = await open();
+  const { pauseAfter, evaluate } = await attachDebugger(cdp);
+  const { step, server } = await electAndFind(page, 'becomeLeader');
+  const playAgain = () =>
+    page.evaluate(() => {
+      raft.seek(0);
+      raft.setAttribute('speed', '1000');
+      raft.play();
+    });
+
+  await page.evaluate(() => raft.breakOn({ kind: 'becomeLeader' }));
+  const paused = await pauseAfter(playAgain);
+  const scope = `[event.step, causes.at(-1).constructor.name, ...[before, after].map((it) => it.servers[${server} - 1].role)]`;
+  expect(await evaluate(paused, scope)).toEqual([step, 'RaftEvent', 'candidate', 'leader']);
+  await cdp.send('Debugger.resume');
+  await page.waitForFunction(() => !raft.playing);
+  expect(await page.evaluate(() => raft.cluster.frame().header.step)).toBe(step);
+
+  const atChange = await page.evaluateHandle(() => {
+    raft.breakOff();
+    const steps: number[] = [];
+    raft.addEventListener('leaderchange', (event) => {
+      if ((event as CustomEvent).detail.leader === null) return;
+      steps.push(raft.cluster.frame().header.step);
+      raft.pause();
+    });
+    return steps;
+  });
+  await playAgain();
+  await page.waitForFunction(() => !raft.playing);
+  expect(await page.evaluate((steps) => [...steps, raft.cluster.frame().header.step], atChange)).toEqual([step, step]);
+  expect(problems).toEqual([]);
+});
+
+test('a call while paused in wasm is refused, and the run goes on', { tags }, async () => {
+  const { page, problems, cdp } = await open();
+  const { wasm, pauseAfter, evaluate } = await attachDebugger(cdp);
+  let done: Promise<unknown> = Promise.resolve();
+  let paused = await pauseAfter(
+    () => (done = cdp.send('Runtime.evaluate', { expression: 'debugger; raft.cluster.step()' })),
+  );
+  while (paused.callFrames.filter(({ location }) => wasm.has(location.scriptId)).length < 2) {
+    paused = await pauseAfter(() => cdp.send('Debugger.stepInto'));
+  }
+  for (const call of ['raft.cluster.view()', 'raft.servers()', 'raft.step()', 'raft.cluster.crash(1)']) {
+    expect(await evaluate(paused, `try { ${call} } catch (error) { error.code }`), call).toBe('engineBusy');
+  }
+  // The element's own methods report a refusal instead of throwing it.
+  await evaluate(paused, 'raft.refresh(); raft.seek(0)');
+  await cdp.send('Debugger.disable');
+  await done;
+  expect(await page.evaluate(() => raft.step().map(({ step }) => step))).toContain(2);
+  expect(problems).toEqual([]);
+});
+
+test('the tracks are in a recorded trace', { tags }, async () => {
+  const { page } = await open();
+  await site.browser.startTracing(page, { categories: ['blink.user_timing'] });
+  const leader = await page.evaluate(() => {
+    raft.tracks(true);
+    raft.cluster.runUntil({ type: 'leader' });
+    raft.cluster.client('a').put('x', '1');
+    raft.run(200);
+    raft.tracks(false);
+    return raft.last('becomeLeader')?.server;
+  });
+  const { traceEvents }: { traceEvents: { name: string; args: { detail?: string } }[] } = JSON.parse(
+    String(await site.browser.stopTracing()),
+  );
+  const spans = traceEvents.flatMap(({ name, args }) => {
+    const { dataType, trackGroup, track } = JSON.parse(args.detail ?? '{}').devtools ?? {};
+    return dataType === 'track-entry' ? [`${trackGroup}/${track}: ${name}`] : [];
+  });
+  expect(spans).toEqual(
+    expect.arrayContaining([
+      ...[1, 2, 3].map((id) => `Raft/S${id}: Follower, term 0`),
+      `Raft/S${leader}: Election, term 1`,
+      `Raft/S${leader}: Leader, term 1`,
+      'Raft/Client a: put x 1',
+    ]),
+  );
+});
+
+test('acting from the console redraws the page, and values have a custom formatter', { tags }, async () => {
+  const { page, problems, cdp } = await open();
+  await page.evaluate(() => raft.cluster.crash(2));
+  await page.locator('[part~="node"].crashed').waitFor();
+
+  await cdp.send('Runtime.enable');
+  await cdp.send('Runtime.setCustomObjectFormatterEnabled', { enabled: true });
+  const { result } = await cdp.send('Runtime.evaluate', { expression: 'raft.servers()[1]', generatePreview: true });
+  expect([result.className, result.customPreview?.header]).toEqual([
+    'ServerState',
+    expect.stringContaining('S2 crashed'),
+  ]);
+  expect(problems).toEqual([]);
+});
