@@ -15,8 +15,13 @@ const plainImports: Plugin = {
 };
 
 /** Files that embedders name in their own pages keep their names; all others carry a hash. */
-const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools']);
-const STABLE_ASSETS = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft_debug_bg.wasm']);
+const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools', 'node']);
+const STABLE_ASSETS = new Set([
+  'raft_wasm_bg.wasm',
+  'raft_workshop_bg.wasm',
+  'raft_debug_bg.wasm',
+  'raft_node_bg.wasm',
+]);
 
 /** The words that every page begins with; what they import goes with them. */
 const WORDS = /\/(i18n\/(index|en)|model\/(invariants|breakpoints))\.ts$/;
@@ -50,11 +55,13 @@ export default defineConfig({
       input: {
         index: page('index'),
         'blog-post': page('blog-post'),
+        tabs: page('tabs'),
         'raft-playground': library('raft-playground'),
         'raft-contrast': library('raft-contrast'),
         engine: library('engine'),
         workshop: library('workshop'),
         devtools: library('devtools'),
+        node: library('node'),
       },
       // The library entries keep their exports although pages share their code. Allowing a few more lets
       // the pages use the very files that embedders use, instead of a common part under a third name.

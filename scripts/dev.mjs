@@ -25,7 +25,7 @@ main(async () => {
       .then(() => buildWasm(toolchain, { quick: true }))
       .catch((error) => console.error(explanation(error)));
   };
-  for (const room of ['raft-core/src', 'raft-sim/src', 'raft-wasm/src', 'scenarios']) {
+  for (const room of ['raft-core/src', 'raft-sim/src', 'raft-wasm/src', 'raft-node-wasm/src', 'scenarios']) {
     watch(at(room), { recursive: true }, () => {
       clearTimeout(timer);
       timer = setTimeout(rebuild, QUIET_MS);

@@ -48,7 +48,8 @@ export function clippyWasm(toolchain) {
   const { args, env } = wasmCargo(toolchain, { quick: true });
   const [program, deny] =
     toolchain.kind === 'debian' ? ['/usr/bin/cargo-clippy', [...DENY, '-A', 'clippy::pedantic']] : ['cargo', DENY];
-  return run(program, ['clippy', '-p', 'raft-wasm', '-p', 'raft-sim', '--profile', 'quick', ...args, ...deny], { env });
+  const packages = ['-p', 'raft-wasm', '-p', 'raft-node-wasm', '-p', 'raft-sim'];
+  return run(program, ['clippy', ...packages, '--profile', 'quick', ...args, ...deny], { env });
 }
 
 const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;

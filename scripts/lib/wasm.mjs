@@ -19,6 +19,8 @@ const INPUTS = [
   'raft-sim/src',
   'raft-wasm/Cargo.toml',
   'raft-wasm/src',
+  'raft-node-wasm/Cargo.toml',
+  'raft-node-wasm/src',
   'xtask',
   'scripts/lib/wasm.mjs',
   'scripts/lib/wasm-toolchain.mjs',
@@ -51,6 +53,15 @@ export const MODULES = [
     features: 'engine,workshop',
     stem: 'raft_workshop',
     glue: 'workshop-glue',
+  },
+  {
+    name: 'node',
+    crate: 'raft-node-wasm',
+    profile: 'node',
+    passes: ['-Oz', '--one-caller-inline-max-function-size=30'],
+    features: '',
+    stem: 'raft_node',
+    glue: 'node-glue',
   },
 ];
 

@@ -1,0 +1,65 @@
+// tabs.html: claims a node id, runs that node and draws the cluster. `#node=2` asks for a particular id.
+
+import { render } from 'lit';
+import { followTheme } from '../theme.js';
+import { claim, runningNodes, VOTERS } from './identity.js';
+import { Replica } from './replica.js';
+import { openStorage, resetCluster } from './storage.js';
+import { type PageState, page } from './view.js';
+
+const LOCK_POLL_MS = 500;
+
+const main = document.querySelector('main') as HTMLElement;
+const state: PageState = { id: null, replica: null, running: [], notice: null, reset };
+const draw = () => void render(page(state), main);
+
+function show(notice: string | null): void {
+  state.notice = notice;
+  draw();
+}
+
+function fail(error: unknown): void {
+  const reason = error instanceof Error ? error.message : String(error);
+  show(`This node has stopped: ${reason}. Reload the page to restart it.`);
+}
+
+function reset(): void {
+  if (confirm('Delete the logs of all three nodes?')) resetCluster().then(() => location.reload(), fail);
+}
+
+async function refreshRunning(): Promise<void> {
+  state.running = await runningNodes();
+  draw();
+}
+
+async function start(): Promise<void> {
+  if (!navigator.locks) return show('This page needs the Web Locks API. Open it over HTTPS or on localhost.');
+  setInterval(refreshRunning, LOCK_POLL_MS);
+  const wanted = VOTERS.find((id) => location.hash === `#node=${id}`);
+  const id = await claim(wanted ? [wanted] : VOTERS, () =>
+    show(
+      wanted
+        ? `S${wanted} is already running in another tab. This tab takes over when that one closes.`
+        : 'All three nodes are running in other tabs. This tab takes over when one of them closes.',
+    ),
+  );
+  Object.assign(state, { id, notice: null });
+  history.replaceState(null, '', `#node=${id}`);
+  document.title = `S${id} · ${document.title}`;
+  await refreshRunning();
+
+  let isReset = false;
+  const storage = await openStorage(id, () => {
+    isReset = true;
+    state.replica?.stop();
+    location.reload();
+  });
+  state.replica = await Replica.start(id, storage, draw, fail);
+  // A reset while the module was loading: this node must not speak from the deleted state.
+  if (isReset) state.replica.stop();
+  draw();
+}
+
+followTheme(null);
+addEventListener('hashchange', () => location.reload());
+start().catch(fail);
