@@ -63,9 +63,8 @@ export default defineConfig({
         devtools: library('devtools'),
         node: library('node'),
       },
-      // The library entries keep their exports although pages share their code. Allowing a few more lets
-      // the pages use the very files that embedders use, instead of a common part under a third name.
-      preserveEntrySignatures: 'allow-extension',
+      // Each library entry exports its public names only. Code that it shares with other entries goes into a chunk.
+      preserveEntrySignatures: 'exports-only',
       output: {
         // For the console API: its `debugger` statements, the variables in scope there, and the class names of its values.
         minify: {

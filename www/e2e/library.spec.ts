@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { access, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { dist, root } from '../../scripts/lib/paths.mjs';
@@ -18,6 +18,19 @@ test('every way into the package leads to a file that was built', async () => {
   const files: string[] = Object.values(exports);
   expect(files).not.toEqual([]);
   await Promise.all(files.map((file) => access(join(root, file))));
+});
+
+test('each built entry point exports the names of its source and no others', { tags: 'quick' }, async () => {
+  const { exports } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
+  const files = Object.values<string | { default: string }>(exports)
+    .map((target) => (typeof target === 'string' ? target : target.default))
+    .filter((file) => file.endsWith('.js'));
+  expect(files).toContain('./dist/engine.js');
+  for (const file of files) {
+    const code = `console.log(Object.keys(await import(${JSON.stringify(join(root, file))})).join());`;
+    const source = await import(join(root, 'www/src', basename(file).replace(/js$/, 'ts')));
+    expect((await inNode(code)).split(',').sort(), file).toEqual(Object.keys(source).sort());
+  }
 });
 
 test('the built element can be imported on a server', async () => {
