@@ -1,13 +1,13 @@
-//! Acting, in any world.
+//! Applies an action, in any world.
 
-use raft_sim::{Action, Course, Timeline};
+use raft_sim::{Action, Course, ErrorCode, Timeline};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::JsValue;
 
-use crate::boundary::{JsResult, json_of, thrown, to_js};
+use crate::boundary::{JsResult, RefusalDetails, json_of, thrown, thrown_with, to_js};
 
-/// What an action brought about.
+/// The result of an action.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ActOutcome {
@@ -29,11 +29,20 @@ pub(crate) struct ActOutcome {
     operation: Option<u32>,
 }
 
-/// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
-pub(crate) fn carry_out<W: Course>(timeline: &mut Timeline<W>, action: &JsValue) -> JsResult<JsValue> {
+/// Applies an action now. In the past it opens a new branch and leaves the old one untouched.
+///
+/// `explain` supplies the details of an error with the code `refused`.
+pub(crate) fn apply<W: Course>(
+    timeline: &mut Timeline<W>,
+    action: &JsValue,
+    explain: fn(&W, &Action) -> Option<RefusalDetails>,
+) -> JsResult<JsValue> {
     let action = Action::parse(&json_of(action)?).map_err(thrown)?;
     let before = timeline.current();
-    let outcome = timeline.act(&action).map_err(thrown)?;
+    let outcome = timeline.act(&action).map_err(|error| {
+        let refusal = if error.code == ErrorCode::Refused { explain(timeline.world(), &action) } else { None };
+        thrown_with(&error, refusal)
+    })?;
     let branch = timeline.current();
     to_js(&ActOutcome {
         branch: branch.0,

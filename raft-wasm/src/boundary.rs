@@ -1,5 +1,6 @@
 //! The boundary in both directions: values in, values out, and the one shape of errors.
 
+use raft_sim::told::Values;
 use raft_sim::{ErrorCode, SimError, Time, limits};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -22,15 +23,31 @@ struct Details<'a> {
     /// The line of a history, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
+    #[serde(flatten)]
+    refusal: Option<RefusalDetails>,
+}
+
+/// Why a server refused an action.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct RefusalDetails {
+    pub(crate) reason: Values,
+    /// The leader, if that server knows it.
+    pub(crate) leader_hint: Option<u64>,
 }
 
 /// An error as JavaScript sees it.
 #[allow(clippy::needless_pass_by_value, reason = "the shape that map_err asks for")]
 pub(crate) fn thrown(error: SimError) -> JsValue {
+    thrown_with(&error, None)
+}
+
+/// An error as JavaScript sees it, with the reason for a refusal in its details.
+pub(crate) fn thrown_with(error: &SimError, refusal: Option<RefusalDetails>) -> JsValue {
     let path = error.path.as_deref();
     let line =
         path.and_then(|path| path.strip_prefix("line ")?.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok());
-    let details = Details { path, line };
+    let details = Details { path, line, refusal };
     let thrown = Thrown { code: error.code, message: error.to_string(), details };
     to_js(&thrown).unwrap_or_else(|error| error)
 }

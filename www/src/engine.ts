@@ -2,7 +2,13 @@
 
 export { MAX_SERVERS } from './engine/arguments.js';
 export { Client, type Consistency } from './engine/client.js';
-export { Cluster, type ClusterView, type EventQuery } from './engine/cluster.js';
+export {
+  Cluster,
+  type ClusterView,
+  type DeliveryOptions,
+  type DeliveryReport,
+  type EventQuery,
+} from './engine/cluster.js';
 export { type PanicDetails, RaftError, type RecordedCall } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
 export type { Fact } from './engine/facts.js';
@@ -26,15 +32,17 @@ export type {
   Marker,
   MessageView,
   ReadBlock,
+  Refusal,
   ServerView,
   ViolationView,
 } from './engine/happenings.js';
 export type { EngineSource } from './engine/instance.js';
 export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
+export type { ActOutcome } from './engine/outcome.js';
+export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
 export { MESSAGE_KINDS } from './engine/shapes.js';
 export type {
   Action,
-  ActOutcome,
   BranchView,
   ClusterConfig,
   Condition,
@@ -47,6 +55,7 @@ export type {
   MetricsReport,
   OperationView,
   RoleName as Role,
+  RpcView,
   RuleName,
   RuleView,
   Run,

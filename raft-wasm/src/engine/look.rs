@@ -34,10 +34,16 @@ impl Simulation {
         to_js(&views::server(self.timeline.world(), self.server(server)?))
     }
 
-    /// The messages in flight, oldest first.
+    /// All keys and values of a server's state machine.
+    #[wasm_bindgen(unchecked_return_type = "Record<string, string>")]
+    pub fn state(&self, server: u32) -> JsResult<JsValue> {
+        to_js(&views::State(self.server(server)?))
+    }
+
+    /// The messages in flight, oldest first. Without `payloads` their entries and snapshot bytes are left empty.
     #[wasm_bindgen(unchecked_return_type = "MessageRecord[]")]
-    pub fn messages(&self) -> JsResult<JsValue> {
-        to_js(&views::messages(self.timeline.world()))
+    pub fn messages(&self, payloads: bool) -> JsResult<JsValue> {
+        to_js(&views::messages(self.timeline.world(), payloads))
     }
 
     /// At most `limit` events from one on, up to the present moment.

@@ -8,11 +8,11 @@ mod replaying;
 mod views;
 mod vocabulary;
 
-use raft_sim::{BranchId, ClusterConfig, Condition, Scenario, Timeline, limits};
+use raft_sim::{Action, BranchId, ClusterConfig, Condition, Scenario, Timeline, World, limits};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::act;
-use crate::boundary::{JsResult, json_of, json_text, thrown, time, to_js};
+use crate::boundary::{JsResult, RefusalDetails, json_of, json_text, thrown, time, to_js};
 
 #[cfg(feature = "debug")]
 pub use debug::{debug_memory, debug_node, debug_select, debug_step};
@@ -117,7 +117,7 @@ impl Simulation {
     /// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
     #[wasm_bindgen(unchecked_return_type = "ActOutcome")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> JsResult<JsValue> {
-        act::carry_out(&mut self.timeline, action)
+        act::apply(&mut self.timeline, action, refusal_details)
     }
 
     /// Opens a branch at the present moment; returns its number.
@@ -136,6 +136,12 @@ impl Simulation {
     pub fn switch_branch(&mut self, id: u32, step: Option<u32>) -> JsResult<()> {
         self.timeline.switch_branch(BranchId(id as usize), step).map_err(thrown)
     }
+}
+
+fn refusal_details(world: &World, action: &Action) -> Option<RefusalDetails> {
+    let (server, refusal) = world.refusal(action)?;
+    let leader = world.nodes().find(|node| node.id() == server).and_then(raft_core::Node::leader);
+    Some(RefusalDetails { reason: refusal.values(), leader_hint: leader.map(|leader| leader.0) })
 }
 
 fn draw_seed() -> JsResult<u64> {

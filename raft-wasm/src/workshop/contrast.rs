@@ -63,7 +63,7 @@ impl ContrastSimulation {
     /// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
     #[wasm_bindgen(unchecked_return_type = "ActOutcome")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> JsResult<JsValue> {
-        act::carry_out(&mut self.timeline, action)
+        act::apply(&mut self.timeline, action, |_, _| None)
     }
 
     /// Looks at another branch: at its end, or after `step` steps.

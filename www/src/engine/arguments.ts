@@ -1,4 +1,5 @@
 import { RaftError } from './error.js';
+import { closestName } from './spelling.js';
 
 /**
  * Checks every argument before it reaches wasm, where NaN, null and 2³² would all silently become server 0.
@@ -22,6 +23,10 @@ export interface Wants {
   number: { min: number; max: number };
   boolean: object;
   text: { most: number };
+  unicode: object;
+  json: object;
+  depth: { most: number };
+  function: object;
   oneOf: { names: readonly string[] };
   list: { most: number };
   pair: object;
@@ -38,6 +43,10 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   number: ({ min, max }) => `a number from ${min} to ${max}`,
   boolean: () => 'true or false',
   text: ({ most }) => `a string of at most ${most} characters`,
+  unicode: () => 'well-formed Unicode, without a lone surrogate',
+  json: () => 'JSON data, without cycles, bigints or excessive nesting',
+  depth: ({ most }) => `nested at most ${most} levels deep`,
+  function: () => 'a function',
   oneOf: ({ names }) => `one of ${names.join(', ')}`,
   list: ({ most }) => `an array of at most ${most} items`,
   pair: () => 'an array of two numbers',
@@ -47,19 +56,25 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   given: () => 'given',
 };
 
-export function refuse(path: string, wanted: Wanted, value: unknown): never {
+/** Throws `invalidArgument`. `name` is what may have been misspelt: the value, or an unknown key. */
+export function refuse(path: string, wanted: Wanted, value: unknown, name = value): never {
   const said = (WANTED[wanted.type] as (wanted: Wanted) => string)(wanted);
   const got = describe(value);
   const isWord = typeof value !== 'object' && value !== undefined;
-  const details = { path, wanted, ...(isWord && { got }) };
-  throw new RaftError('invalidArgument', `${path} must be ${said}, got ${got}`, details);
+  const known = wanted.type === 'oneOf' ? wanted.names : wanted.type === 'leftOut' ? wanted.known : [];
+  const suggestion = typeof name === 'string' ? closestName(name, known) : undefined;
+  const details = { path, wanted, ...(isWord && { got }), ...(suggestion && { suggestion }) };
+  const message = `${path} must be ${said}, got ${got}${suggestion ? `; did you mean ${suggestion}?` : ''}`;
+  throw new RaftError('invalidArgument', message, details);
 }
 
-function describe(value: unknown): string {
+/** Any value in a few words, for an error message. Never throws. */
+export function describe(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return String(value);
   if (value === null || value === undefined) return String(value);
-  return Array.isArray(value) ? 'an array' : `a ${typeof value}`;
+  if (typeof value === 'object') return Array.isArray(value) ? 'an array' : 'an object';
+  return `a ${typeof value}`;
 }
 
 export function integer(min: number, max = Number.MAX_SAFE_INTEGER): Check<number> {
@@ -86,7 +101,33 @@ export const boolean: Check<boolean> = (value, path) =>
 
 export const text: Check<string> = (value, path) => {
   if (typeof value !== 'string' || value.length > MAX_TEXT) refuse(path, { type: 'text', most: MAX_TEXT }, value);
-  return value;
+  return wellFormed(value, path);
+};
+
+/** Rust strings are UTF-8, which cannot hold half of a surrogate pair. */
+function wellFormed(value: string, path: string): string {
+  return /\p{Surrogate}/u.test(value) ? refuse(path, { type: 'unicode' }, value) : value;
+}
+
+/** A document as JSON text. A string is taken to be that text already. */
+export const json: Check<string> = (value, path) => {
+  if (typeof value === 'string') return value;
+  const paths = new Map<unknown, string>();
+  function check(this: unknown, key: string, field: unknown): unknown {
+    const parent = paths.get(this);
+    const at = parent === undefined ? path : Array.isArray(this) ? `${parent}[${key}]` : `${parent}.${key}`;
+    wellFormed(key, at);
+    if (typeof field === 'string') wellFormed(field, at);
+    if (typeof field === 'bigint') refuse(at, { type: 'json' }, field);
+    if (typeof field === 'object') paths.set(field, at);
+    return field;
+  }
+  try {
+    return JSON.stringify(value, check) ?? refuse(path, { type: 'json' }, value);
+  } catch (error) {
+    if (error instanceof RaftError) throw error;
+    return refuse(path, { type: 'json' }, value);
+  }
 };
 
 export function longText(limit: number): Check<string> {
@@ -129,7 +170,7 @@ export function object<S extends Shape>(shape: S, ...required: (keyof S & string
     const result: Record<string, unknown> = {};
     for (const key of Object.keys(source)) {
       const check = Object.hasOwn(shape, key) ? shape[key] : undefined;
-      if (!check) refuse(`${path}.${key}`, { type: 'leftOut', known: Object.keys(shape) }, source[key]);
+      if (!check) refuse(`${path}.${key}`, { type: 'leftOut', known: Object.keys(shape) }, source[key], key);
       const field = source[key];
       if (field !== undefined) result[key] = check(field, `${path}.${key}`);
     }

@@ -1,5 +1,6 @@
-import type { Action, ActOutcome } from '../generated/glue.js';
+import type { Action } from '../generated/glue.js';
 import * as is from './arguments.js';
+import type { ActOutcome } from './outcome.js';
 import * as shapes from './shapes.js';
 
 /** Whoever carries out what a client asks for. */

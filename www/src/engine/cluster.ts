@@ -1,10 +1,10 @@
 import type {
   Action,
-  ActOutcome,
   BranchView,
   ClusterConfig,
   Condition,
   ExpectationView,
+  KindName,
   LogWindow,
   MetricsReport,
   OperationView,
@@ -14,6 +14,7 @@ import type {
   Simulation,
   Vocabularies,
 } from '../generated/glue.js';
+import { SENTENCES } from '../i18n/en-events.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import { RaftError } from './error.js';
@@ -23,6 +24,8 @@ import type { EventView, Marker, MessageView, ServerView, ViolationView } from '
 import { type EngineSource, Instance } from './instance.js';
 import { decodeLink, encodeLink } from './link.js';
 import { arriving } from './module.js';
+import { type ActOutcome, outcomeOf } from './outcome.js';
+import { type BranchRef, branchId, type EventRef, eventId, type ServerRef, serverId } from './references.js';
 import { replay } from './replay.js';
 import * as shapes from './shapes.js';
 import { inSlices } from './slices.js';
@@ -65,7 +68,7 @@ export class Cluster extends Acting {
    * than Raft is refused (`unsupportedByDesign`): `Workshop.playScenario` plays it.
    */
   static async fromScenario(scenario: string | Scenario, source: EngineSource = {}): Promise<Cluster> {
-    const json = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
+    const json = is.json(scenario, 'scenario');
     is.longText(is.MAX_JSON)(json, 'scenario');
     return new Cluster(
       await Instance.make(source, ['fromScenario', json], ({ Replaying }) => replay(Replaying.create(true), json)),
@@ -159,7 +162,36 @@ export class Cluster extends Acting {
 
   override act(action: Action): ActOutcome {
     const checked = shapes.action(action);
-    return this.#instance.change('act', [checked], (s) => s.act(checked));
+    return this.#instance.change('act', [checked], (s) => outcomeOf(s, checked, s.act(checked)));
+  }
+
+  /**
+   * Delivers the messages in flight, oldest first, then the messages that those cause, until none is left. No time passes, and
+   * each delivery is a recorded step. A message for a crashed server is dropped; one for a paused server stays in flight.
+   */
+  deliverAll(options: DeliveryOptions = {}): DeliveryReport {
+    const { kind, from, to, limit = 10_000 } = shapes.delivery(options, 'options');
+    // Rejects a server that this cluster does not have.
+    for (const server of [from, to]) if (server !== undefined) this.inspect(server);
+    const servers = this.frame().servers.map(({ id }) => this.inspect(id));
+    const matching = () =>
+      this.messages({ payloads: false }).filter(
+        (it) => it.kind === (kind ?? it.kind) && it.from === (from ?? it.from) && it.to === (to ?? it.to),
+      );
+    const unavailable = new Set(servers.filter(({ status }) => status === 'paused').map(({ id }) => id));
+    let [delivered, lost] = [0, 0];
+    for (;;) {
+      const remaining = matching();
+      const batch = remaining.filter(({ to }) => !unavailable.has(to)).slice(0, limit - delivered - lost);
+      if (batch.length === 0) return { delivered, lost, remaining: remaining.length };
+      for (const message of batch) {
+        const isCrashed = servers[message.to - 1]?.status === 'crashed';
+        const outcome = isCrashed ? this.drop(message) : this.deliver(message);
+        if (outcome.waiting) unavailable.add(message.to);
+        else if (outcome.lost) lost++;
+        else delivered++;
+      }
+    }
   }
 
   // ---------------------------------------------------------------- branches
@@ -173,8 +205,8 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.branches());
   }
 
-  switchBranch(id: number, step?: number): void {
-    const branch = shapes.id(id, 'id');
+  switchBranch(id: BranchRef, step?: number): void {
+    const branch = shapes.id(branchId(id), 'id');
     const to = step === undefined ? undefined : is.count()(step, 'step');
     this.#instance.change('switchBranch', [branch, to], (s) => s.switchBranch(branch, to));
   }
@@ -203,25 +235,33 @@ export class Cluster extends Acting {
         headStep: header.headStep,
         branch: header.branch,
         servers,
-        messages: s.messages().map(tellMessage),
+        messages: s.messages(true).map(tellMessage),
       };
     });
   }
 
-  log(server: number, firstIndex = 1, count = 1_000): LogWindow {
-    const id = shapes.server(server, 'server');
+  log(server: ServerRef, firstIndex = 1, count = 1_000): LogWindow {
+    const id = shapes.server(serverId(server), 'server');
     const first = is.count()(firstIndex, 'firstIndex');
     const length = is.integer(0, 1_000_000)(count, 'count');
     return this.#instance.look((s) => s.log(id, first, length));
   }
 
-  inspect(server: number): ServerView {
-    const id = shapes.server(server, 'server');
+  inspect(server: ServerRef): ServerView {
+    const id = shapes.server(serverId(server), 'server');
     return this.#instance.look((s) => tellServer(s.inspect(id)));
   }
 
-  messages(): MessageView[] {
-    return this.#instance.look((s) => s.messages().map(tellMessage));
+  /** All keys and values of a server's state machine; `inspect().state` stops at 100 keys. */
+  state(server: ServerRef): Record<string, string> {
+    const id = shapes.server(serverId(server), 'server');
+    return this.#instance.look((s) => s.state(id));
+  }
+
+  /** The messages in flight, oldest first. `payloads: false` leaves `rpc.entries` and `rpc.data` empty, which is faster. */
+  messages(options: { payloads?: boolean } = {}): MessageView[] {
+    const { payloads = true } = is.object({ payloads: is.boolean })(options, 'options');
+    return this.#instance.look((s) => s.messages(payloads).map(tellMessage));
   }
 
   /** Events up to the present position, from event id `since`. */
@@ -261,8 +301,8 @@ export class Cluster extends Acting {
   }
 
   /** The chain of causes of an event, first cause first. */
-  explain(eventId: number): EventView[] {
-    const id = shapes.id(eventId, 'eventId');
+  explain(event: EventRef): EventView[] {
+    const id = shapes.id(eventId(event), 'eventId');
     return this.#instance.look((s) => s.explain(id).map(tellEvent));
   }
 
@@ -378,13 +418,18 @@ export class Cluster extends Acting {
    * rename branches and leave some out.
    */
   pack(revise?: (outline: Outline) => Outline): Packed {
+    if (revise !== undefined && typeof revise !== 'function') is.refuse('revise', { type: 'function' }, revise);
     if (this.#transcript.isLong) return this.#transcript.file(revise ?? ((outline) => outline));
     return revise ? JSON.stringify(revise(JSON.parse(this.save()))) : this.save();
   }
 
   /** What was done by hand on a branch since it left: at most `limit` actions, after the first `since`. */
-  actions(branch: number, since = 0, limit = MOST): RecordedAction[] {
-    const [id, first, most] = [shapes.id(branch, 'branch'), is.count()(since, 'since'), is.count()(limit, 'limit')];
+  actions(branch: BranchRef, since = 0, limit = MOST): RecordedAction[] {
+    const [id, first, most] = [
+      shapes.id(branchId(branch), 'branch'),
+      is.count()(since, 'since'),
+      is.count()(limit, 'limit'),
+    ];
     return JSON.parse(this.#instance.look((s) => s.actions(id, first, most)));
   }
 
@@ -422,6 +467,23 @@ export interface ClusterView {
   messages: MessageView[];
 }
 
+/** Which messages `deliverAll()` delivers; a field that is left out matches any. */
+export interface DeliveryOptions {
+  kind?: KindName;
+  from?: number;
+  to?: number;
+  /** Stops after this many messages; 10,000 by default. */
+  limit?: number;
+}
+
+export interface DeliveryReport {
+  delivered: number;
+  /** Lost on a cut link, or dropped because the receiver is crashed. */
+  lost: number;
+  /** Matching messages that are still in flight: their receiver is paused, or `limit` was reached. */
+  remaining: number;
+}
+
 /** Which events are looked for. */
 export interface EventQuery {
   /** From this id on, and before that one. */
@@ -445,7 +507,7 @@ const eventQuery = is.object({
   message: is.count(1),
   a: shapes.server,
   b: shapes.server,
-  kinds: is.list(is.text, 100),
+  kinds: is.list(is.oneOf(...Object.keys(SENTENCES)), 100),
 });
 
 function maxSteps(limit: { maxSteps?: number }): number {

@@ -8,8 +8,9 @@ import type {
   OperationView,
   Scenario,
 } from '../generated/workshop-glue.js';
+import * as is from './arguments.js';
 import { isErrorShape, RaftError } from './error.js';
-import { arriving, type WasmSource, workshopModule } from './module.js';
+import { arriving, instantiate, type WasmSource, workshopModule } from './module.js';
 
 /**
  * Servers that follow another design than Raft, with a timeline: what `Cluster` is for Raft, as far as they have the same.
@@ -28,7 +29,7 @@ export class ContrastCluster {
 
   static async fromScenario(scenario: Scenario, source: WasmSource = {}): Promise<ContrastCluster> {
     const { ContrastSimulation: Simulation } = await engine(source);
-    return guard(() => new ContrastCluster(Simulation.fromScenario(JSON.stringify(scenario))));
+    return guard(() => new ContrastCluster(Simulation.fromScenario(is.json(scenario, 'scenario'))));
   }
 
   /** An experiment and its variants, each as a scenario of its own, under its own title. */
@@ -99,7 +100,7 @@ export class ContrastCluster {
 async function engine(source: WasmSource): Promise<Glue> {
   const code = arriving(import('../generated/workshop-glue.js'));
   const [{ createGlue }, module] = await Promise.all([code, workshopModule(source)]);
-  return createGlue(module);
+  return instantiate(createGlue, module);
 }
 
 function guard<T>(call: () => T): T {

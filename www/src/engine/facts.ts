@@ -81,6 +81,7 @@ export interface Facts {
   voted: { server: number; candidate: number; term: number };
   acknowledged: { index: number; called: number };
   answered: { server: number; at: number; index: number };
+  leaseVoided: { server: number; at: number; index: number; candidate: number; forced: number };
   carriedOut: { command: number; client: string; index: number };
   carriedOutAgain: { server: number; index: number };
   toldWrite: { server: number; index: number; term: number };

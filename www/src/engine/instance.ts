@@ -1,8 +1,9 @@
 import type { Glue, Scenario, Simulation, Vocabularies } from '../generated/glue.js';
 import { createGlue } from '../generated/glue.js';
+import { refuse } from './arguments.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { Frame } from './frame.js';
-import { arriving, engineModule, type WasmSource, workshopModule } from './module.js';
+import { arriving, engineModule, instantiate, type WasmSource, workshopModule } from './module.js';
 import { pause } from './pause.js';
 import { CallRecorder } from './recording.js';
 
@@ -66,8 +67,9 @@ export class Instance {
 
   /** Makes a simulation in a fresh instance: in one with judges if it needs them. */
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
+    if (typeof source !== 'object' || source === null) refuse('source', { type: 'object' }, source);
     if (!source.judges) {
-      const glue = createGlue(await engineModule(source));
+      const glue = instantiate(createGlue, await engineModule(source));
       try {
         return await Instance.#of(glue, made, make);
       } catch (error) {
@@ -75,7 +77,7 @@ export class Instance {
       }
     }
     const { createGlue: createWorkshop } = await arriving(import('../generated/workshop-glue.js'));
-    return Instance.#of(createWorkshop(await workshopModule({ wasm: source.workshop })), made, make);
+    return Instance.#of(instantiate(createWorkshop, await workshopModule({ wasm: source.workshop })), made, make);
   }
 
   /** The seed that makes this run; `null` only when the engine died before it could say. */

@@ -24,7 +24,21 @@ export function wasmModule({ wasm }: WasmSource, defaultUrl: URL): Promise<WebAs
     return module;
   }
   if (wasm instanceof WebAssembly.Module) return Promise.resolve(wasm);
-  return compile(typeof wasm === 'string' ? new URL(wasm, globalThis.location?.href ?? 'file:///') : wasm);
+  if (typeof wasm !== 'string') return compile(wasm);
+  try {
+    return compile(new URL(wasm, globalThis.location?.href ?? 'file:///'));
+  } catch (cause) {
+    throw loadFailure(cause, null);
+  }
+}
+
+/** Instantiates a module with its glue. A module that does not fit the glue is a `loadFailed` error. */
+export function instantiate<T>(createGlue: (module: WebAssembly.Module) => T, module: WebAssembly.Module): T {
+  try {
+    return createGlue(module);
+  } catch (cause) {
+    throw loadFailure(`the wasm module does not belong to this build of raft-playground (${cause})`, null);
+  }
 }
 
 export async function compile(source: URL | BufferSource): Promise<WebAssembly.Module> {

@@ -1,6 +1,6 @@
 import { type WasmSource, wasmModule } from './load.js';
 
-export { arriving, compile, loadFailure, type WasmSource } from './load.js';
+export { arriving, compile, instantiate, loadFailure, type WasmSource } from './load.js';
 
 /** The engine of a cluster. */
 export async function engineModule(source: WasmSource): Promise<WebAssembly.Module> {

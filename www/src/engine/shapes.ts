@@ -10,6 +10,7 @@ import type {
 } from '../generated/glue.js';
 import * as is from './arguments.js';
 import { RaftError } from './error.js';
+import { messageSelector } from './references.js';
 
 /** The shapes of what callers may hand in. The names are those of the Rust types; Rust checks the meaning. */
 
@@ -76,7 +77,7 @@ const permille = is.integer(0, 1_000);
 export const rule: is.Check<RuleName> = (value, path) => {
   const found = RULE_NAMES.find((name) => name === value);
   if (!found)
-    throw new RaftError('unknownRule', `${path}: there is no rule ${JSON.stringify(value) ?? 'undefined'}`, {
+    throw new RaftError('unknownRule', `${path}: there is no rule ${is.describe(value)}`, {
       path,
       rules: RULE_NAMES,
     });
@@ -134,8 +135,12 @@ export function clusterConfig(value: unknown): ClusterConfig {
 }
 
 const selectorShape = is.object({ kind, from: server, to: server, pick: is.oneOf('oldest', 'newest') });
-const selector: is.Check<MessageSelector> = (value, path) =>
-  (typeof value === 'number' ? id(value, path) : selectorShape(value, path)) as MessageSelector;
+const selector: is.Check<MessageSelector> = (value, path) => {
+  const message = messageSelector(value);
+  return (typeof message === 'number' ? id(message, path) : selectorShape(message, path)) as MessageSelector;
+};
+
+export const delivery = is.object({ kind, from: server, to: server, limit: is.integer(0, 1_000_000) });
 
 const type = is.text;
 const onMessage = is.object({ type, message: selector }, 'message');
@@ -220,6 +225,10 @@ export function membershipAction(change: Membership, at: { server?: number }): A
   return { type: 'changeMembership', ...at, ...is.object(membershipShape)(change, 'change') } as Action;
 }
 
+/** `MAX_CONDITION_DEPTH` in raft-sim. */
+const ENGINE_DEPTH = 16;
+const MAX_DEPTH = 2 * ENGINE_DEPTH;
+
 const role = is.oneOf('follower', 'preCandidate', 'candidate', 'leader');
 const outcome = is.oneOf('ok', 'fail', 'unknown', 'pending');
 
@@ -251,13 +260,20 @@ const CONDITIONS: Record<Condition['type'], is.Check<unknown>> = {
   violation: is.object({ type, invariant: is.text }),
   metric: is.object({ type, name: is.text, server, atLeast: amount, atMost: amount }, 'name'),
   history: is.object({ type, level: is.oneOf(...LEVELS), holds: is.boolean }, 'level'),
-  not: is.object({ type, condition: (value, path) => tagged(CONDITIONS, value, path) }, 'condition'),
-  all: is.object({ type, conditions: is.list((value, path) => tagged(CONDITIONS, value, path)) }, 'conditions'),
-  any: is.object({ type, conditions: is.list((value, path) => tagged(CONDITIONS, value, path)) }, 'conditions'),
+  not: is.object({ type, condition: nestedCondition }, 'condition'),
+  all: is.object({ type, conditions: is.list(nestedCondition) }, 'conditions'),
+  any: is.object({ type, conditions: is.list(nestedCondition) }, 'conditions'),
 };
 
 export function condition(value: unknown): Condition {
   return tagged(CONDITIONS, value, 'condition') as Condition;
+}
+
+/** Stops a deep or circular condition before it overflows the stack. The engine's own limit is lower. */
+function nestedCondition(value: unknown, path: string): unknown {
+  // Each level adds one field to the path.
+  if (path.split('.').length > MAX_DEPTH) is.refuse('condition', { type: 'depth', most: ENGINE_DEPTH }, value);
+  return tagged(CONDITIONS, value, path);
 }
 
 function tagged(shapes: Record<string, is.Check<unknown>>, value: unknown, path: string): unknown {

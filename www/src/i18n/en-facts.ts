@@ -89,6 +89,8 @@ export const FACTS: FactSentences = {
   voted: (f) => `S${f.server} voted for S${f.candidate} in term ${f.term}`,
   acknowledged: (f) => `entry ${f.index} was acknowledged before a read was called at ${exactMs(f.called)}`,
   answered: (f) => `S${f.server} answered it at ${exactMs(f.at)} from the state after entry ${f.index}`,
+  leaseVoided: (f) =>
+    `S${f.server} answered it at ${exactMs(f.at)} from the state after entry ${f.index}, under a lease; S${f.candidate} was forced to time out at ${exactMs(f.forced)}, and a forced election voids the lease`,
   carriedOut: (f) => `command ${f.command} of client ${f.client} was carried out with entry ${f.index}`,
   carriedOutAgain: (f) => `S${f.server} carries it out again, with entry ${f.index}`,
   toldWrite: (f) => `S${f.server} told a client that its write, entry ${f.index} of term ${f.term}, happened`,

@@ -11,9 +11,9 @@ export function chineseError({ code, message, details }: Failure): string {
   const said = Object.hasOwn(CODES, code) ? CODES[code] : undefined;
   if (WHOLE.has(code) && said) return said;
   if (isAboutArgument(details)) {
-    const { path, wanted, got } = details;
+    const { path, wanted, got, suggestion } = details;
     const said = (WANTED[wanted.type] as (wanted: Wanted) => string)(wanted);
-    return `${path} ${said}${got === undefined ? '' : `，而不是 ${got}`}`;
+    return `${path} ${said}${got === undefined ? '' : `，而不是 ${got}`}${suggestion ? `；是否想写 ${suggestion}？` : ''}`;
   }
   const recognised = first(DOCUMENTS, message) ?? first(MESSAGES, message) ?? atPath(message);
   if (recognised) return recognised;
@@ -74,6 +74,8 @@ interface ArgumentDetails {
   wanted: Wanted;
   /** What was given instead, if a word can say it. */
   got?: string;
+  /** A valid name that is spelt similarly. */
+  suggestion?: string;
 }
 
 function isAboutArgument(details: unknown): details is ArgumentDetails {
@@ -86,6 +88,10 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   number: ({ min, max }) => `须为 ${min} 到 ${max} 的数`,
   boolean: () => '须为 true 或 false',
   text: ({ most }) => `须为不超过 ${most} 个字符的文字`,
+  unicode: () => '须为合法的 Unicode 文本，不能含孤立的代理项',
+  json: () => '须为 JSON 数据，不能含循环引用、bigint 或过深的嵌套',
+  depth: ({ most }) => `最多嵌套 ${most} 层`,
+  function: () => '须为函数',
   oneOf: ({ names }) => `须为以下之一：${names.join('、')}`,
   list: ({ most }) => `须为不超过 ${most} 项的数组`,
   pair: () => '须为两个数的数组',
@@ -113,7 +119,7 @@ const MESSAGES: readonly Phrase[] = [
   [/^S(\d+) stands in two groups$/, (id) => `S${id} 同时在两组里`],
   [/^a link joins two servers, not S(\d+) to itself$/, (id) => `链路连接两台服务器，不能把 S${id} 连到自身`],
   [/^rule must be on or off, got (".*")$/, (got) => `rule 须为 on 或 off，而不是 ${got}`],
-  [/^(?:\S+: )?there is no rule (".*")$/, (name) => `没有规则 ${name}`],
+  [/^(?:\S+: )?there is no rule (".*"|\S+|an? \w+)$/, (name) => `没有规则 ${name}`],
   [/^there is no scenario (".*"); there are (.+)$/, (name, known) => `没有场景 ${name}；现有：${listed(known)}`],
   [/^there is no such design (".*"); there are (.+)$/, (name, known) => `没有设计 ${name}；现有：${listed(known)}`],
   [/^(\S+) has no variant (".*"); it has: none$/, (id, name) => `${id} 没有变体 ${name}，也没有别的变体`],

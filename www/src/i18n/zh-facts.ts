@@ -125,6 +125,8 @@ export const FACTS: FactSentences = {
   voted: (f) => `S${f.server} 在任期 ${f.term} 投票给了 S${f.candidate}`,
   acknowledged: (f) => `在 ${exactMs(f.called)} 调用读之前，条目 ${f.index} 已得到确认`,
   answered: (f) => `S${f.server} 在 ${exactMs(f.at)} 用条目 ${f.index} 之后的状态答复了它`,
+  leaseVoided: (f) =>
+    `S${f.server} 在 ${exactMs(f.at)} 凭租约返回了应用到条目 ${f.index} 的状态；但 S${f.candidate} 在 ${exactMs(f.forced)} 被强制超时，强制选举会使租约失效`,
   carriedOut: (f) => `客户端 ${f.client} 的命令 ${f.command} 已随条目 ${f.index} 执行`,
   carriedOutAgain: (f) => `S${f.server} 又随条目 ${f.index} 执行了一次`,
   toldWrite: (f) => `S${f.server} 告诉客户端它的写入（任期 ${f.term} 的条目 ${f.index}）已发生`,

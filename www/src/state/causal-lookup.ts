@@ -25,7 +25,7 @@ export function eventBehind(cluster: Cluster, selection: Selection, markers: rea
       return freezing(cluster, selection.id, markers) ?? lastTurn(cluster, selection.id, markers);
     case 'message':
       return (
-        cluster.messages().find(({ id }) => id === selection.id)?.sentEvent ??
+        cluster.messages({ payloads: false }).find(({ id }) => id === selection.id)?.sentEvent ??
         // It is no longer in flight: how it ended says more.
         cluster.lastEvents({ since: recently(cluster), message: selection.id })[0]?.id ??
         null

@@ -1,6 +1,7 @@
 // The work itself, in slices. Each task has an instance of its own: a panic in one disturbs no other, and its memory goes when
 // it ends.
 
+import { instantiate } from '../engine/load.js';
 import { createGlue, type Glue, type Judging, type SweepResult } from '../generated/workshop-glue.js';
 import type { Failure, SweepSummary, TaskName, Tasks } from './protocol.js';
 
@@ -24,7 +25,7 @@ export function begin<T extends TaskName>(
   args: Tasks[T]['args'],
   hasTime: Clock,
 ): Work<T> {
-  return TASKS[task](createGlue(module), args, hasTime);
+  return TASKS[task](instantiate(createGlue, module), args, hasTime);
 }
 
 const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {

@@ -243,6 +243,8 @@ facts! {
         "entry {index} was acknowledged before a read was called at {called}";
     Answered { server: NodeId, at: Time, index: LogIndex } = "answered",
         "S{server} answered it at {at} from the state after entry {index}";
+    LeaseVoided { server: NodeId, at: Time, index: LogIndex, candidate: NodeId, forced: Time } = "leaseVoided",
+        "S{server} answered it at {at} from the state after entry {index}, under a lease; S{candidate} was forced to time out at {forced}, and a forced election voids the lease";
     CarriedOut { command: u64, client: Box<str>, index: LogIndex } = "carriedOut",
         "command {command} of client {client} was carried out with entry {index}";
     CarriedOutAgain { server: NodeId, index: LogIndex } = "carriedOutAgain",

@@ -14,22 +14,41 @@ pub(super) struct PendingRead {
     called_at: Time,
     /// What had been acknowledged when it was called.
     acknowledged: LogIndex,
+    /// The candidate and time of a forced election that voided the lease it relies on.
+    voided_by: Option<(NodeId, Time)>,
 }
 
 impl Checker {
     /// A client calls a linearizable read. Local reads make no guarantee and are not reported to the checker.
     pub(crate) fn read_called(&mut self, operation: OperationId, now: Time) {
-        self.reads.push(PendingRead { operation, called_at: now, acknowledged: self.history.acknowledged() });
+        self.reads.push(PendingRead {
+            operation,
+            called_at: now,
+            acknowledged: self.history.acknowledged(),
+            voided_by: None,
+        });
+    }
+
+    /// A read is about to be answered under a lease that a forced election has voided.
+    pub(crate) fn lease_voided(&mut self, operation: OperationId, candidate: NodeId, time: Time) {
+        if let Some(read) = self.reads.iter_mut().find(|read| read.operation == operation) {
+            read.voided_by = Some((candidate, time));
+        }
     }
 
     /// A server answers a read from the state after entry `shown`.
     pub(crate) fn read_returned(&mut self, operation: OperationId, server: NodeId, shown: LogIndex, now: Time) {
         let Some(at) = self.reads.iter().position(|read| read.operation == operation) else { return };
-        let PendingRead { called_at, acknowledged, .. } = self.reads.swap_remove(at);
+        let PendingRead { called_at, acknowledged, voided_by, .. } = self.reads.swap_remove(at);
         if shown < acknowledged {
             let facts = [
                 fact::Acknowledged { index: acknowledged, called: called_at }.into(),
-                fact::Answered { server, at: now, index: shown }.into(),
+                match voided_by {
+                    Some((candidate, forced)) => {
+                        fact::LeaseVoided { server, at: now, index: shown, candidate, forced }.into()
+                    }
+                    None => fact::Answered { server, at: now, index: shown }.into(),
+                },
             ];
             self.report(Invariant::LinearizableReads, [server], Some(acknowledged), facts);
         }

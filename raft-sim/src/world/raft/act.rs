@@ -1,13 +1,13 @@
-//! What a reader, a script or a fault does to the world.
+//! Validates and applies the actions of users, scripts and fault injectors.
 
-use raft_core::NodeId;
+use raft_core::{Node, NodeId};
 
 use super::World;
 use super::snapshots::knows_cluster;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::time::Time;
 use crate::model::action::{ActOutcome, Action};
-use crate::model::event::{Deed, Event, EventKind};
+use crate::model::event::{Deed, Event, EventKind, Refusal, Silence};
 use crate::model::rules::RuleName;
 use crate::parts::client::manual::{self, check_length};
 use crate::parts::client::requests;
@@ -16,7 +16,7 @@ use crate::parts::server::Server;
 use crate::parts::transport::Transport;
 
 impl World {
-    /// Carries out an action as a step of its own, at `time` if that is later than now. A refused action changes nothing.
+    /// Applies an action as a separate step, at `time` if that is later than now. A refused action changes nothing.
     pub fn act(&mut self, action: &Action, time: Time, out: &mut Vec<Event>) -> Result<ActOutcome, SimError> {
         self.check(action)?;
         self.now = self.now.max(time);
@@ -27,14 +27,14 @@ impl World {
         Ok(outcome)
     }
 
-    /// Whether an action is possible now.
+    /// Checks that an action is valid in the current state.
     pub fn check(&self, action: &Action) -> Result<(), SimError> {
         action.check_ranges()?;
         match action {
             Action::Deliver { message } => {
                 let slot = self.network.select(message)?;
                 let to = self.network.get(slot).map(|message| message.message.to);
-                to.map_or(Ok(()), |to| self.up(to.0).map(drop))
+                to.map_or(Ok(()), |to| self.require_up(to.0).map(drop))
             }
             Action::Drop { .. }
             | Action::Duplicate { .. }
@@ -54,8 +54,8 @@ impl World {
             Action::Crash { server, .. }
             | Action::Tear { server, .. }
             | Action::Pause { server }
-            | Action::JumpClock { server, .. } => self.up(*server).map(drop),
-            Action::Timeout { server } | Action::Heartbeat { server } => self.running(*server).map(drop),
+            | Action::JumpClock { server, .. } => self.require_up(*server).map(drop),
+            Action::Timeout { server } | Action::Heartbeat { server } => self.require_running(*server).map(drop),
             Action::Restart { server } => self.check_restart(self.server_with_id(*server)?),
             Action::Resume { server } => {
                 if self.server_with_id(*server)?.is_paused {
@@ -76,11 +76,11 @@ impl World {
             }
             Action::Snapshot { server } => self.check_snapshot(*server),
             Action::ChangeMembership { server, change } => {
-                server.map_or(Ok(()), |server| self.running(server).map(drop))?;
+                server.map_or(Ok(()), |server| self.require_running(server).map(drop))?;
                 change.servers().into_iter().try_for_each(|id| self.server_with_id(id).map(drop))
             }
             Action::TransferLeadership { server, target } => {
-                server.map_or(Ok(()), |server| self.running(server).map(drop))?;
+                server.map_or(Ok(()), |server| self.require_running(server).map(drop))?;
                 self.server_with_id(*target).map(drop)
             }
             Action::SetClockRate { server, .. }
@@ -91,7 +91,42 @@ impl World {
         }
     }
 
-    /// Carries out an action that [`World::check`] allows.
+    /// The server that an action names and why it would refuse the action now. `None` if it would not, or if the action is
+    /// not a request to a named server.
+    pub fn refusal(&self, action: &Action) -> Option<(NodeId, Refusal)> {
+        let server = self.server_with_id(action.server()?).ok()?;
+        let is_request = matches!(
+            action,
+            Action::Timeout { .. }
+                | Action::Heartbeat { .. }
+                | Action::Propose { .. }
+                | Action::Snapshot { .. }
+                | Action::ChangeMembership { .. }
+                | Action::TransferLeadership { .. }
+        );
+        if !is_request {
+            return None;
+        }
+        // The request is tried on a copy of the server.
+        let mut copy = server.clone();
+        let node = match copy.awake(self.now) {
+            Ok(node) => node,
+            Err(unavailable) => return Some((server.id(), unavailable.into())),
+        };
+        let refusal = match action {
+            Action::Propose { command, .. } => node.propose(command.as_str().into()).err().map(Into::into),
+            Action::Snapshot { .. } if server.snapshot_begun().is_some() => Some(Silence::TakingSnapshot.into()),
+            Action::Snapshot { .. } => node.compact(node.last_applied(), Vec::new()).err().map(Into::into),
+            Action::ChangeMembership { change, .. } => node.propose_membership(&change.into()).err().map(Into::into),
+            Action::TransferLeadership { target, .. } => {
+                node.transfer_leadership(NodeId(*target)).err().map(Into::into)
+            }
+            _ => None,
+        };
+        refusal.map(|refusal| (server.id(), refusal))
+    }
+
+    /// Applies an action that [`World::check`] allows.
     pub(crate) fn carry_out_action(&mut self, action: &Action) -> ActOutcome {
         let server = action.server().map(NodeId);
         let event = self.event(server, self.trigger, EventKind::Acted(Deed::of(action)));
@@ -121,8 +156,8 @@ impl World {
             Action::Restart { server } => self.restart(NodeId(*server)),
             Action::Pause { server } => self.set_paused(NodeId(*server), true),
             Action::Resume { server } => self.set_paused(NodeId(*server), false),
-            Action::Timeout { server } => self.with_node(NodeId(*server), raft_core::Node::campaign),
-            Action::Heartbeat { server } => self.with_node(NodeId(*server), raft_core::Node::fire_heartbeat),
+            Action::Timeout { server } => self.force_election(NodeId(*server)),
+            Action::Heartbeat { server } => self.with_node(NodeId(*server), Node::fire_heartbeat),
             Action::Propose { server, command } => {
                 outcome.index = self.propose_at(NodeId(*server), command.as_bytes()).map(|index| index.0);
                 self.settle(NodeId(*server));
@@ -146,9 +181,9 @@ impl World {
                 self.transfer_leadership(server.map(NodeId), NodeId(*target));
             }
             Action::SetClockRate { server, permille } => {
-                self.set_clock(NodeId(*server), |clock, now| clock.set_rate(now, *permille));
+                self.adjust_clock(NodeId(*server), |clock, now| clock.set_rate(now, *permille));
             }
-            Action::JumpClock { server, ms } => self.set_clock(NodeId(*server), |clock, now| clock.jump(now, *ms)),
+            Action::JumpClock { server, ms } => self.adjust_clock(NodeId(*server), |clock, now| clock.jump(now, *ms)),
             Action::SetDiskLatency { server, ms, max_ms } => {
                 self.server_mut(NodeId(*server)).disk.set_latency((*ms, max_ms.unwrap_or(*ms)));
             }
@@ -165,13 +200,13 @@ impl World {
                     .filter_map(|server| server.node.as_mut())
                     .for_each(|node| node.set_rules(rules));
                 self.servers.iter_mut().for_each(Server::plan_timer);
-                // A leader may commit now what it could not before.
-                let leads = |server: &&Server| {
+                // The new rules may let a leader commit more entries.
+                let is_active_leader = |server: &&Server| {
                     server.is_attentive() && server.node().is_some_and(|node| node.role().is_leader())
                 };
-                let leaders: Vec<_> = self.servers.iter().filter(leads).map(Server::id).collect();
+                let leaders: Vec<_> = self.servers.iter().filter(is_active_leader).map(Server::id).collect();
                 for id in leaders {
-                    self.with_node(id, raft_core::Node::commit_by_present_rules);
+                    self.with_node(id, Node::commit_by_present_rules);
                 }
             }
             Action::Note { .. } => {}
@@ -180,7 +215,7 @@ impl World {
     }
 
     fn crash(&mut self, id: NodeId, ending: Ending) {
-        let losses = self.end_disk(id, ending);
+        let losses = self.crash_disk(id, ending);
         let server = self.server_mut(id);
         server.node = None;
         server.is_paused = false;
@@ -192,7 +227,7 @@ impl World {
         self.checker.crashed(id);
         self.log_version += 1;
         let crashed = self.event(Some(id), self.trigger, EventKind::Crashed(losses.waiting));
-        self.tell_losses(id, crashed, losses);
+        self.record_disk_losses(id, crashed, losses);
         self.drop_waiting(id, self.trigger);
         requests::disconnect(self, id);
     }
@@ -225,7 +260,7 @@ impl World {
         }
     }
 
-    /// Lets a server that was paused or busy take in what has happened meanwhile.
+    /// Processes the ticks, disk completions and requests that queued up while a server was paused or busy.
     pub(super) fn wake(&mut self, id: NodeId) {
         let now = self.now;
         let server = self.server_mut(id);
@@ -243,7 +278,7 @@ impl World {
         if self.config.network.manual {
             return;
         }
-        // What waited at the door comes in.
+        // Deliver the messages that were queued for this server.
         for slot in self.network.waiting_at(id) {
             self.release(slot);
         }
@@ -259,7 +294,7 @@ impl World {
         self.settle(id);
     }
 
-    fn up(&self, id: u64) -> Result<&Server, SimError> {
+    fn require_up(&self, id: u64) -> Result<&Server, SimError> {
         let server = self.server_with_id(id)?;
         if server.node.is_none() {
             return Err(SimError::new(ErrorCode::ServerCrashed, format!("S{id} is crashed; restart it first")));
@@ -267,8 +302,8 @@ impl World {
         Ok(server)
     }
 
-    fn running(&self, id: u64) -> Result<&Server, SimError> {
-        let server = self.up(id)?;
+    fn require_running(&self, id: u64) -> Result<&Server, SimError> {
+        let server = self.require_up(id)?;
         if server.is_paused {
             return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
         }
@@ -289,23 +324,23 @@ impl World {
     }
 
     fn check_snapshot(&self, id: u64) -> Result<(), SimError> {
-        let server = self.running(id)?;
-        let refused = |why: String| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {why}")));
+        let server = self.require_running(id)?;
+        let refused = |reason: String| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {reason}")));
         if let Some(index) = server.snapshot_begun() {
             return refused(format!("it is taking a snapshot up to {index} already"));
         }
         if !server.node().is_some_and(knows_cluster) {
             return refused("it does not know yet who belongs to the cluster".into());
         }
-        // The node itself knows best; ask a copy.
+        // Try it on a copy, so that the rules stay in raft-core.
         let refusal = server.node.clone().and_then(|mut node| node.compact(node.last_applied(), Vec::new()).err());
         refusal.map_or(Ok(()), |error| refused(error.to_string()))
     }
 
     fn check_proposal(&self, id: u64, command: &str) -> Result<(), SimError> {
         check_length(command)?;
-        let server = self.running(id)?;
-        // The node itself knows best whether it would take the command; ask a copy.
+        let server = self.require_running(id)?;
+        // Try it on a copy, so that the rules stay in raft-core.
         let refusal = server.node.clone().and_then(|mut node| node.propose(command.into()).err());
         refusal.map_or(Ok(()), |error| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {error}"))))
     }

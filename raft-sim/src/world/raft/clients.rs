@@ -185,6 +185,9 @@ impl World {
                 } else {
                     self.answer_read(server, operation, request)
                 };
+                if let Some((candidate, time)) = self.election_voiding_lease(server, operation) {
+                    self.checker.lease_voided(operation, candidate, time);
+                }
                 self.checker.read_returned(operation, server, shown, self.now);
             }
             ReadOutcome::Aborted(why) => {

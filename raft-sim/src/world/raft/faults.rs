@@ -1,4 +1,4 @@
-//! Faults that last: slow state machines, and disks that do not do what they say.
+//! Lasting faults: slow state machines, disks that lose writes, and clock changes.
 
 use raft_core::{Committed, LogIndex, Node, NodeId};
 
@@ -11,8 +11,8 @@ use crate::parts::state_machine::Answer;
 
 /// State machines.
 impl World {
-    /// Gives committed entries to the state machine of a server, now or one after the other. Whether that was now.
-    pub(super) fn take_committed(
+    /// Applies committed entries, or queues them if the state machine is slow. Returns whether they were applied.
+    pub(super) fn apply_or_queue(
         &mut self,
         id: NodeId,
         cause: Option<EventId>,
@@ -41,7 +41,7 @@ impl World {
         self.spoil_committed(id, committed);
         let has_sessions = self.rules.has(WorldRule::ClientSessions);
         let server = &mut self.servers[id.0 as usize - 1];
-        // Only what a client does not expect to hear is kept, so that this is nearly always empty.
+        // Only results other than `Done` are kept, so this rarely allocates.
         let mut answers = Vec::new();
         for committed in committed.drain(..) {
             let Some(applied) = server.machine.apply(&committed.entry, has_sessions) else { continue };
@@ -67,7 +67,7 @@ impl World {
         self.schedule(time, Due::Applied(id, server.life, first));
     }
 
-    /// The next entry is applied.
+    /// Applies the next queued entry.
     pub(super) fn end_apply(&mut self, id: NodeId) {
         let now = self.now;
         let server = self.server_mut(id);
@@ -86,7 +86,7 @@ impl World {
         self.compact_if_due(id, before);
     }
 
-    /// Applies what was ready while the server was paused or busy.
+    /// Applies the entry that became due while the server was paused or busy.
     pub(super) fn end_overdue_apply(&mut self, id: NodeId) {
         if core::mem::take(&mut self.server_mut(id).applying.is_overdue) {
             self.end_apply(id);
@@ -96,8 +96,8 @@ impl World {
 
 /// Disks and clocks.
 impl World {
-    /// Ends the work of a server's disk and says what was lost. Returns the number of writes that nobody was told of.
-    pub(super) fn end_disk(&mut self, id: NodeId, ending: Ending) -> Losses {
+    /// Stops a server's disk and returns the writes that were lost.
+    pub(super) fn crash_disk(&mut self, id: NodeId, ending: Ending) -> Losses {
         let losses = self.server_mut(id).disk.crash(ending);
         if losses.durable > 0 && !self.config.unchecked {
             self.checker.lost_power(id, &self.servers);
@@ -105,8 +105,8 @@ impl World {
         losses
     }
 
-    /// Says what a crash has done to the disk besides losing what waited.
-    pub(super) fn tell_losses(&mut self, id: NodeId, crashed: EventId, losses: Losses) {
+    /// Records a torn write, and the loss of writes that the disk had reported as durable.
+    pub(super) fn record_disk_losses(&mut self, id: NodeId, crashed: EventId, losses: Losses) {
         if let Some(last) = losses.torn {
             self.event(Some(id), Some(crashed), EventKind::Torn(last));
         }
@@ -115,13 +115,13 @@ impl World {
         }
     }
 
-    /// Changes something about a server's clock; its node hears of it at once.
-    pub(super) fn set_clock(&mut self, id: NodeId, set: impl FnOnce(&mut crate::parts::clock::Clock, Time)) {
+    /// Changes a server's clock and passes the resulting ticks to its node.
+    pub(super) fn adjust_clock(&mut self, id: NodeId, set: impl FnOnce(&mut crate::parts::clock::Clock, Time)) {
         let now = self.now;
         let server = self.server_mut(id);
         server.catch_up(now);
         set(&mut server.clock, now);
-        // A jump forward brings ticks.
+        // A forward jump produces ticks.
         server.catch_up(now);
         self.settle(id);
     }

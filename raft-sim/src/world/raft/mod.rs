@@ -11,6 +11,7 @@ mod expected_violation;
 mod faults;
 pub(crate) mod health_monitor;
 mod injected_bugs;
+mod leases;
 mod service;
 mod settle;
 mod simulation;
@@ -73,6 +74,8 @@ pub struct World {
     metrics: Option<Box<Metrics>>,
     /// A bug that was planted.
     spoils: Option<Box<injected_bugs::Spoils>>,
+    /// When each server was last forced to start an election, if leases are on. Only explains violations; not hashed.
+    forced_elections: Vec<(NodeId, Time)>,
     trace: PortableHasher,
     /// The event that the present step follows from.
     trigger: Option<EventId>,
@@ -153,6 +156,7 @@ impl World {
             conduct: None,
             metrics: scenario.is_measured().then(|| Box::new(Metrics::new(Metrics::WINDOW))),
             spoils: None,
+            forced_elections: Vec::new(),
             trace: PortableHasher::default(),
             trigger: None,
             ready: None,

@@ -140,7 +140,7 @@ impl World {
             }
             self.answer_clients(id, &[]);
         }
-        self.take_committed(id, cause, &mut ready.committed) || was_told
+        self.apply_or_queue(id, cause, &mut ready.committed) || was_told
     }
 
     /// Whether a node asks for nothing. Expensive; for debug builds.

@@ -6,6 +6,7 @@ use std::fmt;
 
 use raft_core::{CommitBlock, Event as NodeEvent, FollowerReason, NodeId, ProgressState, ReadBlock};
 
+use crate::model::action::Action;
 use crate::model::action::display::CompareAndSet;
 use crate::model::event::{Envelope, Event, EventKind, Loss, Outcome};
 use crate::parts::client::{Operation, OperationKind};
@@ -33,6 +34,10 @@ impl Event {
             EventKind::WriteStarted(number) => format!("{name} starts to write to disk (write {number})"),
             EventKind::WriteDurable(number) => format!("everything up to write {number} is on the disk of {name}"),
             EventKind::Applied(index) => format!("{name} applies entries up to {index}"),
+            // The text of an action is part of the trace hash, so the remark is added here.
+            EventKind::Acted(deed) if matches!(deed.action(), Action::Partition { .. }) => {
+                format!("{deed} (earlier cuts remain)")
+            }
             EventKind::Acted(deed) => deed.to_string(),
             EventKind::Crashed(0) => format!("{name} is down"),
             EventKind::Crashed(lost) => {

@@ -5,6 +5,7 @@ use raft_sim::{Event, EventId, EventKind, Fact, KindName, Level, Time, Timeline,
 use serde::Serialize;
 use tsify::Tsify;
 
+use super::rpc::{RpcView, rpc};
 use super::{number, numbers};
 
 /// A message in flight.
@@ -24,6 +25,8 @@ pub(crate) struct MessageRecord {
     #[tsify(type = "unknown")]
     data: Values,
     sent_event: u32,
+    /// Every field of the request or reply.
+    rpc: RpcView,
 }
 
 /// One thing that happened.
@@ -89,7 +92,7 @@ pub(crate) struct MarkerRecord {
     data: Value,
 }
 
-pub(crate) fn messages(world: &World) -> Vec<MessageRecord> {
+pub(crate) fn messages(world: &World, payloads: bool) -> Vec<MessageRecord> {
     let views = world.messages().into_iter().map(|message| {
         let envelope = raft_sim::Envelope::of(message.id, &message.message);
         MessageRecord {
@@ -103,6 +106,7 @@ pub(crate) fn messages(world: &World) -> Vec<MessageRecord> {
             held: message.arrives_at.is_none(),
             data: envelope.values(),
             sent_event: message.sent_event.0,
+            rpc: rpc(&message.message, payloads),
         }
     });
     views.collect()

@@ -1,6 +1,7 @@
 //! What JavaScript sees of a run, as plain objects.
 
 mod events;
+mod rpc;
 mod run;
 mod server;
 
@@ -9,7 +10,7 @@ use serde::{Serialize, Serializer};
 
 pub(super) use events::{event, markers, messages, violations};
 pub(super) use run::{RunOutcome, branches, expectations, rules};
-pub(super) use server::{log, server};
+pub(super) use server::{State, log, server};
 
 fn number(id: Option<NodeId>) -> Option<f64> {
     id.map(|id| id.0 as f64)

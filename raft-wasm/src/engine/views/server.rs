@@ -3,12 +3,12 @@
 use raft_core::{Configuration, Entry, EntryKind, LogIndex, NodeId, ProgressState};
 use raft_sim::told::Values;
 use raft_sim::{RoleName, Server, Status, Time, World};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use tsify::Tsify;
 
 use super::{as_record, number, numbers};
 
-/// Most keys of a state machine that are shown.
+/// Most keys of a state machine in a [`ServerRecord`].
 const MAX_KEYS: usize = 100;
 
 /// A stretch of a log.
@@ -55,9 +55,12 @@ pub(crate) struct ServerRecord {
     apply_latency_ms: f64,
     /// Entries that it knows to be committed and has not applied.
     unapplied: f64,
+    /// The first 100 keys of its state machine.
     #[serde(serialize_with = "as_record")]
     #[tsify(type = "Record<string, string>")]
     state: Vec<(String, String)>,
+    /// Whether `state` leaves keys out; `cluster.state(server)` returns them all.
+    state_truncated: bool,
     configuration: ConfigurationView,
     /// Why a leader does not commit its next entry, as the values of a sentence.
     #[tsify(type = "unknown")]
@@ -167,19 +170,19 @@ pub(crate) struct CatchUpView {
     caught_up: bool,
 }
 
+/// A server's whole state machine, as one object.
+pub(crate) struct State<'a>(pub(crate) &'a Server);
+
+impl Serialize for State<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.state())
+    }
+}
+
 pub(crate) fn log(server: &Server, first_index: u32, count: u32) -> LogWindow {
     let log = server.node().map_or(&server.durable().log, |node| node.log());
     let first = LogIndex(first_index.into()).max(log.first_index());
-    let entries = log.iter_from(first).take(count as usize).map(|(index, entry)| LogEntryView {
-        index: index.0 as f64,
-        term: entry.term.0 as f64,
-        kind: match entry.kind {
-            EntryKind::NoOp => "noop",
-            EntryKind::Command(_) => "command",
-            EntryKind::Configuration(_) => "configuration",
-        },
-        text: entry_text(entry),
-    });
+    let entries = log.iter_from(first).take(count as usize).map(|(index, entry)| entry_view(index, entry));
     LogWindow {
         server: server.id().0 as u32,
         last_included_index: log.last_included_index().0 as f64,
@@ -240,6 +243,7 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
         apply_latency_ms: server.apply_latency().ms(),
         unapplied: server.unapplied() as f64,
         state: server.state().take(MAX_KEYS).map(|(key, value)| (key.into(), value.into())).collect(),
+        state_truncated: server.state().nth(MAX_KEYS).is_some(),
         configuration: configuration_view(configuration),
         commit_block: world.commit_blocked(server.id()),
         read_block: world.read_blocked(server.id()),
@@ -258,7 +262,20 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
     }
 }
 
-fn configuration_view(configuration: &Configuration) -> ConfigurationView {
+pub(super) fn entry_view(index: LogIndex, entry: &Entry) -> LogEntryView {
+    LogEntryView {
+        index: index.0 as f64,
+        term: entry.term.0 as f64,
+        kind: match entry.kind {
+            EntryKind::NoOp => "noop",
+            EntryKind::Command(_) => "command",
+            EntryKind::Configuration(_) => "configuration",
+        },
+        text: entry_text(entry),
+    }
+}
+
+pub(super) fn configuration_view(configuration: &Configuration) -> ConfigurationView {
     ConfigurationView {
         voters: numbers(configuration.voters()),
         voters_outgoing: numbers(configuration.voters_outgoing()),

@@ -112,7 +112,7 @@ function told(one: Deed | Mark, cluster: Cluster): ScriptStep {
 /** A message goes by its number only as long as it is the same run; by kind and link it can be told to a person as well. */
 function addressed(action: Action, cluster: Cluster): Action {
   if (!('message' in action) || typeof action.message !== 'number') return action;
-  const all = cluster.messages();
+  const all = cluster.messages({ payloads: false });
   const meant = all.find(({ id }) => id === action.message);
   if (!meant) return action;
   const { kind, from, to } = meant;

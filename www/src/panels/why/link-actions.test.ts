@@ -33,9 +33,9 @@ test('a link that nothing was done to has no deed behind it, whatever was done e
 test.each<[Action, string]>([
   [{ type: 'cut', a: 2, b: 1 }, 'cut the link between S2 and S1'],
   [{ type: 'cut', a: 2, b: 1, oneWay: true }, 'cut the link from S2 to S1'],
-  [{ type: 'partition', groups: [[1], [2, 3, 4]] }, 'partition: S1 | S2 S3 S4'],
+  [{ type: 'partition', groups: [[1], [2, 3, 4]] }, 'partition: S1 | S2 S3 S4 (earlier cuts remain)'],
   // Whoever is in no group is alone.
-  [{ type: 'partition', groups: [[3, 4]] }, 'partition: S3 S4'],
+  [{ type: 'partition', groups: [[3, 4]] }, 'partition: S3 S4 (earlier cuts remain)'],
   [{ type: 'holdLink', a: 1, b: 2 }, 'keep the messages between S1 and S2'],
   [{ type: 'setLatency', a: 1, b: 2, minMs: 5, maxMs: 9 }, 'latency 5.000 ms to 9.000 ms between S1 and S2'],
   [{ type: 'setLoss', permille: 30 }, 'lose 30 ‰ of the messages everywhere'],

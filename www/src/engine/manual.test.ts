@@ -1,0 +1,315 @@
+// Driving a cluster by hand: ticks, deliveries, outcomes, and what the API reports about them.
+
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Cluster, type ClusterConfig, RaftError, type RpcView } from '../engine.js';
+import { chineseEvent } from '../i18n/zh-events.js';
+
+/** A cluster with manual delivery in which S1 leads term 1 and has committed its no-op. */
+async function led(config: Partial<ClusterConfig> = {}): Promise<Cluster> {
+  const cluster = await Cluster.create({ servers: 3, seed: 1, network: { manual: true }, ...config });
+  onTestFinished(() => cluster.dispose());
+  cluster.timeout(1);
+  cluster.deliverAll();
+  expect(cluster.inspect(1)).toMatchObject({ role: 'leader', commitIndex: 1 });
+  return cluster;
+}
+
+function errorOf(call: () => unknown): RaftError {
+  try {
+    call();
+  } catch (error) {
+    if (error instanceof RaftError) return error;
+    throw error;
+  }
+  throw new Error('nothing was thrown');
+}
+
+function first<T>([item]: T[]): T {
+  if (item === undefined) throw new Error('the list is empty');
+  return item;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: these tests pass what the types forbid.
+const wrong = (value: unknown): any => value;
+
+describe('outcomes', () => {
+  test.each<[string, (cluster: Cluster) => ReturnType<Cluster['act']>, string, number | null]>([
+    ['a transfer to the leader', (it) => it.transferLeadership(1), 'alreadyLeader', 1],
+    ['a transfer at a follower', (it) => it.transferLeadership(3, { server: 2 }), 'notLeader', 1],
+    ['a voter that has not caught up', (it) => it.changeMembership({ addVoter: 4 }), 'notCaughtUp', 1],
+    ['a change without a leader', (it) => it.crash(1) && it.changeMembership({ remove: 2 }), 'noLeader', null],
+    ['timeout at a leader', (it) => it.timeout(1), 'alreadyLeader', 1],
+    ['timeout at a spare', (it) => it.timeout(4), 'targetNotAVoter', null],
+    ['heartbeat at a follower', (it) => it.heartbeat(2), 'notLeader', 1],
+    ['a write at a follower', (it) => it.client('a').put('x', '1', { server: 2 }), 'notLeader', 1],
+  ])('%s is refused with its reason', async (_, act, type, leaderHint) => {
+    const { refused } = act(await led({ spares: 1 }));
+    expect(refused).toEqual({ reason: expect.objectContaining({ type }), leaderHint, text: expect.any(String) });
+  });
+
+  test('an action that takes effect has no remark', async () => {
+    const cluster = await led({ spares: 1 });
+    const outcomes = [
+      cluster.heartbeat(1),
+      cluster.deliver({ to: 2 }),
+      cluster.client('a').put('x', '1'),
+      cluster.snapshot(1),
+      cluster.changeMembership({ addLearner: 4 }),
+      cluster.transferLeadership(2),
+      cluster.tickServer(2),
+      cluster.timeout(3),
+    ];
+    expect(outcomes.filter((it) => it.refused || it.lost || it.ignored || it.waiting)).toEqual([]);
+  });
+
+  test('a delivery says whether the message was lost, waits or was ignored', async () => {
+    const cluster = await led();
+    cluster.heartbeat(1);
+    cluster.cut(1, 2);
+    cluster.pause(3);
+    expect(cluster.deliver({ to: 2 }).lost).toBe('cut');
+    expect(cluster.deliver({ to: 3 }).waiting).toBe(true);
+    expect(cluster.tickServer(3).waiting).toBe(true);
+
+    const other = await Cluster.create({ servers: 3, seed: 1, network: { manual: true } });
+    other.timeout(1);
+    other.deliverAll({ kind: 'PreVote' });
+    other.deliver({ from: 2 });
+    expect(other.deliver({ from: 3 }).ignored).toBe('notAsked');
+    other.dispose();
+  });
+
+  test('a refusal that is thrown has its reason and the leader, and changes nothing', async () => {
+    const cluster = await led();
+    cluster.snapshot(1);
+    cluster.pause(3);
+    const before = cluster.stateHash();
+    expect(errorOf(() => cluster.propose(2, 'x'))).toMatchObject({
+      code: 'refused',
+      details: { reason: { type: 'notLeader' }, leaderHint: 1 },
+    });
+    expect(errorOf(() => cluster.timeout(3)).details).toEqual({ reason: { type: 'paused' }, leaderHint: 1 });
+    expect(errorOf(() => cluster.snapshot(1)).details).toMatchObject({ reason: { type: 'alreadyCompacted' } });
+    expect(cluster.stateHash()).toBe(before);
+  });
+});
+
+test('tickServer fires the timer of one server at exactly its deadline, and is replayed', async () => {
+  const cluster = await led({ options: { heartbeatMs: 50 } });
+  const follower = cluster.inspect(2);
+  cluster.tickServer(1, 49);
+  expect(cluster.messages()).toEqual([]);
+  cluster.tickServer(1);
+  expect(cluster.messages().map(({ kind }) => kind)).toEqual(['AppendEntries', 'AppendEntries']);
+  expect([cluster.inspect(2), cluster.view().timeMs]).toEqual([follower, 0]);
+
+  const [{ step }, hash] = [cluster.view(), cluster.stateHash()];
+  using copy = await Cluster.load(cluster.save());
+  cluster.seek(0);
+  cluster.seek(step);
+  expect([cluster.stateHash(), copy.stateHash()]).toEqual([hash, hash]);
+  expect(errorOf(() => cluster.tickServer(1, -1)).code).toBe('invalidArgument');
+});
+
+describe('deliverAll', () => {
+  test('drops for a crashed server, loses on a cut link and skips a paused server', async () => {
+    const cluster = await led({ servers: 5 });
+    cluster.heartbeat(1);
+    cluster.crash(2);
+    cluster.cut(1, 3);
+    cluster.pause(4);
+    expect(cluster.deliverAll()).toEqual({ delivered: 2, lost: 2, remaining: 1 });
+    cluster.resume(4);
+    expect(cluster.deliverAll()).toEqual({ delivered: 2, lost: 0, remaining: 0 });
+  });
+
+  test('keeps to its filter and its limit', async () => {
+    const cluster = await led();
+    cluster.heartbeat(1);
+    expect(cluster.deliverAll({ limit: 1 })).toEqual({ delivered: 1, lost: 0, remaining: 2 });
+    expect(cluster.deliverAll({ from: 1 })).toEqual({ delivered: 1, lost: 0, remaining: 0 });
+    expect(cluster.messages().map(({ to }) => to)).toEqual([1, 1]);
+    expect(errorOf(() => cluster.deliverAll({ to: 9 })).code).toBe('unknownServer');
+  });
+});
+
+test('the API accepts its own objects, and does not confuse their ids', async () => {
+  const cluster = await led();
+  const outcome = cluster.heartbeat(cluster.inspect(1));
+  const message = first(cluster.messages());
+  const event = first(cluster.lastEvents({ kinds: ['becomeLeader'] }));
+  const marker = first(cluster.markers());
+  const explained = [event, marker, outcome, message].map((it) => cluster.explain(it).at(-1)?.id);
+  expect(explained).toEqual([event.id, marker.id, outcome.firstEvent, message.sentEvent]);
+
+  expect(errorOf(() => cluster.deliver(wrong({ ...event, id: message.id }))).code).toBe('invalidArgument');
+  expect(errorOf(() => cluster.crash(wrong({ ...message, id: 1 }))).code).toBe('invalidArgument');
+  for (const done of [cluster.hold(message), cluster.delay(message, 5), cluster.deliver(message)]) {
+    expect(done.message).toBe(message.id);
+  }
+  expect(cluster.drop(first(cluster.frame().messages)).lost).toBe('dropped');
+  cluster.fork();
+  cluster.switchBranch(first(cluster.branches()));
+  expect(cluster.view().branch).toBe(0);
+});
+
+test('messages have every field of their RPC', async () => {
+  const cluster = await led({ options: { maxSnapshotChunkBytes: 8 } });
+  const seen: RpcView[] = [];
+  const settle = () => {
+    for (let [next] = cluster.messages(); next; [next] = cluster.messages()) {
+      seen.push(next.rpc);
+      cluster.deliver(next);
+    }
+  };
+  cluster.cut(1, 3);
+  cluster.propose(1, 'key=value');
+  expect(first(cluster.messages({ payloads: false })).rpc).toMatchObject({ prevLogIndex: 1, entries: [] });
+  settle();
+  cluster.snapshot(1);
+  cluster.heal();
+  cluster.heartbeat(1);
+  settle();
+  cluster.client('a').get('key', { server: 2 });
+  settle();
+  cluster.transferLeadership(2);
+  settle();
+
+  const entries = [{ index: 2, term: 1, kind: 'command', text: 'key=value' }];
+  const expected = [
+    { type: 'AppendEntries', term: 1, leaderId: 1, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1, entries },
+    { type: 'AppendEntriesReply', success: true, matchIndex: 2, conflictIndex: null },
+    { type: 'AppendEntriesReply', success: false, matchIndex: null, prevLogIndex: 2, conflictIndex: 2 },
+    { type: 'InstallSnapshot', leaderId: 1, lastIncludedIndex: 2, lastIncludedTerm: 1, offset: 8 },
+    { type: 'InstallSnapshotReply', nextOffset: 8, matchIndex: null },
+    { type: 'InstallSnapshotReply', nextOffset: null, matchIndex: 2 },
+    { type: 'ReadIndex', upto: expect.stringMatching(/^\d+$/) },
+    { type: 'ReadIndexReply', readIndex: 2 },
+    { type: 'TimeoutNow', term: 1 },
+    { type: 'RequestVote', term: 2, candidateId: 2, lastLogIndex: 2, lastLogTerm: 1, leadershipTransfer: true },
+    { type: 'RequestVoteReply', term: 2, voteGranted: true, preVote: false },
+  ];
+  for (const rpc of expected) expect(seen).toContainEqual(expect.objectContaining(rpc));
+  const bytes = seen.flatMap((rpc) => (rpc.type === 'InstallSnapshot' ? rpc.data : []));
+  expect(String.fromCharCode(...bytes)).toContain('value');
+});
+
+test('inspect says when it leaves keys out, and state has them all', async () => {
+  const cluster = await led({ servers: 1 });
+  for (let key = 1; key <= 100; key++) cluster.propose(1, `k${key}=v`);
+  expect(cluster.inspect(1).stateTruncated).toBe(false);
+  cluster.propose(1, 'last=v');
+  const { state, stateTruncated } = cluster.inspect(1);
+  expect([Object.keys(state).length, stateTruncated]).toEqual([100, true]);
+  expect(cluster.state(1)).toEqual({ ...state, last: 'v' });
+});
+
+describe('a stale lease read', () => {
+  /** S3 has not heard from S1 for an election timeout, so it votes for S2 while S1 holds a lease through S2. */
+  async function staleRead(campaign: (cluster: Cluster) => void): Promise<Cluster> {
+    const cluster = await led({ options: { leaseDriftPermille: 10 } });
+    cluster.cut(1, 3);
+    for (let ms = 0; ms < 400; ms += 10) {
+      cluster.advance(10);
+      cluster.deliverAll();
+    }
+    expect(cluster.inspect(1).lease).toBe(true);
+    cluster.cut(1, 2);
+    campaign(cluster);
+    cluster.deliverAll();
+    cluster.client('a').put('x', 'new', { server: 2 });
+    cluster.deliverAll();
+    cluster.client('b').get('x', { server: 1, consistency: 'lease' });
+    return cluster;
+  }
+
+  test('names the forced election that voided the lease', async () => {
+    const cluster = await staleRead((it) => it.timeout(2));
+    const violation = first(cluster.violations());
+    expect(violation.contradiction[1]).toMatchObject({ type: 'leaseVoided', server: 1, candidate: 2, forced: 400 });
+    expect(violation.text).toContain('a forced election voids the lease');
+    expect(chineseEvent(first(cluster.explain(violation).slice(-1)))).toContain('强制选举');
+  });
+
+  test('is not blamed on a forced election when a clock caused it', async () => {
+    const cluster = await staleRead((it) => it.tickServer(2, 300));
+    expect(first(cluster.violations()).contradiction[1].type).toBe('answered');
+  });
+});
+
+test('a second partition keeps the earlier cuts, and its event says so', async () => {
+  const cluster = await led();
+  cluster.partition([[1], [2, 3]]);
+  const outcome = cluster.partition([[1, 2], [3]]);
+  expect(cluster.frame().link(1, 2)?.cut).toBe(1);
+  expect(first(cluster.explain(outcome)).text).toBe('partition: S1 S2 | S3 (earlier cuts remain)');
+});
+
+describe('bad arguments', () => {
+  test('a misspelt name gets a suggestion', async () => {
+    const cluster = await led();
+    expect(errorOf(() => cluster.lastEvents({ kinds: [wrong('becameLeader')] }))).toMatchObject({
+      code: 'invalidArgument',
+      message: expect.stringContaining('did you mean becomeLeader?'),
+      details: { path: 'query.kinds[0]', suggestion: 'becomeLeader' },
+    });
+    expect(errorOf(() => cluster.deliver(wrong({ kind: 'appendEntries' }))).message).toContain('mean AppendEntries?');
+    expect(errorOf(() => cluster.cut(1, 2, wrong({ oneway: true }))).message).toContain('mean oneWay?');
+    expect(errorOf(() => cluster.act(wrong({ type: 'explode' }))).message).not.toContain('did you mean');
+  });
+
+  test('a lone surrogate is reported with its argument, and a pair is accepted', async () => {
+    const cluster = await led();
+    expect(errorOf(() => cluster.propose(1, '\ud800')).message).toMatch(/^action\.command must be well-formed/);
+    expect(errorOf(() => cluster.client('a').put('x', 'a\udc00')).details).toMatchObject({ path: 'action.value' });
+    await expect(Cluster.fromScenario({ ...cluster.scenario(), title: { en: '\ud800' } })).rejects.toMatchObject({
+      details: { path: 'scenario.title.en' },
+    });
+    expect(cluster.propose(1, '🛶').index).toBe(2);
+  });
+
+  test('a wasm module of another program does not load', async () => {
+    const empty = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+    const sources = [{ wasm: empty }, { wasm: new WebAssembly.Module(empty) }, { judges: true, workshop: empty }];
+    for (const source of [...sources, { wasm: 'file://[' }]) {
+      await expect(Cluster.create({ servers: 1 }, source)).rejects.toMatchObject({
+        name: 'RaftError',
+        code: 'loadFailed',
+      });
+    }
+  });
+
+  test('no method throws anything but a RaftError, whatever it is given', async () => {
+    const cluster = await led();
+    const circular: Record<string, unknown> = { type: 'not' };
+    circular.condition = circular;
+    let deep: object = { type: 'leader' };
+    for (let i = 0; i < 5_000; i++) deep = { type: 'all', conditions: [deep] };
+    const values = [5n, Symbol('x'), null, '\ud800', circular, deep, { id: 5n, role: 1, from: 1, step: 1 }, [5n]];
+
+    const names = (owner: object) => Object.getOwnPropertyNames(owner);
+    const client = cluster.client('a');
+    const prototype = Object.getPrototypeOf(cluster);
+    const methods: [object, string[]][] = [
+      [Cluster, names(Cluster)],
+      [cluster, [...names(prototype), ...names(Object.getPrototypeOf(prototype))]],
+      [client, names(Object.getPrototypeOf(client))],
+    ];
+    const failures = new Set<string>();
+    for (const [owner, all] of methods) {
+      for (const name of all.filter((it) => it !== 'constructor' && it !== 'dispose')) {
+        const method: unknown = Reflect.get(owner, name);
+        if (typeof method !== 'function') continue;
+        const valid = owner === Cluster ? { servers: 1 } : owner === client ? 'x' : 1;
+        for (const args of values.flatMap((value) => [[value], [valid, value], [valid, valid, value]])) {
+          try {
+            await method.apply(owner, args);
+          } catch (error) {
+            if (!(error instanceof RaftError) || error.code === 'panic') failures.add(`${name}: ${error}`);
+          }
+        }
+      }
+    }
+    expect([...failures]).toEqual([]);
+  });
+});

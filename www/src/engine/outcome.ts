@@ -1,0 +1,83 @@
+// Why an action did not have its effect. This is derived from the events that the action produced, so nothing more is
+// recorded and the trace hash does not depend on it.
+
+import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
+import { REFUSED } from '../i18n/en-events.js';
+import type { EventKind, EventView, IgnoreReason, LossReason, Refusal } from './happenings.js';
+
+/** The result of an action. If it has none of `refused`, `lost`, `ignored` and `waiting`, the action took effect. */
+export interface ActOutcome extends Applied {
+  /** The server declined the request. The attempt is still a recorded step. */
+  refused?: {
+    reason: Refusal;
+    /** The leader, if that server knows it. */
+    leaderHint: number | null;
+    /** The reason in English. */
+    text: string;
+  };
+  /** The message left the network without reaching its receiver. */
+  lost?: LossReason;
+  /** The message reached its receiver, which ignored it. */
+  ignored?: IgnoreReason;
+  /** The server is paused or blocked by a snapshot, so the message or the ticks wait for it. */
+  waiting?: true;
+}
+
+/** Completes the outcome of the action that was applied last. */
+export function outcomeOf(simulation: Simulation, action: Action, applied: Applied): ActOutcome {
+  /** The events of these kinds that the action produced, newest first. */
+  const produced = <K extends EventKind>(...kinds: K[]) =>
+    simulation.lastEvents(applied.firstEvent, ALL, ALL, 0, 0, 0, 0, kinds.join(' ')) as Extract<
+      EventView,
+      { kind: K }
+    >[];
+
+  const refused = (server: number | null, reason: Refusal): ActOutcome => {
+    const leaderHint = server === null ? null : simulation.inspect(server).leader;
+    const text = (REFUSED[reason.type] as (reason: Refusal) => string)(reason);
+    return { ...applied, refused: { reason, leaderHint, text } };
+  };
+
+  switch (action.type) {
+    case 'deliver':
+    case 'drop':
+    case 'duplicate': {
+      const lost = produced('lost').find(({ message }) => message === applied.message);
+      if (lost) return { ...applied, lost: lost.data.reason };
+      if (action.type !== 'deliver') return applied;
+      if (produced('delivered').length === 0) return { ...applied, waiting: true };
+      const [ignored] = produced('messageIgnored');
+      return ignored ? { ...applied, ignored: ignored.data.reason } : applied;
+    }
+    case 'timeout': {
+      if (produced('becomePreCandidate', 'becomeCandidate').length > 0) return applied;
+      // A leader has no election timer. Anyone else whose timer fires without a campaign is not a voter.
+      const type = produced('electionTimeout').length === 0 ? 'alreadyLeader' : 'targetNotAVoter';
+      return refused(action.server, { type, target: action.server });
+    }
+    case 'heartbeat':
+      return simulation.inspect(action.server).role === 'leader'
+        ? applied
+        : refused(action.server, { type: 'notLeader' } as Refusal);
+    case 'jumpClock':
+      return simulation.inspect(action.server).status === 'paused' ? { ...applied, waiting: true } : applied;
+    case 'propose':
+    case 'snapshot':
+    case 'changeMembership':
+    case 'transferLeadership': {
+      const event = produced('refused').find(({ data }) => !ABORTED_READ.includes(data.reason.type));
+      return event ? refused(event.server, event.data.reason) : applied;
+    }
+    default: {
+      // A client may retry elsewhere, so a refusal counts only if it ended the operation.
+      const isFailed =
+        applied.operation !== undefined && simulation.history(applied.operation, 1)[0]?.outcome === 'fail';
+      const [event] = isFailed ? produced('refused') : [];
+      return event ? refused(event.server, event.data.reason) : applied;
+    }
+  }
+}
+
+const ALL = 0xffff_ffff;
+/** These refuse an earlier read, as a side effect of the action. */
+const ABORTED_READ: readonly Refusal['type'][] = ['leadershipLost', 'leaderChanged'];

@@ -1,0 +1,26 @@
+const MAX_EDITS = 3;
+
+/** The name that `typed` is most likely a misspelling of, if any is close enough. */
+export function closestName(typed: string, names: readonly string[]): string | undefined {
+  let limit = Math.min(MAX_EDITS, Math.floor(typed.length / 3));
+  let closest: string | undefined;
+  for (const name of names) {
+    if (Math.abs(name.length - typed.length) > limit) continue;
+    const edits = editDistance(typed.toLowerCase(), name.toLowerCase());
+    if (edits <= limit) [closest, limit] = [name, edits - 1];
+  }
+  return closest;
+}
+
+/** The Levenshtein distance. */
+function editDistance(a: string, b: string): number {
+  let above = Array.from({ length: b.length + 1 }, (_, j) => j);
+  for (let i = 0; i < a.length; i++) {
+    const row = [i + 1];
+    for (let j = 0; j < b.length; j++) {
+      row.push(Math.min((row[j] ?? 0) + 1, (above[j + 1] ?? 0) + 1, (above[j] ?? 0) + Number(a[i] !== b[j])));
+    }
+    above = row;
+  }
+  return above[b.length] ?? 0;
+}
