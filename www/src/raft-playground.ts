@@ -1,5 +1,6 @@
 import type { DebugTarget } from './devtools/target.js';
 import type { AttachOptions, RaftConsole } from './devtools.js';
+import { json } from './engine/arguments.js';
 import type { Cluster } from './engine.js';
 import type { Player } from './player.js';
 import type { Controls } from './shell/layouts.js';
@@ -163,7 +164,7 @@ export class RaftPlayground extends Base {
 
   /** Replaces the cluster by a scenario, a recording or a link (`#v1:…`), given as text or as the parsed object. */
   load(source: string | object): void {
-    this.#text = typeof source === 'string' ? source : JSON.stringify(source);
+    this.#text = json(source, 'source');
     if (this.#state === 'ready') void this.#open();
     else if (this.#state === 'starting') this.#outdate();
   }

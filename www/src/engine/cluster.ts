@@ -17,7 +17,6 @@ import type {
 import { SENTENCES } from '../i18n/en-events.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
-import { RaftError } from './error.js';
 import type { ExportFormat } from './export.js';
 import type { Frame } from './frame.js';
 import type { EventView, Marker, MessageView, ServerView, ViolationView } from './happenings.js';
@@ -215,7 +214,7 @@ export class Cluster extends Acting {
 
   /** Calls `listener` after every call that steps, seeks, acts or changes the branch. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
-    if (typeof listener !== 'function') throw new RaftError('invalidArgument', 'listener must be a function');
+    if (typeof listener !== 'function') is.refuse('listener', { type: 'function' }, listener);
     return this.#instance.onChange(listener);
   }
 

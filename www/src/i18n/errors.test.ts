@@ -69,7 +69,7 @@ test('what an argument must be is said in Chinese, with all numbers and names', 
 test('every error that is thrown in a page has a sentence in Chinese', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' });
   const own = files.filter(
-    (file) => /^(workshop|(engine|playground|contrast)\/.*)\.ts$/.test(file) && !/\.test\./.test(file),
+    (file) => /^(workshop|(engine|state|shell|panels|contrast)\/.*)\.ts$/.test(file) && !/\.test\./.test(file),
   );
   const sources = own.map((file) => readFileSync(new URL(file, SRC), 'utf8'));
   const thrown = sources.flatMap((source) => [

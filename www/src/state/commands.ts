@@ -119,7 +119,8 @@ function act(context: Context, action: Action): void {
   // A search for a breakpoint returns to its start if it finds nothing, which would take this action back.
   if (player.rushing) player.pause();
   const { selection, undo } = store.state;
-  const isGone = selection?.kind === 'message' && !cluster.messages().some(({ id }) => id === selection.id);
+  const isGone =
+    selection?.kind === 'message' && !cluster.messages({ payloads: false }).some(({ id }) => id === selection.id);
   const outcome = undo.act(cluster, () => cluster.act(action));
   store.say('');
   if (outcome.forked) {

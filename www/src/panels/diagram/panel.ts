@@ -74,7 +74,7 @@ class DiagramPane implements Resumable {
       history: this.#trail.history,
       behind,
       playing,
-      messages: behind ? [] : cluster.messages(),
+      messages: behind ? [] : cluster.messages({ payloads: false }),
       step,
       timeMs,
     });

@@ -35,13 +35,15 @@ export const mount: Mount = ({ store, root, t, id, invalidate }) => {
         selection,
         server: selection?.kind === 'server' ? cluster.inspect(selection.id) : null,
         message:
-          selection?.kind === 'message' ? (cluster.messages().find(({ id }) => id === selection.id) ?? null) : null,
+          selection?.kind === 'message'
+            ? (cluster.messages({ payloads: false }).find(({ id }) => id === selection.id) ?? null)
+            : null,
       });
       link.update(selection?.kind === 'link' ? { frame, links: store.summary.facts.links, ...selection } : null);
       if (focusesLink) link.focus();
       focusesLink = false;
       if (isOpen('.more-deeds')) actions.update(selection);
-      if (isOpen('.messages')) messages.update({ messages: cluster.messages(), selection, playing });
+      if (isOpen('.messages')) messages.update({ messages: cluster.messages({ payloads: false }), selection, playing });
     },
     commands: {
       editLink(ends) {
