@@ -97,7 +97,7 @@ test('every format is saved under a name of its own', async () => {
   await open('#scenario=split-brain');
   const begin: Record<string, RegExp> = {
     'trace-json': /^\{"format":"raft-playground-trace"/,
-    shiviz: /^\S+ \{/,
+    shiviz: /^\(\?<host>.*\n\n\S+ \{/,
     mermaid: /^(%%.*\n)*sequenceDiagram/,
     'chrome-trace': /"ph"/,
     tla: /^\{/,
@@ -109,6 +109,7 @@ test('every format is saved under a name of its own', async () => {
     const { name, text } = await take(`.panel.share [data-export="${format}"]`);
     expect(text).toMatch(starts);
     expect(name).toMatch(/^split-brain\./);
+    expect(name, 'speedscope rejects this name').not.toMatch(/\.chrome\.json$/);
     names.add(name);
     await expect.poll(() => notice().textContent()).toContain(name);
   }

@@ -4,27 +4,26 @@ use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use raft_sim::export::{ExportError, Format};
-use raft_sim::judge::History;
+use raft_sim::export::{ExportError, ExportOptions, Format, Trace};
 use raft_sim::limits::{MAX_SERVERS, MAX_TRACE_BYTES};
-use raft_sim::{ClusterConfig, ErrorCode, Lab, Recording, Scenario, SimError, Time, Timeline};
+use raft_sim::{ClusterConfig, Lab, Recording, Scenario, Time, Timeline};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use super::limited_run::{run_script, run_until};
 use super::names::Names;
 use super::output::{self, Partial};
 use super::run::VariantArgs;
-use super::{CliResult, input};
+use super::{CliResult, input, scenarios};
 
 /// How long a cluster without a script runs by default.
 const DEFAULT_DURATION: Time = Time(1_000_000);
 
 #[derive(clap::Args)]
-#[command(
-    after_help = "A scenario runs to the end of its script, a recording to its saved position, and --seed for one \
-    second.\nExit codes: 0 written, 2 bad input."
-)]
+#[command(after_help = "A scenario runs to the end of its script, a recording or trace to its saved position, \
+    and --seed for one second.\nExit codes: 0 written, 2 bad input.")]
 pub(super) struct Args {
-    /// A scenario or recording, or - for stdin
+    /// A scenario, recording or trace file, the name of a built-in scenario, or - for stdin
     #[arg(required_unless_present = "seed")]
     input: Option<PathBuf>,
     /// The output format
@@ -44,27 +43,45 @@ pub(super) struct Args {
     /// Export up to this simulated time
     #[arg(long, value_name = "MS", value_parser = time)]
     until_ms: Option<Time>,
+    /// Leave heartbeats and their replies out of a Mermaid diagram, unless they are rejected
+    #[arg(long)]
+    no_heartbeats: bool,
     /// Write to a file instead of stdout
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
 
 pub(super) fn run(args: &Args) -> CliResult {
+    if args.no_heartbeats && args.format != Format::Mermaid {
+        return Err("--no-heartbeats applies only to --format mermaid".into());
+    }
+    let mut options = ExportOptions::default();
+    options.heartbeats = !args.no_heartbeats;
+    output::check(args.out.as_deref())?;
     let run = match (&args.input, args.seed) {
         (Some(file), _) => run_file(file, args).map_err(|error| format!("{}: {error}", input::name(file)))?,
         (None, seed) => run_seed(seed.expect("clap requires an input or a seed"), args)?,
     };
     let warning = if let Some(path) = output::file(args.out.as_deref()) {
-        write_file(path, &run, args).map_err(|error| format!("{}: {error}", path.display()))?
+        write_file(path, &run, args.format, options).map_err(|error| format!("{}: {error}", path.display()))?
     } else {
         // Buffered, so that an error halfway prints nothing.
         let mut bytes = Vec::new();
-        let warning = write(&run, args, &mut bytes)?;
+        let warning = run.export(args.format, options, &mut bytes)?;
         output::print(&String::from_utf8(bytes)?);
         warning
     };
     if let Some(warning) = warning {
-        eprintln!("raft-sim: {warning}");
+        let hint = match args.format {
+            Format::Mermaid if args.no_heartbeats => "; try --until-ms",
+            Format::Mermaid => "; try --no-heartbeats or --until-ms",
+            _ => "",
+        };
+        eprintln!("raft-sim: {warning}{hint}");
+    }
+    let is_misnamed = args.out.as_ref().is_some_and(|out| out.to_string_lossy().ends_with(".chrome.json"));
+    if is_misnamed && args.format == Format::ChromeTrace {
+        eprintln!("raft-sim: speedscope rejects a file named *.chrome.json; name it *.{}", args.format.extension());
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -80,16 +97,34 @@ fn run_seed(seed: u64, args: &Args) -> CliResult<Lab> {
     run_scenario(Scenario::of_cluster(ClusterConfig::of(args.servers, seed)), args)
 }
 
+/// The top-level fields that identify a trace and a recording. Reading them allocates nothing, however large the file is.
+#[derive(Default, Deserialize)]
+struct Signature {
+    format: Option<IgnoredAny>,
+    branches: Option<IgnoredAny>,
+}
+
 /// The run that a file describes, at the moment to export.
 fn run_file(file: &Path, args: &Args) -> CliResult<Lab> {
-    let json = input::read(file, MAX_TRACE_BYTES)?;
-    if !is_recording(&json) {
+    let json = scenarios::read(file, MAX_TRACE_BYTES)?;
+    // Whatever is neither a trace nor a recording gets the errors of a scenario.
+    let Signature { format, branches } = serde_json::from_str(&json).unwrap_or_default();
+    if format.is_none() && branches.is_none() {
         return run_scenario(args.variant.select(Scenario::parse(&json)?)?, args);
     }
     if args.variant.is_given() {
-        return Err("a recording is one run already; --variant and --without-rule are for scenarios".into());
+        return Err("a recording or trace is a single run; --variant and --without-rule are for scenarios".into());
     }
-    let mut timeline = Timeline::replay(&Recording::parse(&json)?)?;
+    let mut timeline = if format.is_some() {
+        let trace = Trace::parse(&json)?;
+        // The export is made from the trace's recording, so the two must agree.
+        if let Some(divergence) = trace.replay()?.divergence {
+            return Err(format!("the trace does not replay: {divergence}").into());
+        }
+        Timeline::replay(trace.recording())?
+    } else {
+        Timeline::replay(&Recording::parse(&json)?)?
+    };
     if let Some(until) = args.until_ms {
         timeline.seek_time(until)?;
     }
@@ -112,36 +147,10 @@ fn run_scenario(scenario: Scenario, args: &Args) -> CliResult<Lab> {
     Ok(run)
 }
 
-fn is_recording(json: &str) -> bool {
-    let fields: Result<serde_json::Map<String, serde_json::Value>, _> = serde_json::from_str(json);
-    fields.is_ok_and(|fields| fields.contains_key("branches"))
-}
-
-/// Returns a warning for the user, if any. A design other than Raft has only its client history to export.
-fn write(run: &Lab, args: &Args, out: &mut dyn Write) -> Result<Option<String>, ExportError> {
-    let format = args.format;
-    let timeline = match run {
-        Lab::Raft(timeline) => return timeline.export(format, out),
-        Lab::Contrast(timeline) => timeline,
-    };
-    let history = History { name: timeline.scenario().id.clone(), ..timeline.world().history() };
-    let text = match format {
-        Format::HistoryJsonl => history.to_jsonl(),
-        Format::Edn => history.to_edn(),
-        _ => {
-            let design = timeline.world().config().design.name();
-            let message = format!("the design {design} can only be exported as history-jsonl or edn");
-            return Err(SimError::new(ErrorCode::Refused, message).into());
-        }
-    };
-    out.write_all(text.as_bytes())?;
-    Ok(None)
-}
-
-fn write_file(path: &Path, run: &Lab, args: &Args) -> Result<Option<String>, ExportError> {
+fn write_file(path: &Path, run: &Lab, format: Format, options: ExportOptions) -> Result<Option<String>, ExportError> {
     let partial = Partial::beside(path);
     let mut file = BufWriter::new(partial.create()?);
-    let warning = write(run, args, &mut file)?;
+    let warning = run.export(format, options, &mut file)?;
     file.flush()?;
     partial.finish()?;
     Ok(warning)

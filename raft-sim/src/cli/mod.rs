@@ -26,6 +26,7 @@ mod output;
 mod progress;
 mod replay;
 mod run;
+mod scenarios;
 mod shrink;
 mod sweep;
 
@@ -54,6 +55,8 @@ struct Cli {
 enum Command {
     /// Run a scenario and check its expectations and Raft's invariants
     Run(run::Args),
+    /// List the built-in scenarios
+    List(scenarios::Args),
     /// Model-check a small cluster: visit every reachable state within bounds
     Explore(explore::Args),
     /// Run many seeds with random faults and print one line of JSON for each
@@ -108,6 +111,7 @@ fn definition() -> clap::Command {
 fn dispatch(command: Option<Command>) -> CliResult {
     match command {
         Some(Command::Run(args)) => run::run(&args),
+        Some(Command::List(args)) => scenarios::list(&args),
         Some(Command::Explore(args)) => explore::run(&args),
         Some(Command::Sweep(args)) => sweep::run(&args),
         Some(Command::Shrink(args)) => shrink::run(&args),

@@ -9,13 +9,13 @@ use raft_sim::{Lab, Level, Metrics, MetricsReport, Scenario, SimError, Total};
 use serde_json::{Value, json};
 
 use super::limited_run::run_script;
-use super::{CliResult, input};
+use super::{CliResult, input, scenarios};
 
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes: 0 the run went as the scenario expects, 1 it did not, 2 bad input.")]
 #[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct Args {
-    /// A scenario file, or - for stdin
+    /// A scenario file, the name of a built-in scenario (see list), or - for stdin
     scenario: PathBuf,
     #[command(flatten)]
     variant: VariantArgs,
@@ -70,7 +70,7 @@ pub(super) fn run(args: &Args) -> CliResult {
 
 /// Returns whether everything went as the scenario expects.
 fn read_and_run(args: &Args) -> CliResult<bool> {
-    let scenario = Scenario::parse(&input::read(&args.scenario, MAX_SCENARIO_BYTES)?)?;
+    let scenario = Scenario::parse(&scenarios::read(&args.scenario, MAX_SCENARIO_BYTES)?)?;
     if args.all {
         return run_all(&scenario, args.json);
     }

@@ -1,4 +1,4 @@
-//! A scenario played to its end, whatever design its servers follow.
+//! Runs a scenario, whatever design its servers follow.
 
 use raft_core::SharedVec;
 
@@ -14,7 +14,7 @@ use crate::world::baseline::ContrastWorld;
 use crate::world::metrics::Metrics;
 use crate::world::script_runner::Cursor;
 
-/// A run of a scenario in the world that its servers' design asks for, for those who only want to know how it ends.
+/// A run of a scenario, on Raft or on another design.
 pub enum Lab {
     /// Servers that follow Raft.
     Raft(Box<Timeline>),
@@ -22,7 +22,7 @@ pub enum Lab {
     Contrast(Box<Timeline<ContrastWorld>>),
 }
 
-/// Asks the timeline, whichever it is.
+/// Evaluates an expression on either kind of timeline.
 macro_rules! of_either {
     ($lab:expr, $timeline:ident => $answer:expr) => {
         match $lab {
@@ -41,7 +41,7 @@ impl Lab {
         Timeline::begin(scenario).map(Box::new).map(Self::Contrast)
     }
 
-    /// Executes steps until the script is over, at most `max_steps`. Whether it is.
+    /// Executes at most `max_steps` steps of the script and returns whether it has ended.
     pub fn run_script(&mut self, max_steps: usize) -> bool {
         of_either!(self, timeline => timeline.run_script(max_steps))
     }
@@ -56,12 +56,12 @@ impl Lab {
         of_either!(self, timeline => timeline.act(action))
     }
 
-    /// What is run.
+    /// The scenario.
     pub fn scenario(&self) -> &Scenario {
         of_either!(self, timeline => timeline.scenario())
     }
 
-    /// The script and how far it is.
+    /// The position in the script, and the results so far.
     pub const fn script(&self) -> &Cursor {
         of_either!(self, timeline => timeline.world().script())
     }
@@ -76,7 +76,7 @@ impl Lab {
         of_either!(self, timeline => timeline.world().events())
     }
 
-    /// The present moment.
+    /// The simulated time.
     pub const fn now(&self) -> Time {
         of_either!(self, timeline => timeline.world().now())
     }
@@ -86,7 +86,7 @@ impl Lab {
         of_either!(self, timeline => timeline.world().trace_hash())
     }
 
-    /// A hash of everything that can still make a difference; equal on every machine.
+    /// A hash of the current state; equal on every machine.
     pub fn state_hash(&self) -> u64 {
         of_either!(self, timeline => timeline.world().state_hash())
     }
@@ -96,7 +96,7 @@ impl Lab {
         of_either!(self, timeline => timeline.world().operations())
     }
 
-    /// What the run has cost so far and what it gave, in windows of this length. The run is repeated for that.
+    /// The metrics of the run so far, in windows of this length. Computing them repeats the run.
     pub fn metrics(&self, window: Time) -> MetricsReport {
         match self {
             Self::Raft(timeline) => Metrics::of(timeline, window),
@@ -104,13 +104,12 @@ impl Lab {
         }
     }
 
-    /// What did not go as the scenario says, for a person to read; nothing if all went well.
+    /// The ways in which the run differs from what the scenario expects.
     pub fn problems(&self) -> Vec<String> {
         of_either!(self, timeline => timeline.scenario().problems(timeline.world()))
     }
 
-    /// What happened, a line for each event that matters at least so much: the time, a sentence and, if it follows from the
-    /// paper, the section.
+    /// One line for each event of at least this level: the time, a sentence, and the paper's section if there is one.
     pub fn transcript(&self, least: Level) -> Vec<String> {
         match self {
             Self::Raft(timeline) => {

@@ -229,3 +229,76 @@ fn completions_know_commands_and_names() {
     let script = run("completions bash").stdout;
     assert!(["explore", "--without-rule", "persist-vote", "chrome-trace"].iter().all(|word| script.contains(word)));
 }
+
+/// Goal: the program contains every file of `scenarios/` and runs it from any folder; a file of the same name wins.
+#[test]
+fn built_in_scenarios_run_by_name() {
+    let files = std::fs::read_dir(format!("{ROOT}/scenarios")).unwrap();
+    let files = files.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let mut names: Vec<_> = files.filter_map(|file| Some(file.strip_suffix(".json")?.to_owned())).collect();
+    names.retain(|name| name != "expected-hashes");
+    names.sort();
+    let list = run("list").stdout;
+    assert_eq!(list.lines().map(|line| line.split(' ').next().unwrap()).collect::<Vec<_>>(), names);
+    let described = run("list --json").stdout;
+    let mut described = described.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+    assert_eq!(described.find(|line| line["name"] == "figure-8").unwrap()["rule"], "commit-current-term-only");
+
+    let folder = empty_folder("built-in");
+    std::fs::create_dir(folder.join("figure-8")).unwrap();
+    let by_name = run_in(&folder, "run figure-8", b"");
+    assert_eq!((by_name.code, by_name.stdout), (0, run("run @/scenarios/figure-8.json").stdout));
+    std::fs::copy(format!("{ROOT}/scenarios/first-election.json"), folder.join("split-brain")).unwrap();
+    assert!(run_in(&folder, "run split-brain", b"").stdout.starts_with("first-election"));
+    for line in ["run figur-8", "run scenarios/figure-8.json", "export figure8 --format edn"] {
+        let outcome = run_in(&folder, line, b"");
+        assert!(outcome.code == 2 && outcome.stderr.contains("did you mean"), "{line}: {}", outcome.stderr);
+        assert!(outcome.stderr.contains("figure-8?") || outcome.stderr.contains("\"figure-8\""), "{}", outcome.stderr);
+    }
+}
+
+/// Goal: a trace converts to what its scenario gives directly, unless it was changed.
+#[test]
+fn traces_are_converted() {
+    let trace = run("export split-brain --format trace-json").stdout;
+    for options in ["trace-json", "edn", "mermaid --no-heartbeats --until-ms 400"] {
+        let converted = pipe(&format!("export - --format {options}"), trace.as_bytes());
+        assert_eq!(converted.code, 0, "{}", converted.stderr);
+        assert!(converted.stdout == run(&format!("export split-brain --format {options}")).stdout, "{options}");
+    }
+    let changed = pipe("export - --format edn", trace.replace("\"seed\":5", "\"seed\":6").as_bytes());
+    assert!(changed.code == 2 && changed.stderr.contains("does not replay"), "{}", changed.stderr);
+    assert_eq!(pipe("export - --format edn --without-rule", trace.as_bytes()).code, 2);
+}
+
+#[test]
+fn export_warns_on_stderr() {
+    let long = "export --seed 3 --servers 5 --until-ms 10000 --format mermaid";
+    let cut = run(long);
+    assert!(cut.code == 0 && cut.stderr.contains("the diagram is cut at") && cut.stderr.contains("--no-heartbeats"));
+    assert_eq!(run(&format!("{long} --no-heartbeats")).stderr, "");
+    let misnamed = run_in(&empty_folder("misnamed"), "export --seed 1 --format chrome-trace --out a.chrome.json", b"");
+    assert!(misnamed.code == 0 && misnamed.stderr.contains("speedscope"));
+    assert_eq!(run("export --seed 1 --format edn --no-heartbeats").code, 2);
+}
+
+/// Goal: 50 MB of JSON are refused within 1 GB of address space, whichever kind of input they claim to be.
+#[cfg(target_os = "linux")]
+#[test]
+fn large_input_is_refused_within_a_memory_limit() {
+    let file = empty_folder("large").join("large.json");
+    let items = format!(r#"{{"a":"{}"}},"#, "x".repeat(11)).repeat(2_500_000);
+    let trace = run("export --seed 1 --until-ms 0 --format trace-json").stdout;
+    let trace = trace.split_once("\"end\":").unwrap().0.to_owned() + "\"end\":";
+    for start in [r#"{"version":1,"script":"#, r#"{"version":1,"branches":"#, &trace] {
+        std::fs::write(&file, format!("{start}[{items}0]}}")).unwrap();
+        let output = Command::new("sh")
+            .args(["-c", r#"ulimit -v 1000000 && exec "$0" export "$1" --format edn"#, env!("CARGO_BIN_EXE_raft-sim")])
+            .arg(&file)
+            .output()
+            .unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert!(output.status.code() == Some(2) && stderr.contains("at most"), "{stderr}");
+    }
+    std::fs::remove_file(file).unwrap();
+}

@@ -1,8 +1,8 @@
 //! Exports: what they look like, that nothing in a run can break them, and that a trace runs again to the same end.
 
 use raft_sim::chaos::{Chaos, Style};
-use raft_sim::export::{Format, Trace};
-use raft_sim::judge::History;
+use raft_sim::export::{ExportOptions, Format, SHIVIZ_REGEX, Trace};
+use raft_sim::judge::{Act, History};
 use raft_sim::{Action, BranchId, ClusterConfig, ErrorCode, LoadConfig, OperationMix, Scenario, Time, Timeline};
 use serde_json::{Value, json};
 
@@ -235,7 +235,7 @@ fn hostile_names_break_no_format() {
     let _: Value = serde_json::from_str(&text(&timeline, Format::ChromeTrace)).unwrap();
 
     let log = text(&timeline, Format::ShiViz);
-    let lines: Vec<_> = log.lines().collect();
+    let lines: Vec<_> = log.lines().skip(2).collect();
     assert_eq!(lines.len(), 2 * timeline.world().events() as usize);
     for pair in lines.chunks(2) {
         let (host, clock) = pair[0].split_once(' ').unwrap();
@@ -278,7 +278,7 @@ fn large_diagrams_are_cut() {
 }
 
 /// Goal: what Perfetto needs holds: on each track slices lie one after the other or one in the other, the roles of a server cover
-/// the whole run, each flow ends after it starts, and every asynchronous slice that ends has begun.
+/// the whole run, and every asynchronous slice that ends has begun.
 #[test]
 fn perfetto_can_draw_it() {
     for timeline in [small(), hostile(), troubled(3), troubled(6)] {
@@ -286,7 +286,7 @@ fn perfetto_can_draw_it() {
         let events = trace["traceEvents"].as_array().unwrap();
         let number = |event: &Value, field: &str| event[field].as_u64().unwrap();
         let of = |phase: &'static str| events.iter().filter(move |event| event["ph"] == phase);
-        let known = ["M", "X", "C", "i", "b", "e", "s", "f"];
+        let known = ["M", "X", "C", "i", "b", "e"];
         for event in events {
             assert!(
                 known.contains(&event["ph"].as_str().unwrap()) && event["name"].is_string() && event["pid"].is_u64()
@@ -304,17 +304,124 @@ fn perfetto_can_draw_it() {
             assert_eq!(end, timeline.shown().0);
             assert!(of("X").filter(|e| e["pid"] == server && e["tid"] == 2).all(|e| e["dur"] == 1));
         }
-        for arrival in of("f") {
-            let start = of("s").find(|start| start["id"] == arrival["id"]).unwrap();
-            assert!(number(start, "ts") <= number(arrival, "ts") && start["name"] == arrival["name"]);
-            assert_eq!(arrival["bp"], "e");
-        }
         for end in of("e") {
-            let begin = of("b").find(|begin| begin["id"] == end["id"]).unwrap();
+            let begin = of("b").find(|begin| begin["id2"] == end["id2"]).unwrap();
+            assert!(end["id2"]["local"].is_string() && end.get("id").is_none(), "a plain id is global: {end}");
             assert!(number(begin, "ts") <= number(end, "ts"));
             assert_eq!((&begin["name"], &begin["cat"]), (&end["name"], &end["cat"]), "it would never end");
         }
     }
+}
+
+fn figure_8() -> Timeline {
+    let scenario = Scenario::parse(include_str!("../../../scenarios/figure-8.json")).unwrap();
+    let mut timeline = Timeline::new(scenario).unwrap();
+    assert!(timeline.run_script(usize::MAX));
+    timeline
+}
+
+/// Goal: Perfetto draws each arrow between the two ends of one message. It joins a `flow_in` slice to the `flow_out` slice with
+/// the same `bind_id`, so each id must have one sender, also among duplicates and simultaneous messages.
+#[test]
+fn perfetto_joins_each_delivery_to_its_own_send() {
+    let mut config = ClusterConfig::of(3, 5);
+    config.network.duplicate_permille = 300;
+    let mut duplicating = Timeline::of_cluster(config).unwrap();
+    duplicating.advance_to(Time::of_ticks(600), usize::MAX);
+    for timeline in [figure_8(), duplicating] {
+        let trace: Value = serde_json::from_str(&text(&timeline, Format::ChromeTrace)).unwrap();
+        let with =
+            |flag: &'static str| trace["traceEvents"].as_array().unwrap().iter().filter(move |e| e[flag] == true);
+        let deliveries =
+            timeline.events(raft_sim::EventId(0), usize::MAX).filter(|(_, e)| e.name() == "delivered").count();
+        assert!(deliveries > 20 && with("flow_in").count() == deliveries);
+        for received in with("flow_in") {
+            let sent: Vec<_> = with("flow_out").filter(|sent| sent["bind_id"] == received["bind_id"]).collect();
+            let [sent] = sent[..] else { panic!("{} sends for {received}", sent.len()) };
+            assert!(sent["ph"] == "X" && received["ph"] == "X" && sent["ts"].as_u64() <= received["ts"].as_u64());
+            assert_eq!(sent["args"], received["args"]);
+            assert!(sent["name"].as_str().unwrap().ends_with(&format!(" to S{}", received["pid"])));
+            assert!(received["name"].as_str().unwrap().ends_with(&format!(" from S{}", sent["pid"])));
+        }
+    }
+}
+
+/// Goal: speedscope detects the trace by content, which it does only for names that it does not reserve for another format.
+#[test]
+fn speedscope_does_not_mistake_the_file_name() {
+    let name = format!("run.{}", Format::ChromeTrace.extension());
+    let reserved = [".chrome.json", ".speedscope.json", ".stackprof.json", ".v8log.json", "-recording.json"];
+    assert!(!reserved.iter().any(|ending| name.ends_with(ending)), "{name}");
+}
+
+/// Goal: ShiViz takes line 1 of an upload as its parser and line 2 as its delimiter, and the rest starts with the first event.
+#[test]
+fn shiviz_finds_its_parser_and_every_event() {
+    let timeline = small();
+    let log = text(&timeline, Format::ShiViz);
+    let lines: Vec<_> = log.lines().collect();
+    assert_eq!(lines[..3], [SHIVIZ_REGEX, "", r#"user {"user":1}"#]);
+    assert_eq!(lines.len() - 2, 2 * timeline.world().events() as usize);
+}
+
+/// Goal: without heartbeats Figure 8 is shorter, and only heartbeats and their acknowledgements are missing.
+#[test]
+fn mermaid_can_leave_out_heartbeats() {
+    let timeline = figure_8();
+    let mut options = ExportOptions::default();
+    options.heartbeats = false;
+    let mut bytes = Vec::new();
+    assert_eq!(timeline.export_with(Format::Mermaid, options, &mut bytes).unwrap(), None);
+    let (full, short) = (text(&timeline, Format::Mermaid), String::from_utf8(bytes).unwrap());
+    let mut kept = short.lines().peekable();
+    let left_out: Vec<_> = full.lines().filter(|line| kept.next_if_eq(line).is_none()).collect();
+    assert_eq!(kept.next(), None, "nothing is added or reordered");
+    let is_routine = |line: &&str| line.contains(" heartbeat ") || line.contains(" accepted up to ");
+    assert!(left_out.len() > 50 && left_out.iter().all(is_routine), "{left_out:?}");
+
+    // Of the delivered messages, each remaining heartbeat has its rejection and each acknowledgement has its entries.
+    let count = |text| short.lines().filter(|line| line.contains(text) && line.contains(">>")).count();
+    assert!((1..=count(" refused")).contains(&count(" heartbeat ")));
+    assert!((1..=count(" with ")).contains(&count(" accepted up to ")));
+}
+
+/// Goal: Knossos's `cas-register` knows every `:f`, `:time` is in nanoseconds, and other operations get a warning.
+#[test]
+fn knossos_has_a_model_for_the_history() {
+    let export = |mix| {
+        let cluster = ClusterConfig { load: LoadConfig::closed(3, mix), ..ClusterConfig::of(3, 1) };
+        let mut timeline = Timeline::of_cluster(cluster).unwrap();
+        timeline.advance_to(Time::of_ticks(1_500), usize::MAX);
+        let mut bytes = Vec::new();
+        let warning = timeline.export(Format::Edn, &mut bytes).unwrap();
+        (timeline.world().history(), String::from_utf8(bytes).unwrap(), warning)
+    };
+    let (history, edn, warning) = export(OperationMix { get: 1, put: 1, append: 0, cas: 1, delete: 0 });
+    let field = |line: &str, name| line.split_once(name).unwrap().1.split([',', '}']).next().unwrap().to_owned();
+    let functions: std::collections::BTreeSet<_> = edn.lines().skip(1).map(|line| field(line, ":f ")).collect();
+    assert_eq!((Vec::from_iter(functions), warning), (vec![":cas".into(), ":read".into(), ":write".to_owned()], None));
+    assert_eq!(field(edn.lines().nth(1).unwrap(), ":time "), (history.operations[0].call * 1_000).to_string());
+
+    let (.., warning) = export(OperationMix { get: 1, put: 0, append: 1, cas: 0, delete: 1 });
+    assert!(warning.unwrap().starts_with("Knossos has no model for :append and :delete"));
+}
+
+/// Goal: EDN as version 0.1.0 exported it, with `:put`, `:get` and microseconds, is read as before.
+#[test]
+fn released_edn_exports_are_read() {
+    let released = r#"; {"type":"history","name":"free","model":"kv","initial":null}
+{:process 0, :type :invoke, :f :put, :value ["x" "1"], :client 0, :index 0, :time 90000}
+{:process 0, :type :ok, :f :put, :value ["x" "1"], :client 0, :index 1, :time 122998}
+{:process 0, :type :invoke, :f :get, :value ["x" nil], :client 0, :index 2, :time 130000}
+{:process 0, :type :ok, :f :get, :value ["x" "1"], :client 0, :index 3, :time 150000}
+{:process 0, :type :invoke, :f :cas, :value ["x" ["2" "3"]], :client 0, :index 4, :time 160000}
+{:process 0, :type :ok, :f :cas, :value ["x" ["2" "3"]], :client 0, :index 5, :time 180000, :swapped false}
+"#;
+    let history = History::parse(released).unwrap();
+    let acts: Vec<_> = history.operations.iter().map(|operation| operation.act.clone()).collect();
+    let cas = Act::Cas { expected: "2".into(), new: "3".into(), swapped: false };
+    assert_eq!(acts, [Act::Write("1".into()), Act::Read("1".into()), cas]);
+    assert_eq!(History::parse(&history.to_edn()).unwrap(), history);
 }
 
 /// Goal: a trace for TLC holds what its reader relies on: a message is received only after it was sent and its sender was

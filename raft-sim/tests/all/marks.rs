@@ -46,9 +46,9 @@ fn a_modified_raft_is_marked() {
     }
     // ShiViz looks for its expression from match to match, which needs a brace on the first line of each.
     let log = text(&modified, Format::ShiViz);
-    let (mark, rest) = log.split_once('\n').unwrap();
-    assert_eq!(mark, "# modified Raft: without persist-vote");
-    assert!(rest.starts_with(&text(&plain, Format::ShiViz)));
+    let mark = "# modified Raft: without persist-vote\n";
+    assert_eq!(log.split_inclusive('\n').nth(2), Some(mark));
+    assert!(log.replacen(mark, "", 1).starts_with(&text(&plain, Format::ShiViz)));
     let lines: Vec<Value> =
         text(&modified, Format::Tla).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert!(lines[0].get("event").is_none() && lines[1..].iter().all(|line| line["event"].is_object()));

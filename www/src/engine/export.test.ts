@@ -17,7 +17,7 @@ test('every format says what happened up to the present moment', async () => {
   expect(trace.events).toHaveLength(cluster.events().length);
   expect(JSON.parse(text['chrome-trace'] ?? '').traceEvents.length).toBeGreaterThan(20);
   expect(text.mermaid).toMatch(/^sequenceDiagram\n {2}%% modified Raft: without pre-vote\n {2}participant S1\n/);
-  expect(text.shiviz).toMatch(/^# modified Raft: without pre-vote\nreader \{"reader":1\}\n0\.000 ms /);
+  expect(text.shiviz).toMatch(/^\(\?<host>.*\n\n# modified Raft: without pre-vote\nuser \{"user":1\}\n0\.000 ms /);
   expect(text['history-jsonl']).toMatch(/^\{"type":"history"/);
   expect(text.edn).toMatch(/^; \{"type":"history"/);
   expect(text.tla).toContain('"name":"BecomeLeader"');

@@ -91,7 +91,14 @@ pub(super) fn write(history: &History) -> String {
             Act::Append(piece) => quoted(piece),
             Act::Cas { expected, new, .. } => format!("[{} {}]", expected.to_edn(), new.to_edn()),
         };
-        let name = act.name(history.model);
+        // Knossos knows only :read and :write, whatever the model calls them.
+        let name = match act {
+            Act::Read(_) => "read",
+            Act::Write(_) => "write",
+            _ => act.name(history.model),
+        };
+        // Jepsen counts nanoseconds.
+        let time = u128::from(time) * 1_000;
         let extra = match act {
             Act::Cas { swapped: false, .. } if is_return => ", :swapped false",
             _ => "",

@@ -1,4 +1,4 @@
-//! The mark of a run in which not every safeguard of Raft was on.
+//! The "modified Raft" mark of a run in which a rule was switched off.
 
 use raft_core::Rules;
 
@@ -7,12 +7,12 @@ use crate::model::event::{EventId, EventKind};
 use crate::model::rules::RuleName;
 use crate::timeline::Timeline;
 
-/// `modified Raft: without persist-vote, majority`: the safeguards that were off at any time of what is exported. `None`: there
-/// were none. Rules of the world around Raft do not count: without them it is still Raft.
+/// `modified Raft: without persist-vote, majority`: the rules of Raft that were off at any time of the run, if any.
+/// Server optimisations such as group commit do not count.
 pub(super) fn modified(timeline: &Timeline) -> Option<String> {
     let start = timeline.scenario().cluster.rules().raft;
     let switched = timeline.events(EventId(0), usize::MAX).filter_map(|(_, event)| match event.kind {
-        EventKind::Acted(deed) => off_by(deed.action()),
+        EventKind::Acted(action) => switched_off(action.action()),
         _ => None,
     });
     let off = switched.fold(start, Rules::without);
@@ -20,7 +20,7 @@ pub(super) fn modified(timeline: &Timeline) -> Option<String> {
     (!names.is_empty()).then(|| format!("modified Raft: without {}", names.join(", ")))
 }
 
-fn off_by(action: &Action) -> Option<raft_core::Rule> {
+fn switched_off(action: &Action) -> Option<raft_core::Rule> {
     match action {
         Action::SetRule { rule, on: false } => RuleName::rule(*rule).ok(),
         _ => None,

@@ -1,63 +1,96 @@
-//! `mermaid`: a sequence diagram. Messages stand where they arrive, lost ones end in a cross.
+//! `mermaid`: a sequence diagram. A message is drawn when it arrives; a lost one ends in a cross.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::io::Write;
 
-use raft_core::{Event as NodeEvent, FollowerReason, NodeId};
+use raft_core::{Event as NodeEvent, FollowerReason, MessageKind, NodeId};
 
-use super::cast::{Cast, one_line};
-use super::{ExportError, mark};
+use super::label::one_line;
+use super::participants::Participants;
+use super::{ExportError, ExportOptions, mark};
 use crate::base::limits::MAX_MERMAID_BYTES;
-use crate::model::event::{Event, EventId, EventKind, Outcome};
+use crate::model::event::{Envelope, Event, EventId, EventKind, MessageId, OperationId, Outcome};
 use crate::timeline::Timeline;
 use crate::world::raft::World;
 
-/// Longest name of a client: there may be two hundred, and all must fit in.
+/// Longest client name, so that the declarations of 200 clients fit.
 const MAX_NAME_CHARS: usize = 20;
 
-pub(super) fn write(timeline: &Timeline, out: &mut dyn Write) -> Result<(), ExportError> {
+/// Returns a warning if the diagram is truncated.
+pub(super) fn write(
+    timeline: &Timeline,
+    options: ExportOptions,
+    out: &mut dyn Write,
+) -> Result<Option<String>, ExportError> {
     let world = timeline.world();
-    let cast = Cast::of(world)?;
+    let participants = Participants::of(world)?;
     let mut head = String::from("sequenceDiagram\n");
     let mark = mark::modified(timeline);
     if let Some(mark) = &mark {
         let _ = writeln!(head, "  %% {mark}");
     }
-    for (number, name) in cast.clients().iter().enumerate() {
+    for (number, name) in participants.clients().iter().enumerate() {
         let name: String = name.chars().take(MAX_NAME_CHARS).collect();
         let _ = writeln!(head, "  actor C{number} as client {}", label(&name));
     }
     for server in world.servers() {
         let _ = writeln!(head, "  participant S{}", server.id());
     }
-    let everybody = format!("S1,S{}", world.servers().len());
+    let all_servers = format!("S1,S{}", world.servers().len());
     if let Some(mark) = &mark {
-        let _ = writeln!(head, "  Note over {everybody}: {}", label(mark));
+        let _ = writeln!(head, "  Note over {all_servers}: {}", label(mark));
     }
     out.write_all(head.as_bytes())?;
     let mut written = head.len();
+    let hidden = if options.heartbeats { BTreeSet::new() } else { heartbeats(timeline) };
     for (id, event) in timeline.events(EventId(0), usize::MAX) {
-        let Some(line) = line(world, &cast, &event, &everybody) else { continue };
+        if let EventKind::Delivered(envelope) | EventKind::Lost(envelope, _) = &event.kind
+            && hidden.contains(&envelope.message)
+        {
+            continue;
+        }
+        let Some(line) = line(world, &participants, &event, &all_servers) else { continue };
         written += line.len() + 3;
         if written > MAX_MERMAID_BYTES {
-            let left = world.events() - id.0;
-            writeln!(
-                out,
-                "  Note over {everybody}: cut here, as the diagram would be too large: {left} events are left out"
-            )?;
-            break;
+            let left_out = format!("{} events are left out", world.events() - id.0);
+            writeln!(out, "  Note over {all_servers}: cut here, as the diagram would be too large, and {left_out}")?;
+            return Ok(Some(format!("the diagram is cut at {} to fit Mermaid's size limit: {left_out}", event.time)));
         }
         writeln!(out, "  {line}")?;
     }
-    Ok(())
+    Ok(None)
 }
 
-/// The line of an event; `None` for those that a diagram of messages does not show.
-fn line(world: &World, cast: &Cast, event: &Event, everybody: &str) -> Option<String> {
-    let note = |server: NodeId, words: &str| Some(format!("Note over S{server}: {}", label(words)));
-    let own_note = |words: &str| note(event.server()?, words);
-    let operation = |id: &crate::model::event::OperationId| {
-        let (client, operation) = (cast.client_of(world, *id)?, world.operations().get(id.0 as usize)?);
+/// The heartbeats of a run and their replies. A rejected heartbeat does not count, nor does its reply: they explain why a leader
+/// backs up or steps down.
+fn heartbeats(timeline: &Timeline) -> BTreeSet<MessageId> {
+    let is_heartbeat = |envelope: &Envelope| envelope.kind == MessageKind::AppendEntries && envelope.entries == 0;
+    let mut messages = BTreeSet::new();
+    // For each event that follows from the delivery of a heartbeat, that heartbeat.
+    let mut origins = BTreeMap::new();
+    for (id, event) in timeline.events(EventId(0), usize::MAX) {
+        let origin = match &event.kind {
+            EventKind::Delivered(envelope) => is_heartbeat(envelope).then_some(envelope.message),
+            _ => event.cause().and_then(|cause| origins.get(&cause).copied()),
+        };
+        origins.extend(origin.map(|heartbeat| (id, heartbeat)));
+        let (EventKind::Sent(sent) | EventKind::Duplicated(sent)) = &event.kind else { continue };
+        match origin.filter(|_| sent.kind == MessageKind::AppendEntriesReply) {
+            Some(heartbeat) if sent.success == Some(false) => _ = messages.remove(&heartbeat),
+            Some(_) => _ = messages.insert(sent.message),
+            None => messages.extend(is_heartbeat(sent).then_some(sent.message)),
+        }
+    }
+    messages
+}
+
+/// The line for an event, or `None` if the diagram does not show it.
+fn line(world: &World, participants: &Participants, event: &Event, all_servers: &str) -> Option<String> {
+    let note = |server: NodeId, text: &str| Some(format!("Note over S{server}: {}", label(text)));
+    let server_note = |text: &str| note(event.server()?, text);
+    let operation = |id: &OperationId| {
+        let (client, operation) = (participants.client_of(world, *id)?, world.operations().get(id.0 as usize)?);
         Some((client, operation.server))
     };
     match &event.kind {
@@ -69,7 +102,7 @@ fn line(world: &World, cast: &Cast, event: &Event, everybody: &str) -> Option<St
             let arrow = if envelope.success.is_some() { "--x" } else { "-x" };
             Some(format!("S{}{arrow}S{}: {}", envelope.from, envelope.to, label(&message(envelope))))
         }
-        // What travels to a server is drawn where it arrives, like a message.
+        // A request is drawn when it arrives, like a message.
         EventKind::Asked(id) => {
             Some(format!("C{}->>S{}: {}", operation(id)?.0, event.server()?, label(&event.sentence(world))))
         }
@@ -88,21 +121,25 @@ fn line(world: &World, cast: &Cast, event: &Event, everybody: &str) -> Option<St
             }
             (client, _) => Some(format!("Note over C{client}: {}", label(&event.sentence(world)))),
         },
-        EventKind::Acted(deed) => Some(format!("Note over {everybody}: {}", label(&deed.to_string()))),
-        EventKind::Violated(_) => Some(format!("Note over {everybody}: VIOLATION, {}", label(&event.sentence(world)))),
+        EventKind::Acted(action) => Some(format!("Note over {all_servers}: {}", label(&action.to_string()))),
+        EventKind::Violated(_) => {
+            Some(format!("Note over {all_servers}: VIOLATION, {}", label(&event.sentence(world))))
+        }
         EventKind::Crashed(_)
         | EventKind::Restarted
         | EventKind::Restored(_)
         | EventKind::Torn(_)
-        | EventKind::Forgotten(_) => own_note(&event.sentence(world)),
+        | EventKind::Forgotten(_) => server_note(&event.sentence(world)),
         EventKind::Node(node) => match node {
-            NodeEvent::BecameLeader { term } => own_note(&format!("leads term {term}")),
-            NodeEvent::BecameCandidate { term } => own_note(&format!("candidate in term {term}")),
+            NodeEvent::BecameLeader { term } => server_note(&format!("leads term {term}")),
+            NodeEvent::BecameCandidate { term } => server_note(&format!("candidate in term {term}")),
             NodeEvent::BecameFollower { term, reason: FollowerReason::NoQuorum, .. } => {
-                own_note(&format!("steps down in term {term}"))
+                server_note(&format!("steps down in term {term}"))
             }
-            NodeEvent::CommitAdvanced { to, .. } => own_note(&format!("commits up to {to}")),
-            NodeEvent::EntriesTruncated { first, last, .. } => own_note(&format!("removes entries {first} to {last}")),
+            NodeEvent::CommitAdvanced { to, .. } => server_note(&format!("commits up to {to}")),
+            NodeEvent::EntriesTruncated { first, last, .. } => {
+                server_note(&format!("removes entries {first} to {last}"))
+            }
             _ => None,
         },
         EventKind::Sent(_)
@@ -118,23 +155,23 @@ fn line(world: &World, cast: &Cast, event: &Event, everybody: &str) -> Option<St
     }
 }
 
-/// What a message says, without from and to, which the arrow shows.
-fn message(envelope: &crate::model::event::Envelope) -> String {
+/// Describes a message without its sender and receiver, which the arrow shows.
+fn message(envelope: &Envelope) -> String {
     let text = envelope.to_string();
     let between = format!("S{}→S{} ", envelope.from, envelope.to);
     text.replacen(&between, "", 1)
 }
 
-/// A text as Mermaid takes it: letters, digits and harmless signs as they are, everything else by its number.
+/// Escapes everything but letters, digits and harmless punctuation as Mermaid entity codes.
 fn label(text: &str) -> String {
     let mut escaped = String::new();
-    for letter in one_line(text).chars() {
-        if letter.is_alphanumeric() || " .,()=/_'→…".contains(letter) {
-            escaped.push(letter);
+    for character in one_line(text).chars() {
+        if character.is_alphanumeric() || " .,()=/_'→…".contains(character) {
+            escaped.push(character);
         } else {
-            let _ = write!(escaped, "#{};", u32::from(letter));
+            let _ = write!(escaped, "#{};", u32::from(character));
         }
     }
-    // Mermaid takes no empty text.
+    // Mermaid rejects an empty label.
     if escaped.trim().is_empty() { "…".into() } else { escaped }
 }

@@ -1,24 +1,26 @@
-//! Runs in the formats of other tools, and traces that can be run again and compared.
+//! Exports of a run for other tools, and traces that can be replayed.
 //!
-//! What is exported is the present branch, from the start of the run to the present moment. Every format is text in UTF-8, written
-//! piece by piece. `docs/formats.md` describes them with examples.
+//! An export covers the current branch from the start of the run to the current moment. Every format is UTF-8 text.
+//! `docs/exports.md` describes them.
 
-mod cast;
 mod chrome;
+mod history;
+mod label;
 mod mark;
 mod mermaid;
+mod participants;
 mod replay;
 mod rerun;
 mod shiviz;
 mod tla;
 mod trace;
-mod traced;
+mod trace_items;
 
 use std::fmt;
 use std::io::{self, Write};
 
+use super::scenario_runner::Lab;
 use crate::base::error::{ErrorCode, SimError};
-use crate::check::consistency::History;
 use crate::timeline::Timeline;
 pub use replay::{Divergence, ReplayReport, Trace};
 pub use shiviz::SHIVIZ_REGEX;
@@ -26,19 +28,19 @@ pub use shiviz::SHIVIZ_REGEX;
 /// A format that a run can be exported in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Format {
-    /// Everything that happened and what it takes to let it happen again, as JSON; see [`Trace`].
+    /// Every event, and the recording that reproduces them, as JSON; see [`Trace`].
     TraceJson,
     /// A log for ShiViz, with vector clocks.
     ShiViz,
     /// A Mermaid sequence diagram.
     Mermaid,
-    /// Chrome trace events, for Perfetto and `chrome://tracing`.
+    /// Chrome trace events, for Perfetto and speedscope.
     ChromeTrace,
-    /// The vocabulary of etcd's Raft trace validation, for TLC.
+    /// The format of etcd's Raft trace validation, for TLC.
     Tla,
-    /// What the clients asked and were told, as JSON lines for `raft-sim check`.
+    /// The client history as JSON lines, for `raft-sim check`.
     HistoryJsonl,
-    /// The same as Jepsen writes it.
+    /// The client history in Jepsen's EDN.
     Edn,
 }
 
@@ -69,13 +71,14 @@ impl Format {
         })
     }
 
-    /// How the name of a file in this format ends, without a dot.
+    /// The file name extension, without the leading dot.
     pub const fn extension(self) -> &'static str {
         match self {
             Self::TraceJson => "trace.json",
             Self::ShiViz => "shiviz.log",
             Self::Mermaid => "mmd",
-            Self::ChromeTrace => "chrome.json",
+            // speedscope reads `*.chrome.json` as a DevTools timeline, which is another format.
+            Self::ChromeTrace => "perfetto.json",
             Self::Tla => "ndjson",
             Self::HistoryJsonl => "history.jsonl",
             Self::Edn => "edn",
@@ -83,10 +86,24 @@ impl Format {
     }
 }
 
+/// What an export includes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ExportOptions {
+    /// Whether a Mermaid diagram shows heartbeats and their replies. It always shows a rejected heartbeat. Default: true.
+    pub heartbeats: bool,
+}
+
+impl Default for ExportOptions {
+    fn default() -> Self {
+        Self { heartbeats: true }
+    }
+}
+
 /// Why a run was not exported. Part of it may have been written.
 #[derive(Debug)]
 pub enum ExportError {
-    /// The format cannot say what happened in the run.
+    /// The format cannot represent the run.
     Refused(SimError),
     /// It could not be written.
     Write(io::Error),
@@ -116,34 +133,36 @@ impl From<io::Error> for ExportError {
 }
 
 impl Timeline {
-    /// Writes the present branch, from its start to the present moment. Returns what its readers should know, if there is
-    /// anything: up to where TLC can follow it.
+    /// Writes the current branch, from its start to the current moment. Returns a warning if the target tool cannot use all of
+    /// the run.
     pub fn export(&self, format: Format, out: &mut dyn Write) -> Result<Option<String>, ExportError> {
+        self.export_with(format, ExportOptions::default(), out)
+    }
+
+    /// [`Timeline::export`] with options.
+    pub fn export_with(
+        &self,
+        format: Format,
+        options: ExportOptions,
+        out: &mut dyn Write,
+    ) -> Result<Option<String>, ExportError> {
         match format {
-            Format::Tla => return tla::write(self, out),
-            Format::TraceJson => trace::write(self, out)?,
-            Format::ShiViz => shiviz::write(self, out)?,
-            Format::Mermaid => mermaid::write(self, out)?,
-            Format::ChromeTrace => chrome::write(self, out)?,
-            Format::HistoryJsonl => out.write_all(self.history().to_jsonl().as_bytes())?,
-            Format::Edn => {
-                let text = self.history().to_edn();
-                let (header, rest) = text.split_at(text.find('\n').map_or(text.len(), |at| at + 1));
-                let mark = mark::modified(self).map_or_else(String::new, |mark| format!("; {mark}\n"));
-                write!(out, "{header}{mark}{rest}")?;
-            }
+            Format::TraceJson => trace::write(self, out).map(|()| None),
+            Format::ShiViz => shiviz::write(self, out).map(|()| None),
+            Format::ChromeTrace => chrome::write(self, out).map(|()| None),
+            Format::Mermaid => mermaid::write(self, options, out),
+            Format::Tla => tla::write(self, out),
+            Format::HistoryJsonl | Format::Edn => history::write(
+                self.world().history(),
+                &self.scenario().id,
+                mark::modified(self).as_deref(),
+                format,
+                out,
+            ),
         }
-        Ok(None)
     }
 
-    /// What the clients asked and were told up to the present moment.
-    fn history(&self) -> History {
-        let id = &self.scenario().id;
-        let name = mark::modified(self).map_or_else(|| id.clone(), |mark| format!("{id} ({mark})"));
-        History { name, ..self.world().history() }
-    }
-
-    /// The same as a text.
+    /// [`Timeline::export`] into a string, without the warning.
     pub fn export_text(&self, format: Format) -> Result<String, SimError> {
         let mut bytes = Vec::new();
         match self.export(format, &mut bytes) {
@@ -154,7 +173,29 @@ impl Timeline {
     }
 }
 
-/// A value of ours as JSON on one line.
+impl Lab {
+    /// As [`Timeline::export_with`]. A design other than Raft has only its client history to export.
+    pub fn export(
+        &self,
+        format: Format,
+        options: ExportOptions,
+        out: &mut dyn Write,
+    ) -> Result<Option<String>, ExportError> {
+        match self {
+            Self::Raft(timeline) => timeline.export_with(format, options, out),
+            Self::Contrast(timeline) if matches!(format, Format::HistoryJsonl | Format::Edn) => {
+                history::write(timeline.world().history(), &timeline.scenario().id, None, format, out)
+            }
+            Self::Contrast(timeline) => {
+                let design = timeline.world().config().design.name();
+                let message = format!("the design {design} can only be exported as history-jsonl or edn");
+                Err(SimError::new(ErrorCode::Refused, message).into())
+            }
+        }
+    }
+}
+
+/// JSON on one line.
 fn json(value: &impl serde::Serialize) -> String {
-    serde_json::to_string(value).expect("what is exported has no maps with odd keys")
+    serde_json::to_string(value).expect("exported maps have string keys")
 }

@@ -1,14 +1,14 @@
-//! A trace that was read: what it says happened is compared with what happens.
+//! Reads a trace, runs it again and compares the two.
 
 use std::fmt;
 
-use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
+use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
 use super::rerun::Rerun;
 use super::trace::{self, FORMAT, VERSION};
-use super::traced::TracedEvent;
+use super::trace_items::TracedEvent;
 use crate::base::document::{self, FromJson, invalid};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::{MAX_RECORDING_BYTES, MAX_TRACE_BYTES};
@@ -17,7 +17,7 @@ use crate::scenario::check_version;
 use crate::timeline::Recording;
 use crate::world::raft::World;
 
-/// A run that was exported as `trace-json`. Its events stay as they stand in the text until they are compared.
+/// A run that was exported as `trace-json`. Its events are parsed only when they are compared.
 ///
 /// ```
 /// use raft_sim::export::{Format, Trace};
@@ -40,7 +40,7 @@ pub struct Trace<'a> {
     end: Value,
 }
 
-/// What came of running a trace again.
+/// The result of replaying a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayReport {
     /// Number of steps that were run.
@@ -54,7 +54,8 @@ pub struct ReplayReport {
 /// Where a trace and the run of it first differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// The number of the event; the number of all events if it is not one of them that differs, but what is said of the end.
+    /// The number of the event, or the number of all events if the difference is in the operations, violations or
+    /// hashes.
     pub event: u32,
     /// What the trace says.
     pub expected: String,
@@ -96,7 +97,7 @@ impl<'a> Trace<'a> {
             end: value("end", take("end")?)?,
         };
         for note in ["seed", "generator"] {
-            // For people; what counts stands in `run`.
+            // Informational; the replay uses `run`.
             let _ = take(note);
         }
         match fields.first() {
@@ -105,7 +106,7 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// The run that the trace is of.
+    /// The recording that the trace contains.
     pub const fn recording(&self) -> &Recording {
         &self.recording
     }
@@ -115,19 +116,19 @@ impl<'a> Trace<'a> {
         self.events.len()
     }
 
-    /// Whether nothing happens in it.
+    /// Whether the trace has no events.
     pub const fn is_empty(&self) -> bool {
         self.events.is_empty()
     }
 
-    /// Runs it again, from its start, and compares every event, operation and violation, and the hashes at the end. Stops at
-    /// the first difference. It is an error if the trace makes no sense, whatever happens in the run.
+    /// Runs the trace again and compares every event, operation and violation, and the final hashes. Stops at the first
+    /// difference. A malformed trace is an error.
     pub fn replay(&self) -> Result<ReplayReport, SimError> {
         let in_run = |error: SimError| error.at("run");
         let route = self.recording.route().map_err(in_run)?;
         let end = route.end;
         let mut rerun = Rerun::new(route).map_err(in_run)?;
-        let mut agreed = 0;
+        let mut matching = 0;
         let report = |rerun: &Rerun<'_>, events, divergence| {
             Ok(ReplayReport { steps: rerun.world().steps(), events, divergence })
         };
@@ -135,33 +136,33 @@ impl<'a> Trace<'a> {
             match rerun.step() {
                 Ok(false) => break,
                 Ok(true) => {}
-                // It is the run that does not go on as the trace says, not the trace that makes no sense.
+                // The trace is well-formed, but the run cannot follow it.
                 Err(error) => {
-                    let expected = self.said(agreed)?;
+                    let expected = self.describe(matching)?;
                     return report(
                         &rerun,
-                        agreed,
-                        Some(Divergence { event: agreed, expected, got: error.to_string() }),
+                        matching,
+                        Some(Divergence { event: matching, expected, got: error.to_string() }),
                     );
                 }
             }
             for (id, event) in rerun.events() {
                 if let Some(divergence) = self.compare(id, event, rerun.world())? {
-                    return report(&rerun, agreed, Some(divergence));
+                    return report(&rerun, matching, Some(divergence));
                 }
-                agreed += 1;
+                matching += 1;
             }
         }
         if end < rerun.world().now() {
             let (expected, got) =
                 (format!("the run ends at {end}"), format!("its last step is at {}", rerun.world().now()));
-            return report(&rerun, agreed, Some(Divergence { event: agreed, expected, got }));
+            return report(&rerun, matching, Some(Divergence { event: matching, expected, got }));
         }
-        if (agreed as usize) < self.events.len() {
-            let (expected, got) = (self.said(agreed)?, "the run is over".into());
-            return report(&rerun, agreed, Some(Divergence { event: agreed, expected, got }));
+        if (matching as usize) < self.events.len() {
+            let (expected, got) = (self.describe(matching)?, "the run is over".into());
+            return report(&rerun, matching, Some(Divergence { event: matching, expected, got }));
         }
-        report(&rerun, agreed, self.compare_end(rerun.world())?)
+        report(&rerun, matching, self.compare_end(rerun.world())?)
     }
 
     fn compare(&self, id: EventId, event: &Event, world: &World) -> Result<Option<Divergence>, SimError> {
@@ -174,22 +175,22 @@ impl<'a> Trace<'a> {
         if is_same(&expected, &got) {
             return Ok(None);
         }
-        let (mut expected, mut got) = (self.said(id.0)?, format!("{} ({})", event.sentence(world), event.time));
+        let (mut expected, mut got) = (self.describe(id.0)?, format!("{} ({})", event.sentence(world), event.time));
         if expected == got {
-            // The words agree, so it is something that they leave out.
-            expected = raw.get().chars().take(LONGEST).collect();
+            // The descriptions are equal, so show the fields.
+            expected = raw.get().chars().take(MAX_QUOTE_CHARS).collect();
             got = super::json(&TracedEvent::new(id, event));
         }
         Ok(Some(Divergence { event: id.0, expected, got }))
     }
 
-    /// What the trace says about an event, for people.
-    fn said(&self, event: u32) -> Result<String, SimError> {
+    /// Describes an event of the trace.
+    fn describe(&self, event: u32) -> Result<String, SimError> {
         let Some(raw) = self.events.get(event as usize) else { return Ok("nothing more happens".into()) };
         let event = value(&format!("events[{event}]"), raw)?;
         let field = |name: &str| event.get(name);
-        let words = field("text").and_then(Value::as_str).map(str::to_owned);
-        let words = words.unwrap_or_else(|| {
+        let text = field("text").and_then(Value::as_str).map(str::to_owned);
+        let text = text.unwrap_or_else(|| {
             let name = field("name").and_then(Value::as_str).unwrap_or("an event without a name");
             let server = field("server").and_then(Value::as_u64).map(|id| format!(" at S{id}")).unwrap_or_default();
             let data = field("data").map(|data| format!(" {data}")).unwrap_or_default();
@@ -197,14 +198,14 @@ impl<'a> Trace<'a> {
         });
         let time = field("timeMs").and_then(Value::as_f64).and_then(crate::base::time::Time::from_ms);
         let time = time.map_or_else(|| "no time".into(), |time| time.to_string());
-        Ok(words.chars().take(LONGEST).chain(format!(" ({time})").chars()).collect())
+        Ok(text.chars().take(MAX_QUOTE_CHARS).chain(format!(" ({time})").chars()).collect())
     }
 
     fn compare_end(&self, world: &World) -> Result<Option<Divergence>, SimError> {
         let differs = |what: &str, expected: &Value, got: &Value| Divergence {
             event: world.events(),
-            expected: format!("{what} {expected}").chars().take(LONGEST).collect(),
-            got: format!("{what} {got}").chars().take(LONGEST).collect(),
+            expected: format!("{what} {expected}").chars().take(MAX_QUOTE_CHARS).collect(),
+            got: format!("{what} {got}").chars().take(MAX_QUOTE_CHARS).collect(),
         };
         for (name, raw, got) in [
             ("operations", &self.operations, trace::operations(world).collect::<Vec<_>>()),
@@ -227,9 +228,13 @@ impl<'a> Trace<'a> {
 }
 
 /// Longest quotation of a trace in a message, in characters.
-const LONGEST: usize = 400;
+const MAX_QUOTE_CHARS: usize = 400;
+/// Largest event, operation or other value of a trace, in bytes. Parsed JSON can take a hundred times its size in memory.
+const MAX_ITEM_BYTES: usize = 1 << 20;
+/// Longest list. No valid trace reaches it, since every item has more than 32 bytes.
+const MAX_ITEMS: usize = MAX_TRACE_BYTES / 32;
 
-/// Whether two values are the same but for `text`, which is for people. 12 and 12.0 are one number in JSON.
+/// Whether two values are equal apart from `text` fields. 12 and 12.0 are the same number in JSON.
 fn is_same(expected: &Value, got: &Value) -> bool {
     match (expected, got) {
         (Value::Object(expected), Value::Object(got)) => {
@@ -247,6 +252,11 @@ fn is_same(expected: &Value, got: &Value) -> bool {
 }
 
 fn value(path: &str, raw: &RawValue) -> Result<Value, SimError> {
+    if raw.get().len() > MAX_ITEM_BYTES {
+        return Err(
+            SimError::new(ErrorCode::TooLarge, format!("at most {MAX_ITEM_BYTES} bytes are allowed here")).at(path)
+        );
+    }
     serde_json::from_str(raw.get()).map_err(|error| invalid(error.to_string()).at(path))
 }
 
@@ -255,7 +265,12 @@ fn read<T: FromJson>(path: &str, raw: &RawValue) -> Result<T, SimError> {
 }
 
 fn items<'a>(path: &str, raw: &'a RawValue) -> Result<Vec<&'a RawValue>, SimError> {
-    serde_json::from_str(raw.get()).map_err(|_| invalid("a list is needed here").at(path))
+    let not_a_list = |_| invalid("a list is needed here").at(path);
+    // Counting first allocates nothing.
+    if serde_json::from_str::<Vec<IgnoredAny>>(raw.get()).map_err(not_a_list)?.len() > MAX_ITEMS {
+        return Err(SimError::new(ErrorCode::TooLarge, format!("at most {MAX_ITEMS} items are allowed")).at(path));
+    }
+    serde_json::from_str(raw.get()).map_err(not_a_list)
 }
 
 /// The fields of an object in their order, each once.
@@ -279,7 +294,7 @@ impl<'de> Visitor<'de> for FieldsVisitor {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
         let mut fields: Vec<(String, &'de RawValue)> = Vec::new();
         while let Some((name, value)) = map.next_entry::<String, &'de RawValue>()? {
-            // A trace has few fields; more are hostile.
+            // A trace has few fields; the limit keeps the duplicate check cheap.
             if fields.len() > 20 || fields.iter().any(|(known, _)| *known == name) {
                 return Err(serde::de::Error::custom("a field stands twice, or there are too many"));
             }

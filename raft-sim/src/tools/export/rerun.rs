@@ -1,4 +1,4 @@
-//! A run once more, step by step, so that every state on the way can be seen.
+//! Runs a recording again step by step, so that an export can inspect every intermediate state.
 
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::MAX_TRACE_STEPS;
@@ -6,11 +6,11 @@ use crate::model::event::{Event, EventId};
 use crate::timeline::Route;
 use crate::world::raft::World;
 
-/// A run on its way.
+/// A recording being run again.
 pub(super) struct Rerun<'a> {
     route: Route<'a>,
-    /// The number of actions that are done.
-    acted: usize,
+    /// The number of actions applied so far.
+    actions_applied: usize,
     world: World,
     events: Vec<Event>,
 }
@@ -23,20 +23,20 @@ impl<'a> Rerun<'a> {
         }
         route.scenario.validate().map_err(|error| error.at("scenario"))?;
         let world = World::new(route.scenario).map_err(|error| error.at("scenario"))?;
-        Ok(Self { route, acted: 0, world, events: Vec::new() })
+        Ok(Self { route, actions_applied: 0, world, events: Vec::new() })
     }
 
-    /// Executes the next step. `false`: the end is reached. It is an error if the run cannot go on as it was recorded.
+    /// Executes the next step, or returns false at the end. Fails if the run cannot continue as recorded.
     pub(super) fn step(&mut self) -> Result<bool, SimError> {
         self.events.clear();
         let step = self.world.steps();
         if step >= self.route.steps {
             return Ok(false);
         }
-        match self.route.actions.get(self.acted) {
+        match self.route.actions.get(self.actions_applied) {
             Some((at, time, action)) if *at == step => {
-                let path = format!("branches[0].actions[{}]", self.acted);
-                self.acted += 1;
+                let path = format!("branches[0].actions[{}]", self.actions_applied);
+                self.actions_applied += 1;
                 self.world.act(action, *time, &mut self.events).map_err(|error| error.at(path))?;
             }
             _ if self.world.step(&mut self.events) => {}

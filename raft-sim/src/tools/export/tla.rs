@@ -1,15 +1,15 @@
-//! `tla`: the vocabulary in which etcd's Raft library traces itself, so that TLC can check a run against its specification.
+//! `tla`: the trace format of etcd's Raft library, so that TLC can check a run against etcd's specification.
 //!
-//! The specification is `tla/etcdraft.tla` of <https://github.com/etcd-io/raft>, the reader `tla/Traceetcdraft.tla`. What it does
-//! not know is left out where nothing depends on it (pre-votes, reads, the request of a transfer), and told in its own words where
-//! those mean the same (a heartbeat is a `MsgApp` without entries, the own vote and the own disk are messages to oneself).
+//! The specification is `tla/etcdraft.tla` in <https://github.com/etcd-io/raft>, and `tla/Traceetcdraft.tla` reads the
+//! trace. Events that it does not model are omitted if no state depends on them (pre-votes, reads, transfer requests)
+//! or translated (a heartbeat is an empty `MsgApp`; a server's own vote and its own fsync are messages to itself).
 //!
-//! What no server of the specification does is told as it happened, after a remark that says so: configurations that count before
-//! they are committed, snapshots that are sent, doubled messages, lost writes, and messages of which etcd would read nothing where
-//! a server here reads the end. TLC follows the trace up to there.
+//! Behaviour that the specification does not allow is written as it happened, after a comment line: configurations that
+//! take effect before they are committed, snapshot transfer, duplicated messages, lost writes, and an AppendEntries
+//! that spans the receiver's commit index. TLC can follow the trace up to that comment.
 //!
-//! One thing differs and has no remark: etcd keeps its commit index over a restart, as the paper allows and does not ask. A server
-//! that restarts is traced with the one that it had, and so is what it then sends as a leader, and what others commit on its word.
+//! One difference has no comment: etcd persists its commit index, which the paper allows but does not require. A
+//! restarted server is traced with its previous commit index, and so are the messages that it then sends as leader.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -21,20 +21,20 @@ use raft_core::{
 use serde_json::{Value, json};
 
 use super::rerun::Rerun;
-use super::{ExportError, json as line_of, mark};
+use super::{ExportError, json as to_json, mark};
 use crate::model::event::{Event, EventId, EventKind, MessageId};
 use crate::parts::server::Server;
 use crate::timeline::Timeline;
 use crate::world::raft::World;
 
-/// The time of the first line. All have as many digits, since etcd's script sorts lines by them as texts.
+/// The timestamp of the first line. All have the same number of digits, since etcd's script sorts them as text.
 const FIRST_TS: u64 = 1_000_000_000;
 
 const LOST_WRITES: &str = "writes that are lost: a server's output is written at once";
 const CONFIGURATIONS: &str = "configurations that count before they are committed (dissertation §4.1)";
 const SNAPSHOTS: &str = "snapshots that replace a log";
 
-/// Returns up to where TLC follows the trace, if not to its end.
+/// Returns a warning if TLC cannot follow the whole trace.
 pub(super) fn write(timeline: &Timeline, out: &mut dyn Write) -> Result<Option<String>, ExportError> {
     let recording = timeline.record_present();
     let mut rerun = Rerun::new(recording.route()?)?;
@@ -42,54 +42,62 @@ pub(super) fn write(timeline: &Timeline, out: &mut dyn Write) -> Result<Option<S
     while rerun.step()? {
         tracer.step(&rerun)?;
     }
-    Ok(tracer.end)
+    Ok(tracer.warning)
 }
 
 /// A server as the specification sees it.
-struct Shadow {
+struct SpecServer {
     id: NodeId,
     term: u64,
     vote: u64,
     role: Role,
     last_index: u64,
     commit: u64,
-    /// The configuration that counts for it; spares know none.
+    /// Its active configuration; empty for a spare.
     configuration: Configuration,
-    /// Whether something waits for the next `Ready`.
+    /// Whether output is waiting for the next `Ready`.
     has_output: bool,
-    /// Whether the last line of the server is a message that it receives.
-    receives: bool,
-    /// Up to where the entries that it receives are committed, as they were told.
-    heard_commit: u64,
-    /// Entries of its own as leader that its disk has not confirmed.
+    /// Whether it has received a message in this step.
+    is_receiving: bool,
+    /// The commit index of the last AppendEntries that it received, as traced.
+    leader_commit: u64,
+    /// Entries that it appended as leader and that are not yet durable.
     unconfirmed: Vec<u64>,
-    /// Answers to messages that end before its commit index: to whom, in which round, what they name, and what etcd names.
-    late: Vec<(NodeId, Round, LogIndex, LogIndex)>,
-    /// What each server has, as far as it was told as leader in etcd's words.
-    known: BTreeMap<NodeId, LogIndex>,
+    /// Pending replies to an AppendEntries that ends before its commit index: recipient, round, our index and etcd's
+    /// index.
+    rewritten_replies: Vec<(NodeId, Round, LogIndex, LogIndex)>,
+    /// The match index of each follower, according to the traced replies.
+    match_index: BTreeMap<NodeId, LogIndex>,
 }
 
 struct Tracer<'a> {
     out: &'a mut dyn Write,
     lines: u64,
-    /// Lines that etcd's reader does not pass over.
-    told: u64,
-    servers: Vec<Shadow>,
-    /// The messages on their way.
-    mail: BTreeMap<MessageId, Message>,
-    /// What the specification does not know and the trace has a remark about.
-    unknown: Vec<&'static str>,
-    /// Up to where TLC follows, and why no further.
-    end: Option<String>,
+    /// Lines written so far, without comments.
+    events: u64,
+    servers: Vec<SpecServer>,
+    /// Messages in flight, as traced.
+    in_flight: BTreeMap<MessageId, Message>,
+    /// The unsupported behaviours that already have a comment.
+    unsupported: Vec<&'static str>,
+    /// How far TLC can follow the trace, and why.
+    warning: Option<String>,
 }
 
 impl<'a> Tracer<'a> {
     fn new(world: &World, mark: Option<String>, out: &'a mut dyn Write) -> Result<Self, ExportError> {
-        let servers = world.servers().iter().map(Shadow::new).collect();
-        let mut tracer =
-            Self { out, lines: 0, told: 0, servers, mail: BTreeMap::new(), unknown: Vec::new(), end: None };
+        let servers = world.servers().iter().map(SpecServer::new).collect();
+        let mut tracer = Self {
+            out,
+            lines: 0,
+            events: 0,
+            servers,
+            in_flight: BTreeMap::new(),
+            unsupported: Vec::new(),
+            warning: None,
+        };
         if let Some(mark) = mark {
-            tracer.remark(&mark)?;
+            tracer.comment(&mark)?;
         }
         for at in 0..tracer.servers.len() {
             tracer.line(at, "InitState", None)?;
@@ -99,66 +107,70 @@ impl<'a> Tracer<'a> {
 
     fn step(&mut self, rerun: &Rerun<'_>) -> Result<(), ExportError> {
         for message in rerun.world().messages() {
-            self.mail.entry(message.id).or_insert_with(|| message.message.clone());
+            self.in_flight.entry(message.id).or_insert_with(|| message.message.clone());
         }
-        // A candidate that disturbs a leader is not heard at all: to the specification, its message is still on its way.
-        let is_unheard = |event: &Event| {
-            let unheard = VoteDenial::LeaderAlive { remaining: raft_core::Ticks(0) };
+        // A server that recently heard from a leader ignores RequestVote. In the specification, that message stays in
+        // flight.
+        let is_ignored = |event: &Event| {
+            let leader_alive = VoteDenial::LeaderAlive { remaining: raft_core::Ticks(0) };
             matches!(event.kind, EventKind::Node(NodeEvent::VoteDenied { pre_vote: false, reason, .. })
-                if std::mem::discriminant(&reason) == std::mem::discriminant(&unheard))
+                if std::mem::discriminant(&reason) == std::mem::discriminant(&leader_alive))
         };
-        let is_unheard = rerun.events().any(|(_, event)| is_unheard(event));
+        let is_ignored = rerun.events().any(|(_, event)| is_ignored(event));
         for (id, event) in rerun.events() {
-            self.event(id, event, rerun.world(), is_unheard)?;
+            self.event(id, event, rerun.world(), is_ignored)?;
         }
         for at in 0..self.servers.len() {
             if std::mem::take(&mut self.servers[at].has_output) {
                 self.line(at, "Ready", None)?;
             }
-            self.servers[at].receives = false;
-            debug_assert!(self.servers[at].agrees_with(&rerun.world().servers()[at]), "a server has another state");
+            self.servers[at].is_receiving = false;
+            debug_assert!(self.servers[at].matches(&rerun.world().servers()[at]), "a server has another state");
         }
         Ok(())
     }
 
-    fn event(&mut self, id: EventId, event: &Event, world: &World, is_unheard: bool) -> Result<(), ExportError> {
+    fn event(&mut self, id: EventId, event: &Event, world: &World, is_ignored: bool) -> Result<(), ExportError> {
         let at = event.server().map_or(0, |server| server.0 as usize - 1);
         match &event.kind {
             EventKind::Node(node) => self.node(id, at, node, world),
             EventKind::Sent(envelope) => {
-                let Some(message) = self.mail.get_mut(&envelope.message) else { return Ok(()) };
+                let Some(message) = self.in_flight.get_mut(&envelope.message) else { return Ok(()) };
                 let server = &mut self.servers[at];
                 match &mut message.rpc {
                     Rpc::AppendEntries(append) => append.leader_commit = LogIndex(server.commit),
                     Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, round } => {
                         let answer = (message.to, *round, *match_index);
-                        let late = server.late.iter().position(|(to, round, index, _)| (*to, *round, *index) == answer);
-                        *match_index = late.map_or(*match_index, |late| server.late.remove(late).3);
+                        let found = server
+                            .rewritten_replies
+                            .iter()
+                            .position(|(to, round, index, _)| (*to, *round, *index) == answer);
+                        *match_index = found.map_or(*match_index, |at| server.rewritten_replies.remove(at).3);
                     }
                     _ => {}
                 }
                 let message = message.clone();
-                self.sends(id, at, &message)
+                self.send(id, at, &message)
             }
             EventKind::Delivered(envelope) => {
-                let Some(message) = self.mail.remove(&envelope.message) else { return Ok(()) };
-                if is_unheard { Ok(()) } else { self.receives(id, at, &message) }
+                let Some(message) = self.in_flight.remove(&envelope.message) else { return Ok(()) };
+                if is_ignored { Ok(()) } else { self.receive(id, at, &message) }
             }
             EventKind::Lost(envelope, _) => {
-                self.mail.remove(&envelope.message);
+                self.in_flight.remove(&envelope.message);
                 Ok(())
             }
             EventKind::WriteDurable(_) => self.confirm(at, world),
             EventKind::Crashed(lost) => {
                 self.servers[at].unconfirmed.clear();
-                if *lost > 0 { self.unknown(id, LOST_WRITES) } else { Ok(()) }
+                if *lost > 0 { self.unsupported(id, LOST_WRITES) } else { Ok(()) }
             }
             EventKind::Restarted => {
                 self.servers[at].restart(&world.servers()[at]);
                 self.line(at, "InitState", None)
             }
-            EventKind::Duplicated(_) => self.unknown(id, "messages that arrive twice"),
-            EventKind::Torn(_) | EventKind::Forgotten(_) => self.unknown(id, LOST_WRITES),
+            EventKind::Duplicated(_) => self.unsupported(id, "messages that arrive twice"),
+            EventKind::Torn(_) | EventKind::Forgotten(_) => self.unsupported(id, LOST_WRITES),
             EventKind::WriteStarted(_)
             | EventKind::LinkBroke(_)
             | EventKind::LinkRecovered(_)
@@ -184,31 +196,31 @@ impl<'a> Tracer<'a> {
                 (server.term, server.vote, server.role) = (term.0, server.id.0, Role::Candidate);
                 self.line(at, "BecomeCandidate", None)
             }
-            // Asking first is no state of the specification, but giving up a campaign is.
+            // The specification has no pre-candidate, so a candidate that becomes one steps down.
             NodeEvent::BecamePreCandidate { .. } if server.role == Role::Candidate => {
                 server.role = Role::Follower;
                 self.line(at, "BecomeFollower", None)
             }
             NodeEvent::VoteCounted { voter, pre_vote: false, granted } if voter == server.id => {
-                let vote = own(server, "MsgVoteResp", 0, !granted);
-                self.tells_itself(at, ["SendRequestVoteResponse", "ReceiveRequestVoteResponse"], &vote)
+                let vote = self_message(server, "MsgVoteResp", 0, !granted);
+                self.send_to_self(at, ["SendRequestVoteResponse", "ReceiveRequestVoteResponse"], &vote)
             }
             NodeEvent::BecameLeader { .. } => {
                 server.role = Role::Leader;
                 server.unconfirmed.clear();
-                server.known.clear();
+                server.match_index.clear();
                 self.line(at, "BecomeLeader", None)
             }
             NodeEvent::BecameFollower { term, .. } => {
                 let (is_raised, was) = (term.0 > server.term, server.role);
-                let is_untold = is_raised && !server.receives;
+                let is_unexplained = is_raised && !server.is_receiving;
                 if is_raised {
                     (server.term, server.vote) = (term.0, 0);
                 }
                 server.role = Role::Follower;
-                if is_untold {
+                if is_unexplained {
                     let what = "higher terms that come with pre-votes, reads or transfers; without the rule preVote there are fewer";
-                    self.unknown(id, what)?;
+                    self.unsupported(id, what)?;
                 }
                 if is_raised || was != Role::Follower { self.line(at, "BecomeFollower", None) } else { Ok(()) }
             }
@@ -221,14 +233,14 @@ impl<'a> Tracer<'a> {
                     let node = world.servers()[at].node();
                     match node.and_then(|node| node.log().entry(LogIndex(index))).map(|entry| &entry.kind) {
                         Some(EntryKind::Configuration(new)) => {
-                            self.unknown(id, CONFIGURATIONS)?;
-                            self.changes(at, new)?;
+                            self.unsupported(id, CONFIGURATIONS)?;
+                            self.change_conf(at, new)?;
                         }
                         _ => self.line(at, "Replicate", None)?,
                     }
                     self.servers[at].last_index = index;
                     self.servers[at].unconfirmed.push(index);
-                    let own = own(&self.servers[at], "MsgAppResp", index, false);
+                    let own = self_message(&self.servers[at], "MsgAppResp", index, false);
                     self.line(at, "SendAppendEntriesResponse", Some(("msg", &own)))?;
                     self.servers[at].has_output = true;
                 }
@@ -243,16 +255,16 @@ impl<'a> Tracer<'a> {
                 Ok(())
             }
             NodeEvent::AppendAccepted { .. } => {
-                server.commit = server.commit.max(server.heard_commit);
+                server.commit = server.commit.max(server.leader_commit);
                 Ok(())
             }
             NodeEvent::CommitAdvanced { to, .. } if to.0 > server.commit => {
-                // It is written with the next `Ready`, and only what is written outlives a crash.
+                // The next `Ready` persists it; only then does it survive a crash.
                 (server.commit, server.has_output) = (to.0, true);
                 if server.role == Role::Leader { self.line(at, "Commit", None) } else { Ok(()) }
             }
             NodeEvent::ConfigurationChanged { .. } => {
-                self.unknown(id, CONFIGURATIONS)?;
+                self.unsupported(id, CONFIGURATIONS)?;
                 let Some(node) = world.servers()[at].node() else { return Ok(()) };
                 let new = json!({ "cc": { "newconf": names(node.configuration().voters()) } });
                 self.line(at, "ApplyConfChange", Some(("prop", &new)))?;
@@ -286,60 +298,60 @@ impl<'a> Tracer<'a> {
         }
     }
 
-    fn sends(&mut self, id: EventId, at: usize, message: &Message) -> Result<(), ExportError> {
+    fn send(&mut self, id: EventId, at: usize, message: &Message) -> Result<(), ExportError> {
         let Some((kind, is_request)) = kind(message) else { return Ok(()) };
         let server = &mut self.servers[at];
         server.has_output = true;
         let role = if kind == "RequestVote" { Role::Candidate } else { Role::Leader };
-        // A slow disk can hold a message back until its sender is something else.
+        // A slow disk can hold a message back until its sender's role or term has changed.
         let is_late = is_request && (server.role != role || server.term != message.term.0);
         let is_known = match &message.rpc {
             Rpc::AppendEntries(append) => {
-                server.known.get(&message.to).is_some_and(|known| append.prev_log_index < *known)
+                server.match_index.get(&message.to).is_some_and(|known| append.prev_log_index < *known)
             }
             _ => false,
         };
         if is_late {
-            self.unknown(id, "messages that leave when their sender's term or role is over")?;
+            self.unsupported(id, "messages that leave when their sender's term or role is over")?;
         } else if is_known {
-            self.unknown(id, "messages that begin before what their receiver has said to have committed")?;
+            self.unsupported(id, "messages that begin before what their receiver has said to have committed")?;
         } else if matches!(message.rpc, Rpc::InstallSnapshot(_)) {
-            self.unknown(id, SNAPSHOTS)?;
+            self.unsupported(id, SNAPSHOTS)?;
         }
         let name = format!("Send{kind}{}", if is_request { "Request" } else { "Response" });
-        self.line(at, &name, Some(("msg", &content(message))))
+        self.line(at, &name, Some(("msg", &to_etcd_message(message))))
     }
 
-    fn receives(&mut self, id: EventId, at: usize, message: &Message) -> Result<(), ExportError> {
+    fn receive(&mut self, id: EventId, at: usize, message: &Message) -> Result<(), ExportError> {
         let Some((kind, is_request)) = kind(message) else { return Ok(()) };
         let server = &mut self.servers[at];
-        let mut is_half_known = false;
+        let mut spans_commit = false;
         if let Rpc::AppendEntries(append) = &message.rpc {
             let last = last_index(append);
-            server.heard_commit = append.leader_commit.0.min(last);
+            server.leader_commit = append.leader_commit.0.min(last);
             let is_old = append.prev_log_index.0 < server.commit && message.term.0 >= server.term;
-            is_half_known = is_old && last > server.commit;
-            // etcd answers with the commit index. No leader commits more for that: it counts replicas only for entries of its own
-            // term, and nobody else has committed those.
+            spans_commit = is_old && last > server.commit;
+            // etcd replies with the commit index. That commits nothing extra: a leader counts replicas only for entries
+            // of its own term, and no other server has committed those.
             if is_old && last < server.commit {
-                server.late.push((message.from, append.round, LogIndex(last), LogIndex(server.commit)));
+                server.rewritten_replies.push((message.from, append.round, LogIndex(last), LogIndex(server.commit)));
             }
         }
         if let Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, .. } = message.rpc
             && message.term.0 == server.term
         {
-            let known = server.known.entry(message.from).or_default();
+            let known = server.match_index.entry(message.from).or_default();
             *known = match_index.max(*known);
         }
-        (server.receives, server.has_output) = (true, true);
-        if is_half_known {
-            self.unknown(id, "messages that begin before the commit index of their receiver and end after it")?;
+        (server.is_receiving, server.has_output) = (true, true);
+        if spans_commit {
+            self.unsupported(id, "messages that begin before the commit index of their receiver and end after it")?;
         }
         let name = format!("Receive{kind}{}", if is_request { "Request" } else { "Response" });
-        self.line(at, &name, Some(("msg", &content(message))))
+        self.line(at, &name, Some(("msg", &to_etcd_message(message))))
     }
 
-    /// Delivers what the leader's disk has confirmed since, as messages to itself.
+    /// Delivers the leader's acknowledgements to itself for entries that have become durable.
     fn confirm(&mut self, at: usize, world: &World) -> Result<(), ExportError> {
         let durable = world.servers()[at].node().map_or(0, |node| node.durable_index().0);
         let is_confirmed = |index: &mut u64| *index <= durable;
@@ -348,13 +360,13 @@ impl<'a> Tracer<'a> {
             self.line(at, "Ready", None)?;
         }
         for index in confirmed {
-            let own = own(&self.servers[at], "MsgAppResp", index, false);
+            let own = self_message(&self.servers[at], "MsgAppResp", index, false);
             self.line(at, "ReceiveAppendEntriesResponse", Some(("msg", &own)))?;
         }
         Ok(())
     }
 
-    fn tells_itself(&mut self, at: usize, [send, receive]: [&str; 2], message: &Value) -> Result<(), ExportError> {
+    fn send_to_self(&mut self, at: usize, [send, receive]: [&str; 2], message: &Value) -> Result<(), ExportError> {
         self.line(at, send, Some(("msg", message)))?;
         self.line(at, "Ready", None)?;
         self.servers[at].has_output = false;
@@ -362,7 +374,7 @@ impl<'a> Tracer<'a> {
     }
 
     /// A leader appends a configuration.
-    fn changes(&mut self, at: usize, new: &Configuration) -> Result<(), ExportError> {
+    fn change_conf(&mut self, at: usize, new: &Configuration) -> Result<(), ExportError> {
         let old = &self.servers[at].configuration;
         let kind = |configuration: &Configuration, id: NodeId| {
             if configuration.voters().contains(&id) {
@@ -379,35 +391,36 @@ impl<'a> Tracer<'a> {
         members.retain(|&id| kind(old, id) != kind(new, id));
         let changes: Vec<_> =
             members.into_iter().map(|id| json!({ "nid": id.to_string(), "action": kind(new, id) })).collect();
-        // Leaving a joint configuration changes nothing by itself; etcd leaves out what is empty.
+        // Leaving a joint configuration has no changes, and etcd omits an empty list.
         let change = if changes.is_empty() { json!({}) } else { json!({ "changes": changes }) };
         self.line(at, "ChangeConf", Some(("prop", &json!({ "cc": change }))))
     }
 
-    /// Remarks that the specification cannot follow, once for each reason.
-    fn unknown(&mut self, id: EventId, what: &'static str) -> Result<(), ExportError> {
-        if self.unknown.contains(&what) {
+    /// Writes a comment that the specification cannot follow, once per reason.
+    fn unsupported(&mut self, id: EventId, what: &'static str) -> Result<(), ExportError> {
+        if self.unsupported.contains(&what) {
             return Ok(());
         }
-        self.unknown.push(what);
+        self.unsupported.push(what);
         let why = format!("event {}: etcd's specification knows no {what}", id.0);
-        self.remark(&why)?;
-        let told = self.told;
-        self.end.get_or_insert_with(|| format!("TLC can follow the first {told} events (MAX_TRACE={told}); {why}"));
+        self.comment(&why)?;
+        let events = self.events;
+        self.warning
+            .get_or_insert_with(|| format!("TLC can follow the first {events} events (MAX_TRACE={events}); {why}"));
         Ok(())
     }
 
-    /// A line that etcd's reader passes over, since it is no part of the trace.
-    fn remark(&mut self, text: &str) -> Result<(), ExportError> {
+    /// Writes a line that etcd's trace reader skips.
+    fn comment(&mut self, text: &str) -> Result<(), ExportError> {
         let ts = FIRST_TS + self.lines;
         self.lines += 1;
-        writeln!(self.out, "{{\"tag\":\"about\",\"ts\":{ts},\"text\":{}}}", line_of(&text))?;
+        writeln!(self.out, "{{\"tag\":\"about\",\"ts\":{ts},\"text\":{}}}", to_json(&text))?;
         Ok(())
     }
 
-    /// A line of the trace, with what belongs to its event besides the state of the server.
+    /// Writes an event with the server's state and an optional extra field.
     fn line(&mut self, at: usize, name: &str, more: Option<(&str, &Value)>) -> Result<(), ExportError> {
-        let Shadow { id, term, vote, role, last_index, commit, configuration, .. } = &self.servers[at];
+        let SpecServer { id, term, vote, role, last_index, commit, configuration, .. } = &self.servers[at];
         let mut event = json!({
             "name": name,
             "nid": id.to_string(),
@@ -420,13 +433,13 @@ impl<'a> Tracer<'a> {
             event[name] = value.clone();
         }
         let ts = FIRST_TS + self.lines;
-        (self.lines, self.told) = (self.lines + 1, self.told + 1);
-        writeln!(self.out, "{{\"tag\":\"trace\",\"ts\":{ts},\"event\":{}}}", line_of(&event))?;
+        (self.lines, self.events) = (self.lines + 1, self.events + 1);
+        writeln!(self.out, "{{\"tag\":\"trace\",\"ts\":{ts},\"event\":{}}}", to_json(&event))?;
         Ok(())
     }
 }
 
-impl Shadow {
+impl SpecServer {
     fn new(server: &Server) -> Self {
         let configuration = server.node().map(|node| (**node.configuration()).clone());
         Self {
@@ -438,11 +451,11 @@ impl Shadow {
             commit: 0,
             configuration: configuration.unwrap_or_default(),
             has_output: false,
-            receives: false,
-            heard_commit: 0,
+            is_receiving: false,
+            leader_commit: 0,
             unconfirmed: Vec::new(),
-            late: Vec::new(),
-            known: BTreeMap::new(),
+            rewritten_replies: Vec::new(),
+            match_index: BTreeMap::new(),
         }
     }
 
@@ -453,14 +466,14 @@ impl Shadow {
         self.last_index = node.log().last_index().0;
         self.role = Role::Follower;
         self.configuration = (**node.configuration()).clone();
-        // What is lost is not committed either.
+        // The commit index cannot exceed the log that survived.
         self.commit = self.commit.min(self.last_index);
-        self.late.clear();
-        self.known.clear();
+        self.rewritten_replies.clear();
+        self.match_index.clear();
     }
 
-    /// Whether the node is what its events have told.
-    fn agrees_with(&self, server: &Server) -> bool {
+    /// Whether the state derived from events equals the real one.
+    fn matches(&self, server: &Server) -> bool {
         server.node().is_none_or(|node| {
             let role = if node.role() == Role::PreCandidate { Role::Follower } else { node.role() };
             let vote = node.voted_for().map_or(0, |vote| vote.0);
@@ -471,7 +484,7 @@ impl Shadow {
     }
 }
 
-/// What a message is to the specification, and whether it asks; `None` for those that it does not know and need not know.
+/// The message's kind in the specification, and whether it is a request; `None` if it is omitted.
 fn kind(message: &Message) -> Option<(&'static str, bool)> {
     match &message.rpc {
         Rpc::RequestVote(request) => (!request.pre_vote).then_some(("RequestVote", true)),
@@ -482,12 +495,12 @@ fn kind(message: &Message) -> Option<(&'static str, bool)> {
     }
 }
 
-fn content(message: &Message) -> Value {
+fn to_etcd_message(message: &Message) -> Value {
     let (index, log_term, entries, commit, reject, hint) = match &message.rpc {
         Rpc::RequestVote(request) => (request.last_log_index.0, request.last_log_term.0, 0, 0, false, 0),
         Rpc::RequestVoteReply { granted, .. } => (0, 0, 0, 0, !granted, 0),
         Rpc::AppendEntries(append) => {
-            // A follower goes no further than what the message lets it verify; etcd says so in the message.
+            // A follower commits no further than the message lets it verify; etcd applies that limit at the sender.
             let commit = append.leader_commit.0.min(last_index(append));
             let AppendEntries { prev_log_index, prev_log_term, entries, .. } = append;
             (prev_log_index.0, prev_log_term.0, entries.len(), commit, false, 0)
@@ -499,7 +512,7 @@ fn content(message: &Message) -> Value {
             }
             AppendOutcome::StaleTerm => (0, 0, 0, 0, true, 0),
         },
-        // A snapshot is what a log of this length comes to.
+        // The specification models a snapshot as the whole log up to its index.
         Rpc::InstallSnapshot(install) => (0, 0, install.last_included_index.0 as usize, 0, false, 0),
         Rpc::InstallSnapshotReply { outcome, .. } => match outcome {
             SnapshotOutcome::Installed { match_index } => (match_index.0, 0, 0, 0, false, 0),
@@ -520,8 +533,8 @@ fn content(message: &Message) -> Value {
     })
 }
 
-/// What a server tells itself: its vote, or that its disk has an entry.
-fn own(server: &Shadow, kind: &str, index: u64, reject: bool) -> Value {
+/// A message from a server to itself: its own vote, or the acknowledgement of its own fsync.
+fn self_message(server: &SpecServer, kind: &str, index: u64, reject: bool) -> Value {
     let id = server.id.to_string();
     json!({
         "type": kind, "term": server.term, "from": id, "to": id, "entries": 0, "logTerm": 0, "index": index,

@@ -1,19 +1,19 @@
-//! `trace-json`: everything that happened, and what it takes to let it happen again.
+//! `trace-json`: every event of a run, and the recording that reproduces it.
 //!
-//! One event stands on each line, so that other tools can read a long trace line by line and people can compare two.
+//! Each event has its own line, so a long trace can be streamed and two traces can be diffed.
 
 use std::io::Write;
 
 use serde::Serialize;
 use serde_json::Value;
 
-use super::traced::{TracedEvent, of_operation, of_violation};
+use super::trace_items::{TracedEvent, of_operation, of_violation};
 use super::{ExportError, json};
 use crate::model::event::EventId;
 use crate::timeline::Timeline;
 use crate::world::raft::World;
 
-/// What the first field of a trace says.
+/// The value of the `format` field.
 pub(super) const FORMAT: &str = "raft-playground-trace";
 /// The version of traces that this build writes and reads.
 pub(super) const VERSION: u32 = 1;
@@ -31,17 +31,17 @@ pub(super) fn write(timeline: &Timeline, out: &mut dyn Write) -> Result<(), Expo
     Ok(())
 }
 
-/// What clients asked for and were answered.
+/// The clients' operations and their results.
 pub(super) fn operations(world: &World) -> impl Iterator<Item = Value> {
     world.operations().iter().enumerate().map(|(id, operation)| of_operation(id, operation))
 }
 
-/// What the checker found.
+/// The violated invariants.
 pub(super) fn violations(world: &World) -> impl Iterator<Item = Value> {
     world.violations().iter().map(of_violation)
 }
 
-/// The moment at which a trace ends.
+/// The counters and hashes at the end of the run.
 pub(super) fn end(world: &World) -> Value {
     serde_json::json!({
         "steps": world.steps(),

@@ -28,7 +28,8 @@ const ENDINGS: Record<ExportFormat, string> = {
   'trace-json': 'trace.json',
   shiviz: 'shiviz.log',
   mermaid: 'mmd',
-  'chrome-trace': 'chrome.json',
+  // speedscope reads `*.chrome.json` as a DevTools timeline, which is another format.
+  'chrome-trace': 'perfetto.json',
   tla: 'tla.ndjson',
   'history-jsonl': 'history.jsonl',
   edn: 'history.edn',

@@ -1,4 +1,4 @@
-//! Who takes part in a run besides the servers, and where each event happens.
+//! The clients of a run, and the host on which each event happens.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,31 +6,31 @@ use std::sync::Arc;
 use raft_core::NodeId;
 
 use crate::base::error::{ErrorCode, SimError};
-use crate::base::limits::{MAX_DRAWN_CLIENTS, MAX_LABEL_CHARS};
+use crate::base::limits::MAX_DRAWN_CLIENTS;
 use crate::model::event::{Event, EventKind, OperationId};
 use crate::world::raft::World;
 
 /// Where an event happens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Place {
-    /// At whoever acts and looks on: the reader, the script, the checker.
-    Reader,
-    /// Between the servers: a message was lost or doubled, and nobody noticed.
+pub(super) enum Host {
+    /// The user, the script or the checker.
+    User,
+    /// The network, where messages are lost or duplicated.
     Network,
-    /// At a server.
+    /// A server.
     Server(NodeId),
-    /// At a client, by its number in the order of the first calls.
+    /// A client, numbered in the order of first calls.
     Client(usize),
 }
 
 /// The clients of a run.
-pub(super) struct Cast {
+pub(super) struct Participants {
     clients: Vec<Arc<str>>,
     numbers: BTreeMap<Arc<str>, usize>,
 }
 
-impl Cast {
-    /// Everybody who called something up to the present moment.
+impl Participants {
+    /// The clients that have called an operation so far.
     pub(super) fn of(world: &World) -> Result<Self, SimError> {
         let (mut clients, mut numbers) = (Vec::new(), BTreeMap::new());
         for operation in world.operations().iter() {
@@ -57,32 +57,15 @@ impl Cast {
         self.numbers.get(&world.operations().get(id.0 as usize)?.client).copied()
     }
 
-    pub(super) fn place(&self, world: &World, event: &Event) -> Place {
+    pub(super) fn host(&self, world: &World, event: &Event) -> Host {
         match &event.kind {
-            EventKind::Acted(_) | EventKind::Expected(..) | EventKind::Violated(_) => Place::Reader,
-            EventKind::Lost(..) | EventKind::Duplicated(_) => Place::Network,
+            EventKind::Acted(_) | EventKind::Expected(..) | EventKind::Violated(_) => Host::User,
+            EventKind::Lost(..) | EventKind::Duplicated(_) => Host::Network,
             EventKind::Called(id)
             | EventKind::Returned(id, _)
             | EventKind::Redirected(id, _)
-            | EventKind::Resent(id) => self.client_of(world, *id).map_or(Place::Reader, Place::Client),
-            _ => event.server().map_or(Place::Reader, Place::Server),
+            | EventKind::Resent(id) => self.client_of(world, *id).map_or(Host::User, Host::Client),
+            _ => event.server().map_or(Host::User, Host::Server),
         }
     }
-}
-
-/// A text on one line: whatever might end or hide one becomes a blank, and what is too long is cut.
-pub(super) fn one_line(text: &str) -> String {
-    let plain = text.chars().map(|letter| if is_odd(letter) { ' ' } else { letter });
-    let mut line: String = plain.clone().take(MAX_LABEL_CHARS).collect();
-    if plain.count() > MAX_LABEL_CHARS {
-        line.push('…');
-    }
-    line
-}
-
-/// Whether a letter controls how a text is shown: line ends of all kinds, other control characters, and the marks that turn the
-/// direction of writing.
-fn is_odd(letter: char) -> bool {
-    letter.is_control()
-        || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}' | '\u{FEFF}')
 }

@@ -1,4 +1,4 @@
-//! Events, operations and violations as they stand in a trace.
+//! The JSON form of events, operations and violations in a trace.
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
@@ -22,7 +22,7 @@ pub(super) struct TracedEvent {
     name: &'static str,
     #[serde(skip_serializing_if = "Value::is_null")]
     data: Value,
-    /// For people; never compared.
+    /// A description for people; a replay does not compare it.
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
 }
@@ -41,13 +41,13 @@ impl TracedEvent {
         }
     }
 
-    /// With the sentence that a reader of the page sees.
+    /// Adds the sentence that the page shows for the event.
     pub(super) fn with_text(self, event: &Event, world: &World) -> Self {
         Self { text: Some(event.sentence(world)), ..self }
     }
 }
 
-/// What is to be known of an event besides its name.
+/// The fields of an event besides its name.
 fn data(kind: &EventKind) -> Value {
     match kind {
         EventKind::Node(event) => of_node(event),
@@ -56,7 +56,7 @@ fn data(kind: &EventKind) -> Value {
         }
         EventKind::Lost(envelope, loss) => {
             let mut fields = of_envelope(envelope);
-            fields.insert("why".into(), why_lost(*loss).into());
+            fields.insert("why".into(), loss_reason(*loss).into());
             Value::Object(fields)
         }
         EventKind::WriteStarted(write) | EventKind::WriteDurable(write) => json!({ "write": write }),
@@ -66,7 +66,7 @@ fn data(kind: &EventKind) -> Value {
         | EventKind::Restored(index) => {
             json!({ "index": index.0 })
         }
-        EventKind::Acted(deed) => json!({ "words": deed.to_string() }),
+        EventKind::Acted(action) => json!({ "words": action.to_string() }),
         EventKind::Refused(refusal) => json!({ "words": refusal.to_string() }),
         EventKind::Crashed(lost_writes) | EventKind::Forgotten(lost_writes) => json!({ "lostWrites": lost_writes }),
         EventKind::LinkBroke(to) | EventKind::LinkRecovered(to) => json!({ "to": to.0 }),
@@ -94,7 +94,7 @@ fn of_envelope(envelope: &Envelope) -> Map<String, Value> {
     fields.into_iter().chain(success).map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
-const fn why_lost(loss: Loss) -> &'static str {
+const fn loss_reason(loss: Loss) -> &'static str {
     match loss {
         Loss::Chance => "chance",
         Loss::Cut => "cut",
@@ -115,14 +115,16 @@ pub(super) const fn outcome_name(outcome: Outcome) -> &'static str {
 /// The fields of a node's event. The name of its variant is the name of the event.
 fn of_node(event: &raft_core::Event) -> Value {
     match serde_json::to_value(event) {
-        Ok(Value::Object(variant)) => variant.into_iter().next().map_or(Value::Null, |(_, fields)| plain("", fields)),
+        Ok(Value::Object(variant)) => {
+            variant.into_iter().next().map_or(Value::Null, |(_, fields)| to_js_style("", fields))
+        }
         // A variant without fields is its name alone.
         _ => Value::Null,
     }
 }
 
-/// Names as in JavaScript, and variants as objects with a `type`: `{"reason":{"type":"higherTerm","from":2}}`.
-fn plain(key: &str, value: Value) -> Value {
+/// Converts names to camelCase and variants to objects with a `type`: `{"reason":{"type":"higherTerm","from":2}}`.
+fn to_js_style(key: &str, value: Value) -> Value {
     match value {
         Value::Object(fields) => {
             let variant = fields.keys().next().filter(|name| fields.len() == 1 && is_variant(name)).cloned();
@@ -131,15 +133,15 @@ fn plain(key: &str, value: Value) -> Value {
                     let mut typed = Map::new();
                     typed.insert("type".into(), lower_first(&name).into());
                     if let Some((_, Value::Object(inner))) = fields.into_iter().next() {
-                        typed.extend(inner.into_iter().map(named));
+                        typed.extend(inner.into_iter().map(to_js_field));
                     }
                     Value::Object(typed)
                 }
-                (None, fields) => Value::Object(fields.into_iter().map(named).collect()),
+                (None, fields) => Value::Object(fields.into_iter().map(to_js_field).collect()),
             }
         }
-        Value::Array(items) => items.into_iter().map(|item| plain("", item)).collect(),
-        // Messages go by the names of the paper.
+        Value::Array(items) => items.into_iter().map(|item| to_js_style("", item)).collect(),
+        // Message kinds keep the paper's spelling.
         Value::String(name) if key == "kind" => name.into(),
         Value::String(name) if key == "reason" => json!({ "type": lower_first(&name) }),
         Value::String(name) => lower_first(&name).into(),
@@ -147,9 +149,9 @@ fn plain(key: &str, value: Value) -> Value {
     }
 }
 
-fn named((name, value): (String, Value)) -> (String, Value) {
-    let value = plain(&name, value);
-    (camel(&name), value)
+fn to_js_field((name, value): (String, Value)) -> (String, Value) {
+    let value = to_js_style(&name, value);
+    (camel_case(&name), value)
 }
 
 fn is_variant(name: &str) -> bool {
@@ -157,18 +159,18 @@ fn is_variant(name: &str) -> bool {
 }
 
 fn lower_first(name: &str) -> String {
-    let mut letters = name.chars();
-    letters.next().map_or_else(String::new, |first| first.to_ascii_lowercase().to_string() + letters.as_str())
+    let mut characters = name.chars();
+    characters.next().map_or_else(String::new, |first| first.to_ascii_lowercase().to_string() + characters.as_str())
 }
 
 /// `match_index` as `matchIndex`.
-fn camel(name: &str) -> String {
+fn camel_case(name: &str) -> String {
     let mut parts = name.split('_');
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |name, part| {
-        let mut letters = part.chars();
-        let capital = letters.next().map(|letter| letter.to_ascii_uppercase());
-        name + &capital.map(String::from).unwrap_or_default() + letters.as_str()
+        let mut characters = part.chars();
+        let capital = characters.next().map(|character| character.to_ascii_uppercase());
+        name + &capital.map(String::from).unwrap_or_default() + characters.as_str()
     })
 }
 
