@@ -95,7 +95,10 @@ test.each(FILES)('%s is told by the page as by the native program', async (file)
   cluster.runScript({ maxSteps: 2_000 });
   // The native program makes its own sentences of the same events; this format has every one of them.
   const log = (await cluster.export('shiviz')).trimEnd();
-  const lines = log.replace(/^\(\?<host>.*\n*/, '').split('\n').filter((line) => !line.startsWith('# modified Raft'));
+  const lines = log
+    .replace(/^\(\?<host>.*\n*/, '')
+    .split('\n')
+    .filter((line) => !line.startsWith('# modified Raft'));
   const native = lines.filter((_, i) => i % 2 === 1).map((line) => line.replace(/^[\d.]+ ms /, ''));
   const { events } = cluster.frame().header;
   expect(cluster.events({ limit: events }).map(({ text }) => label(text))).toEqual(native);
