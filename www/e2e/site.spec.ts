@@ -20,6 +20,8 @@ test('the files that embedders name keep their names and types', async () => {
     ['raft-playground.js', 'text/javascript'],
     ['engine.js', 'text/javascript'],
     ['workshop.js', 'text/javascript'],
+    ['node.js', 'text/javascript'],
+    ['raft_node_bg.wasm', 'application/wasm'],
     ['raft_wasm_bg.wasm', 'application/wasm'],
     ['raft_workshop_bg.wasm', 'application/wasm'],
   ] as const) {

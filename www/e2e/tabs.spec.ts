@@ -113,6 +113,9 @@ test('a late tab catches up from a snapshot, and a reset empties all tabs', asyn
   await says(page, 'is the leader');
   for (const value of values) await propose(page, value);
   await expectCommitted([page, second], values.toReversed());
+  // After a restart, only the snapshot holds the compacted entries.
+  for (const id of [1, 2]) await page.locator(`#S${id}`).getByText('snapshot').waitFor();
+  await Promise.all([page.reload(), second.reload()]);
   const late = await open('#node=3');
   await expectCommitted([late], values.toReversed());
   await late.getByText('installed the snapshot').waitFor();

@@ -58,6 +58,11 @@ class Group {
     this.settle();
   }
 
+  /** Keeps S1 leading for longer than an election timeout, so that it sends an isolated follower its snapshot. */
+  outwaitIsolated(): void {
+    for (let i = 0; i < 4; i++) this.heartbeat(1);
+  }
+
   settle(): void {
     while ([...this.servers.values()].filter((server) => this.#turn(server)).length > 0);
   }
@@ -165,6 +170,7 @@ describe('the protocol', () => {
     const { index } = group.at(1).node.propose('héllo, ');
     group.at(1).node.propose(new TextEncoder().encode('world'));
     group.settle();
+    group.outwaitIsolated();
     group.at(1).node.compact(index, 'héllo, ');
     group.settle();
     group.isolated.clear();
@@ -257,6 +263,7 @@ describe('bad input', () => {
     group.isolated.add(3);
     group.at(1).node.propose('a');
     group.settle();
+    group.outwaitIsolated();
     group.at(1).node.compact(2, 'a');
     group.isolated.clear();
     group.heartbeat(1);

@@ -27,7 +27,7 @@ function summary({ id, replica, running }: PageState): string {
   const self = `This tab runs S${id}.`;
   if (running.length < 2) return `${self} A majority needs two nodes: open another one.`;
   if (status.leader === null || !running.includes(status.leader)) return `${self} Waiting for an election…`;
-  return `${self} S${status.leader} is the leader of term ${status.currentTerm}.`;
+  return `${self} ${status.leader === id ? 'It' : `S${status.leader}`} is the leader of term\u00a0${status.currentTerm}.`;
 }
 
 function node(id: number, state: PageState) {
