@@ -1,6 +1,9 @@
 import { defineConfig } from 'vitest/config';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
 
+/** How long a browser test waits for something. `E2E_TIMEOUT` shortens it while failures are expected. */
+const WAIT_MS = Number(process.env.E2E_TIMEOUT ?? 30_000);
+
 /** The end-to-end tests in one browser. */
 const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
   cacheDir: '../node_modules/.vite',
@@ -17,7 +20,7 @@ const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
     // Not at the same time as the tests of other projects.
     sequence: { groupOrder: browser === 'chromium' ? 1 : 2 },
     // Tests wait for what they need, however busy the machine is; these only end what will never come.
-    expect: { poll: { timeout: 30_000 } },
+    expect: { poll: { timeout: WAIT_MS } },
     testTimeout: 240_000,
     hookTimeout: 60_000,
   },

@@ -55,6 +55,7 @@ async function openSite(): Promise<Site> {
     browser,
     async visit(path = '', { returning = true, alone = !returning, ...options } = {}) {
       const page = await home.newPage(options, alone);
+      if (process.env.E2E_TIMEOUT) page.setDefaultTimeout(Number(process.env.E2E_TIMEOUT));
       if (returning)
         await page.addInitScript(() => {
           if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
