@@ -32,8 +32,10 @@ mod world;
 
 pub use base::error::{ErrorCode, SimError};
 pub use base::hash::PortableHasher;
+pub use base::jsonc::strip_jsonc;
 pub use base::limits;
 pub use base::packing::Packed;
+pub use base::suggest::closest_name;
 pub use base::time::Time;
 pub use check::consistency as judge;
 pub use check::invariants::{Fact, Invariant, Violation};

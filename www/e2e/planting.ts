@@ -6,6 +6,7 @@ export type Schema = {
   const?: unknown;
   enum?: unknown[];
   type?: string | string[];
+  pattern?: string;
   minimum?: number;
   minItems?: number;
   items?: Schema;
@@ -58,14 +59,14 @@ export function* planted(root: Schema, payload: string): Generator<Planted> {
       yield* walk(one, name === undefined ? place : `${place}/${name}`, inside);
     }
     if ([schema.type].flat().includes('string') && !('const' in schema))
-      yield { place, isFree: !schema.enum, document: payload };
+      yield { place, isFree: !schema.enum && !schema.pattern, document: payload };
     if (schema.enum && schema.type === undefined) yield { place, isFree: false, document: payload };
     if (schema.items)
       for (const { document, ...rest } of walk(schema.items, place, inside)) yield { ...rest, document: [document] };
     for (const [name, property] of Object.entries(schema.properties ?? {}))
       for (const { document, ...rest } of walk(property, `${place}/${name}`, inside))
         yield { ...rest, document: { ...object(schema), [name]: document } };
-    if (schema.type === 'object') {
+    if ([schema.type].flat().includes('object')) {
       // `fromEntries` makes an own property even of `__proto__`, as `JSON.parse` does.
       const foreign = Object.fromEntries([...Object.entries(object(schema)), [payload, payload]]);
       yield { place: `${place}/(key)`, isFree: false, document: foreign };

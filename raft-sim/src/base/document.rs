@@ -10,11 +10,34 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 
 use crate::base::error::{ErrorCode, SimError};
+use crate::base::jsonc::strip_jsonc;
 use crate::base::limits::MAX_TEXT_BYTES;
+use crate::base::suggest::{closest_name, did_you_mean};
 use crate::base::time::Time;
 
 /// Largest integer that JavaScript holds exactly.
 const MAX_INTEGER: u64 = (1 << 53) - 1;
+/// The fields that hold a server or lists of servers. In them, `"S1"` means 1.
+pub(crate) const SERVER_FIELDS: [&str; 18] = [
+    "server",
+    "servers",
+    "a",
+    "b",
+    "from",
+    "to",
+    "target",
+    "leader",
+    "follower",
+    "candidate",
+    "groups",
+    "voters",
+    "outgoing",
+    "learners",
+    "addLearner",
+    "addVoter",
+    "demote",
+    "remove",
+];
 
 /// Something that a JSON value can be read as.
 pub(crate) trait FromJson: Sized {
@@ -22,10 +45,10 @@ pub(crate) trait FromJson: Sized {
     fn from_json(value: &Value) -> Result<Self, SimError>;
 }
 
-/// Reads a document of at most `limit` bytes.
+/// Reads a document of at most `limit` bytes. It may have comments and trailing commas.
 pub(crate) fn parse<T: FromJson>(json: &str, limit: usize) -> Result<T, SimError> {
     check_size(json, limit)?;
-    T::from_json(&json_value(json)?)
+    T::from_json(&json_value(&strip_jsonc(json))?)
 }
 
 /// Refuses a document of more than `limit` bytes.
@@ -123,7 +146,20 @@ impl<'a> Object<'a> {
 
     /// A field that must be there.
     pub(crate) fn required<T: FromJson>(&mut self, key: &'static str) -> Result<T, SimError> {
-        self.optional(key)?.ok_or_else(|| invalid("this field is missing").at(key))
+        self.optional(key)?.ok_or_else(|| self.missing(key))
+    }
+
+    /// The error for a missing field. If another field looks like a misspelling of it, that one is blamed.
+    fn missing(&self, key: &str) -> SimError {
+        match self.unknown().find(|field| closest_name(field, [key]).is_some()) {
+            Some(field) => invalid(format!("unknown field{}", did_you_mean(field, &[key]))).at(field),
+            None => invalid("this field is missing").at(key),
+        }
+    }
+
+    /// The fields that have not been asked for. `$schema` is for editors.
+    fn unknown(&self) -> impl Iterator<Item = &str> {
+        self.fields.keys().map(String::as_str).filter(|key| *key != "$schema" && !self.known.contains(key))
     }
 
     /// A field that may be absent or null.
@@ -131,7 +167,10 @@ impl<'a> Object<'a> {
         self.known.push(key);
         match self.fields.get(key) {
             None | Some(Value::Null) => Ok(None),
-            Some(value) => T::from_json(value).map(Some).map_err(|error| error.at(key)),
+            Some(value) => {
+                let numbered = with_server_numbers(key, value);
+                T::from_json(numbered.as_ref().unwrap_or(value)).map(Some).map_err(|error| error.at(key))
+            }
         }
     }
 
@@ -147,11 +186,30 @@ impl<'a> Object<'a> {
 
     /// Refuses every field that was not asked for.
     pub(crate) fn finish(self) -> Result<(), SimError> {
-        match self.fields.keys().find(|key| !self.known.contains(&key.as_str())) {
-            None => Ok(()),
-            Some(key) => Err(invalid(format!("unknown field; known here: {}", self.known.join(", "))).at(key)),
+        let Some(key) = self.unknown().next() else { return Ok(()) };
+        let message = format!("unknown field; known here: {}{}", self.known.join(", "), did_you_mean(key, &self.known));
+        Err(invalid(message).at(key))
+    }
+}
+
+/// The value of a field with each `"S1"` replaced by 1. `None` if the field holds no servers, or none by name.
+fn with_server_numbers(key: &str, value: &Value) -> Option<Value> {
+    fn number(value: &Value) -> Option<u64> {
+        let digits = value.as_str()?.strip_prefix(['S', 's'])?;
+        digits.parse().ok().filter(|_| !digits.starts_with('+'))
+    }
+    fn has_name(value: &Value) -> bool {
+        number(value).is_some() || value.as_array().is_some_and(|items| items.iter().any(has_name))
+    }
+    fn replaced(value: &Value) -> Value {
+        match value {
+            Value::Array(items) => items.iter().map(replaced).collect(),
+            _ => number(value).map_or_else(|| value.clone(), Value::from),
         }
     }
+    // A single value under `servers` is the size of a cluster.
+    let holds_servers = || SERVER_FIELDS.contains(&key) && (key != "servers" || value.is_array());
+    (has_name(value) && holds_servers()).then(|| replaced(value))
 }
 
 /// Reads one of a few names.
@@ -159,7 +217,7 @@ pub(crate) fn one_of<T: Copy>(value: &Value, names: &[(&str, T)]) -> Result<T, S
     let name = value.as_str().ok_or_else(|| wrong("a name", value))?;
     names.iter().find(|(known, _)| *known == name).map(|(_, value)| *value).ok_or_else(|| {
         let known: Vec<_> = names.iter().map(|(known, _)| *known).collect();
-        invalid(format!("{} is none of: {}", shown(value), known.join(", ")))
+        invalid(format!("{} is none of: {}{}", shown(value), known.join(", "), did_you_mean(name, &known)))
     })
 }
 

@@ -48,7 +48,7 @@ pub const MAX_HISTORY_OPERATIONS: usize = 1_000_000;
 /// Longest value in a history in bytes: code `tooLarge`.
 pub const MAX_HISTORY_VALUE_BYTES: usize = 1 << 20;
 /// Deepest nesting of a history in EDN: code `invalidHistory`.
-pub const MAX_HISTORY_DEPTH: usize = 16;
+pub const MAX_HISTORY_DEPTH: usize = 128;
 /// Furthest that a clock can be set forward or back at once, in milliseconds: code `outOfRange`.
 pub const MAX_CLOCK_JUMP_MS: i64 = 60_000;
 /// Shortest up or down period of a flapping link: code `outOfRange`.

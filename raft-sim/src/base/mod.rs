@@ -3,7 +3,9 @@
 pub(crate) mod document;
 pub(crate) mod error;
 pub(crate) mod hash;
+pub(crate) mod jsonc;
 pub mod limits;
 pub(crate) mod packing;
 pub(crate) mod random;
+pub(crate) mod suggest;
 pub(crate) mod time;

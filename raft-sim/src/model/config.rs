@@ -283,11 +283,13 @@ pub(crate) struct SwitchedRules(pub(crate) LiteMap<RuleName, bool>);
 impl FromJson for SwitchedRules {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let switches = value.as_object().ok_or_else(|| invalid("an object of rule names is needed here"))?;
-        let read = |(name, on): (&String, &Value)| {
-            let rule = RuleName::from_json(&Value::String(name.clone()))?;
-            Ok((rule, bool::from_json(on).map_err(|error| error.at(name))?))
-        };
-        switches.iter().map(read).collect::<Result<_, _>>().map(Self)
+        let mut rules = LiteMap::new();
+        for (name, on) in switches {
+            if rules.insert(RuleName::named(name)?, bool::from_json(on).map_err(|error| error.at(name))?).is_some() {
+                return Err(invalid("this rule is there twice, in two spellings").at(name));
+            }
+        }
+        Ok(Self(rules))
     }
 }
 

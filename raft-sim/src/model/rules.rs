@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::base::document::FromJson;
 use crate::base::error::{ErrorCode, SimError};
+use crate::base::suggest::did_you_mean;
 
 /// A habit of the servers around Raft. Without it Raft is still Raft, only slower or less available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -105,6 +106,27 @@ rule_names!(
 );
 
 impl RuleName {
+    /// The rule with this name, in either spelling: `persist-vote` or `persistVote`.
+    pub fn named(name: &str) -> Result<Self, SimError> {
+        Self::ALL.iter().copied().find(|rule| rule.name() == name || rule.json_name() == name).ok_or_else(|| {
+            let spell = |rule: &Self| if name.contains('-') { rule.name().to_owned() } else { rule.json_name() };
+            let known: Vec<_> = Self::ALL.iter().map(spell).collect();
+            let known: Vec<_> = known.iter().map(String::as_str).collect();
+            let (shown, hint) = (name.chars().take(60).collect::<String>(), did_you_mean(name, &known));
+            let message = if hint.is_empty() {
+                format!("{shown:?} is no rule; the rules are {}", known.join(", "))
+            } else {
+                format!("there is no rule {shown:?}{hint}")
+            };
+            SimError::new(ErrorCode::UnknownRule, message)
+        })
+    }
+
+    /// The name as JSON is written: `noOp`.
+    pub(crate) fn json_name(self) -> String {
+        camel_case(self.name())
+    }
+
     /// The name in words joined by hyphens: `no-op`.
     pub const fn name(self) -> &'static str {
         match self.rule() {
@@ -173,12 +195,7 @@ impl RuleSet {
 
 impl FromJson for RuleName {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        let name = value.as_str().unwrap_or_default();
-        Self::ALL.iter().copied().find(|rule| camel_case(rule.name()) == name).ok_or_else(|| {
-            let known: Vec<_> = Self::ALL.iter().map(|rule| camel_case(rule.name())).collect();
-            let message = format!("{value} is no rule; the rules are {}", known.join(", "));
-            SimError::new(ErrorCode::UnknownRule, message)
-        })
+        value.as_str().map_or_else(|| Self::named(&value.to_string()), Self::named)
     }
 }
 

@@ -297,6 +297,14 @@ impl FromJson for Variant {
 /// A cluster with some fields changed, added, or removed where the patch says null.
 fn patched(cluster: &ClusterConfig, patch: &Value) -> Result<ClusterConfig, SimError> {
     let mut value = serde_json::to_value(cluster).map_err(|error| document::invalid(error.to_string()))?;
+    // The patch may spell a rule differently: the cluster's entry gets that spelling, so that the patch replaces it.
+    if let (Some(Value::Object(rules)), Some(Value::Object(changes))) = (value.get_mut("rules"), patch.get("rules")) {
+        for name in changes.keys() {
+            if let Some(on) = RuleName::named(name).ok().and_then(|rule| rules.remove(&rule.json_name())) {
+                rules.insert(name.clone(), on);
+            }
+        }
+    }
     merge(&mut value, patch);
     ClusterConfig::from_json(&value)
 }

@@ -9,9 +9,11 @@ use schemars::transform::transform_subschemas;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 
+use crate::base::document::SERVER_FIELDS;
 use crate::base::limits::{MAX_AMOUNT, MAX_TIME_MS};
 use crate::base::time::Time;
 use crate::check::metrics::Amount;
+use crate::model::rules::RuleName;
 use crate::scenario::Scenario;
 use crate::scenario::expected_violation::Breaks;
 
@@ -62,11 +64,46 @@ fn close(schema: &mut Schema) {
     transform_subschemas(&mut close, schema);
 }
 
+/// Allows `"S1"` wherever the reader does.
+fn allow_server_names(schema: &mut Value) {
+    let Some(children) = schema.as_object_mut() else {
+        return schema.as_array_mut().into_iter().flatten().for_each(allow_server_names);
+    };
+    children.values_mut().for_each(allow_server_names);
+    let fields = children.get_mut("properties").and_then(Value::as_object_mut).into_iter().flatten();
+    for (name, mut field) in fields.filter(|(name, _)| SERVER_FIELDS.contains(&name.as_str())) {
+        if name == "servers" && field.get("items").is_none() {
+            continue;
+        }
+        while field.get("items").is_some() {
+            field = &mut field["items"];
+        }
+        let mut types = field["type"].as_array().cloned().unwrap_or_else(|| vec![field["type"].clone()]);
+        assert_eq!(types[0], "integer", "{name} is listed as a field that holds servers");
+        types.insert(1, json!("string"));
+        field["type"] = types.into();
+        field["pattern"] = json!("^[Ss][0-9]+$");
+    }
+}
+
+/// Adds the spellings that are read but never written.
+fn allow_shorthands(schema: &mut Value) {
+    allow_server_names(schema);
+    schema["properties"]["$schema"] = json!({ "description": "For editors; ignored.", "type": "string" });
+    schema["$defs"]["Text"]["type"] = json!(["object", "string"]);
+    let rules = schema["$defs"]["RuleName"]["enum"].as_array_mut().expect("the names of the rules");
+    rules.extend(RuleName::ALL.iter().map(|rule| rule.name()).filter(|name| name.contains('-')).map(Value::from));
+    let switches =
+        schema["$defs"]["ClusterConfig"]["properties"]["rules"]["properties"].as_object_mut().expect("switches");
+    switches.extend(RuleName::ALL.iter().map(|rule| (rule.name().to_owned(), json!({ "type": "boolean" }))));
+}
+
 fn generated() -> Value {
     let settings = SchemaSettings::draft2020_12();
     let mut schema = settings.into_generator().into_root_schema_for::<Scenario>();
     close(&mut schema);
     let mut schema = Value::from(schema);
+    allow_shorthands(&mut schema);
     schema["$id"] = json!("https://raft-playground.github.io/raft-playground/schemas/scenario.schema.json");
     schema["title"] = json!("A scenario of the Raft playground, version 1");
     schema["properties"]["version"] = json!({ "const": 1 });

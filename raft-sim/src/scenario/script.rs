@@ -78,6 +78,9 @@ impl ScriptStep {
 
 impl FromJson for Text {
     fn from_json(value: &Value) -> Result<Self, SimError> {
+        if value.is_string() {
+            return Ok(Self { en: String::from_json(value)?, zh: None });
+        }
         let mut object = Object::new(value)?;
         let text = Self { en: object.required("en")?, zh: object.optional("zh")? };
         object.finish()?;

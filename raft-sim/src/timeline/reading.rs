@@ -1,10 +1,13 @@
 //! Reading a long document a slice at a time, for whoever has other things to do meanwhile.
 
+use std::borrow::Cow;
+
 use serde_json::Value;
 
 use super::skim::{Path, Skim};
 use crate::base::document::{FromJson, check_size, json_value};
 use crate::base::error::SimError;
+use crate::base::jsonc::strip_jsonc;
 use crate::base::limits::{MAX_RECORDING_BYTES, MAX_SCENARIO_BYTES};
 use crate::scenario::Scenario;
 use crate::timeline::Recording;
@@ -37,6 +40,10 @@ impl Reading<Scenario> {
     /// The beginning of a scenario. It is [validated](Scenario::validate) when a run of it begins.
     pub fn scenario(text: String) -> Result<Self, SimError> {
         check_size(&text, MAX_SCENARIO_BYTES)?;
+        let text = match strip_jsonc(&text) {
+            Cow::Borrowed(_) => text,
+            Cow::Owned(plain) => plain,
+        };
         Ok(Self {
             text,
             skim: Skim::new(),
@@ -107,7 +114,6 @@ pub(crate) fn push<T: FromJson>(list: &mut Vec<T>, item: Item) -> Result<(), Sim
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::document::parse;
 
     const RECORDING: &str = r#"{"version":1,"scenario":{"version":1,"id":"script","title":{"en":"\\","zh":"[台\",{"},
         "cluster":{"servers":3,"seed":1},"script":[{"caption":{"en":"],"}} , {"do":{"type":"partition","groups":[[1],[2,3]]}}],
@@ -139,7 +145,7 @@ mod tests {
                 for rest in [at, at + letter.len_utf8(), RECORDING.len()] {
                     let text = [&RECORDING[..at], sign, &RECORDING[rest..]].concat();
                     let read = in_slices(&text).ok().map(|(recording, _)| recording);
-                    assert_eq!(read, parse(&text, usize::MAX).ok(), "{text}");
+                    assert_eq!(read, json_value(&text).and_then(|json| Recording::from_json(&json)).ok(), "{text}");
                 }
             }
         }

@@ -29,6 +29,7 @@ mod program;
 mod requests;
 mod rules;
 mod scenarios;
+mod shorthands;
 mod shrink;
 mod simulated;
 mod sweep;

@@ -120,7 +120,8 @@ function sentences(path: string): string[] {
     [...statement.matchAll(/"((?:[^"\\]|\\.)*)"/g)]
       .map(([, text = '']) => text.replace(/\\\n\s*/g, '').replace(/\{\w*:\?\}/g, '"x"'))
       .filter((text) => / /.test(text) && !/\{(wanted|needed|why|error)\}|cannot do this: \{\}/.test(text))
-      .map((text) => text.replace(/\{[^}]*\}/g, '7')),
+      // A suggestion at the end of a message is translated separately.
+      .map((text) => text.replace(/(?<=[}"a-z])\{(hint)?\}$/, '').replace(/\{[^}]*\}/g, '7')),
   );
 }
 
@@ -145,6 +146,7 @@ test.each([
     'cluster.servers：这里需要0 到 255 的整数，而不是 "five"',
   ],
   ['script[2].do: unknown field; known here: type, server', 'script[2].do：未知字段；这里已知：type、server'],
+  ['do.type: there is no action "crush"; did you mean "crash"?', 'do.type：没有动作 "crush"；是否想写 "crash"？'],
   ['the design quorum cannot do this: it has no log', '设计 quorum 做不到：它没有日志'],
   [
     "this is not JSON: Expected ',' or '}' after property value in JSON at position 12 (line 3 column 4)",

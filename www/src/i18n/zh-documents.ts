@@ -74,6 +74,7 @@ export const DOCUMENTS: readonly Phrase[] = [
   [/^this field is missing$/, () => '缺少这个字段'],
   [/^unknown field; known here: (.+)$/, (known) => `未知字段；这里已知：${listed(known)}`],
   [/^unknown field$/, () => '未知字段'],
+  [/^this rule is there twice, in two spellings$/, () => '这条规则以两种写法出现了两次'],
   [/^(.+) is none of: (.+)$/, (got, known) => `${got} 不在其中：${listed(known)}`],
   [
     /^this is not (a whole trace in )?JSON: (.+)$/,

@@ -8,6 +8,8 @@ import { DOCUMENTS } from './zh-documents.js';
  * made from its details, recognised by its pattern, or follows as it is.
  */
 export function chineseError({ code, message, details }: Failure): string {
+  const [, mistake, suggestion] = /^(.+); did you mean ("[^"]*")\?$/s.exec(message) ?? [];
+  if (mistake) return `${chineseError({ code, message: mistake, details })}；是否想写 ${suggestion}？`;
   const said = Object.hasOwn(CODES, code) ? CODES[code] : undefined;
   if (WHOLE.has(code) && said) return said;
   if (isAboutArgument(details)) {

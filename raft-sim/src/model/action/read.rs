@@ -5,6 +5,52 @@ use serde_json::Value;
 use super::{Action, Membership, ReadName};
 use crate::base::document::{FromJson, Object, invalid};
 use crate::base::error::SimError;
+use crate::base::suggest::did_you_mean;
+
+/// The names below, for suggestions.
+const NAMES: &[&str] = &[
+    "deliver",
+    "drop",
+    "duplicate",
+    "delay",
+    "hold",
+    "release",
+    "cut",
+    "mend",
+    "partition",
+    "heal",
+    "holdLink",
+    "releaseLink",
+    "flap",
+    "crash",
+    "tear",
+    "restart",
+    "pause",
+    "resume",
+    "timeout",
+    "heartbeat",
+    "propose",
+    "clientWrite",
+    "clientAppend",
+    "clientCas",
+    "clientDelete",
+    "clientSync",
+    "clientRetry",
+    "clientRead",
+    "snapshot",
+    "changeMembership",
+    "transferLeadership",
+    "setClockRate",
+    "jumpClock",
+    "setLatency",
+    "setLoss",
+    "setDuplication",
+    "setDiskLatency",
+    "setDiskLies",
+    "setApplyLatency",
+    "setRule",
+    "note",
+];
 
 impl FromJson for Action {
     fn from_json(value: &Value) -> Result<Self, SimError> {
@@ -124,7 +170,7 @@ impl FromJson for Action {
             }
             "setRule" => Self::SetRule { rule: object.required("rule")?, on: object.required("on")? },
             "note" => Self::Note { text: object.required("text")? },
-            _ => return Err(invalid(format!("there is no action {kind:?}")).at("type")),
+            _ => return Err(invalid(format!("there is no action {kind:?}{}", did_you_mean(&kind, NAMES))).at("type")),
         };
         object.finish()?;
         action.check_ranges()?;

@@ -5,7 +5,42 @@ use serde_json::Value;
 use super::{Condition, OutcomeName, RoleName, StatusName, TallyName};
 use crate::base::document::{FromJson, Object, invalid, one_of};
 use crate::base::error::SimError;
+use crate::base::suggest::did_you_mean;
 use crate::check::consistency;
+
+/// The names below, for suggestions.
+const NAMES: &[&str] = &[
+    "leader",
+    "role",
+    "term",
+    "committed",
+    "log",
+    "state",
+    "config",
+    "snapshot",
+    "read",
+    "message",
+    "roles",
+    "status",
+    "voted",
+    "entry",
+    "durable",
+    "unsynced",
+    "behind",
+    "progress",
+    "agree",
+    "operation",
+    "operations",
+    "tally",
+    "metric",
+    "lapse",
+    "violation",
+    "converged",
+    "history",
+    "not",
+    "all",
+    "any",
+];
 
 impl FromJson for Condition {
     fn from_json(value: &Value) -> Result<Self, SimError> {
@@ -104,7 +139,9 @@ impl FromJson for Condition {
             "not" => Self::Not { condition: object.required("condition")? },
             "all" => Self::All { conditions: object.required("conditions")? },
             "any" => Self::Any { conditions: object.required("conditions")? },
-            _ => return Err(invalid(format!("there is no condition {kind:?}")).at("type")),
+            _ => {
+                return Err(invalid(format!("there is no condition {kind:?}{}", did_you_mean(&kind, NAMES))).at("type"));
+            }
         };
         object.finish()?;
         Ok(condition)

@@ -45,7 +45,7 @@ test('each mistake is told once, where it is, and of the alternative that was me
     '9 cluster.rules.nope unknown nope',
     '12 script[0].do.server type integer string',
     '13 script[1].do.type oneOf "deliver" "drop" …',
-    '14 script[2].when.server type integer null number',
+    '14 script[2].when.server type integer string null number',
     '15 script[3].do.foo unknown foo',
     '16 script[4].do.message.kind oneOf "RequestVote" "RequestVoteReply" …',
     '17 script[5].when.conditions[0].role oneOf "follower" "preCandidate" "candidate" "leader"',

@@ -114,6 +114,9 @@ function wrongOf(
       return { kind: 'missing', field: /"(.*)"\.$/s.exec(error)?.[1] ?? '' };
     case 'type':
       return { kind: 'type', wanted: [rule ?? ''].flat().map(String), found: kindOf(value) };
+    // Only servers have a pattern: a string that is not like "S1" stands where a number belongs.
+    case 'pattern':
+      return { kind: 'type', wanted: ['integer'], found: 'string' };
     case 'const':
     case 'enum':
       return { kind: 'oneOf', values: [rule].flat().map((one) => JSON.stringify(one)) };
