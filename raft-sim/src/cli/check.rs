@@ -3,17 +3,27 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
 
-use raft_sim::judge::{DEFAULT_BUDGET, Expected, History, Level, Verdict};
+use raft_sim::judge::{
+    Counts, DEFAULT_BUDGET, Expected, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
+};
 use raft_sim::{ErrorCode, SimError, limits};
 use serde_json::json;
 
+use super::progress::Progress;
 use super::{BAD_INPUT, input, names};
 
 /// Exit code of a history that violates a level.
 const VIOLATED: u8 = 1;
 /// Exit code of a search that used up its budget.
 const EXHAUSTED: u8 = 3;
+/// A violation lists the lines of at most this many operations; `--json` has all.
+const MAX_LISTED: usize = 20;
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(100);
 
 /// An alias, so that clap takes the list for one value and not for a repeated option.
 type Levels = Vec<Level>;
@@ -23,13 +33,19 @@ type Levels = Vec<Level>;
     3 a search gave up.\nWith several results, 2 takes precedence, then 1, then 3. The verdict that a file's header expects \
     is compared\nand reported, but does not change the exit code.")]
 pub(super) struct Args {
-    /// Histories as JSON lines or Jepsen's EDN, or - for stdin
+    /// Histories, or - for stdin: history-jsonl, or Jepsen's history.edn, history.txt, JSON or log (detected by content)
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// The consistency level to check
     #[arg(long = "level", value_name = "LEVEL", default_value = "linearizable")]
     #[arg(value_parser = names::one_or_all("level", &Level::ALL, Level::name))]
     levels: Levels,
+    /// The value of every key before the first operation: 0, nil, '"a string"' [default: the file's header, or nil]
+    #[arg(long, value_name = "VALUE", allow_negative_numbers = true, value_parser = str::parse::<Value>)]
+    initial: Option<Value>,
+    /// What a key is: cas-register, kv-append or kv [default: the file's header, or inferred from the operations]
+    #[arg(long, value_name = "MODEL", value_parser = Model::named)]
+    model: Option<Model>,
     /// Give up after this many search steps; a step places one operation
     #[arg(long, value_name = "STEPS", default_value_t = DEFAULT_BUDGET)]
     budget: u64,
@@ -48,10 +64,10 @@ pub(super) fn run(args: &Args) -> ExitCode {
 }
 
 /// Checks a file, prints its verdicts and returns its exit code.
-fn check(file: &Path, options: &Args) -> u8 {
-    let name = input::name(file);
-    let history = match read(file) {
-        Ok(history) => history,
+fn check(path: &Path, options: &Args) -> u8 {
+    let name = input::name(path);
+    let file = match read(path, options) {
+        Ok(file) => file,
         Err(error) if options.json => {
             println!("{}", json!({ "file": name, "error": error }));
             return BAD_INPUT;
@@ -61,21 +77,27 @@ fn check(file: &Path, options: &Args) -> u8 {
             return BAD_INPUT;
         }
     };
+    let (history, counts) = (file.history(), file.history().counts());
+    for warning in file.warnings().iter().filter(|_| !options.json) {
+        eprintln!("{name}: warning: {warning}");
+    }
     let (mut code, mut reports, mut as_expected) = (0, Vec::new(), true);
     let mut decided = Vec::new();
     for level in &options.levels {
-        let verdict = level.judge_after(&decided, &history, options.budget);
+        let verdict = with_progress(&format!("{name}: {}", level.name()), counts.operations, |progress| {
+            file.check(*level, &decided, options.budget, progress)
+        });
         code = match (&verdict, code) {
             (Verdict::Violated(_), _) | (_, VIOLATED) => VIOLATED,
             (Verdict::Exhausted { .. }, _) | (_, EXHAUSTED) => EXHAUSTED,
             _ => 0,
         };
         if options.json {
-            reports.push(as_json(*level, &verdict, options));
+            reports.push(as_json(&file, *level, &verdict, options));
         } else {
-            println!("{name}: {}", sentence(*level, &verdict, options));
+            println!("{name}: {}", as_text(&file, counts, *level, &verdict, options));
         }
-        if let Some(surprise) = surprise(&history, *level, &verdict) {
+        if let Some(surprise) = surprise(history, *level, &verdict) {
             as_expected = false;
             if !options.json {
                 println!("{name}: {surprise}");
@@ -90,7 +112,14 @@ fn check(file: &Path, options: &Args) -> u8 {
             json!({
                 "file": name,
                 "name": history.name,
-                "operations": history.operations.len(),
+                "format": file.format().name(),
+                "model": history.model.name(),
+                "initial": history.initial,
+                "operations": counts.operations,
+                "keys": counts.keys,
+                "failed": counts.failed,
+                "unknown": counts.unknown,
+                "warnings": file.warnings(),
                 "expected": expected,
                 "asExpected": as_expected,
                 "levels": reports,
@@ -100,23 +129,39 @@ fn check(file: &Path, options: &Args) -> u8 {
     code
 }
 
-fn read(file: &Path) -> Result<History, SimError> {
-    let text = input::read(file, limits::MAX_HISTORY_BYTES).map_err(|error| {
+fn read(path: &Path, options: &Args) -> Result<HistoryFile, SimError> {
+    let text = input::read(path, limits::MAX_HISTORY_BYTES).map_err(|error| {
         let is_too_large = error.kind() == ErrorKind::FileTooLarge;
         SimError::new(if is_too_large { ErrorCode::TooLarge } else { ErrorCode::InvalidHistory }, error.to_string())
     })?;
-    match file.extension().and_then(|extension| extension.to_str()) {
-        Some("jsonl" | "json") => History::from_jsonl(&text),
-        Some("edn") => History::from_edn(&text),
-        _ => History::parse(&text),
-    }
+    HistoryFile::parse(&text, &ReadOptions::new(options.initial.clone(), options.model))
 }
 
-fn sentence(level: Level, verdict: &Verdict, options: &Args) -> String {
+/// Runs a check while another thread shows its progress, so that a long search on one key is visible too.
+fn with_progress(title: &str, total: usize, check: impl FnOnce(&dyn Fn(usize)) -> Verdict) -> Verdict {
+    let done = &AtomicUsize::new(0);
+    thread::scope(|scope| {
+        // Dropped at the end of this closure, which stops the thread.
+        let (_running, stopped) = mpsc::channel::<()>();
+        // If no thread can be started, the check runs without a progress bar.
+        _ = thread::Builder::new().spawn_scoped(scope, move || {
+            let (mut progress, mut elapsed) = (Progress::new(Some(total as u64)), Duration::ZERO);
+            while stopped.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                elapsed += PROGRESS_INTERVAL;
+                let done = done.load(Ordering::Relaxed);
+                progress
+                    .update(done as u64, || format!("{title}: {done} of {total} operations, {} s", elapsed.as_secs()));
+            }
+        });
+        check(&|operations| _ = done.fetch_add(operations, Ordering::Relaxed))
+    })
+}
+
+fn as_text(file: &HistoryFile, counts: Counts, level: Level, verdict: &Verdict, options: &Args) -> String {
     let name = level.name();
     match verdict {
         Verdict::Holds { witness } => {
-            let mut lines = vec![format!("{name}: holds")];
+            let mut lines = vec![format!("{name}: holds ({counts})")];
             lines.extend(witness.iter().filter(|_| options.witness).map(|order| {
                 let key = order.key.as_deref().unwrap_or("all keys");
                 format!("order of {key}: {}", list(&order.operations))
@@ -124,18 +169,25 @@ fn sentence(level: Level, verdict: &Verdict, options: &Args) -> String {
             lines.join("\n  ")
         }
         Verdict::Violated(conflict) => {
-            let mut lines = vec![format!("{name}: VIOLATED: {}", conflict.words)];
-            lines.push(format!("operations: {}", list(&conflict.operations)));
+            let mut lines = vec![format!("{name}: VIOLATED ({counts})"), conflict.words.clone()];
+            let located = file.locate(&conflict.operations);
+            let listed = located.iter().take(MAX_LISTED);
+            lines.extend(listed.map(|(one, at)| format!("{at}: {} (operation {})", file.describe(one), one.id)));
+            if located.len() > MAX_LISTED {
+                lines.push(format!("and {} more operations", located.len() - MAX_LISTED));
+            }
             if options.witness && !conflict.prefix.is_empty() {
                 lines.push(format!("longest legal order: {}", list(&conflict.prefix)));
             }
             lines.join("\n  ")
         }
-        Verdict::Exhausted { steps, .. } => format!("{name}: undecided after {steps} steps; try a larger --budget"),
+        Verdict::Exhausted { steps, .. } => {
+            format!("{name}: undecided after {steps} steps ({counts}); try a larger --budget")
+        }
     }
 }
 
-/// Whether the author of a history said something else.
+/// A message if the verdict is not the one that the header expects.
 fn surprise(history: &History, level: Level, verdict: &Verdict) -> Option<&'static str> {
     match (history.expected?, verdict) {
         _ if level != Level::Linearizable => None,
@@ -147,7 +199,7 @@ fn surprise(history: &History, level: Level, verdict: &Verdict) -> Option<&'stat
     }
 }
 
-fn as_json(level: Level, verdict: &Verdict, options: &Args) -> serde_json::Value {
+fn as_json(file: &HistoryFile, level: Level, verdict: &Verdict, options: &Args) -> serde_json::Value {
     let level = level.name();
     match verdict {
         Verdict::Holds { witness } if options.witness => {
@@ -163,6 +215,13 @@ fn as_json(level: Level, verdict: &Verdict, options: &Args) -> serde_json::Value
             "verdict": "violated",
             "key": conflict.key.as_deref(),
             "operations": conflict.operations,
+            "locations": Vec::from_iter(file.locate(&conflict.operations).iter().map(|(operation, at)| json!({
+                "id": operation.id,
+                "line": at.line,
+                "index": at.index,
+                "returnLine": at.return_line,
+                "returnIndex": at.return_index,
+            }))),
             "prefix": conflict.prefix,
             "words": conflict.words,
         }),

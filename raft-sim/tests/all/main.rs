@@ -24,6 +24,7 @@ mod marks;
 mod metrics;
 mod mit;
 mod parallel;
+mod parsers;
 mod premises;
 mod program;
 mod requests;

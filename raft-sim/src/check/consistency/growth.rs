@@ -3,20 +3,25 @@
 use std::collections::BTreeMap;
 
 use super::history::{Act, History, Operation, Status};
-use super::level::Level;
+use super::level::{Label, Level};
 use super::walk::{Moment, walks};
 
 /// Answers of a client, beside the longest one, that are compared with everything that it had appended.
 const MAX_FORKS: usize = 100;
 
 /// Two or three operations that contradict a guarantee, and a sentence. No assumption is needed.
-pub(super) fn conflict(history: &History, operations: &[&Operation], level: Level) -> Option<(Vec<u64>, String)> {
+pub(super) fn conflict(
+    history: &History,
+    operations: &[&Operation],
+    level: Level,
+    label: Label<'_>,
+) -> Option<(Vec<u64>, String)> {
     let walks = walks(operations);
     if level == Level::MonotonicReads {
-        return walks.iter().find_map(|walk| reads_go_back(walk));
+        return walks.iter().find_map(|walk| reads_go_back(walk, label));
     }
     let answers = Answers::new(history, operations)?;
-    walks.iter().find_map(|walk| answers.conflict(walk, level))
+    walks.iter().find_map(|walk| answers.conflict(walk, level, label))
 }
 
 /// The text of an answer.
@@ -29,7 +34,7 @@ fn answer(operation: &Operation) -> Option<&str> {
 
 /// Two answers to a client of which the later one lacks something. Only the longest earlier answer must be looked at; and if two
 /// that came at once contradict each other, both, since no later one can have all that is in them.
-fn reads_go_back(walk: &[(u64, Moment, &Operation)]) -> Option<(Vec<u64>, String)> {
+fn reads_go_back(walk: &[(u64, Moment, &Operation)], label: Label<'_>) -> Option<(Vec<u64>, String)> {
     let mut longest: Option<(&Operation, &str)> = None;
     let mut fork: Option<(&Operation, &str)> = None;
     walk.iter().find_map(|&(_, moment, one)| match moment {
@@ -47,7 +52,7 @@ fn reads_go_back(walk: &[(u64, Moment, &Operation)]) -> Option<(Vec<u64>, String
             let text = answer(one)?;
             let (earlier, _) = [longest, fork].into_iter().flatten().find(|(_, seen)| !text.starts_with(seen))?;
             let words =
-                format!("{} does not begin with what the client had read before: {}", one.words(), earlier.words());
+                format!("{} does not begin with what the client had read before: {}", label(one), label(earlier));
             Some((vec![earlier.id, one.id], words))
         }
     })
@@ -127,7 +132,12 @@ impl<'a> Answers<'a> {
     }
 
     /// Two operations of a client. Of all that it knew at a call, only what reaches furthest must be looked at.
-    fn conflict(&self, walk: &[(u64, Moment, &Operation)], level: Level) -> Option<(Vec<u64>, String)> {
+    fn conflict(
+        &self,
+        walk: &[(u64, Moment, &Operation)],
+        level: Level,
+        label: Label<'_>,
+    ) -> Option<(Vec<u64>, String)> {
         let (mut furthest, mut appended): (Option<(usize, &Operation)>, _) = (None, Vec::new());
         let mut forks = 0;
         walk.iter().find_map(|&(_, moment, one)| match moment {
@@ -148,12 +158,12 @@ impl<'a> Answers<'a> {
                     }
                     None => None,
                 };
-                lacking.map(|first| self.explain(first, one, level))
+                lacking.map(|first| self.explain(first, one, level, label))
             }
         })
     }
 
-    fn explain(&self, first: &Operation, second: &Operation, level: Level) -> (Vec<u64>, String) {
+    fn explain(&self, first: &Operation, second: &Operation, level: Level, label: Label<'_>) -> (Vec<u64>, String) {
         let reader = self.reader.filter(|reader| reader.id != second.id);
         let what = match level {
             Level::ReadYourWrites => "an answer does not contain what the client had appended before",
@@ -161,7 +171,7 @@ impl<'a> Answers<'a> {
             _ => "what a client appended stands before what it had read",
         };
         let involved: Vec<_> = [Some(first), Some(second), reader].into_iter().flatten().collect();
-        let named: Vec<_> = involved.iter().map(|operation| operation.words()).collect();
+        let named: Vec<_> = involved.iter().map(|operation| label(operation)).collect();
         (involved.iter().map(|operation| operation.id).collect(), format!("{what}: {}", named.join("; ")))
     }
 }

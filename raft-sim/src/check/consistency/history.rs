@@ -1,12 +1,15 @@
 //! The history of clients: what was asked, when, and what came back.
 
 use std::collections::BTreeSet;
+use std::fmt;
 use std::sync::Arc;
 
+use super::file::{FileFormat, HistoryFile, ReadOptions};
 use super::value::Value;
 use super::{jepsen, jsonl};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::{MAX_HISTORY_OPERATIONS, MAX_HISTORY_VALUE_BYTES};
+use crate::base::suggest::did_you_mean;
 
 /// What clients asked of a store, and what they were told.
 ///
@@ -98,9 +101,52 @@ pub enum Status {
     Unknown,
 }
 
+/// The size of a history, which every verdict reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Counts {
+    /// All operations.
+    pub operations: usize,
+    /// Distinct keys.
+    pub keys: usize,
+    /// Operations that failed.
+    pub failed: usize,
+    /// Operations whose outcome is unknown.
+    pub unknown: usize,
+}
+
+/// `5 operations on 2 keys, 1 failed, 2 with unknown outcome`.
+impl fmt::Display for Counts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let plural = |count: usize| if count == 1 { "" } else { "s" };
+        write!(
+            f,
+            "{} operation{} on {} key{}",
+            self.operations,
+            plural(self.operations),
+            self.keys,
+            plural(self.keys)
+        )?;
+        let outcomes = [(self.failed, "failed"), (self.unknown, "with unknown outcome")];
+        outcomes
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .try_for_each(|(count, outcome)| write!(f, ", {count} {outcome}"))
+    }
+}
+
 impl Model {
     pub(super) const NAMES: [(&'static str, Self); 3] =
         [("cas-register", Self::CasRegister), ("kv-append", Self::KvAppend), ("kv", Self::Kv)];
+
+    /// The model with this name. Knossos's `register` is read as `cas-register`.
+    pub fn named(name: &str) -> Result<Self, SimError> {
+        let name = if name == "register" { "cas-register" } else { name };
+        Self::NAMES.iter().find(|(known, _)| *known == name).map(|(_, model)| *model).ok_or_else(|| {
+            let names = Self::NAMES.map(|(known, _)| known);
+            invalid(format!("{} is none of: {}{}", Value::from(name), names.join(", "), did_you_mean(name, &names)))
+        })
+    }
 
     /// Its name in files.
     pub fn name(self) -> &'static str {
@@ -141,7 +187,12 @@ impl Act {
 impl Operation {
     /// The operation in words, with its number, like `3 (client 1 writes 5 to r)`.
     pub fn words(&self) -> String {
-        let Self { id, client, key, .. } = self;
+        format!("{} ({})", self.id, self.describe(&self.client.to_string()))
+    }
+
+    /// The operation in words, without its number.
+    pub(super) fn describe(&self, client: &str) -> String {
+        let key = &self.key;
         let end = match self.status {
             Status::Ok => "",
             Status::Fail => ", which failed",
@@ -156,7 +207,7 @@ impl Operation {
             Act::Append(piece) => format!("appends {} to {key}", Value::Text(piece.clone())),
             Act::Delete => format!("deletes {key}"),
         };
-        format!("{id} (client {client} {what}{end})")
+        format!("client {client} {what}{end}")
     }
 }
 
@@ -166,20 +217,32 @@ impl History {
         Self { name: name.into(), model, initial: Value::Null, expected: None, operations: Vec::new() }
     }
 
-    /// Reads a history in one of the two formats: JSON lines begin with `{"`, everything else is EDN.
+    /// Reads a history in any [`FileFormat`]. [`HistoryFile::parse`] also keeps the lines, and takes options.
     pub fn parse(text: &str) -> Result<Self, SimError> {
-        let text = text.trim_start_matches('\u{feff}');
-        if text.trim_start().starts_with("{\"") { jsonl::parse(text) } else { jepsen::parse(text) }
+        Self::read(text, None)
     }
 
     /// Reads JSON lines: a header, then one operation a line. Errors name the line and the path in it.
     pub fn from_jsonl(text: &str) -> Result<Self, SimError> {
-        jsonl::parse(text)
+        Self::read(text, Some(FileFormat::Jsonl))
     }
 
     /// Reads the history of a Jepsen test: one map a line, or a vector of them. The clock is the place in the file.
     pub fn from_edn(text: &str) -> Result<Self, SimError> {
-        jepsen::parse(text)
+        Self::read(text, Some(FileFormat::Edn))
+    }
+
+    fn read(text: &str, format: Option<FileFormat>) -> Result<Self, SimError> {
+        HistoryFile::read(text, format, &ReadOptions::default()).map(|file| file.history)
+    }
+
+    /// Counts its operations and keys.
+    pub fn counts(&self) -> Counts {
+        let with = |status| self.operations.iter().filter(|operation| operation.status == status).count();
+        let mut keys = BTreeSet::new();
+        keys.extend(self.operations.iter().map(|operation| &*operation.key));
+        let (failed, unknown) = (with(Status::Fail), with(Status::Unknown));
+        Counts { operations: self.operations.len(), keys: keys.len(), failed, unknown }
     }
 
     /// The history as JSON lines, which [`History::from_jsonl`] reads back.
@@ -213,7 +276,7 @@ pub(super) fn invalid(message: impl Into<String>) -> SimError {
 pub(super) fn check(operation: &Operation, model: Model) -> Result<(), SimError> {
     let Operation { act, call, returned, status, .. } = operation;
     if !model.knows(act) {
-        return Err(invalid(format!("a {} has no operation {}", model.name(), act.name(model))).at("op"));
+        return Err(invalid(format!("the model {} has no operation {}", model.name(), act.name(model))).at("op"));
     }
     match (returned, status) {
         (None, Status::Ok) => {
@@ -255,6 +318,14 @@ pub(super) fn check_length(text: &str) -> Result<(), SimError> {
     Err(SimError::new(ErrorCode::TooLarge, message))
 }
 
+/// Refuses another operation if a history already has the maximum.
+pub(super) fn check_count(operations: usize) -> Result<(), SimError> {
+    if operations < MAX_HISTORY_OPERATIONS {
+        return Ok(());
+    }
+    Err(SimError::new(ErrorCode::TooLarge, format!("at most {MAX_HISTORY_OPERATIONS} operations are allowed")))
+}
+
 /// The numbers of the operations so far.
 #[derive(Default)]
 pub(super) struct Ids {
@@ -266,10 +337,7 @@ pub(super) struct Ids {
 impl Ids {
     /// Adds a number that must be new.
     pub(super) fn add(&mut self, id: u64) -> Result<(), SimError> {
-        if self.rising.len() + self.others.len() == MAX_HISTORY_OPERATIONS {
-            let message = format!("at most {MAX_HISTORY_OPERATIONS} operations are allowed");
-            return Err(SimError::new(ErrorCode::TooLarge, message));
-        }
+        check_count(self.rising.len() + self.others.len())?;
         if self.rising.last().is_none_or(|last| *last < id) {
             self.rising.push(id);
         } else if self.rising.binary_search(&id).is_ok() || !self.others.insert(id) {

@@ -1,26 +1,31 @@
 //! Histories as JSON lines.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use serde_json::Value as Json;
 
+use super::file::{FileFormat, HistoryFile, Location, ReadOptions};
 use super::history::{Act, Expected, History, Ids, Model, Operation, Status, check, check_length, invalid};
 use super::quick::{self, Keys};
 use super::value::{Value, quoted};
 use crate::base::document::{FromJson, Object, json_value, one_of};
 use crate::base::error::{ErrorCode, SimError};
+use crate::base::jsonc::outside_strings;
 use crate::base::limits::MAX_HISTORY_BYTES;
 
 /// The version of the format that a header may name.
 const VERSION: u64 = 1;
+/// A valid line has about a dozen values. One with millions would take gigabytes to parse.
+const MAX_VALUES_PER_LINE: usize = 1_000;
 
 /// Reads a header and operations, one a line. Empty lines are passed over.
-pub(super) fn parse(text: &str) -> Result<History, SimError> {
-    check_size(text)?;
+pub(super) fn parse(text: &str, options: &ReadOptions) -> Result<HistoryFile, SimError> {
     let mut lines = Lines { rest: text, at: 0 };
     let (at, header) = lines.next().ok_or_else(|| invalid("the file is empty: a header is needed").at("line 1"))?;
     let mut history = line::<Header>(header).map_err(|error| in_line(at, error))?.0;
-    let (mut ids, mut keys) = (Ids::default(), Keys::default());
+    options.apply(&mut history)?;
+    let (mut ids, mut keys, mut locations) = (Ids::default(), Keys::default(), Vec::new());
     loop {
         let (at, operation) = match quick::operation(lines.rest, &mut keys) {
             Some((operation, rest)) if check(&operation, history.model).is_ok() => {
@@ -35,8 +40,15 @@ pub(super) fn parse(text: &str) -> Result<History, SimError> {
         };
         ids.add(operation.id).map_err(|error| in_line(at, error))?;
         history.operations.push(operation);
+        locations.push(Location::on_line(at));
     }
-    Ok(history)
+    Ok(HistoryFile {
+        history,
+        format: FileFormat::Jsonl,
+        locations,
+        warnings: Vec::new(),
+        client_names: BTreeMap::new(),
+    })
 }
 
 /// The lines of a text that are not empty, each with its number, from 0.
@@ -135,6 +147,11 @@ pub(super) const STATUSES: [(&str, Status); 3] =
     [("ok", Status::Ok), ("fail", Status::Fail), ("unknown", Status::Unknown)];
 
 fn line<T: FromJson>(text: &str) -> Result<T, SimError> {
+    if outside_strings(text).filter(|byte| *byte == b',').nth(MAX_VALUES_PER_LINE).is_some() {
+        return Err(invalid(format!(
+            "a line is one operation, but this one has more than {MAX_VALUES_PER_LINE} values"
+        )));
+    }
     T::from_json(&json_value(text)?)
 }
 
@@ -143,9 +160,10 @@ struct Header(History);
 impl FromJson for Header {
     fn from_json(json: &Json) -> Result<Self, SimError> {
         let mut object = Object::new(json)?;
-        let kind: String = object.required("type")?;
-        if kind != "history" {
-            return Err(invalid("the first line is a header with the type \"history\"").at("type"));
+        if object.optional::<String>("type")?.as_deref() != Some("history") {
+            let message =
+                r#"the first line must be a header, such as {"type":"history","model":"kv"}, or a Jepsen event"#;
+            return Err(invalid(message).at("type"));
         }
         let version = object.or("version", VERSION)?;
         if version != VERSION {

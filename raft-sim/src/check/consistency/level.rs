@@ -3,12 +3,13 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::history::History;
+use super::history::{History, Operation};
 use super::verdict::Verdict;
 use super::{linearizable, sequential, sessions};
 use crate::base::document::FromJson;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::MAX_CONDITION_STEPS;
+use crate::base::suggest::did_you_mean;
 
 /// How much a store promises to its clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -28,6 +29,17 @@ pub enum Level {
     ReadYourWrites,
     /// What a client writes after a read is newer, for everybody, than what it read (Terry et al. 1994).
     WritesFollowReads,
+}
+
+/// Names an operation in the explanation of a violation.
+pub(super) type Label<'a> = &'a dyn Fn(&Operation) -> String;
+
+/// How a checker reports to its caller.
+#[derive(Clone, Copy)]
+pub(super) struct Hooks<'a> {
+    pub(super) label: Label<'a>,
+    /// Called after each key with the number of its operations.
+    pub(super) progress: &'a dyn Fn(usize),
 }
 
 impl Level {
@@ -57,26 +69,38 @@ impl Level {
     pub fn named(name: &str) -> Result<Self, SimError> {
         Self::ALL.into_iter().find(|level| level.name() == name).ok_or_else(|| {
             let names: Vec<_> = Self::ALL.iter().map(|level| level.name()).collect();
-            SimError::new(ErrorCode::InvalidHistory, format!("{name:?} is none of: {}", names.join(", ")))
+            let message = format!("{name:?} is none of: {}{}", names.join(", "), did_you_mean(name, &names));
+            SimError::new(ErrorCode::InvalidHistory, message)
         })
     }
 
     /// Judges a history at this level in at most `budget` steps of a search.
     pub fn judge(self, history: &History, budget: u64) -> Verdict {
-        match self {
-            Self::Linearizable => linearizable::judge(history, budget),
-            Self::Sequential => sequential::judge(history, budget),
-            session => sessions::judge(history, session, budget),
-        }
+        self.judge_after(&[], history, budget)
     }
 
-    /// The same after stronger levels: what one of the first two has shown to hold is not looked at again.
+    /// As [`Self::judge`], but without a search if a stronger level in `decided` holds and implies this one.
     pub fn judge_after(self, decided: &[(Self, Verdict)], history: &History, budget: u64) -> Verdict {
+        let label = |operation: &Operation| format!("operation {}", operation.words());
+        self.check_after(decided, history, budget, Hooks { label: &label, progress: &|_| {} })
+    }
+
+    pub(super) fn check_after(
+        self,
+        decided: &[(Self, Verdict)],
+        history: &History,
+        budget: u64,
+        hooks: Hooks<'_>,
+    ) -> Verdict {
         let implies = |level: Self| level <= Self::Sequential && level < self;
         if decided.iter().any(|(level, verdict)| verdict.holds() && implies(*level)) {
             return Verdict::Holds { witness: Vec::new() };
         }
-        self.judge(history, budget)
+        match self {
+            Self::Linearizable => linearizable::check(history, budget, hooks),
+            Self::Sequential => sequential::check(history, budget, hooks),
+            session => sessions::check(history, session, budget, hooks),
+        }
     }
 }
 

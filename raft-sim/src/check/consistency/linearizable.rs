@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::clusters;
 use super::history::{Act, History, Operation, Status};
+use super::level::{Hooks, Label};
 use super::problem::{Problem, forked_answers};
 use super::search::{Found, furthest, longest, search};
 use super::states::normal;
@@ -16,7 +17,7 @@ pub(super) const MAX_STUCK: usize = 20;
 
 /// Judges each key by itself, which is the same as all together (Herlihy and Wing, theorem 1): by sorting where no value is
 /// written twice, by all orders at once where they are few or lead somewhere soon, and else by a search of at most `budget` steps.
-pub(super) fn judge(history: &History, budget: u64) -> Verdict {
+pub(super) fn check(history: &History, budget: u64, Hooks { label, progress }: Hooks<'_>) -> Verdict {
     let mut keys: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     for (at, operation) in history.operations.iter().enumerate() {
         keys.entry(&operation.key).or_default().push(at as u32);
@@ -27,11 +28,12 @@ pub(super) fn judge(history: &History, budget: u64) -> Verdict {
     for (key, sources) in keys {
         if let Some(order) = clusters::order(history, &sources) {
             witness.push(Order { key: Some(key.into()), operations: ids(history, &order) });
+            progress(sources.len());
             continue;
         }
         let mut problem = Problem::new(history, &sources, 1, |_| 0);
-        let contradiction = contradiction(history, &sources);
-        if let Some((operations, words)) = contradiction.or_else(|| fork(history, &problem)) {
+        let contradiction = contradiction(history, &sources, label);
+        if let Some((operations, words)) = contradiction.or_else(|| fork(history, &problem, label)) {
             let (key, (prefix, _)) = (Some(key.into()), longest(&mut problem, budget));
             let prefix = ids(history, &prefix);
             return Verdict::Violated(Box::new(Conflict { key, operations, prefix, words }));
@@ -46,9 +48,10 @@ pub(super) fn judge(history: &History, budget: u64) -> Verdict {
             Found::GaveUp { .. } => exhausted = exhausted.or_else(|| Some(key.into())),
             Found::Nothing { prefix, stuck } => {
                 let (prefix, stuck) = furthest(&mut problem, budget, (prefix, stuck));
-                return Verdict::Violated(Box::new(dead_end(history, key, &prefix, &stuck)));
+                return Verdict::Violated(Box::new(dead_end(history, key, &prefix, &stuck, label)));
             }
         }
+        progress(sources.len());
     }
     match exhausted {
         Some(key) => Verdict::Exhausted { steps: budget, key: Some(key) },
@@ -62,15 +65,16 @@ pub(super) fn ids(history: &History, sources: &[u32]) -> Vec<u64> {
 }
 
 /// After the longest legal order, nothing can come next.
-fn dead_end(history: &History, key: &str, prefix: &[u32], stuck: &[u32]) -> Conflict {
+fn dead_end(history: &History, key: &str, prefix: &[u32], stuck: &[u32], label: Label<'_>) -> Conflict {
     let operation = |source: &u32| &history.operations[*source as usize];
     let state = state_after(history, prefix.iter().map(operation)).unwrap_or_default();
     let mut shown = stuck.to_vec();
     shown.sort_by_key(|source| operation(source).returned);
-    let named: Vec<_> = shown.iter().take(MAX_STUCK).map(|source| operation(source).words()).collect();
+    let named: Vec<_> = shown.iter().take(MAX_STUCK).map(|source| label(operation(source))).collect();
     let more = if shown.len() > MAX_STUCK { format!(" and {} more", shown.len() - MAX_STUCK) } else { String::new() };
     let words = format!(
-        "after {} operations in a legal order, {key} holds {state}, and none of these can come next: {}{more}",
+        "no order explains all results: the longest legal one ends after {} operations, when {key} holds {state}, and none of \
+         these can come next: {}{more}",
         prefix.len(),
         named.join("; ")
     );
@@ -79,11 +83,11 @@ fn dead_end(history: &History, key: &str, prefix: &[u32], stuck: &[u32]) -> Conf
 }
 
 /// Two answers of a key that only grows of which none is a beginning of the other.
-fn fork(history: &History, problem: &Problem) -> Option<(Vec<u64>, String)> {
+fn fork(history: &History, problem: &Problem, label: Label<'_>) -> Option<(Vec<u64>, String)> {
     let (first, second) = forked_answers(history, problem)?;
-    let words = |source: u32| history.operations[source as usize].words();
+    let words = |source: u32| label(&history.operations[source as usize]);
     let words = format!(
-        "the key only grows, but of two answers neither is the beginning of the other: {}; {}",
+        "the key is only appended to, so one of two reads must be a prefix of the other, but neither is: {}; {}",
         words(first),
         words(second)
     );
@@ -92,7 +96,7 @@ fn fork(history: &History, problem: &Problem) -> Option<(Vec<u64>, String)> {
 
 /// An answer that is impossible whatever the order: nobody gave the key that value, or only later, or it was certainly
 /// overwritten before the call. For keys that are not appended to. With the operations and a sentence.
-fn contradiction(history: &History, sources: &[u32]) -> Option<(Vec<u64>, String)> {
+fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option<(Vec<u64>, String)> {
     let model = history.model;
     let operations = || sources.iter().map(|source| &history.operations[*source as usize]);
     if operations().any(|operation| matches!(operation.act, Act::Append(_))) {
@@ -120,13 +124,19 @@ fn contradiction(history: &History, sources: &[u32]) -> Option<(Vec<u64>, String
         let at_first = at_first.flatten();
         let Some(first) = others(makers.len()).next() else {
             return Some(match at_first {
-                None => (vec![asked.id], format!("nobody gave the key the value that was found: {}", asked.words())),
+                None => (
+                    vec![asked.id],
+                    format!(
+                        "{} saw a value that no operation wrote and that is not the initial value ({initial})",
+                        label(asked)
+                    ),
+                ),
                 Some((over, _)) => (
                     vec![asked.id, over.id],
                     format!(
-                        "{} finds what was there at first, but {} had returned before",
-                        asked.words(),
-                        over.words()
+                        "stale value: {} saw the initial value, but {} had replaced it and completed earlier",
+                        label(asked),
+                        label(over)
                     ),
                 ),
             });
@@ -140,15 +150,19 @@ fn contradiction(history: &History, sources: &[u32]) -> Option<(Vec<u64>, String
         }
         Some(match last {
             None => {
-                let words = format!("{} returned before {} was called", asked.words(), first.words());
+                let words = format!(
+                    "{} completed before the first operation that writes its value was invoked: {}",
+                    label(asked),
+                    label(first)
+                );
                 (vec![asked.id, first.id], words)
             }
             Some((maker, over)) => {
                 let words = format!(
-                    "{} finds what {} left, but {} came after that and had returned before",
-                    asked.words(),
-                    maker.words(),
-                    over.words()
+                    "stale value: {} saw the value from {}, but {} had replaced it and completed earlier",
+                    label(asked),
+                    label(maker),
+                    label(over)
                 );
                 (vec![asked.id, maker.id, over.id], words)
             }

@@ -1,11 +1,11 @@
 //! What clients saw, and whether it can be explained.
 //!
-//! A [`History`] says who called what when, and what came back. It is read from files (JSON lines or Jepsen's EDN) or taken
+//! A [`History`] says who called what when, and what came back. It is read from files ([`HistoryFile`]) or taken
 //! from a run. Nothing here knows Raft: the judges look at the history alone.
 
 mod clusters;
 mod demand;
-mod edn;
+mod file;
 mod graph;
 mod growth;
 mod history;
@@ -27,7 +27,8 @@ mod value;
 mod verdict;
 mod walk;
 
-pub use history::{Act, Expected, History, Model, Operation, Status};
+pub use file::{FileFormat, HistoryFile, Location, ReadOptions};
+pub use history::{Act, Counts, Expected, History, Model, Operation, Status};
 pub(crate) use level::needed;
 pub use level::{Ladder, Level};
 pub use simulated::clients_of;
@@ -42,6 +43,6 @@ impl History {
     /// (Herlihy and Wing 1990). One whose outcome is unknown does so at any moment after its call, or never; one that failed
     /// never does. At most `budget` steps are spent on it; a step places one operation in an order.
     pub fn linearizable(&self, budget: u64) -> Verdict {
-        linearizable::judge(self, budget)
+        Level::Linearizable.judge(self, budget)
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::history::{History, Operation};
+use super::level::Hooks;
 use super::linearizable::{self, MAX_STUCK, ids};
 use super::problem::Problem;
 use super::search::{Found, furthest, search};
@@ -12,9 +13,9 @@ use super::verdict::{Conflict, Order, Verdict};
 ///
 /// One operation of a client comes before another if it returned before the other was called; one whose outcome is unknown
 /// comes after what had returned before its call, at any distance, or never.
-pub(super) fn judge(history: &History, budget: u64) -> Verdict {
+pub(super) fn check(history: &History, budget: u64, hooks: Hooks<'_>) -> Verdict {
     // What is linearizable is sequential, too, and mostly that is soon known.
-    if let Verdict::Holds { witness } = linearizable::judge(history, budget)
+    if let Verdict::Holds { witness } = linearizable::check(history, budget, hooks)
         && let Some(operations) = merged(history, &witness)
     {
         return Verdict::Holds { witness: vec![Order { key: None, operations }] };
@@ -26,9 +27,10 @@ pub(super) fn judge(history: &History, budget: u64) -> Verdict {
         Found::GaveUp { .. } => Verdict::Exhausted { steps: budget, key: None },
         Found::Nothing { prefix, stuck } => {
             let (prefix, stuck) = furthest(&mut problem(history, &sources), budget, (prefix, stuck));
-            let named = stuck.iter().take(MAX_STUCK).map(|source| history.operations[*source as usize].words());
+            let named = stuck.iter().take(MAX_STUCK).map(|source| (hooks.label)(&history.operations[*source as usize]));
             let words = format!(
-                "after {} operations in a legal order, none of these, the next of each client, can come next: {}",
+                "no order explains all results: the longest legal one ends after {} operations, when no client's next operation \
+                 is possible: {}",
                 prefix.len(),
                 named.collect::<Vec<_>>().join("; ")
             );

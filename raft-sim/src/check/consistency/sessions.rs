@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use super::graph::Graph;
 use super::growth;
 use super::history::{Act, History, Operation, Status};
-use super::level::Level;
+use super::level::{Hooks, Label, Level};
 use super::sequential::{Explained, is_explained};
 use super::stale;
 use super::states::normal;
@@ -31,7 +31,7 @@ use super::value::Value;
 use super::verdict::{Conflict, Verdict};
 
 /// Judges a guarantee of a session for each key. A search for an innocent explanation takes at most `budget` steps.
-pub(super) fn judge(history: &History, level: Level, budget: u64) -> Verdict {
+pub(super) fn check(history: &History, level: Level, budget: u64, Hooks { label, progress }: Hooks<'_>) -> Verdict {
     let mut keys: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in history.operations.iter().filter(|operation| operation.status != Status::Fail) {
         keys.entry(&operation.key).or_default().push(operation);
@@ -44,17 +44,18 @@ pub(super) fn judge(history: &History, level: Level, budget: u64) -> Verdict {
         let only_grows = operations.iter().all(|operation| matches!(operation.act, Act::Append(_) | Act::Read(_)));
         let of_reads = matches!(level, Level::MonotonicReads | Level::ReadYourWrites);
         let found = if appends == 0 {
-            of_versions(history, &operations, level)
+            of_versions(history, &operations, level, label)
         } else if only_grows {
-            growth::conflict(history, &operations, level)
+            growth::conflict(history, &operations, level, label)
         } else {
             None
         };
         let found = found.map(|found| (found, appends == 0 && of_reads));
         let found = found.or_else(|| {
             let is_unclear = of_reads && (appends == 0 || !only_grows);
-            is_unclear.then(|| stale::conflict(history, &operations, level)).flatten().map(|found| (found, true))
+            is_unclear.then(|| stale::conflict(history, &operations, level, label)).flatten().map(|found| (found, true))
         });
+        progress(operations.len());
         let Some(((operations, words), assumes_time)) = found else { continue };
         if assumes_time {
             match is_explained(history, key, &mut left) {
@@ -83,7 +84,12 @@ struct Seen<'a> {
 }
 
 /// A contradiction between the versions of a key: the operations on a circle, and a sentence.
-fn of_versions(history: &History, operations: &[&Operation], level: Level) -> Option<(Vec<u64>, String)> {
+fn of_versions(
+    history: &History,
+    operations: &[&Operation],
+    level: Level,
+    label: Label<'_>,
+) -> Option<(Vec<u64>, String)> {
     let versions = Versions::new(history, operations);
     let (reads, writes) = (versions.reads(operations), versions.writes());
     let circle = |levels: &[Level]| {
@@ -112,7 +118,7 @@ fn of_versions(history: &History, operations: &[&Operation], level: Level) -> Op
         _ if circle(&[Level::MonotonicReads]).is_some() => None,
         _ => circle(&[level, Level::MonotonicReads]),
     }?;
-    Some(versions.explain(&found, &reads, level))
+    Some(versions.explain(&found, &reads, level, label))
 }
 
 fn by_client<'a>(seen: &[Seen<'a>]) -> BTreeMap<u64, Vec<Seen<'a>>> {
@@ -191,7 +197,7 @@ impl<'a> Versions<'a> {
     }
 
     /// Names the operations of a circle: the client for whom one version came before another, or who wrote the two.
-    fn explain(&self, circle: &[u32], reads: &[Seen<'_>], level: Level) -> (Vec<u64>, String) {
+    fn explain(&self, circle: &[u32], reads: &[Seen<'_>], level: Level, label: Label<'_>) -> (Vec<u64>, String) {
         let writes = self.writes();
         let (given, taken): (&[Seen<'_>], &[Seen<'_>]) = match level {
             Level::MonotonicReads => (reads, reads),
@@ -218,7 +224,7 @@ impl<'a> Versions<'a> {
         }
         involved.sort_by_key(|operation| (operation.call, operation.id));
         involved.dedup_by_key(|operation| operation.id);
-        let named: Vec<_> = involved.iter().map(|operation| operation.words()).collect();
+        let named: Vec<_> = involved.iter().map(|operation| label(operation)).collect();
         let words = format!("{}: {}", told(level), named.join("; "));
         (involved.iter().map(|operation| operation.id).collect(), words)
     }

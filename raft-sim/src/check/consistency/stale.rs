@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{Act, History, Operation, Status};
-use super::level::Level;
+use super::level::{Label, Level};
 use super::sessions::told;
 use super::states::normal;
 use super::value::Value;
@@ -35,7 +35,12 @@ impl Span {
 
 /// Two operations of a client of which the later one answers something that was written before what the client had written, or
 /// read. Assumes that a write takes effect between its call and its return.
-pub(super) fn conflict(history: &History, operations: &[&Operation], level: Level) -> Option<(Vec<u64>, String)> {
+pub(super) fn conflict(
+    history: &History,
+    operations: &[&Operation],
+    level: Level,
+    label: Label<'_>,
+) -> Option<(Vec<u64>, String)> {
     let sources = Sources::new(history, operations)?;
     // When what a client knows was written, at the earliest.
     let age = |known: &Operation| match &known.act {
@@ -54,7 +59,7 @@ pub(super) fn conflict(history: &History, operations: &[&Operation], level: Leve
                 let Act::Read(value) = &one.act else { return None };
                 let span = sources.of(value).filter(|_| one.status == Status::Ok)?;
                 let (_, first) = newest.filter(|(from, _)| span.until < *from)?;
-                Some((vec![first.id, one.id], format!("{}: {}; {}", told(level), first.words(), one.words())))
+                Some((vec![first.id, one.id], format!("{}: {}; {}", told(level), label(first), label(one))))
             }
         })
     })

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod formats;
+mod jepsen;
 mod levels;
 mod oracle;
 mod program;

@@ -28,6 +28,15 @@ fn exit_codes_are_verdicts() {
         ("stale-read.jsonl --level all", 1),
         ("late-write.jsonl --budget 0", 3),
         ("late-write.jsonl stale-read.jsonl --budget 0", 1),
+        ("jepsen.edn jepsen.json history.txt jepsen-log.txt", 0),
+        ("named-processes.edn", 1),
+        ("starts-at-zero.edn", 1),
+        ("starts-at-zero.edn --initial 0", 0),
+        ("starts-at-zero.edn --initial -1", 1),
+        ("starts-at-zero.edn --initial 0 --model register", 0),
+        ("starts-at-zero.edn --initial 0.5", 2),
+        ("starts-at-zero.edn --model kv-append", 2),
+        ("starts-at-zero.edn --model queue", 2),
         ("bad.jsonl", 2),
         ("bad.jsonl stale-read.jsonl", 2),
         ("no-such-file.jsonl", 2),
@@ -46,11 +55,16 @@ fn exit_codes_are_verdicts() {
 fn verdicts_are_printed() {
     let (_, out, _) = check("stale-read.jsonl late-write.jsonl --witness");
     assert!(
-        out.contains("stale-read.jsonl: linearizable: VIOLATED: 2 (client 1 reads 1 from r) finds what 0"),
+        out.contains(
+            "stale-read.jsonl: linearizable: VIOLATED (3 operations on 1 key)\n  stale value: line 4 (client 1"
+        ),
         "{out}"
     );
-    assert!(out.contains("operations: 2 0 1"), "{out}");
-    assert!(out.contains("late-write.jsonl: linearizable: holds\n  order of r: 1 2 0 3 4 5"), "{out}");
+    assert!(out.contains("\n  line 4: client 1 reads 1 from r (operation 2)"), "{out}");
+    assert!(out.contains("late-write.jsonl: linearizable: holds (6 operations on 1 key"), "{out}");
+    assert!(out.contains("\n  order of r: 1 2 0 3 4 5"), "{out}");
+    let (_, out, _) = check("named-processes.edn");
+    assert!(out.contains("lines 7 and 8, :index 25 and 26: client bob reads 1 from r"), "{out}");
     let (_, _, err) = check("bad.jsonl");
     assert!(err.contains("bad.jsonl: line 2: return: it returned at 4, before its call at 5"), "{err}");
     let (_, out, _) = check("split-brain.edn --json --level all");
@@ -58,4 +72,6 @@ fn verdicts_are_printed() {
     assert_eq!(report["levels"][0]["key"], "2");
     assert_eq!(report["levels"][2]["level"], "monotonic-reads");
     assert_eq!(report["asExpected"], true);
+    assert_eq!((&report["operations"], &report["keys"]), (&7.into(), &2.into()));
+    assert!(report["levels"][0]["locations"][0]["line"].is_u64(), "{out}");
 }

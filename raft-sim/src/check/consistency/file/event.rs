@@ -1,0 +1,255 @@
+//! One event of a Jepsen history, an invocation or a completion, and the meaning of its fields.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::super::history::{Act, check_length, invalid};
+use super::super::value::Value;
+use super::form::Form;
+use crate::base::error::SimError;
+use crate::base::suggest::did_you_mean;
+
+const FUNCTIONS: [&str; 7] = ["read", "write", "cas", "get", "put", "append", "delete"];
+const SUPPORTED: &str = "supported are registers (:read, :write, :cas) and key-value stores (:get, :put, :append, :cas, \
+                         :delete) whose values are integers, strings, booleans or nil";
+/// Jepsen's and Maelstrom's other workloads, by their `:f`.
+const UNSUPPORTED: [(&str, &[&str]); 10] = [
+    ("transaction", &["txn"]),
+    ("set or counter", &["add", "remove", "inc", "incr", "dec"]),
+    ("queue", &["enqueue", "dequeue", "drain"]),
+    ("lock", &["acquire", "release"]),
+    ("bank", &["transfer"]),
+    ("table", &["insert", "update"]),
+    ("Kafka", &["send", "poll", "assign", "subscribe"]),
+    ("broadcast", &["broadcast"]),
+    ("echo", &["echo"]),
+    ("unique-ids", &["generate"]),
+];
+
+/// Diagnostic fields that Jepsen adds. They are skipped without a warning.
+const DIAGNOSTIC_FIELDS: [&str; 5] = ["error", "exception", "node", "debug", "latency"];
+/// Fields in which other tools put the key, the values, or whether a cas succeeded. Skipping one could change the verdict.
+const KEY_FIELDS: [&str; 7] = ["k", "keys", "register", "object", "path", "variable", "var"];
+const VALUE_FIELDS: [&str; 14] = [
+    "v", "val", "values", "result", "output", "input", "return", "ret", "response", "from", "to", "old", "new",
+    "expected",
+];
+const OUTCOME_FIELDS: [&str; 10] =
+    ["result", "output", "ok", "ok?", "success", "success?", "succeeded", "applied", "applied?", "swapped?"];
+const MAX_OTHER_FIELDS: usize = 256;
+
+#[derive(Default)]
+pub(super) struct Event<'a> {
+    /// Counted from 0.
+    pub(super) line: usize,
+    pub(super) process: Option<Form<'a>>,
+    pub(super) kind: Option<Form<'a>>,
+    pub(super) f: Option<Form<'a>>,
+    pub(super) value: Option<Form<'a>>,
+    key: Option<Form<'a>>,
+    pub(super) client: Option<Form<'a>>,
+    pub(super) index: Option<Form<'a>>,
+    pub(super) time: Option<Form<'a>>,
+    swapped: Option<Form<'a>>,
+    /// The fields that are neither understood, diagnostic nor nil.
+    pub(super) others: Vec<(Cow<'a, str>, Form<'a>)>,
+}
+
+impl<'a> Event<'a> {
+    pub(super) fn new(line: usize) -> Self {
+        Self { line, ..Self::default() }
+    }
+
+    pub(super) fn set(&mut self, name: Cow<'a, str>, value: Form<'a>) -> Result<(), SimError> {
+        let field = match &*name {
+            "process" => &mut self.process,
+            "type" => &mut self.kind,
+            "f" => &mut self.f,
+            "value" => &mut self.value,
+            "key" => &mut self.key,
+            "client" => &mut self.client,
+            "index" => &mut self.index,
+            "time" => &mut self.time,
+            "swapped" => &mut self.swapped,
+            name if value == Form::Nil || DIAGNOSTIC_FIELDS.contains(&name) => return Ok(()),
+            _ if self.others.len() == MAX_OTHER_FIELDS => {
+                return Err(invalid(format!("an event has at most {MAX_OTHER_FIELDS} extra fields")));
+            }
+            _ => {
+                self.others.push((name, value));
+                return Ok(());
+            }
+        };
+        field.replace(value).map_or(Ok(()), |_| Err(invalid(format!("the field {name:?} is there twice"))))
+    }
+
+    pub(super) fn is_nemesis(&self) -> bool {
+        self.process.as_ref().and_then(Form::name) == Some("nemesis")
+    }
+
+    /// The `:f`, if it is supported. Synonyms have one name: `:get` is `:read` and `:put` is `:write`.
+    pub(super) fn function(&self) -> Result<&'static str, SimError> {
+        let name = required_name(self.f.as_ref(), ":f")?;
+        match FUNCTIONS.into_iter().find(|known| *known == name) {
+            Some("get") => Ok("read"),
+            Some("put") => Ok("write"),
+            Some(known) => Ok(known),
+            None => {
+                let shown = Value::from(name);
+                let message = match UNSUPPORTED.iter().find(|(_, names)| names.contains(&name)) {
+                    Some((workload, _)) => format!("the {workload} workload ({shown}) is not supported; {SUPPORTED}"),
+                    None => format!("{shown} is not supported; {SUPPORTED}{}", did_you_mean(name, &FUNCTIONS)),
+                };
+                Err(invalid(message).at(":f"))
+            }
+        }
+    }
+
+    /// The key, if the event names one, and the form of what is read or written.
+    pub(super) fn key_and_value(
+        &self,
+        function: &str,
+        atoms: &mut Atoms,
+    ) -> Result<(Option<Arc<str>>, Form<'a>), SimError> {
+        let value = self.value.as_ref().unwrap_or(&Form::Nil);
+        let (paired, value) = match (value, function) {
+            (Form::Sequence(items), "cas") => match &items[..] {
+                [key, values @ Form::Sequence(_)] => (Some(key), values.clone()),
+                [key, expected, new] => (Some(key), Form::Sequence(vec![expected.clone(), new.clone()])),
+                _ => (None, value.clone()),
+            },
+            (Form::Sequence(items), _) if items.len() == 2 => (Some(&items[0]), items[1].clone()),
+            _ => (None, value.clone()),
+        };
+        let key = match (present(self.key.as_ref()), paired) {
+            (Some(key), Some(paired)) if key != paired => return Err(unsupported_value("a list").at(":value")),
+            (Some(key), _) => Some(atoms.key(key).map_err(|error| error.at(":key"))?),
+            (None, Some(key)) => Some(atoms.key(key).map_err(|error| error.at(":value"))?),
+            (None, None) => None,
+        };
+        Ok((key, value))
+    }
+
+    /// Whether a completed cas found the expected value.
+    pub(super) fn swapped(&self) -> Result<bool, SimError> {
+        let is_failure = |(name, value): &&(Cow<'_, str>, Form<'_>)| {
+            OUTCOME_FIELDS.contains(&&**name) && *value == Form::Bool(false)
+        };
+        match (present(self.swapped.as_ref()), self.others.iter().find(is_failure)) {
+            (Some(Form::Bool(swapped)), _) => Ok(*swapped),
+            (Some(_), _) => Err(invalid("true or false is needed here").at(":swapped")),
+            (None, Some((name, _))) => {
+                Err(not_understood(name, "mark a cas that found another value with :swapped false"))
+            }
+            (None, None) => Ok(true),
+        }
+    }
+
+    /// For an event without a key: refuses it if the key seems to be in another field.
+    pub(super) fn refuse_key_elsewhere(&self) -> Result<(), SimError> {
+        self.refuse(&KEY_FIELDS, "put the key in :key, or write :value as [key value]")
+    }
+
+    /// For an event that needs a value and has nil: refuses it if `:value` is missing or the value seems to be elsewhere.
+    pub(super) fn refuse_value_elsewhere(&self) -> Result<(), SimError> {
+        self.refuse(&VALUE_FIELDS, "put what is read or written in :value")?;
+        match self.value {
+            None => Err(invalid("this field is missing; write nil if that is the value").at(":value")),
+            Some(_) => Ok(()),
+        }
+    }
+
+    fn refuse(&self, fields: &[&str], remedy: &str) -> Result<(), SimError> {
+        let found = self.others.iter().find(|(name, _)| fields.contains(&&**name));
+        found.map_or(Ok(()), |(name, _)| Err(not_understood(name, remedy)))
+    }
+}
+
+/// Interns the keys and the values of a file. A [`Value`] does not distinguish `:a` from `"a"`, nor a key `1` from `"1"`, but
+/// EDN does: a file that uses both is refused.
+#[derive(Default)]
+pub(super) struct Atoms {
+    keys: BTreeMap<Arc<str>, &'static str>,
+    values: BTreeMap<Arc<str>, &'static str>,
+}
+
+impl Atoms {
+    /// The operation that a function and its value describe.
+    pub(super) fn act(&mut self, function: &str, value: &Form<'_>) -> Result<Act, SimError> {
+        Ok(match (function, value) {
+            ("read", _) => Act::Read(self.value(value)?),
+            ("write", _) => Act::Write(self.value(value)?),
+            ("delete", Form::Nil) => Act::Delete,
+            ("delete", _) => return Err(invalid("a delete has no value; put the key in :key, or write [key nil]")),
+            ("append", _) => match self.value(value)? {
+                Value::Text(piece) => Act::Append(piece),
+                Value::Null => return Err(invalid("the text to append is needed here")),
+                other => Act::Append(other.to_json().into()),
+            },
+            (_, Form::Sequence(items)) if items.len() == 2 => {
+                Act::Cas { expected: self.value(&items[0])?, new: self.value(&items[1])?, swapped: true }
+            }
+            _ => return Err(invalid("[expected new], [key [expected new]] or [key expected new] is needed here")),
+        })
+    }
+
+    pub(super) fn value(&mut self, form: &Form<'_>) -> Result<Value, SimError> {
+        match form {
+            Form::Nil => Ok(Value::Null),
+            Form::Bool(value) => Ok(Value::Bool(*value)),
+            Form::Integer(number) => {
+                Value::integer(*number).ok_or_else(|| unsupported_value("an integer of more than 53 bits"))
+            }
+            Form::String(text) => intern(&mut self.values, text, form).map(Value::Text),
+            Form::Keyword(text) | Form::Symbol(text) => intern(&mut self.values, text, form).map(Value::Text),
+            Form::Sequence(_) | Form::Other(_) => Err(unsupported_value(form.kind())),
+        }
+    }
+
+    fn key(&mut self, form: &Form<'_>) -> Result<Arc<str>, SimError> {
+        match form {
+            Form::String(text) => intern(&mut self.keys, text, form),
+            Form::Keyword(text) | Form::Symbol(text) => intern(&mut self.keys, text, form),
+            Form::Integer(number) => intern(&mut self.keys, &number.to_string(), form),
+            Form::Nil | Form::Bool(_) => {
+                let text = self.value(form)?.to_json();
+                intern(&mut self.keys, &text, form)
+            }
+            Form::Sequence(_) | Form::Other(_) => Err(invalid(format!("{} is not supported as a key", form.kind()))),
+        }
+    }
+}
+
+fn intern(known: &mut BTreeMap<Arc<str>, &'static str>, text: &str, form: &Form<'_>) -> Result<Arc<str>, SimError> {
+    check_length(text)?;
+    match known.get_key_value(text) {
+        Some((text, kind)) if *kind == form.kind() => Ok(text.clone()),
+        Some((_, kind)) => {
+            Err(invalid(format!("{} is {} here and {kind} earlier; use one type", Value::from(text), form.kind())))
+        }
+        None => {
+            let text: Arc<str> = text.into();
+            known.insert(text.clone(), form.kind());
+            Ok(text)
+        }
+    }
+}
+
+/// A field, unless it is missing or nil.
+pub(super) fn present<'f, 'a>(field: Option<&'f Form<'a>>) -> Option<&'f Form<'a>> {
+    field.filter(|form| **form != Form::Nil)
+}
+
+pub(super) fn required_name<'f>(field: Option<&'f Form<'_>>, path: &str) -> Result<&'f str, SimError> {
+    let form = field.ok_or_else(|| invalid("this field is missing").at(path))?;
+    form.name().ok_or_else(|| invalid(format!("a keyword is needed here, not {}", form.kind())).at(path))
+}
+
+pub(super) fn unsupported_value(kind: &str) -> SimError {
+    invalid(format!("{kind} is not supported as a value; {SUPPORTED}"))
+}
+
+fn not_understood(field: &str, remedy: &str) -> SimError {
+    invalid(format!("this field is not supported and could change the verdict; {remedy}")).at(format!(":{field}"))
+}

@@ -1,0 +1,283 @@
+//! History files: detects the format, and remembers where each operation is so that a violation can name its lines.
+
+mod edn;
+mod event;
+mod form;
+mod json;
+mod pairing;
+mod text;
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
+use std::sync::Arc;
+
+use self::event::Atoms;
+use self::form::Form;
+use self::pairing::Pairing;
+use super::history::{Act, History, Model, Operation, Status, invalid};
+use super::jepsen::HEADER;
+use super::jsonl::{self, in_line};
+use super::level::{Hooks, Level};
+use super::value::Value;
+use super::verdict::Verdict;
+use crate::base::error::SimError;
+
+/// A history as it was read from a file.
+///
+/// ```
+/// use raft_sim::judge::{DEFAULT_BUDGET, HistoryFile, Level, ReadOptions};
+///
+/// let file = HistoryFile::parse("0 :invoke :read nil\n0 :ok :read 7", &ReadOptions::default())?;
+/// let verdict = file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {});
+/// assert!(verdict.conflict().is_some_and(|conflict| conflict.words.contains("line 1")));
+/// # Ok::<(), raft_sim::SimError>(())
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HistoryFile {
+    pub(super) history: History,
+    pub(super) format: FileFormat,
+    /// One for each operation, in the same order.
+    pub(super) locations: Vec<Location>,
+    pub(super) warnings: Vec<String>,
+    pub(super) client_names: BTreeMap<u64, Arc<str>>,
+}
+
+/// The syntax of a history file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FileFormat {
+    /// This project's JSON Lines: a header, then one operation per line.
+    Jsonl,
+    /// Jepsen's `history.edn`.
+    Edn,
+    /// Jepsen's events as JSON: an array, or one object per line.
+    JepsenJson,
+    /// Jepsen's `history.txt`.
+    JepsenText,
+    /// The events in Jepsen's log.
+    JepsenLog,
+}
+
+/// Overrides what a file says or implies.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReadOptions {
+    /// The value of every key before the first operation.
+    pub initial: Option<Value>,
+    /// The model of the keys.
+    pub model: Option<Model>,
+}
+
+/// Where an operation is in its file. Lines are counted from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Location {
+    /// The line of the invocation.
+    pub line: u32,
+    /// The `:index` of the invocation.
+    pub index: Option<u64>,
+    /// The line of the completion, if that is an event of its own.
+    pub return_line: Option<u32>,
+    /// The `:index` of the completion.
+    pub return_index: Option<u64>,
+}
+
+impl HistoryFile {
+    /// Reads a history in any [`FileFormat`], detected by content. A file without operations is an error, because any verdict
+    /// on it would mislead. Errors name the line and the field.
+    pub fn parse(text: &str, options: &ReadOptions) -> Result<Self, SimError> {
+        let file = Self::read(text, None, options)?;
+        if file.history.operations.is_empty() { Err(no_operations()) } else { Ok(file) }
+    }
+
+    /// Reads a history that may be empty if it has a header.
+    pub(super) fn read(text: &str, format: Option<FileFormat>, options: &ReadOptions) -> Result<Self, SimError> {
+        jsonl::check_size(text)?;
+        let text = text.trim_start_matches('\u{feff}');
+        // Lines that end in a carriage return alone would all be read as one.
+        if !text.contains('\n') && text.contains('\r') {
+            return Self::read(&text.replace('\r', "\n"), format, options);
+        }
+        let format = format.map_or_else(|| FileFormat::detect(text), Ok)?;
+        let (mut pairing, mut header) = (Pairing::default(), None);
+        match format {
+            FileFormat::Jsonl => return jsonl::parse(text, options),
+            FileFormat::Edn => {
+                header = edn_header(text)?;
+                edn::read(text, &mut pairing)?;
+            }
+            FileFormat::JepsenJson => json::read(text, &mut pairing)?,
+            FileFormat::JepsenText => text::read_table(text, &mut pairing)?,
+            FileFormat::JepsenLog => text::read_log(text, &mut pairing)?,
+        }
+        pairing.finish(format, header, options)
+    }
+
+    /// The history. In Jepsen's formats, the times of its operations are positions in the file.
+    pub const fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// The format that was detected.
+    pub const fn format(&self) -> FileFormat {
+        self.format
+    }
+
+    /// What the reader skipped or assumed, one sentence each.
+    pub fn warnings(&self) -> &[String] {
+        &self.warnings
+    }
+
+    /// The operations with their locations, in the order of the file.
+    pub fn operations(&self) -> impl Iterator<Item = (&Operation, Location)> {
+        self.history.operations.iter().zip(self.locations.iter().copied())
+    }
+
+    /// The operations with these ids, in the order of the file.
+    pub fn locate(&self, ids: &[u64]) -> Vec<(&Operation, Location)> {
+        let mut ids = ids.to_vec();
+        ids.sort_unstable();
+        self.operations().filter(|(operation, _)| ids.binary_search(&operation.id).is_ok()).collect()
+    }
+
+    /// What the file calls a client: its name or its number.
+    pub fn client_name(&self, client: u64) -> String {
+        self.client_names.get(&client).map_or_else(|| client.to_string(), ToString::to_string)
+    }
+
+    /// An operation in words: `client p1 reads 1 from r`.
+    pub fn describe(&self, operation: &Operation) -> String {
+        operation.describe(&self.client_name(operation.client))
+    }
+
+    /// As [`Level::judge_after`], but a violation names operations by their line and `:index`. After each key, `progress` is
+    /// called with the number of operations on that key.
+    pub fn check(&self, level: Level, decided: &[(Level, Verdict)], budget: u64, progress: &dyn Fn(usize)) -> Verdict {
+        let lines_are_unique = self.locations.windows(2).all(|pair| pair[0].line != pair[1].line);
+        let label = |operation: &Operation| {
+            let location = self.history.operations.element_offset(operation).map(|at| self.locations[at]);
+            let place = match location {
+                Some(Location { line, index: Some(index), .. }) => format!("line {line}, :index {index}"),
+                Some(Location { line, .. }) if lines_are_unique => format!("line {line}"),
+                _ => format!("operation {}", operation.id),
+            };
+            format!("{place} ({})", self.describe(operation))
+        };
+        let mut verdict = level.check_after(decided, &self.history, budget, Hooks { label: &label, progress });
+        if let Verdict::Violated(conflict) = &mut verdict
+            && level == Level::Linearizable
+            && self.format != FileFormat::Jsonl
+            && self.locate(&conflict.operations).iter().any(|(operation, _)| reads_nil(operation))
+        {
+            conflict.words.push_str(". A read of nil means that the key is unset; Knossos lets it match any value");
+        }
+        verdict
+    }
+}
+
+impl FileFormat {
+    /// Its name in reports.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Jsonl => "history-jsonl",
+            Self::Edn => "edn",
+            Self::JepsenJson => "jepsen-json",
+            Self::JepsenText => "jepsen-text",
+            Self::JepsenLog => "jepsen-log",
+        }
+    }
+
+    fn detect(text: &str) -> Result<Self, SimError> {
+        let start = edn::skip_blanks(text);
+        let inner = start.strip_prefix(['[', '(']).map_or(start, edn::skip_blanks);
+        if inner.strip_prefix('{').is_some_and(|fields| fields.trim_start().starts_with('"')) {
+            let has_header = start.lines().next().is_some_and(|line| line.contains("\"history\""));
+            let has_process = text.contains("process\"");
+            let is_own = start.starts_with('{') && (has_header || !has_process);
+            return Ok(if is_own { Self::Jsonl } else { Self::JepsenJson });
+        }
+        // A log line can begin with a bracket too, and a comment in a table with `# `.
+        if matches!(inner.as_bytes(), [] | [b'{' | b']' | b')', ..] | [b'#', b'_' | b'a'..=b'z', ..]) {
+            return Ok(Self::Edn);
+        }
+        match text::is_log(text) {
+            Some(true) => Ok(Self::JepsenLog),
+            Some(false) => Ok(Self::JepsenText),
+            None if start.starts_with(['[', '(']) => Ok(Self::Edn),
+            None => Err(invalid(
+                "no operations found; the formats are history-jsonl and Jepsen's history.edn, history.txt, JSON and log",
+            )
+            .at("line 1")),
+        }
+    }
+}
+
+impl ReadOptions {
+    /// Options that override the initial value, the model, both or neither.
+    pub const fn new(initial: Option<Value>, model: Option<Model>) -> Self {
+        Self { initial, model }
+    }
+
+    /// Applies them to a history that has no operations yet.
+    pub(super) fn apply(&self, history: &mut History) -> Result<(), SimError> {
+        history.model = self.model.unwrap_or(history.model);
+        if let Some(initial) = &self.initial {
+            history.initial = initial.clone();
+        }
+        history.validate()
+    }
+}
+
+impl Location {
+    /// `line` is counted from 0.
+    pub(super) const fn on_line(line: usize) -> Self {
+        Self { line: line as u32 + 1, index: None, return_line: None, return_index: None }
+    }
+}
+
+/// `lines 6 and 7, :index 105 and 106`.
+impl fmt::Display for Location {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.return_line.filter(|end| *end != self.line) {
+            Some(end) => write!(f, "lines {} and {end}", self.line)?,
+            None => write!(f, "line {}", self.line)?,
+        }
+        match (self.index, self.return_index) {
+            (Some(index), Some(end)) => write!(f, ", :index {index} and {end}"),
+            (Some(index), None) | (None, Some(index)) => write!(f, ", :index {index}"),
+            (None, None) => Ok(()),
+        }
+    }
+}
+
+/// Reads a value as EDN or JSON writes it: `0`, `"a"`, `:a`, `true`, `nil`, `null`. A bare word is a string, and so is the
+/// empty text.
+impl FromStr for Value {
+    type Err = SimError;
+
+    fn from_str(text: &str) -> Result<Self, SimError> {
+        match edn::first_form(text)? {
+            None if text.is_empty() => Ok(Self::from("")),
+            Some((Form::Symbol("null"), rest)) if rest.trim().is_empty() => Ok(Self::Null),
+            Some((form, rest)) if rest.trim().is_empty() => Atoms::default().value(&form),
+            _ => Err(invalid("one value is needed here; put a string with spaces in double quotes")),
+        }
+    }
+}
+
+/// The header that [`History::to_edn`] writes among the leading comments.
+fn edn_header(text: &str) -> Result<Option<History>, SimError> {
+    let comments = text.lines().enumerate().take_while(|(_, line)| line.starts_with(';') || line.trim().is_empty());
+    let mut candidates = comments.filter_map(|(at, line)| Some((at, line.strip_prefix(HEADER)?)));
+    let header = candidates.find(|(_, json)| json.starts_with("{\"") && json.contains("\"history\""));
+    header.map(|(at, json)| jsonl::parse_header(json).map_err(|error| in_line(at, error))).transpose()
+}
+
+fn reads_nil(operation: &Operation) -> bool {
+    operation.status == Status::Ok && operation.act == Act::Read(Value::Null)
+}
+
+fn no_operations() -> SimError {
+    invalid("the file has no client operations, so there is nothing to check").at("line 1")
+}

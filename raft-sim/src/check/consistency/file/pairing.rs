@@ -1,0 +1,280 @@
+//! Pairs the invocations and completions of a Jepsen history into operations. The order in the file is the order in time.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+
+use super::super::history::{Act, History, Model, Operation, Status, check, check_count, invalid};
+use super::super::jsonl::in_line;
+use super::super::value::{MAX_INTEGER, Value};
+use super::event::{Atoms, Event, present, required_name, unsupported_value};
+use super::form::Form;
+use super::{FileFormat, HistoryFile, Location, ReadOptions};
+use crate::base::error::SimError;
+
+/// The key of a history whose operations name none.
+const DEFAULT_KEY: &str = "r";
+/// Named clients are numbered from here on until the highest numbered client is known.
+const FIRST_NAMED: u64 = 1 << 63;
+/// A warning names at most this many skipped fields.
+const MAX_SKIPPED_FIELDS: usize = 10;
+
+#[derive(Default)]
+pub(super) struct Pairing {
+    operations: Vec<Operation>,
+    locations: Vec<Location>,
+    pending: BTreeMap<Process, Pending>,
+    named_clients: BTreeMap<Arc<str>, u64>,
+    atoms: Atoms,
+    /// Whether the first operation names a key. All others must do the same.
+    is_keyed: Option<bool>,
+    /// The number of events so far, which serves as the clock.
+    clock: u64,
+    last_index: Option<u64>,
+    last_time: Option<u64>,
+    /// The latest `:time` at which an operation that has completed was invoked.
+    last_completed_invocation: Option<u64>,
+    /// The first line on which `:time` decreases, counted from 1.
+    time_decreases: Option<usize>,
+    skipped_fields: BTreeSet<String>,
+    warnings: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Process {
+    Number(u64),
+    Name(Arc<str>),
+}
+
+/// An invocation that has no completion yet.
+struct Pending {
+    /// Its position in `operations`.
+    at: usize,
+    function: &'static str,
+    time: Option<u64>,
+    /// `last_completed_invocation` when it was invoked. It cannot complete at an earlier `:time`.
+    not_before: Option<u64>,
+}
+
+impl Pairing {
+    /// Adds the next event. An error names its line.
+    pub(super) fn add(&mut self, event: &Event<'_>) -> Result<(), SimError> {
+        let result = self.pair(event).map_err(|error| in_line(event.line, error));
+        self.clock += 1;
+        result
+    }
+
+    pub(super) fn warn(&mut self, warning: String) {
+        self.warnings.push(warning);
+    }
+
+    /// Ends the file. Without a header or an option, the model is the simplest one that has all its operations.
+    pub(super) fn finish(
+        mut self,
+        format: FileFormat,
+        header: Option<History>,
+        options: &ReadOptions,
+    ) -> Result<HistoryFile, SimError> {
+        if header.is_none() && self.operations.is_empty() {
+            return Err(super::no_operations());
+        }
+        let mut history = header.unwrap_or_else(|| History::new("", self.model()));
+        options.apply(&mut history)?;
+        for (operation, location) in self.operations.iter().zip(&self.locations) {
+            check(operation, history.model).map_err(|error| {
+                let field = if error.path.as_deref() == Some("op") { ":f" } else { ":value" };
+                in_line(location.line as usize - 1, SimError { path: Some(field.into()), ..error })
+            })?;
+        }
+        let numbered = self.operations.iter().map(|operation| operation.client).filter(|client| *client < FIRST_NAMED);
+        let first = numbered.max().map_or(0, |client| client + 1);
+        for operation in &mut self.operations {
+            operation.client =
+                operation.client.checked_sub(FIRST_NAMED).map_or(operation.client, |named| first + named);
+        }
+        let names = self.named_clients.into_iter().map(|(name, client)| (first + (client - FIRST_NAMED), name));
+        if let Some(line) = self.time_decreases {
+            self.warnings.push(format!(":time decreases on line {line}; the order of the lines is used, not :time"));
+        }
+        if !self.skipped_fields.is_empty() {
+            self.warnings.push(format!("skipped unknown fields: {}", Vec::from_iter(self.skipped_fields).join(", ")));
+        }
+        history.operations = self.operations;
+        Ok(HistoryFile {
+            history,
+            format,
+            locations: self.locations,
+            warnings: self.warnings,
+            client_names: names.collect(),
+        })
+    }
+
+    fn pair(&mut self, event: &Event<'_>) -> Result<(), SimError> {
+        if let Some(index) = counter(event.index.as_ref()) {
+            if let Some(last) = self.last_index.filter(|last| *last >= index) {
+                return Err(invalid(format!("{index} comes after {last}: sort the events by :index")).at(":index"));
+            }
+            self.last_index = Some(index);
+        }
+        if event.is_nemesis() {
+            return Ok(());
+        }
+        let process = Process::of(event.process.as_ref()).map_err(|error| error.at(":process"))?;
+        let status = match required_name(event.kind.as_ref(), ":type")? {
+            "invoke" => None,
+            "ok" => Some(Status::Ok),
+            "fail" => Some(Status::Fail),
+            "info" => Some(Status::Unknown),
+            _ => return Err(invalid(":invoke, :ok, :fail or :info is needed here").at(":type")),
+        };
+        // A nemesis under another name logs faults without invoking anything.
+        let is_note = status == Some(Status::Unknown) && matches!(process, Process::Name(_));
+        if is_note && !self.pending.contains_key(&process) && event.function().is_err() {
+            return Ok(());
+        }
+        if let Some(time) = counter(event.time.as_ref())
+            && self.last_time.replace(time).is_some_and(|last| last > time)
+        {
+            self.time_decreases.get_or_insert(event.line + 1);
+        }
+        for (name, _) in event.others.iter().take(MAX_SKIPPED_FIELDS - self.skipped_fields.len()) {
+            self.skipped_fields.insert(Value::from(&**name).to_string());
+        }
+        match status {
+            None => self.invoke(event, process),
+            Some(status) => self.complete(event, &process, status),
+        }
+    }
+
+    fn invoke(&mut self, event: &Event<'_>, process: Process) -> Result<(), SimError> {
+        check_count(self.operations.len())?;
+        let function = event.function()?;
+        if let Some(pending) = self.pending.get(&process) {
+            let line = self.locations[pending.at].line;
+            return Err(
+                invalid(format!("process {process} has not completed its operation of line {line}")).at(":process")
+            );
+        }
+        let (key, value) = event.key_and_value(function, &mut self.atoms)?;
+        if key.is_none() {
+            event.refuse_key_elsewhere()?;
+        }
+        if value == Form::Nil && !matches!(function, "read" | "delete") {
+            event.refuse_value_elsewhere()?;
+        }
+        let act = self.atoms.act(function, &value).map_err(|error| error.at(":value"))?;
+        if *self.is_keyed.get_or_insert(key.is_some()) != key.is_some() {
+            let (has, line) = (if key.is_some() { "a key" } else { "no key" }, self.locations[0].line);
+            let message = format!("this operation has {has}, unlike that of line {line}; name a key in all or in none");
+            return Err(invalid(message).at(":value"));
+        }
+        let key = key.or_else(|| Some(self.operations.first()?.key.clone())).unwrap_or_else(|| DEFAULT_KEY.into());
+        let client = match present(event.client.as_ref()) {
+            None => process.clone(),
+            client => Process::of(client).map_err(|error| error.at(":client"))?,
+        };
+        let next_named = FIRST_NAMED + self.named_clients.len() as u64;
+        let client = match client {
+            Process::Number(number) => number,
+            Process::Name(name) => *self.named_clients.entry(name).or_insert(next_named),
+        };
+        let (at, time) = (self.operations.len(), counter(event.time.as_ref()));
+        self.pending.insert(process, Pending { at, function, time, not_before: self.last_completed_invocation });
+        let (id, call, status) = (at as u64, self.clock, Status::Unknown);
+        self.operations.push(Operation { id, client, key, act, call, returned: None, status });
+        self.locations.push(Location { index: counter(event.index.as_ref()), ..Location::on_line(event.line) });
+        Ok(())
+    }
+
+    fn complete(&mut self, event: &Event<'_>, process: &Process, status: Status) -> Result<(), SimError> {
+        let function = event.function()?;
+        let Some(pending) = self.pending.remove(process) else {
+            return Err(
+                invalid(format!("process {process} completes an operation that it has not invoked")).at(":process")
+            );
+        };
+        let (operation, location) = (&mut self.operations[pending.at], &mut self.locations[pending.at]);
+        (operation.status, operation.returned) = (status, Some(self.clock));
+        (location.return_line, location.return_index) = (Some(event.line as u32 + 1), counter(event.index.as_ref()));
+        let differs = |what: &str, path: &str| {
+            Err(invalid(format!("the invocation on line {} has another {what}", location.line)).at(path))
+        };
+        if function != pending.function {
+            return differs("function", ":f");
+        }
+        if status != Status::Ok {
+            return Ok(());
+        }
+        // Jepsen's threads take the time shortly before they log, so a small decrease is normal. This one is not.
+        if counter(event.time.as_ref()).is_some_and(|time| Some(time) < pending.not_before) {
+            let message =
+                "this operation ended before one that precedes it in the file began; sort the events by :time";
+            return Err(invalid(message).at(":time"));
+        }
+        self.last_completed_invocation = self.last_completed_invocation.max(pending.time);
+        let (key, value) = event.key_and_value(function, &mut self.atoms)?;
+        match key {
+            Some(_) if self.is_keyed == Some(false) && function == "read" => {
+                return Err(unsupported_value("a list").at(":value"));
+            }
+            Some(key) if self.is_keyed == Some(false) || key != operation.key => return differs("key", ":value"),
+            _ => {}
+        }
+        if value == Form::Nil && function == "read" {
+            event.refuse_value_elsewhere()?;
+        }
+        // A completion need not repeat the arguments.
+        if value != Form::Nil || function == "read" {
+            match self.atoms.act(function, &value).map_err(|error| error.at(":value"))? {
+                read @ Act::Read(_) => operation.act = read,
+                other if other != operation.act => return differs("value", ":value"),
+                _ => {}
+            }
+        }
+        if let Act::Cas { swapped, .. } = &mut operation.act {
+            *swapped = event.swapped()?;
+        }
+        Ok(())
+    }
+
+    fn model(&self) -> Model {
+        let has = |is: fn(&Act) -> bool| self.operations.iter().any(|operation| is(&operation.act));
+        let has_append = has(|act| matches!(act, Act::Append(_)));
+        if has(|act| matches!(act, Act::Delete)) || (has_append && has(|act| matches!(act, Act::Cas { .. }))) {
+            Model::Kv
+        } else if has_append {
+            Model::KvAppend
+        } else {
+            Model::CasRegister
+        }
+    }
+}
+
+impl Process {
+    fn of(field: Option<&Form<'_>>) -> Result<Self, SimError> {
+        match field.ok_or_else(|| invalid("this field is missing"))? {
+            Form::Integer(number @ 0..=MAX_INTEGER) => Ok(Self::Number(*number as u64)),
+            other => other
+                .name()
+                .map(|name| Self::Name(name.into()))
+                .ok_or_else(|| invalid(format!("a name or a whole number from 0 to {MAX_INTEGER} is needed here"))),
+        }
+    }
+}
+
+impl fmt::Display for Process {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => number.fmt(f),
+            Self::Name(name) => Value::Text(name.clone()).fmt(f),
+        }
+    }
+}
+
+/// An `:index` or a `:time`. Jepsen writes -1 for one that it does not know.
+fn counter(field: Option<&Form<'_>>) -> Option<u64> {
+    match field {
+        Some(Form::Integer(number)) => u64::try_from(*number).ok(),
+        _ => None,
+    }
+}

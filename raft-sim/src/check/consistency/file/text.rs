@@ -1,0 +1,127 @@
+//! Jepsen's events as lines of text: `process type f value [error]`, alone in `history.txt` or after a prefix in a log.
+
+use super::super::history::invalid;
+use super::super::jsonl::in_line;
+use super::edn::first_form;
+use super::event::Event;
+use super::form::Form;
+use super::pairing::Pairing;
+use crate::base::error::SimError;
+
+const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+
+/// Whether the first event of a text has a log prefix. `None` if no line is an event.
+pub(super) fn is_log(text: &str) -> Option<bool> {
+    text.lines().find_map(Columns::of).map(|columns| columns.has_prefix)
+}
+
+/// Reads `history.txt`, in which every line is an event, a comment or the continuation of an error message.
+pub(super) fn read_table(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
+    let mut may_continue = false;
+    for (line, content) in text.lines().enumerate() {
+        let is_blank = content.trim().is_empty() || content.trim_start().starts_with([';', '#']);
+        match Columns::of(content).filter(|columns| !columns.has_prefix) {
+            _ if is_blank => {}
+            Some(columns) => {
+                may_continue = columns.value.contains('\t');
+                columns.add_to(pairing, line)?;
+            }
+            None if may_continue && !content.contains("\t:") && !has_type(content) => {}
+            None => return Err(in_line(line, invalid("four columns are needed here: process, :type, :f and value"))),
+        }
+    }
+    Ok(())
+}
+
+/// Reads the events in a log and skips its other lines.
+pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
+    let (mut has_events, mut first_bare) = (false, None);
+    for (line, content) in text.lines().enumerate() {
+        match Columns::of(content) {
+            Some(columns) if columns.has_prefix => {
+                has_events = true;
+                columns.add_to(pairing, line)?;
+            }
+            // The report at the end of a log can repeat events, without the prefix.
+            Some(_) => first_bare = first_bare.or(Some(line + 1)),
+            None if has_events && content.contains("jepsen.core") && content.contains("Running test") => {
+                return Err(in_line(line, invalid("a second test begins here: split the log and check each part")));
+            }
+            None => {}
+        }
+    }
+    if let Some(line) = first_bare {
+        pairing.warn(format!("events without a log prefix were skipped, the first on line {line}"));
+    }
+    Ok(())
+}
+
+fn has_type(line: &str) -> bool {
+    line.split_whitespace().take(2).any(|word| TYPES.contains(&word))
+}
+
+/// The columns of a line that is an event.
+struct Columns<'a> {
+    has_prefix: bool,
+    process: &'a str,
+    kind: &'a str,
+    /// `:f`, the value and the error.
+    rest: &'a str,
+    /// The value and the error.
+    value: &'a str,
+}
+
+impl<'a> Columns<'a> {
+    fn of(line: &'a str) -> Option<Self> {
+        let (mut logger, mut process, mut rest) = (None, None, line);
+        loop {
+            let (word, after) = next_word(rest)?;
+            if let Some(process) = process.filter(|process| *process != ":type" && TYPES.contains(&word)) {
+                // Jepsen separates the columns with tabs. A log that was pasted with spaces still names Jepsen's logger.
+                let is_event = logger.is_none_or(|name: &str| name.starts_with("jepsen.") || rest.starts_with('\t'));
+                let value = next_word(after).map_or("", |(_, value)| value.trim());
+                return is_event.then_some(Self {
+                    has_prefix: logger.is_some(),
+                    process,
+                    kind: word,
+                    rest: after,
+                    value,
+                });
+            }
+            logger = process.filter(|word| *word != "-").or(logger);
+            (process, rest) = (Some(word), after);
+        }
+    }
+
+    fn add_to(&self, pairing: &mut Pairing, line: usize) -> Result<(), SimError> {
+        pairing.add(&self.event(line).map_err(|error| in_line(line, error))?)
+    }
+
+    fn event(&self, line: usize) -> Result<Event<'a>, SimError> {
+        let column = |text| Ok::<_, SimError>(first_form(text)?.map(|(form, _)| form));
+        let mut event = Event::new(line);
+        event.process = column(self.process)?;
+        if event.is_nemesis() {
+            return Ok(event);
+        }
+        event.kind = Some(Form::Keyword(&self.kind[1..]));
+        event.f = column(self.rest)?;
+        // After a failure or a timeout the value is not used, and old versions of Jepsen put the error in its place.
+        if matches!(self.kind, ":invoke" | ":ok")
+            && let Some((value, rest)) = first_form(self.value).map_err(|error| error.at(":value"))?
+        {
+            let is_error_column = self.kind == ":ok" && rest.starts_with('\t');
+            if !is_error_column && first_form(rest) != Ok(None) {
+                return Err(invalid("one value is needed here; write several as a vector: [key value]").at(":value"));
+            }
+            event.value = Some(value);
+        }
+        Ok(event)
+    }
+}
+
+/// The first word of a text, and what follows it.
+fn next_word(text: &str) -> Option<(&str, &str)> {
+    let text = text.trim_start();
+    (!text.is_empty()).then(|| text.split_at(text.find(char::is_whitespace).unwrap_or(text.len())))
+}

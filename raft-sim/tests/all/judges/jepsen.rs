@@ -1,0 +1,186 @@
+//! Jepsen's formats: what is understood, what is skipped, and what is refused by name.
+
+use raft_sim::SimError;
+use raft_sim::judge::{
+    Act, DEFAULT_BUDGET, FileFormat, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
+};
+
+const EDN: &str = include_str!("../../histories/jepsen.edn");
+const JSON: &str = include_str!("../../histories/jepsen.json");
+const TABLE: &str = include_str!("../../histories/history.txt");
+const LOG: &str = include_str!("../../histories/jepsen-log.txt");
+const NAMED: &str = include_str!("../../histories/named-processes.edn");
+
+fn parse(text: &str) -> Result<HistoryFile, SimError> {
+    HistoryFile::parse(text, &ReadOptions::default())
+}
+
+fn verdict(file: &HistoryFile) -> Verdict {
+    file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {})
+}
+
+/// An operation of process 0 on two lines, with these fields in its invocation and in its completion.
+fn operation(invocation: &str, completion: &str) -> String {
+    format!("{{:process 0 :type :invoke {invocation}}}\n{{:process 0 :type :ok {completion}}}\n")
+}
+
+fn echoed(fields: &str) -> String {
+    operation(fields, fields)
+}
+
+#[test]
+fn every_format_is_detected_and_gives_the_same_history() {
+    let expected = parse(EDN).unwrap();
+    assert_eq!(expected.history().counts().to_string(), "4 operations on 2 keys, 1 with unknown outcome");
+    assert!(verdict(&expected).holds());
+    let prefixed = |prefix: &str| TABLE.lines().flat_map(|line| [prefix, line, "\n"]).collect::<String>();
+    let table = [
+        (EDN.to_owned(), FileFormat::Edn, 10),
+        (format!("[{EDN}]"), FileFormat::Edn, 10),
+        (EDN.replace("\n{", "\n#jepsen.history.Op{"), FileFormat::Edn, 10),
+        (JSON.to_owned(), FileFormat::JepsenJson, 9),
+        (JSON[1..JSON.len() - 2].replace("},\n", "}\n"), FileFormat::JepsenJson, 9),
+        (TABLE.to_owned(), FileFormat::JepsenText, 8),
+        (TABLE.replace('\t', "  "), FileFormat::JepsenText, 8),
+        (TABLE.replace("timed out", "timed out\n  at Client.read"), FileFormat::JepsenText, 9),
+        (LOG.to_owned(), FileFormat::JepsenLog, 10),
+        (prefixed("INFO  jepsen.util - "), FileFormat::JepsenLog, 8),
+        (prefixed("[10:00:01] jepsen worker 0 - jepsen.util ").replace('\t', " "), FileFormat::JepsenLog, 8),
+    ];
+    for (text, format, last_line) in table {
+        for text in [format!("\u{feff}{}", text.replace('\n', "\r\n")), text.replace('\n', "\r"), text] {
+            let file = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+            assert_eq!(
+                (file.format(), file.history(), file.warnings()),
+                (format, expected.history(), &[][..]),
+                "{text}"
+            );
+            assert_eq!(file.operations().last().unwrap().1.line, last_line, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_key_field_neither_raises_nor_hides_a_violation() {
+    let holds = |key: &str, value: u8| {
+        let read = operation(&format!(":f :get :key {key} :value nil"), &format!(":f :get :value {value}"));
+        let text = [echoed(":f :put :key :a :value 1"), echoed(":f :put :key :b :value 2"), read].concat();
+        verdict(&parse(&text).unwrap()).holds()
+    };
+    assert_eq!([holds(":a", 1), holds(":a", 2), holds(":b", 2)], [true, false, true]);
+}
+
+#[test]
+fn a_violation_names_lines_indexes_and_clients() {
+    assert_eq!(
+        verdict(&parse(NAMED).unwrap()).conflict().unwrap().words,
+        "stale value: line 7, :index 25 (client bob reads 1 from r) saw the value from line 3, :index 21 (client alice \
+         writes 1 to r), but line 5, :index 23 (client alice writes 2 to r) had replaced it and completed earlier"
+    );
+    let mixed = parse(&NAMED.replace(":alice", "0")).unwrap();
+    assert_eq!(Vec::from_iter(mixed.operations().map(|(operation, _)| operation.client)), [0, 0, 1]);
+    let unset = parse(&NAMED.replace(":read, :value 1", ":read, :value nil")).unwrap();
+    assert!(verdict(&unset).conflict().unwrap().words.contains("Knossos"));
+}
+
+#[test]
+fn all_of_edn_is_read() {
+    let deep = format!("{}{}", "[".repeat(100), "]".repeat(100));
+    let odd = r#"[\a \] \newline \u00e9 1.5e3 2/3 4M 99999999999999999999N ##Inf #"\d\"" #{1 #_2} a/b #inst "2025"
+        #object[Foo 0x1f "x"] #:a{:b 1} ^:meta (1 #_#_ 2 3) {#_:gone} "\ud800"]"#;
+    let write = format!(r#":f :write #_:value #_ 7 :value "\ud83d\ude00\n" :debug {odd} :exception {deep} #_[]"#);
+    let text = format!("#_{{:process 1}} ; {{\"a\" 1}}\n[{} #_ nothing] #_ 1 ;", operation(&write, ":f :write"));
+    let file = parse(&text).unwrap();
+    assert_eq!(file.history().operations[0].act, Act::Write("😀\n".into()));
+    assert_eq!(file.operations().next().unwrap().1.to_string(), "lines 2 and 4");
+}
+
+#[test]
+fn what_could_change_the_verdict_is_refused_by_name() {
+    let write = echoed(":f :write :value 1");
+    let table = [
+        (echoed(":f :write :k 1 :value 1"), "line 1: :k", "could change the verdict"),
+        (echoed(":f :cas :from 1 :to 2"), "line 1: :from", "could change the verdict"),
+        (operation(":f :read", ":f :read :value nil :result 3"), "line 2: :result", "could change the verdict"),
+        (echoed(":f :cas :value [1 2] :success false"), "line 2: :success", ":swapped false"),
+        (echoed(":f :cas :value [1 2] :swapped :no"), "line 2: :swapped", "true or false"),
+        (echoed(":f :read"), "line 2: :value", "missing"),
+        (echoed(":f :write :value 1 :value 2"), "line 1", "twice"),
+        (echoed(":f :write :key [1 2] :value 1"), "line 1: :key", "as a key"),
+        (echoed(":f :write :key 1 :value [2 3]"), "line 1: :value", "a list"),
+        (echoed(":f :write :value 010"), "line 1: :value", "leading zero"),
+        (echoed(":f :append :value nil"), "line 1: :value", "text to append"),
+        (echoed(":f :delete :value :a"), "line 1: :value", ":key"),
+        (operation(":f :read", ":f :read :value #{1 2}"), "line 2: :value", "a set"),
+        (operation(":f :read", ":f :read :value [1 2]"), "line 2: :value", "a list"),
+        (operation(":f :read :key 1", ":f :read :key 2 :value 1"), "line 2: :value", "another key"),
+        (operation(":f :cas :value [1 2]", ":f :cas :value [1 3]"), "line 2: :value", "another value"),
+        (operation(":f :read", ":f :write").replace(":ok", ":fail"), "line 2: :f", "another function"),
+        (write.clone() + &echoed(":f :write :value [1 2]"), "line 3: :value", "in all or in none"),
+        (echoed(":f :write :value :a") + &echoed(":f :read :value \"a\""), "line 3: :value", "a keyword earlier"),
+        (echoed(":f :read :value [1 2]") + &echoed(":f :read :value [\"1\" 2]"), "line 3: :value", "one type"),
+        (echoed(":f :write :value 1 :time 9") + &echoed(":f :read :value 1 :time 2"), "line 4: :time", "sort"),
+        (echoed(":f :txn :value [[:r 1 nil]]"), "line 1: :f", "transaction workload"),
+        (echoed(":f :enqueue :value 1"), "line 1: :f", "supported are registers"),
+        (echoed(":f :wirte :value 1"), "line 1: :f", "did you mean \"write\"?"),
+        ("{:process :nemesis :type :info :f :start}".into(), "line 1", "no client operations"),
+        (History::new("empty", Model::Kv).to_jsonl(), "line 1", "no client operations"),
+        (History::new("empty", Model::Kv).to_edn(), "line 1", "no client operations"),
+        ("0 :invoke :write x 1".into(), "line 1: :value", "one value"),
+        (TABLE.replace("0\t:ok\t:write\t[\"y", "0\t:okay\t:write\t[\"y"), "line 5", "four columns"),
+        (LOG.repeat(2), "line 16", "second test"),
+        (JSON.replace("\"read\"", "\"add\""), "line 9: f", "set or counter workload"),
+        (JSON.replace("null", "nil"), "line 9", "not JSON"),
+        ("some notes".into(), "line 1", "the formats are"),
+    ];
+    for (text, path, words) in table {
+        let error = parse(&text).expect_err(&text);
+        assert!(error.path.as_deref() == Some(path) && error.message.contains(words), "{text}\n{error}");
+    }
+}
+
+#[test]
+fn what_is_skipped_or_assumed_gives_a_warning() {
+    let fault = "{:process :partitioner :type :info :f :start}\n";
+    let file = parse(&(operation(":f :write :value 1 :time 5 :shard 2", ":f :write :time 4 :node 1") + fault)).unwrap();
+    let expected =
+        [":time decreases on line 2; the order of the lines is used, not :time", "skipped unknown fields: \"shard\""];
+    assert_eq!(file.warnings(), expected);
+}
+
+#[test]
+fn options_override_the_file() {
+    let edn = operation(":f :get", ":f :get :value \"\"");
+    let history = parse(&edn).unwrap().history().clone();
+    for text in [history.to_jsonl(), history.to_edn(), edn] {
+        let holds =
+            |initial, model| verdict(&HistoryFile::parse(&text, &ReadOptions::new(initial, model)).unwrap()).holds();
+        assert_eq!(
+            [holds(None, None), holds(Some("".into()), None), holds(None, Some(Model::KvAppend))],
+            [false, true, true]
+        );
+    }
+    let values = ["-3", "nil", "null", "\"null\"", ":a", "a", "true", ""].map(|text| text.parse::<Value>().unwrap());
+    let (a, null) = (Value::from("a"), Value::Null);
+    assert_eq!(
+        values,
+        [Value::Integer(-3), null.clone(), null, "null".into(), a.clone(), a, Value::Bool(true), "".into()]
+    );
+    assert!(["1.5", "a b", "[1]"].iter().all(|text| text.parse::<Value>().is_err()));
+}
+
+#[test]
+fn the_edn_of_the_first_release_is_read() {
+    let text = r#"; {"type":"history","name":"old","model":"kv","initial":null}
+{:process 0, :type :invoke, :f :put, :value ["x" "1"], :client 0, :index 0, :time 90000}
+{:process 0, :type :ok, :f :put, :value ["x" "1"], :client 0, :index 1, :time 95000}
+{:process 1, :type :invoke, :f :cas, :value ["x" [nil "2"]], :client 0, :index 2, :time 96000}
+{:process 1, :type :ok, :f :cas, :value ["x" [nil "2"]], :client 0, :index 3, :time 97000, :swapped false}
+{:process 0, :type :invoke, :f :delete, :value ["x" nil], :client 0, :index 4, :time 98000}
+{:process 0, :type :ok, :f :delete, :value ["x" nil], :client 0, :index 5, :time 99000}
+{:process 2, :type :invoke, :f :get, :value ["x" nil], :client 1, :index 6, :time 100000}
+{:process 2, :type :ok, :f :get, :value ["x" nil], :client 1, :index 7, :time 101000}"#;
+    let file = parse(text).unwrap();
+    assert_eq!((file.history().name.as_str(), file.history().operations.len()), ("old", 4));
+    assert!(verdict(&file).holds() && file.warnings().is_empty());
+}
