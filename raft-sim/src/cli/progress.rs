@@ -39,8 +39,8 @@ impl Progress {
             ProgressBar::with_draw_target(self.total, ProgressDrawTarget::stderr())
                 .with_style(style.progress_chars("=> "))
         });
-        bar.set_message(super::output::escape(&message()));
         bar.set_position(done);
+        bar.set_message(super::output::escape(&message()));
     }
 
     /// Erases the bar so that a line can be printed. A later update draws it again.
