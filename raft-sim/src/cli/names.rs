@@ -3,11 +3,8 @@
 use std::ffi::OsStr;
 
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
-use raft_sim::RuleName;
 use raft_sim::chaos::Style;
-
-/// Jaro similarity above which a name is suggested.
-const MIN_SIMILARITY: f64 = 0.75;
+use raft_sim::{RuleName, closest_name};
 
 /// A value parser that accepts `persist-vote` and `persistVote` alike, suggests the closest name for a typo, and gives the
 /// names to `--help` and shell completion.
@@ -63,10 +60,7 @@ pub(super) fn one_or_all<T: Copy>(kind: &'static str, values: &[T], name: fn(T) 
 
 /// The question that suggests the name closest to `typed`, if one is close.
 pub(super) fn did_you_mean<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
-    let typed = normalize(typed);
-    let scored = names.map(|name| (strsim::jaro(&typed, &normalize(name)), name));
-    let (score, name) = scored.max_by(|a, b| a.0.total_cmp(&b.0))?;
-    (score > MIN_SIMILARITY).then(|| format!("did you mean {name}?"))
+    closest_name(typed, names).map(|name| format!("did you mean {name}?"))
 }
 
 fn normalize(name: &str) -> String {

@@ -252,8 +252,7 @@ fn built_in_scenarios_run_by_name() {
     assert!(run_in(&folder, "run split-brain", b"").stdout.starts_with("first-election"));
     for line in ["run figur-8", "run scenarios/figure-8.json", "export figure8 --format edn"] {
         let outcome = run_in(&folder, line, b"");
-        assert!(outcome.code == 2 && outcome.stderr.contains("did you mean"), "{line}: {}", outcome.stderr);
-        assert!(outcome.stderr.contains("figure-8?") || outcome.stderr.contains("\"figure-8\""), "{}", outcome.stderr);
+        assert!(outcome.code == 2 && outcome.stderr.contains("did you mean figure-8?"), "{line}: {}", outcome.stderr);
     }
 }
 

@@ -401,6 +401,10 @@ fn knossos_has_a_model_for_the_history() {
     let functions: std::collections::BTreeSet<_> = edn.lines().skip(1).map(|line| field(line, ":f ")).collect();
     assert_eq!((Vec::from_iter(functions), warning), (vec![":cas".into(), ":read".into(), ":write".to_owned()], None));
     assert_eq!(field(edn.lines().nth(1).unwrap(), ":time "), (history.operations[0].call * 1_000).to_string());
+    let swaps = history.operations.iter().filter(|operation| matches!(operation.act, Act::Cas { swapped: true, .. }));
+    let swaps = swaps.filter(|operation| operation.status == raft_sim::judge::Status::Ok);
+    assert_eq!(edn.matches(":type :ok, :f :cas").count(), swaps.count(), "Knossos takes an :ok cas for a swap");
+    assert!(edn.contains(":mismatch true"));
 
     let (.., warning) = export(OperationMix { get: 1, put: 0, append: 1, cas: 0, delete: 1 });
     assert!(warning.unwrap().starts_with("Knossos has no model for :append and :delete"));

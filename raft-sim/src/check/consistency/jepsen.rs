@@ -35,8 +35,11 @@ pub(super) fn write(history: &History) -> String {
         } else if *status != Status::Unknown {
             free.entry(*client).or_default().push(processes[at]);
         }
+        // Knossos takes every :ok cas for a successful swap.
+        let is_mismatch = is_return && *status == Status::Ok && matches!(act, Act::Cas { swapped: false, .. });
         let kind = match status {
             _ if !is_return => "invoke",
+            _ if is_mismatch => "fail",
             Status::Ok => "ok",
             Status::Fail => "fail",
             Status::Unknown => "info",
@@ -56,10 +59,7 @@ pub(super) fn write(history: &History) -> String {
         };
         // Jepsen counts nanoseconds.
         let time = u128::from(time) * 1_000;
-        let extra = match act {
-            Act::Cas { swapped: false, .. } if is_return => ", :swapped false",
-            _ => "",
-        };
+        let extra = if is_mismatch { ", :mismatch true" } else { "" };
         let process = processes[at];
         _ = writeln!(
             out,

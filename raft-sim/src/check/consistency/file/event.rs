@@ -52,6 +52,7 @@ pub(super) struct Event<'a> {
     pub(super) index: Option<Form<'a>>,
     pub(super) time: Option<Form<'a>>,
     swapped: Option<Form<'a>>,
+    mismatch: Option<Form<'a>>,
     /// The fields that are neither understood, diagnostic nor nil.
     pub(super) others: Vec<(Cow<'a, str>, Form<'a>)>,
 }
@@ -72,6 +73,7 @@ impl<'a> Event<'a> {
             "index" => &mut self.index,
             "time" => &mut self.time,
             "swapped" => &mut self.swapped,
+            "mismatch" => &mut self.mismatch,
             name if value == Form::Nil || DIAGNOSTIC_FIELDS.contains(&name) => return Ok(()),
             _ if self.others.len() == MAX_OTHER_FIELDS => {
                 return Err(invalid(format!("an event has at most {MAX_OTHER_FIELDS} extra fields")));
@@ -131,12 +133,18 @@ impl<'a> Event<'a> {
         Ok((key, value))
     }
 
+    /// Whether this is a cas marked as having found another value. A plain `:fail` says nothing about the value.
+    pub(super) fn is_mismatch(&self) -> bool {
+        self.mismatch == Some(Form::Bool(true)) && self.f.as_ref().and_then(Form::name) == Some("cas")
+    }
+
     /// Whether a completed cas found the expected value.
     pub(super) fn swapped(&self) -> Result<bool, SimError> {
         let is_failure = |(name, value): &&(Cow<'_, str>, Form<'_>)| {
             OUTCOME_FIELDS.contains(&&**name) && *value == Form::Bool(false)
         };
         match (present(self.swapped.as_ref()), self.others.iter().find(is_failure)) {
+            _ if self.is_mismatch() => Ok(false),
             (Some(Form::Bool(swapped)), _) => Ok(*swapped),
             (Some(_), _) => Err(invalid("true or false is needed here").at(":swapped")),
             (None, Some((name, _))) => {

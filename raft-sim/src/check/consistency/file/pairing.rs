@@ -123,6 +123,7 @@ impl Pairing {
         let status = match required_name(event.kind.as_ref(), ":type")? {
             "invoke" => None,
             "ok" => Some(Status::Ok),
+            "fail" if event.is_mismatch() => Some(Status::Ok),
             "fail" => Some(Status::Fail),
             "info" => Some(Status::Unknown),
             _ => return Err(invalid(":invoke, :ok, :fail or :info is needed here").at(":type")),
