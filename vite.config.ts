@@ -71,7 +71,7 @@ export default defineConfig({
           compress: { dropDebugger: false, keepNames: { class: true, function: false } },
           mangle: { keepNames: { class: true, function: false }, reserved: ['event', 'causes', 'before', 'after'] },
         },
-        sourcemapIgnoreList: /node_modules|\/generated\//,
+        sourcemapIgnoreList: /node_modules|\/generated\/|\/devtools\/async-stack/,
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
         chunkFileNames: 'assets/[name]-[hash].js',
         assetFileNames: ({ names }) =>

@@ -74,7 +74,7 @@ async function offsetOf(code: string): Promise<number> {
   for (const name of ['.debug_info', '.debug_line']) expect(api.Module.customSections(module, name)).toEqual([]);
 
   const payload = (await (await fetch(new URL('raft_debug_bg.wasm.map', site.url))).json()) as SourceMapPayload;
-  expect(payload.sources.filter((source) => !source.startsWith('raft-core/src/'))).toEqual([]);
+  expect(payload.sources.filter((source) => !source.startsWith('raft-core/'))).toEqual([]);
   const file = 'raft-core/src/node/election.rs';
   const line = payload.sourcesContent[payload.sources.indexOf(file)]?.split('\n').findIndex((it) => it.includes(code));
   const map = new SourceMap(payload);

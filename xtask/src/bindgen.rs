@@ -42,6 +42,16 @@ pub(crate) fn generate_debug(input: &Path, out_dir: &Path, stem: &str, glue: &st
     script.input_path(input).out_name(stem).keep_debug(true).no_modules(true)?.no_modules_global(GLOBAL)?;
     let mut script = script.generate_output()?;
 
+    // Call stacks show these names; the hash at their end only makes them longer.
+    for name in script.wasm_mut().funcs.iter_mut().filter_map(|function| function.name.as_mut()) {
+        if let Some((path, hash)) = name.rsplit_once("::h")
+            && hash.len() == 16
+            && hash.bytes().all(|digit| digit.is_ascii_hexdigit())
+        {
+            name.truncate(path.len());
+        }
+    }
+
     let map_name = format!("{stem}_bg.wasm.map");
     let (wasm, map) = source_map::extract(&script.wasm_mut().emit_wasm(), &map_name)?;
     let types = format!("{CREATE}export function createGlue(module: WebAssembly.Module): unknown;\n");

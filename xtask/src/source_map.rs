@@ -14,6 +14,12 @@ use wasmparser::{Parser, Payload};
 /// Only these sources are mapped. The map names them relative to the workspace, which is the working directory.
 const SOURCES: &str = "raft-core/src/";
 
+/// All other code is mapped to this text, which is on the ignore list. A debugger then hides its frames and does not disassemble it.
+const OTHER: (&str, &str) = (
+    "raft-core/other-code.txt",
+    "This code is in the simulator or in a library, and has no source here. Step out to return.\n",
+);
+
 /// From an address on: a file and a line (from 1), or code without source.
 type Lines = BTreeMap<u64, Option<(String, u64)>>;
 
@@ -53,7 +59,7 @@ fn read_lines(sections: &BTreeMap<&str, &[u8]>) -> Result<Lines> {
     let dwarf = Dwarf::load(|id| {
         anyhow::Ok(EndianSlice::new(sections.get(id.name()).copied().unwrap_or_default(), LittleEndian))
     })?;
-    let mut lines = Lines::new();
+    let mut lines = Lines::from([(0, None)]);
     let mut units = dwarf.units();
     while let Some(header) = units.next()? {
         let unit = dwarf.unit(header)?;
@@ -89,31 +95,42 @@ fn write_map(lines: &Lines, code_start: u64) -> Result<String> {
     sources.dedup();
 
     let mut segments = Vec::new();
-    let mut current = &None;
+    let mut current = None;
     // Each field of a segment is the difference from its previous value.
     let mut previous = [0; 4];
     for (address, place) in lines {
-        if place == current {
+        if current.replace(place) == Some(place) {
             continue;
         }
-        current = place;
-        let mut fields = vec![code_start + address];
-        if let Some((file, line)) = place {
-            fields.extend([sources.partition_point(|it| *it < file.as_str()) as u64, line - 1, 0]);
-        }
+        let (source, line) = match place {
+            Some((file, line)) => (sources.partition_point(|it| *it < file.as_str()), line - 1),
+            None => (sources.len(), 0),
+        };
+        let fields = [code_start + address, source as u64, line, 0].map(u64::cast_signed);
         let mut segment = String::new();
-        for (field, previous) in fields.into_iter().zip(&mut previous) {
-            push_vlq(&mut segment, field as i64 - *previous);
-            *previous = field as i64;
+        for (field, previous) in fields.iter().zip(previous) {
+            push_vlq(&mut segment, field - previous);
         }
+        previous = fields;
         segments.push(segment);
     }
 
     let read = |file: &&str| fs::read_to_string(file).with_context(|| format!("cannot read {file}"));
-    let contents = sources.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let mappings = segments.join(",");
-    Ok(json!({ "version": 3, "sources": sources, "sourcesContent": contents, "names": [], "mappings": mappings })
-        .to_string())
+    let mut contents = sources.iter().map(read).collect::<Result<Vec<_>>>()?;
+    let ignored = [sources.len()];
+    sources.push(OTHER.0);
+    contents.push(OTHER.1.to_owned());
+    let map = json!({
+        "version": 3,
+        "sources": sources,
+        "sourcesContent": contents,
+        "names": [],
+        "mappings": segments.join(","),
+        "ignoreList": ignored,
+        // Firefox reads only this one.
+        "x_google_ignoreList": ignored,
+    });
+    Ok(map.to_string())
 }
 
 /// Base64 VLQ: the sign in the lowest bit, then five bits per digit; the sixth bit says that another digit follows.

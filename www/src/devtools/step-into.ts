@@ -4,6 +4,7 @@ import { arriving } from '../engine/load.js';
 import { replay } from '../engine/replay.js';
 import { type Cluster, type EventView, RaftError, type Role } from '../engine.js';
 import type { Glue, Simulation } from '../generated/glue.js';
+import { withAsyncStack } from './async-stack.js';
 import { debugModules } from './debug-module.js';
 import { causeChain, type EventRef } from './history.js';
 import { describeEvent, RaftEvent } from './values.js';
@@ -50,9 +51,10 @@ export async function stepInto(cluster: Cluster, ref: EventRef): Promise<Stepped
   if (event.step === 0) throw new RaftError('invalidArgument', `event ${event.id} happened before the first step`);
   const { engine, memory } = await prepare(cluster.save(), event.step - 1);
   const causes = chain.slice(0, -1).map((cause) => new RaftEvent(cause));
+  const labels = chain.slice(-MAX_CAUSES).map(describeEvent);
   current = { engine, memory, server: event.server };
   try {
-    return { event, stateHash: withAsyncStack(chain.slice(-MAX_CAUSES), () => repeatStep(engine, event, causes)) };
+    return { event, stateHash: withAsyncStack(labels, () => repeatStep(engine, event, causes)) };
   } finally {
     current = null;
   }
@@ -98,13 +100,4 @@ async function prepare(recording: string, step: number): Promise<{ engine: Debug
   memory.grow((source.buffer.byteLength - memory.buffer.byteLength) / PAGE_BYTES);
   new Uint8Array(memory.buffer).set(new Uint8Array(source.buffer));
   return { engine, memory };
-}
-
-type CreateTask = (name: string) => { run<T>(work: () => T): T };
-
-/** Runs `work` inside one nested task per event, which Chrome shows as async frames. Other browsers just run it. */
-function withAsyncStack<T>([first, ...rest]: readonly EventView[], work: () => T): T {
-  const { createTask } = console as { createTask?: CreateTask };
-  if (!first || !createTask) return work();
-  return createTask(describeEvent(first)).run(() => withAsyncStack(rest, work));
 }
