@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { ensureBrowser, findBrowser } from './lib/browsers.mjs';
+import { screenshotDevtools } from './lib/devtools-screenshot.mjs';
 import { root } from './lib/paths.mjs';
 import { setUp } from './lib/setup.mjs';
 import { buildSite, serveSite } from './lib/site.mjs';
@@ -94,6 +95,7 @@ main(async () => {
       await playground.locator('.panels').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
     await browser.close();
+    await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
     note(`the playground at ${MOMENT_MS} ms, and the panels ${Object.keys(PANELS).join(', ')}`);
   });
