@@ -61,7 +61,7 @@ pub use timeline::reading::Reading;
 pub use timeline::{Branch, BranchId, Recording, Replay, Timeline};
 pub use tools::explorer::{Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening, Verdict};
 pub use tools::scenario_runner::Lab;
-pub use tools::{chaos, export, shrink, sweep};
+pub use tools::{chaos, export, logs, shrink, sweep};
 pub use world::baseline as contrast;
 pub use world::baseline::ContrastWorld;
 pub use world::metrics::Metrics;

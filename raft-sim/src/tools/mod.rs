@@ -3,6 +3,7 @@
 pub mod chaos;
 pub(crate) mod explorer;
 pub mod export;
+pub mod logs;
 pub(crate) mod scenario_runner;
 pub mod shrink;
 pub mod sweep;

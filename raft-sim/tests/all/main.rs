@@ -20,6 +20,7 @@ mod export;
 mod faults;
 mod judges;
 mod layers;
+mod logs;
 mod marks;
 mod metrics;
 mod mit;
