@@ -21,6 +21,7 @@ mod explore;
 mod export;
 mod input;
 mod limited_run;
+mod logs;
 mod names;
 mod output;
 mod progress;
@@ -69,6 +70,8 @@ enum Command {
     Replay(replay::Args),
     /// Check client histories for linearizability or a weaker consistency level
     Check(check::Args),
+    /// Analyze given logs: who can win, what survives, and how they can arise
+    Logs(logs::Args),
     /// Inject known bugs one at a time and report which property detects each
     Bugs(bugs::Args),
     /// Measure the speed of the simulator
@@ -118,6 +121,7 @@ fn dispatch(command: Option<Command>) -> CliResult {
         Some(Command::Export(args)) => export::run(&args),
         Some(Command::Replay(args)) => replay::run(&args),
         Some(Command::Check(args)) => Ok(check::run(&args)),
+        Some(Command::Logs(args)) => logs::run(&args),
         Some(Command::Bugs(args)) => bugs::run(&args),
         Some(Command::Bench(args)) => bench::run(&args),
         Some(Command::Completions { shell }) => {

@@ -2,6 +2,7 @@
 
 mod answers;
 mod parsing;
+mod program;
 mod sampled;
 
 use raft_core::{Log, LogIndex};
