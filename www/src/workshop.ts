@@ -7,6 +7,8 @@ import type {
   FaultKind,
   HistoryReport,
   Level,
+  LogsAnalysis,
+  ParseProblem,
   PlayedScenario,
   ReplayReport,
   RuleName,
@@ -35,21 +37,32 @@ export type { WasmSource } from './engine/module.js';
 export { LEVELS } from './engine/shapes.js';
 export type {
   Bounds,
+  Candidacy,
+  CastVote,
   CounterexampleView as Counterexample,
   DivergenceView as Divergence,
   ExplorerConfig,
   ExplorerProgress,
   HistoryReport,
+  Impossibility,
+  Leadership,
   Level,
+  LogsAnalysis,
+  LogsHistory,
+  Overwrite,
   PlayedScenario,
+  Reachability,
   ReplayReport,
   RuleName,
   Run,
   Scenario,
+  ServerLog,
   ShrinkProgress,
   ShrunkFailure,
   Style,
   SweepResult,
+  UndecidedReason,
+  VoteReason,
 } from './generated/workshop-glue.js';
 export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './workshop/protocol.js';
 export { STYLES } from './workshop/shapes.js';
@@ -69,6 +82,14 @@ export interface JudgeOptions {
   /** Most steps of a search at each level: by default ten million, some seconds. */
   budget?: number;
 }
+
+export interface LogsOptions {
+  /** Most states that the search for a history visits. Default: 100,000. */
+  budget?: number;
+}
+
+/** `RaftError.details` when `analyzeLogs` cannot read its text. Lines count from 1. */
+export type LogsErrorDetails = { line: number } & ParseProblem;
 
 /** Which seeds are tried: so many from 0 on, or from one to before another. */
 export interface SweepConfig {
@@ -217,6 +238,16 @@ export class Workshop {
     const [rest, hooks] = split(options);
     const { maxStates = DEFAULT_STATES } = shapes.exploring(rest, 'options');
     return this.#run('explore', { config: shapes.document(config, 'config'), maxStates }, hooks);
+  }
+
+  /**
+   * Analyzes logs given as the term of each entry, one server per line (`S1: 1 1 2`): who can win an election, which entries
+   * survive, and whether Raft can produce them. Unreadable text rejects with `invalidArgument` and `LogsErrorDetails`.
+   */
+  async analyzeLogs(text: string, options: LogsOptions & Hooks = {}): Promise<LogsAnalysis> {
+    const [rest, hooks] = split(options);
+    const { budget } = shapes.analyzing(rest, 'options');
+    return this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks);
   }
 
   /** Gives everything up: whatever is under way is rejected with code `disposed`, and so is every later call. */

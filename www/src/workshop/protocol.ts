@@ -5,6 +5,7 @@ import type {
   ExplorerProgress,
   HistoryReport,
   Level,
+  LogsAnalysis,
   PlayedScenario,
   ReplayReport,
   RuleName,
@@ -23,6 +24,7 @@ export interface Tasks {
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };
   runs: { args: { scenario: string }; progress: never; result: Run[] };
+  logs: { args: { text: string; budget: number | undefined }; progress: never; result: LogsAnalysis };
   sweep: {
     args: { seeds: [first: number, end: number]; styles: Style[]; without: RuleName[]; dials: string; guided: boolean };
     progress: SweepProgress;

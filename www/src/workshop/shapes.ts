@@ -41,6 +41,7 @@ export function judging(value: unknown): { level: Level | undefined; budget: num
 
 export const playing = is.object({ maxSteps: is.integer(0, MAX_STEPS) });
 export const exploring = is.object({ maxStates: is.integer(1, MAX_STATES) });
+export const analyzing = is.object({ budget: is.integer(0) });
 export const nothing = is.object({});
 
 const seed = is.integer(0);

@@ -58,6 +58,11 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return glue.scenarioRuns(scenario);
   },
 
+  // biome-ignore lint/correctness/useYield: it takes a single turn.
+  *logs(glue, { text, budget }) {
+    return glue.analyzeLogs(text, budget);
+  },
+
   *sweep(glue, { seeds: [first, end], styles, without, dials, guided }, hasTime) {
     const sweeping = glue.Sweeping.create(first, end, styles, without, dials, guided);
     const total = sweeping.total();
