@@ -152,7 +152,7 @@ fn history_lines(history: &LogsHistory) -> Vec<String> {
 
 fn evidence(contradiction: &Impossibility) -> String {
     match contradiction {
-        Impossibility::MonotonicTerms { server, index } => {
+        Impossibility::MonotoneLog { server, index } => {
             format!("Entry {index} of S{server} has a lower term than the entry before it.")
         }
         Impossibility::LogMatching { servers: [a, b], index, term, differs_at } => {

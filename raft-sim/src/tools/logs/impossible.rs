@@ -12,7 +12,7 @@ use super::{before_term, common_length, id, last, majority};
 #[allow(missing_docs, reason = "the variants describe their fields")]
 pub enum Impossibility {
     /// The entry at `index` of `server` has a lower term than the entry before it.
-    MonotonicTerms { server: u64, index: usize },
+    MonotoneLog { server: u64, index: usize },
     /// Both `servers` have an entry of `term` at `index`, but their logs differ at the earlier index `differs_at` (§5.3).
     LogMatching { servers: [u64; 2], index: usize, term: u64, differs_at: usize },
     /// The entries of `term` start at different indexes on the two `servers`, which takes two leaders in that term (§5.2).
@@ -26,7 +26,7 @@ impl Impossibility {
     /// The name of the property.
     pub const fn property(&self) -> &'static str {
         match self {
-            Self::MonotonicTerms { .. } => "Monotonic Terms",
+            Self::MonotoneLog { .. } => "Monotone Log",
             Self::LogMatching { .. } => "Log Matching",
             Self::ElectionSafety { .. } => "Election Safety",
             Self::ElectionRestriction { .. } => "Election Restriction",
@@ -38,7 +38,7 @@ impl Impossibility {
 pub(super) fn malformed(logs: &[&[u64]]) -> Option<Impossibility> {
     let decrease = |server: usize| {
         let at = logs[server].windows(2).position(|pair| pair[1] < pair[0])?;
-        Some(Impossibility::MonotonicTerms { server: id(server), index: at + 2 })
+        Some(Impossibility::MonotoneLog { server: id(server), index: at + 2 })
     };
     let mismatch = |(a, b): (usize, usize)| {
         let common = common_length(logs[a], logs[b]);

@@ -95,7 +95,7 @@ fn impossible_logs_name_the_property() {
         newer_logs: newer.map(<[u64]>::to_vec).to_vec(),
     };
     for (text, contradiction) in [
-        ("1; 1 2 1", Impossibility::MonotonicTerms { server: 2, index: 3 }),
+        ("1; 1 2 1", Impossibility::MonotoneLog { server: 2, index: 3 }),
         ("1 3; 2 3", Impossibility::LogMatching { servers: [1, 2], index: 2, term: 3, differs_at: 1 }),
         ("1 2; 1 1 2; 1", Impossibility::ElectionSafety { servers: [1, 2], term: 2, first_indexes: [2, 3] }),
         ("1; 2; 3", restriction(3, &[], [&[2], &[1]])),
