@@ -26,8 +26,8 @@ pub use engine::{Replaying, Simulation};
 pub use engine::{debug_memory, debug_node, debug_select, debug_step};
 #[cfg(feature = "workshop")]
 pub use workshop::{
-    ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, analyze_logs, export_recording, replay_trace,
-    scenario_runs,
+    ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, analyze_logs, export_recording, read_history,
+    replay_trace, scenario_runs,
 };
 
 /// Stops the module where it stands, as a bug would; for tests of what a page does then.

@@ -5,7 +5,15 @@ import { afterAll, expect, test } from 'vitest';
 import { Cluster, EXPORT_FORMATS } from './engine.js';
 import type { Reply } from './workshop/protocol.js';
 import { Server } from './workshop/server.js';
-import { type ExplorerConfig, LEVELS, type Level, RaftError, STYLES, Workshop } from './workshop.js';
+import {
+  type ExplorerConfig,
+  type HistoryOptions,
+  LEVELS,
+  type Level,
+  RaftError,
+  STYLES,
+  Workshop,
+} from './workshop.js';
 
 interface Pinned {
   histories: Record<string, string[]>;
@@ -51,6 +59,35 @@ test('one level alone, in the format of Jepsen; a search without steps decides n
   expect(levels.map(({ level, verdict, key }) => [level, verdict, key])).toEqual([['linearizable', 'violated', '2']]);
   const undecided = await workshop.check(history('split-brain.edn'), { level: 'sequential', budget: 0 });
   expect(undecided.levels[0]).toMatchObject({ verdict: 'exhausted' });
+});
+
+test.each(['jepsen.edn', 'jepsen.json', 'history.txt', 'jepsen-log.txt'])('%s is read and checked', async (name) => {
+  const report = await workshop.check(history(name), 'linearizable');
+  expect(report).toMatchObject({ operations: 4, keys: 2, failed: 0, unknown: 1, levels: [{ verdict: 'holds' }] });
+  const { operations } = await workshop.readHistory(history(name));
+  expect(operations).toMatchObject([
+    { id: 0, client: '0', kind: 'put', key: 'x', value: 1, call: 0, returned: 1, outcome: 'ok' },
+    { id: 1, client: '0', kind: 'put', key: 'y', value: 2 },
+    { id: 2, client: '1', kind: 'cas', key: 'x', expected: 1, value: 3, matched: null, outcome: 'unknown' },
+    { id: 3, client: '2', kind: 'get', key: 'x', value: 3 },
+  ]);
+});
+
+test('a violation names the lines and indexes of the file', async () => {
+  const [level] = (await workshop.check(history('named-processes.edn'), 'linearizable')).levels;
+  expect(level?.words).toContain('line 7, :index 25 (client bob reads 1 from r)');
+  expect(level?.locations.at(-1)).toEqual({ id: 2, line: 7, index: 25, returnLine: 8, returnIndex: 26 });
+});
+
+test('the initial value and the model are options, and a file may be UTF-16', async () => {
+  const verdict = async (file: string | Blob, options: HistoryOptions) =>
+    (await workshop.check(file, { level: 'linearizable', ...options })).levels[0]?.verdict;
+  const text = history('starts-at-zero.edn');
+  expect(await verdict(text, {})).toBe('violated');
+  expect(await verdict(text, { initial: '0' })).toBe('violated');
+  expect(await verdict(new Blob([Buffer.from(`\ufeff${text}`, 'utf16le')]), { initial: 0 })).toBe('holds');
+  expect(await error(() => verdict(text, { model: 'kv-append' }))).toMatchObject({ details: { line: 2 } });
+  expect(await error(() => verdict(text, { initial: 0.5 }))).toMatchObject({ details: { path: 'options.initial' } });
 });
 
 test('what is no history is refused, with its line and the place in it', async () => {

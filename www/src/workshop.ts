@@ -8,6 +8,7 @@ import type {
   HistoryReport,
   Level,
   LogsAnalysis,
+  ParsedHistory,
   ParseProblem,
   PlayedScenario,
   ReplayReport,
@@ -49,7 +50,10 @@ export type {
   Level,
   LogsAnalysis,
   LogsHistory,
+  OperationLocation,
   Overwrite,
+  ParsedHistory,
+  ParsedOperation,
   PlayedScenario,
   Reachability,
   ReplayReport,
@@ -65,7 +69,7 @@ export type {
   VoteReason,
 } from './generated/workshop-glue.js';
 export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './workshop/protocol.js';
-export { STYLES } from './workshop/shapes.js';
+export { MODELS, STYLES } from './workshop/shapes.js';
 
 /** What goes with every task. */
 export interface Hooks<Progress = never> {
@@ -90,6 +94,14 @@ export interface LogsOptions {
 
 /** `RaftError.details` when `analyzeLogs` cannot read its text. Lines count from 1. */
 export type LogsErrorDetails = { line: number } & ParseProblem;
+
+/** Overrides what a history file says or implies. */
+export interface HistoryOptions {
+  /** The value of every key before the first operation. By default that of the header, or `null`. */
+  initial?: string | number | boolean | null;
+  /** What a key is. By default that of the header, or inferred from the operations. */
+  model?: (typeof shapes.MODELS)[number];
+}
 
 /** Which seeds are tried: so many from 0 on, or from one to before another. */
 export interface SweepConfig {
@@ -162,11 +174,21 @@ export class Workshop {
   }
 
   /**
-   * Judges what clients saw of any store: a history as JSON lines, or as Jepsen writes it in EDN. Errors name the line.
+   * Checks the client history of any store. The format is detected by content: `history-jsonl`, or Jepsen's `history.edn`,
+   * `history.txt`, JSON or log. Violations and errors name the lines of the file.
    */
-  async check(history: string, options: Level | (JudgeOptions & Hooks<JudgeProgress>) = {}): Promise<HistoryReport> {
+  async check(
+    history: string | Blob,
+    options: Level | (JudgeOptions & HistoryOptions & Hooks<JudgeProgress>) = {},
+  ): Promise<HistoryReport> {
     const [rest, hooks] = split(options);
-    return this.#run('check', { text: shapes.text(history, 'history'), ...shapes.judging(rest) }, hooks);
+    return this.#run('check', shapes.checkingHistory(history, rest), hooks);
+  }
+
+  /** The operations of a file that `check` accepts, with the ids by which its report refers to them. */
+  async readHistory(history: string | Blob, options: HistoryOptions & Hooks = {}): Promise<ParsedHistory> {
+    const [rest, hooks] = split(options);
+    return this.#run('readHistory', shapes.readingHistory(history, rest), hooks);
   }
 
   /** Judges what clients saw in a run, whatever design its servers follow, up to the moment that it shows. */

@@ -1,10 +1,13 @@
-//! The judges of what clients saw.
+//! Consistency checks of client histories, from a file or from a recording.
 
 #![allow(clippy::needless_pass_by_value, reason = "a text that may be missing comes from JavaScript by value")]
 
 use std::borrow::Cow;
 
-use raft_sim::judge::{DEFAULT_BUDGET, Expected, History, Ladder, Level, Verdict, clients_of};
+use raft_sim::judge::{
+    Act, DEFAULT_BUDGET, Expected, History, HistoryFile, Level, Location, Model, ReadOptions, Status, Value, Verdict,
+    clients_of,
+};
 use raft_sim::{ContrastWorld, Operation, Recording, Timeline};
 use serde::Serialize;
 use tsify::Tsify;
@@ -12,7 +15,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::boundary::{JsResult, thrown, to_js};
 
-/// What the judges say about a history of clients.
+/// The result of checking a client history.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct HistoryReport {
@@ -20,7 +23,15 @@ pub(crate) struct HistoryReport {
     name: String,
     /// The number of operations.
     operations: usize,
-    /// The names of the clients, by number; empty if they have none.
+    /// The number of distinct keys.
+    keys: usize,
+    /// How many of the operations failed.
+    failed: usize,
+    /// How many of the operations have an unknown outcome.
+    unknown: usize,
+    /// What the reader of a file skipped or assumed, one sentence each.
+    warnings: Vec<String>,
+    /// The names of the clients, of a recording, by number; empty for a file.
     clients: Vec<String>,
     /// What the author of the history says: whether it is linearizable.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -44,9 +55,11 @@ struct LevelReport {
     operations: Vec<u64>,
     /// The longest legal order that was found, as numbers of operations. Empty if none was looked for.
     prefix: Vec<u64>,
-    /// What is wrong, in sentences. Empty if nothing is.
+    /// Where those of `operations` are in the file, in the order of the file. Empty for a recording.
+    locations: Vec<OperationLocation>,
+    /// Why no order exists, in sentences that name the lines of a file. Empty if the level holds.
     words: String,
-    /// In which order the operations took effect. Empty if the judge needed none.
+    /// In which order the operations took effect. Empty if the checker needed none.
     witness: Vec<OrderReport>,
 }
 
@@ -60,11 +73,129 @@ struct OrderReport {
     operations: Vec<u64>,
 }
 
-/// A history on its way through the levels of consistency.
+/// Where an operation is in a history file. Lines are counted from 1.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct OperationLocation {
+    id: u64,
+    /// The line of the invocation.
+    line: u32,
+    /// The `:index` of the invocation.
+    #[tsify(type = "number | null")]
+    index: Option<u64>,
+    /// The line of the completion, if that is an event of its own.
+    #[tsify(type = "number | null")]
+    return_line: Option<u32>,
+    /// The `:index` of the completion.
+    #[tsify(type = "number | null")]
+    return_index: Option<u64>,
+}
+
+/// The contents of a history file.
+#[derive(Serialize, Tsify)]
+struct ParsedHistory {
+    name: String,
+    #[tsify(type = "'history-jsonl' | 'edn' | 'jepsen-json' | 'jepsen-text' | 'jepsen-log'")]
+    format: &'static str,
+    #[tsify(type = "'cas-register' | 'kv-append' | 'kv'")]
+    model: &'static str,
+    #[tsify(type = "string | number | boolean | null")]
+    initial: Value,
+    /// What the reader skipped or assumed, one sentence each.
+    warnings: Vec<String>,
+    /// In the order of the file.
+    operations: Vec<ParsedOperation>,
+}
+
+/// An operation in a history file.
+#[derive(Serialize, Tsify)]
+struct ParsedOperation {
+    /// The number by which a `HistoryReport` refers to it.
+    id: u64,
+    client: String,
+    /// A read is a `get` and a write is a `put`, as in `OperationView`.
+    #[tsify(type = "'get' | 'put' | 'append' | 'cas' | 'delete'")]
+    kind: &'static str,
+    key: String,
+    /// What was written, or what a successful read returned.
+    #[tsify(type = "string | number | boolean | null")]
+    value: Value,
+    /// The value that a cas expects; `null` for other operations.
+    #[tsify(type = "string | number | boolean | null")]
+    expected: Value,
+    /// Whether a successful cas found that value; otherwise `null`.
+    #[tsify(type = "boolean | null")]
+    matched: Option<bool>,
+    /// The time of the invocation: on the file's own clock in `history-jsonl`, otherwise the position of the event in the file.
+    call: u64,
+    /// The time of the completion, on the same clock.
+    #[tsify(type = "number | null")]
+    returned: Option<u64>,
+    #[tsify(type = "'ok' | 'fail' | 'unknown'")]
+    outcome: &'static str,
+    location: OperationLocation,
+}
+
+/// Reads a history file without checking it. The arguments are those of `Judging.ofHistory`.
+#[wasm_bindgen(js_name = readHistory, unchecked_return_type = "ParsedHistory")]
+pub fn read_history(text: &[u8], initial: Option<String>, model: Option<String>) -> JsResult<JsValue> {
+    let file = parse(text, initial, model)?;
+    let operations = file.operations().map(|(operation, location)| {
+        let is_ok = operation.status == Status::Ok;
+        let (kind, value, expected, matched) = match operation.act.clone() {
+            Act::Read(value) => ("get", if is_ok { value } else { Value::Null }, Value::Null, None),
+            Act::Write(value) => ("put", value, Value::Null, None),
+            Act::Append(piece) => ("append", Value::Text(piece), Value::Null, None),
+            Act::Cas { expected, new, swapped } => ("cas", new, expected, is_ok.then_some(swapped)),
+            Act::Delete => ("delete", Value::Null, Value::Null, None),
+        };
+        ParsedOperation {
+            id: operation.id,
+            client: file.client_name(operation.client),
+            kind,
+            key: operation.key.to_string(),
+            value,
+            expected,
+            matched,
+            call: operation.call,
+            returned: operation.returned,
+            outcome: match operation.status {
+                Status::Ok => "ok",
+                Status::Fail => "fail",
+                Status::Unknown => "unknown",
+            },
+            location: OperationLocation::of(operation.id, location),
+        }
+    });
+    let history = file.history();
+    to_js(&ParsedHistory {
+        name: history.name.clone(),
+        format: file.format().name(),
+        model: history.model.name(),
+        initial: history.initial.clone(),
+        warnings: file.warnings().to_vec(),
+        operations: operations.collect(),
+    })
+}
+
+fn parse(text: &[u8], initial: Option<String>, model: Option<String>) -> JsResult<HistoryFile> {
+    // Validating is several times faster than the lossy conversion.
+    let text = str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Cow::Borrowed);
+    let initial = initial.map(|json| json.parse::<Value>()).transpose().map_err(|error| thrown(error.at("initial")))?;
+    let model = model.map(|name| Model::named(&name)).transpose().map_err(|error| thrown(error.at("model")))?;
+    HistoryFile::parse(&text, &ReadOptions::new(initial, model)).map_err(thrown)
+}
+
+/// Where a history comes from.
+enum Source {
+    File(HistoryFile),
+    Recording { history: History, clients: Vec<String> },
+}
+
+/// A check in progress, one consistency level at a time.
 #[wasm_bindgen]
 pub struct Judging {
-    history: History,
-    clients: Vec<String>,
+    source: Source,
     /// The only level that was asked for.
     only: Option<Level>,
     budget: u64,
@@ -73,13 +204,17 @@ pub struct Judging {
 
 #[wasm_bindgen]
 impl Judging {
-    /// A history of clients, as JSON lines or Jepsen's EDN: at one level, by its name, or at all of them. At most `budget` steps
+    /// Checks a history file in any format, at one level or at all. `initial` is JSON. At most `budget` steps
     /// are spent on each level. The text comes as UTF-8: browsers encode a long one several times faster than the glue does.
     #[wasm_bindgen(js_name = ofHistory)]
-    pub fn of_history(text: &[u8], level: Option<String>, budget: Option<f64>) -> JsResult<Self> {
-        // The usual case is found several times faster than the one that has to be mended.
-        let text = str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Cow::Borrowed);
-        Self::begin(History::parse(&text).map_err(thrown)?, Vec::new(), level.as_deref(), budget)
+    pub fn of_history(
+        text: &[u8],
+        level: Option<String>,
+        budget: Option<f64>,
+        initial: Option<String>,
+        model: Option<String>,
+    ) -> JsResult<Self> {
+        Self::begin(Source::File(parse(text, initial, model)?), level.as_deref(), budget)
     }
 
     /// What clients saw in a recording up to the moment that it shows, whatever design its servers follow. An operation has the
@@ -94,40 +229,53 @@ impl Judging {
             let timeline = Timeline::<ContrastWorld>::repeat(&recording).map_err(thrown)?;
             (timeline.world().history(), names(timeline.world().operations().iter()))
         };
-        Self::begin(history, clients, level.as_deref(), budget)
+        Self::begin(Source::Recording { history, clients }, level.as_deref(), budget)
     }
 
-    /// Judges at the next level. `false`: there was none left.
+    /// Checks the next level. Returns `false` if none was left.
     pub fn advance(&mut self) -> bool {
-        let next = match self.only {
-            None => Ladder::next(&self.history, self.budget, &self.verdicts),
-            Some(level) if self.verdicts.is_empty() => Some((level, level.judge(&self.history, self.budget))),
-            Some(_) => None,
+        let levels = self.only.as_ref().map_or(&Level::ALL[..], std::slice::from_ref);
+        let Some(&level) = levels.get(self.verdicts.len()) else { return false };
+        let verdict = match &self.source {
+            Source::File(file) => file.check(level, &self.verdicts, self.budget, &|_| {}),
+            Source::Recording { history, .. } => level.judge_after(&self.verdicts, history, self.budget),
         };
-        let is_one = next.is_some();
-        self.verdicts.extend(next);
-        is_one
+        self.verdicts.push((level, verdict));
+        true
     }
 
     /// What was found so far.
     #[wasm_bindgen(unchecked_return_type = "HistoryReport")]
     pub fn report(&self) -> JsResult<JsValue> {
+        let (history, file, clients) = match &self.source {
+            Source::File(file) => (file.history(), Some(file), Vec::new()),
+            Source::Recording { history, clients } => (history, None, clients.clone()),
+        };
+        let counts = history.counts();
         to_js(&HistoryReport {
-            name: self.history.name.clone(),
-            operations: self.history.operations.len(),
-            clients: self.clients.clone(),
-            expected: self.history.expected.map(|expected| expected == Expected::Ok),
-            levels: self.verdicts.iter().map(|(level, verdict)| LevelReport::of(*level, verdict.clone())).collect(),
+            name: history.name.clone(),
+            operations: counts.operations,
+            keys: counts.keys,
+            failed: counts.failed,
+            unknown: counts.unknown,
+            warnings: file.map(|file| file.warnings().to_vec()).unwrap_or_default(),
+            clients,
+            expected: history.expected.map(|expected| expected == Expected::Ok),
+            levels: self
+                .verdicts
+                .iter()
+                .map(|(level, verdict)| LevelReport::of(*level, verdict.clone(), file))
+                .collect(),
         })
     }
 }
 
 impl Judging {
-    fn begin(history: History, clients: Vec<String>, level: Option<&str>, budget: Option<f64>) -> JsResult<Self> {
+    fn begin(source: Source, level: Option<&str>, budget: Option<f64>) -> JsResult<Self> {
         let only = level.map(Level::named).transpose().map_err(thrown)?;
         // What is no number of steps counts as none; `workshop.ts` says so before.
         let budget = budget.map_or(DEFAULT_BUDGET, |budget| budget as u64);
-        Ok(Self { history, clients, only, budget, verdicts: Vec::new() })
+        Ok(Self { source, only, budget, verdicts: Vec::new() })
     }
 }
 
@@ -135,8 +283,14 @@ fn names<'a>(operations: impl Iterator<Item = &'a Operation>) -> Vec<String> {
     clients_of(operations).iter().map(ToString::to_string).collect()
 }
 
+impl OperationLocation {
+    const fn of(id: u64, Location { line, index, return_line, return_index, .. }: Location) -> Self {
+        Self { id, line, index, return_line, return_index }
+    }
+}
+
 impl LevelReport {
-    fn of(level: Level, verdict: Verdict) -> Self {
+    fn of(level: Level, verdict: Verdict, file: Option<&HistoryFile>) -> Self {
         let text = |key: &std::sync::Arc<str>| key.to_string();
         let mut report = Self {
             level,
@@ -144,6 +298,7 @@ impl LevelReport {
             key: None,
             operations: Vec::new(),
             prefix: Vec::new(),
+            locations: Vec::new(),
             words: String::new(),
             witness: Vec::new(),
         };
@@ -156,6 +311,8 @@ impl LevelReport {
             }
             Verdict::Violated(conflict) => {
                 report.verdict = "violated";
+                let located = file.map(|file| file.locate(&conflict.operations)).unwrap_or_default();
+                report.locations = located.into_iter().map(|(one, at)| OperationLocation::of(one.id, at)).collect();
                 report.key = conflict.key.as_ref().map(text);
                 (report.operations, report.prefix, report.words) =
                     (conflict.operations, conflict.prefix, conflict.words);

@@ -18,7 +18,7 @@ use raft_sim::{ErrorCode, RuleName, SimError};
 pub use contrast::ContrastSimulation;
 pub use explorer::Exploring;
 pub use export::{export_recording, replay_trace};
-pub use judge::Judging;
+pub use judge::{Judging, read_history};
 pub use logs::analyze_logs;
 pub use played::{Playing, scenario_runs};
 pub use shrink::Shrinking;
@@ -35,12 +35,5 @@ fn style(name: &str) -> Result<Style, SimError> {
 
 /// The rules that are switched off, by the names that documents give them.
 fn rules(names: &[String]) -> Result<Vec<RuleName>, SimError> {
-    let find = |name: &String| {
-        let is_named = |rule: &&RuleName| serde_json::to_value(rule).is_ok_and(|known| known == name.as_str());
-        RuleName::ALL.iter().find(is_named).copied().ok_or_else(|| {
-            let name: String = name.chars().take(40).collect();
-            SimError::new(ErrorCode::UnknownRule, format!("there is no rule {name:?}")).at("without")
-        })
-    };
-    names.iter().map(find).collect()
+    names.iter().map(|name| RuleName::named(name).map_err(|error| error.at("without"))).collect()
 }

@@ -6,6 +6,7 @@ import type {
   HistoryReport,
   Level,
   LogsAnalysis,
+  ParsedHistory,
   PlayedScenario,
   ReplayReport,
   RuleName,
@@ -18,7 +19,8 @@ import type {
 
 /** Every kind of work: what it needs, what it tells on the way, what comes of it. Documents travel as text, the longest as files. */
 export interface Tasks {
-  check: { args: { text: string } & Depth; progress: JudgeProgress; result: HistoryReport };
+  check: { args: HistoryInput & Depth; progress: JudgeProgress; result: HistoryReport };
+  readHistory: { args: HistoryInput; progress: never; result: ParsedHistory };
   judge: { args: { recording: string | Blob } & Depth; progress: JudgeProgress; result: HistoryReport };
   export: { args: { recording: string | Blob; format: string }; progress: never; result: Blob };
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
@@ -43,6 +45,14 @@ export interface Tasks {
 }
 
 export type TaskName = keyof Tasks;
+
+/** A history file, and what overrides its header. */
+export interface HistoryInput {
+  history: string | Blob;
+  /** As JSON. */
+  initial: string | undefined;
+  model: string | undefined;
+}
 
 /** How deep a judge looks. */
 interface Depth {

@@ -5,6 +5,7 @@ import { RaftError } from '../engine/error.js';
 import { EXPORT_FORMATS } from '../engine/export.js';
 import { LEVELS, rule } from '../engine/shapes.js';
 import type { Level, Style } from '../generated/workshop-glue.js';
+import type { HistoryInput } from './protocol.js';
 
 /** The characters of random trouble. */
 export const STYLES = [
@@ -31,12 +32,38 @@ export const text = is.longText(MAX_DOCUMENT);
 export const format = is.oneOf(...EXPORT_FORMATS);
 
 const level = is.oneOf(...LEVELS);
-const depth = is.object({ level, budget: is.integer(0) });
+const search = { level, budget: is.integer(0) };
+const depth = is.object(search);
 
 /** How deep a judge looks; a level alone is enough. */
 export function judging(value: unknown): { level: Level | undefined; budget: number | undefined } {
   const { level: only, budget } = depth(typeof value === 'string' ? { level: value } : value, 'options');
   return { level: only, budget };
+}
+
+/** What the keys of a history can be. */
+export const MODELS = ['cas-register', 'kv-append', 'kv'] as const;
+
+/** A value of a key, as JSON. */
+const initial: is.Check<string> = (value, path) => {
+  if (typeof value === 'number') return String(is.integer(Number.MIN_SAFE_INTEGER)(value, path));
+  return JSON.stringify(value === null || typeof value === 'boolean' ? value : text(value, path));
+};
+const reading = { initial, model: is.oneOf(...MODELS) };
+
+function historyInput(history: unknown, { initial, model }: { initial?: string; model?: string }): HistoryInput {
+  return { history: history instanceof Blob ? history : text(history, 'history'), initial, model };
+}
+
+/** The arguments of `readHistory`. */
+export const readingHistory = (history: unknown, options: unknown): HistoryInput =>
+  historyInput(history, is.object(reading)(options, 'options'));
+
+/** The arguments of `check`; a level alone is enough as options. */
+export function checkingHistory(history: unknown, options: unknown) {
+  const shape = is.object({ ...search, ...reading });
+  const { level, budget, ...rest } = shape(typeof options === 'string' ? { level: options } : options, 'options');
+  return { ...historyInput(history, rest), level, budget };
 }
 
 export const playing = is.object({ maxSteps: is.integer(0, MAX_STEPS) });

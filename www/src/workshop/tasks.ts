@@ -29,8 +29,12 @@ export function begin<T extends TaskName>(
 }
 
 const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {
-  *check(glue, { text, level, budget }) {
-    return yield* judged(glue.Judging.ofHistory(new TextEncoder().encode(text), level, budget));
+  *check(glue, { history, level, budget, initial, model }) {
+    return yield* judged(glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model));
+  },
+
+  *readHistory(glue, { history, initial, model }) {
+    return glue.readHistory(yield* utf8Of(history, 'history'), initial, model);
   },
 
   *judge(glue, { recording, level, budget }) {
@@ -111,9 +115,20 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
 
 /** Leaves its turns to others until a file has been read. */
 function* textOf(file: string | Blob, name: string): Generator<undefined, string> {
-  if (typeof file === 'string') return file;
-  let read: PromiseSettledResult<string> | undefined;
-  void Promise.allSettled([file.text()]).then(([result]) => {
+  return typeof file === 'string' ? file : yield* loaded(file.text(), name);
+}
+
+/** A text or a file as UTF-8. A file may also be UTF-16 with a byte order mark. */
+function* utf8Of(file: string | Blob, name: string): Generator<undefined, Uint8Array> {
+  if (typeof file === 'string') return new TextEncoder().encode(file);
+  const bytes = new Uint8Array(yield* loaded(file.arrayBuffer(), name));
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
+  return encoding ? new TextEncoder().encode(new TextDecoder(encoding).decode(bytes)) : bytes;
+}
+
+function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> {
+  let read: PromiseSettledResult<T> | undefined;
+  void Promise.allSettled([reading]).then(([result]) => {
     read = result;
   });
   while (!read) yield;

@@ -62,7 +62,16 @@ function report(level: Partial<HistoryReport['levels'][number]>): HistoryReport 
     witness: [],
     ...level,
   } as const;
-  return { name: 'run', operations: 4, clients: ['a'], levels: [rung as HistoryReport['levels'][number]] };
+  return {
+    name: 'run',
+    operations: 4,
+    keys: 1,
+    failed: 0,
+    unknown: 0,
+    warnings: [],
+    clients: ['a'],
+    levels: [rung as HistoryReport['levels'][number]],
+  };
 }
 
 test('of a broken promise the longest legal order is shown, of a kept one the order of every key', () => {
