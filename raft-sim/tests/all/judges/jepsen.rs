@@ -44,6 +44,7 @@ fn every_format_is_detected_and_gives_the_same_history() {
         (TABLE.replace('\t', "  "), FileFormat::JepsenText, 8),
         (TABLE.replace("timed out", "timed out\n  at Client.read"), FileFormat::JepsenText, 9),
         (LOG.to_owned(), FileFormat::JepsenLog, 10),
+        (prefixed("\u{1b}[1;32m").replace('\t', "\u{1b}[0m\t"), FileFormat::JepsenText, 8),
         (prefixed("INFO  jepsen.util - "), FileFormat::JepsenLog, 8),
         (prefixed("[10:00:01] jepsen worker 0 - jepsen.util ").replace('\t', " "), FileFormat::JepsenLog, 8),
     ];
@@ -126,6 +127,7 @@ fn what_could_change_the_verdict_is_refused_by_name() {
         ("{:process :nemesis :type :info :f :start}".into(), "line 1", "no client operations"),
         (History::new("empty", Model::Kv).to_jsonl(), "line 1", "no client operations"),
         (History::new("empty", Model::Kv).to_edn(), "line 1", "no client operations"),
+        ("0,1 :invoke :write 1".into(), "line 1", "separated by"),
         ("0 :invoke :write x 1".into(), "line 1: :value", "one value"),
         (TABLE.replace("0\t:ok\t:write\t[\"y", "0\t:okay\t:write\t[\"y"), "line 5", "four columns"),
         (LOG.repeat(2), "line 16", "second test"),

@@ -99,7 +99,13 @@ impl HistoryFile {
         if !text.contains('\n') && text.contains('\r') {
             return Self::read(&text.replace('\r', "\n"), format, options);
         }
-        let format = format.map_or_else(|| FileFormat::detect(text), Ok)?;
+        let format = format.map_or_else(|| FileFormat::detect(text), Ok);
+        if !matches!(format, Ok(FileFormat::Jsonl | FileFormat::Edn | FileFormat::JepsenJson))
+            && text.contains('\u{1b}')
+        {
+            return Self::read(&text::without_colors(text), None, options);
+        }
+        let format = format?;
         let (mut pairing, mut header) = (Pairing::default(), None);
         match format {
             FileFormat::Jsonl => return jsonl::parse(text, options),

@@ -15,6 +15,18 @@ pub(super) fn is_log(text: &str) -> Option<bool> {
     text.lines().find_map(Columns::of).map(|columns| columns.has_prefix)
 }
 
+/// The text without the color codes of a terminal (`ESC [ … m`), and without any other escape character.
+pub(super) fn without_colors(text: &str) -> String {
+    let mut parts = text.split('\u{1b}');
+    let first = parts.next();
+    let after_code = parts.map(|part| {
+        let parameters =
+            part.strip_prefix('[').map(|code| code.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';'));
+        parameters.and_then(|rest| rest.strip_prefix(['m', 'K'])).unwrap_or(part)
+    });
+    first.into_iter().chain(after_code).collect()
+}
+
 /// Reads `history.txt`, in which every line is an event, a comment or the continuation of an error message.
 pub(super) fn read_table(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
     let mut may_continue = false;
@@ -98,7 +110,12 @@ impl<'a> Columns<'a> {
     }
 
     fn event(&self, line: usize) -> Result<Event<'a>, SimError> {
-        let column = |text| Ok::<_, SimError>(first_form(text)?.map(|(form, _)| form));
+        let column = |text: &'a str| match first_form(text)? {
+            Some((_, rest)) if !rest.is_empty() && !rest.starts_with(char::is_whitespace) => {
+                Err(invalid("the columns must be separated by tabs or spaces"))
+            }
+            form => Ok(form.map(|(form, _)| form)),
+        };
         let mut event = Event::new(line);
         event.process = column(self.process)?;
         if event.is_nemesis() {
