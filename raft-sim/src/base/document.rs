@@ -1,7 +1,7 @@
-//! Reading JSON documents strictly: every field known, every number in range, every error with its path.
+//! Reads JSON documents with validation: every field is known, every number is in range, and every error has its path.
 //!
-//! Written by hand rather than derived: the derived readers of tagged enums lose the path inside them, and weigh more in
-//! the wasm module than the rest of the simulator.
+//! The readers are written by hand because derived ones lose the path inside tagged enums, and add more to the wasm
+//! module than the rest of the simulator.
 
 use std::fmt::{self, Formatter};
 
@@ -66,7 +66,7 @@ pub(crate) fn json_value(json: &str) -> Result<Value, SimError> {
     Ok(value)
 }
 
-/// A value in which nothing was said twice.
+/// A value without duplicate fields.
 struct Strict(Value);
 
 impl<'de> Deserialize<'de> for Strict {
@@ -221,12 +221,12 @@ pub(crate) fn one_of<T: Copy>(value: &Value, names: &[(&str, T)]) -> Result<T, S
     })
 }
 
-/// A mistake in a document.
+/// An error in a document.
 pub(crate) fn invalid(message: impl Into<String>) -> SimError {
     SimError::new(ErrorCode::InvalidScenario, message)
 }
 
-/// A number that is not allowed where it stands.
+/// An error for a number outside its range.
 pub(crate) fn out_of_range<T>(path: &str, message: impl Into<String>) -> Result<T, SimError> {
     Err(SimError::new(ErrorCode::OutOfRange, message).at(path))
 }
@@ -235,7 +235,7 @@ fn wrong(wanted: &str, value: &Value) -> SimError {
     invalid(format!("{wanted} is needed here, not {}", shown(value)))
 }
 
-/// A value as it stands in a message, cut if it is long.
+/// A value for an error message, truncated if it is long.
 fn shown(value: &Value) -> String {
     const MOST: usize = 40;
     let text = value.to_string();
@@ -302,7 +302,7 @@ impl FromJson for Time {
     }
 }
 
-/// Any JSON, for whoever can make sense of it.
+/// Any JSON, to be interpreted later.
 impl FromJson for Value {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         Ok(value.clone())

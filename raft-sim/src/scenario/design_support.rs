@@ -8,7 +8,7 @@ use crate::model::action::{Action, MessagePattern, MessageSelector, ReadName};
 use crate::model::config::ClusterConfig;
 use crate::model::design::Design;
 
-/// Refuses what a scenario asks of servers that do not follow Raft and that they cannot do.
+/// Refuses a scenario that needs something that its baseline design lacks.
 pub(super) fn check_scenario(scenario: &Scenario) -> Result<(), SimError> {
     let ClusterConfig { design, .. } = &scenario.cluster;
     if design.is_raft() {
@@ -30,7 +30,7 @@ pub(super) fn check_scenario(scenario: &Scenario) -> Result<(), SimError> {
     Ok(())
 }
 
-/// Refuses settings that mean something for Raft alone.
+/// Refuses settings that apply only to Raft.
 fn check_cluster(config: &ClusterConfig) -> Result<(), SimError> {
     let plain = ClusterConfig::default();
     let fields = [
@@ -56,12 +56,12 @@ fn check_cluster(config: &ClusterConfig) -> Result<(), SimError> {
 const NO_SUCH_READ: &str =
     "it knows no leases and no sessions; read in its own way (readIndex) or from a server's own copy (local)";
 
-/// Whether other designs than Raft have such reads.
+/// Whether the baseline designs support this read mode.
 const fn has_read(mode: ReadName) -> bool {
     matches!(mode, ReadName::ReadIndex | ReadName::Local)
 }
 
-/// Whether servers of a design can be asked to do this at all, and if not, why.
+/// Checks that a design supports an action.
 pub(crate) fn check_action(design: &Design, action: &Action) -> Result<(), SimError> {
     let why = match action {
         Action::Deliver { message }
@@ -116,7 +116,7 @@ pub(crate) fn check_action(design: &Design, action: &Action) -> Result<(), SimEr
     Err(SimError::new(ErrorCode::UnsupportedByDesign, message))
 }
 
-/// Whether a condition makes sense for servers of a design, and if not, why.
+/// Checks that a design supports a condition.
 fn check_condition(design: &Design, condition: &Condition) -> Result<(), SimError> {
     let why = match condition {
         Condition::State { .. }

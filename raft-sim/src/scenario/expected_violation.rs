@@ -1,4 +1,4 @@
-//! What an experiment breaks when its rule is off, by name.
+//! The property that a scenario violates when its rule is off.
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
@@ -10,18 +10,18 @@ use crate::check::health::Habit;
 use crate::check::invariants::Invariant;
 use crate::check::liveness::Liveness;
 
-/// What goes wrong without a rule, and who says so.
+/// The property that is violated without a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Breaks {
-    /// A promise about data, by the checker: `I1` to `I36`.
+    /// A safety invariant: `I1` to `I36`.
     Invariant(Invariant),
-    /// What must come true in the end, judged when the script is over: `L1` to `L5`.
+    /// A liveness property, checked when the script ends: `L1` to `L5`.
     Liveness(Liveness),
-    /// What a healthy cluster does, by the monitor of [`crate::conduct`]: `C1` to `C9`.
+    /// A health property, checked by the monitor in [`crate::conduct`]: `C1` to `C9`.
     Habit(Habit),
-    /// What clients see, by the judges of their history: `linearizable`, `sequential`, `monotonic-reads` and so on.
+    /// A consistency level of the client history: `linearizable`, `sequential`, `monotonic-reads` and so on.
     Level(Level),
-    /// What the conditions under `expectOff` state, in their own words: `expectation`.
+    /// The conditions under `expectOff`: `expectation`.
     Expectation,
 }
 
@@ -29,12 +29,12 @@ impl Breaks {
     /// Everything that can be named.
     pub fn all() -> impl Iterator<Item = Self> {
         let invariants = Invariant::ALL.iter().copied().map(Self::Invariant);
-        // Whether a leader stays is judged while others come back, not by how a script ends.
-        let judged = |property: &Liveness| *property != Liveness::LeaderStays;
-        let liveness = Liveness::ALL.iter().copied().filter(judged).map(Self::Liveness);
-        let habits = Habit::ALL.iter().copied().map(Self::Habit);
+        // Leader stability is checked while other servers rejoin, not at the end of a script.
+        let is_checked = |property: &Liveness| *property != Liveness::LeaderStays;
+        let liveness = Liveness::ALL.iter().copied().filter(is_checked).map(Self::Liveness);
+        let health = Habit::ALL.iter().copied().map(Self::Habit);
         let levels = Level::ALL.map(Self::Level);
-        invariants.chain(liveness).chain(habits).chain(levels).chain([Self::Expectation])
+        invariants.chain(liveness).chain(health).chain(levels).chain([Self::Expectation])
     }
 
     /// What has this name.
@@ -42,7 +42,7 @@ impl Breaks {
         Self::all().find(|known| known.id() == name).ok_or_else(|| Self::unknown(name))
     }
 
-    /// That nothing that would make sense here has this name.
+    /// The error for an unknown name.
     pub(crate) fn unknown(name: &str) -> SimError {
         let known = "I1 to I36 (invariants), L1 to L5 (liveness), C1 to C9 (habits), linearizable and the other levels of histories, expectation";
         invalid(format!("{name:?} is no name of what can break here; there are {known}"))
@@ -70,7 +70,7 @@ impl FromJson for Breaks {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let breaks = Self::parse(&String::from_json(value)?)?;
         if let Self::Level(_) = breaks {
-            consistency::needed()?;
+            consistency::require_checkers()?;
         }
         Ok(breaks)
     }

@@ -1,4 +1,4 @@
-//! An experiment as data: a cluster, what is done to it, and what must come of it.
+//! A scenario as data: a cluster, a script of actions, and the expected results.
 
 pub(crate) mod condition;
 pub(crate) mod design_support;
@@ -42,7 +42,7 @@ pub struct Scenario {
     /// The rule whose absence it shows, if it shows one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<RuleName>,
-    /// What must break when that rule is off: an invariant (`I4`), a liveness property (`L1`), a habit (`C2`), a level
+    /// What must break when that rule is off: an invariant (`I4`), a liveness property (`L1`), a health property (`C2`), a level
     /// of consistency for clients (`linearizable`), or what the conditions under `expectOff` state (`expectation`).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "string"))]
@@ -115,7 +115,7 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// A cluster that is left alone.
+    /// A scenario without a script.
     pub fn of_cluster(cluster: ClusterConfig) -> Self {
         Self {
             version: VERSION,
@@ -133,7 +133,7 @@ impl Scenario {
         }
     }
 
-    /// The same experiment without the rule that it is about; itself if it is about none.
+    /// The scenario with its rule switched off; unchanged if it has no rule.
     #[must_use]
     pub fn without_rule(mut self) -> Self {
         if let Some(rule) = self.rule {
@@ -155,7 +155,7 @@ impl Scenario {
     /// All runs of the experiment: its own and those of its variants, each with the rule that it is about and without.
     pub fn runs(&self) -> impl Iterator<Item = Run> {
         let base = (self.id.clone(), Self { variants: Vec::new(), ..self.clone() });
-        // A scenario is valid with all its variants, or it would not have been read.
+        // Reading a scenario validates all its variants.
         let varied = self
             .variants
             .iter()
@@ -187,11 +187,11 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// Whether its runs are watched for broken habits.
-    pub(crate) fn is_about_habits(&self) -> bool {
-        let is_lapse = |condition: &Condition| matches!(condition, Condition::Lapse { .. });
+    /// Whether its runs need the health monitor.
+    pub(crate) fn needs_health_monitor(&self) -> bool {
+        let is_health_violation = |condition: &Condition| matches!(condition, Condition::Lapse { .. });
         let mut conditions = self.script.iter().flat_map(|line| line.conditions().map(|(_, condition)| condition));
-        matches!(self.breaks, Some(Breaks::Habit(_))) || conditions.any(|condition| condition.has(&is_lapse))
+        matches!(self.breaks, Some(Breaks::Habit(_))) || conditions.any(|condition| condition.has(&is_health_violation))
     }
 
     /// Whether a condition of its script is on a metric.
@@ -309,7 +309,7 @@ fn patched(cluster: &ClusterConfig, patch: &Value) -> Result<ClusterConfig, SimE
     ClusterConfig::from_json(&value)
 }
 
-/// The algorithm of RFC 7396, section 2. Patches are as deep as the parser of JSON lets them be.
+/// The algorithm of RFC 7396, section 2. The JSON parser limits the depth of a patch.
 fn merge(target: &mut Value, patch: &Value) {
     let Value::Object(patch) = patch else {
         *target = patch.clone();

@@ -1,5 +1,4 @@
-//! The published JSON Schema of scenarios follows from the types. That the built-in scenarios follow it is tested in `www/`,
-//! where a validator is at hand.
+//! Generates the published JSON Schema of scenarios from the types. `www/` tests the built-in scenarios against it.
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -50,11 +49,11 @@ impl JsonSchema for Breaks {
 
 /// Allows no field that is not named, as the readers of documents do.
 fn close(schema: &mut Schema) {
-    // What stands there is the default of the type; that of the document is told in words.
+    // This is the Rust type's default; the description gives the document's.
     schema.remove("default");
     let is_composed = ["anyOf", "oneOf", "allOf", "$ref"].iter().any(|&key| schema.get(key).is_some());
     if schema.get("properties").is_some() && schema.get("additionalProperties").is_none() {
-        // What a flattened part allows is seen only by the newer keyword; the part itself stays open.
+        // Only the newer keyword sees the fields of a flattened part, which itself stays open.
         let keyword = if is_composed { "unevaluatedProperties" } else { "additionalProperties" };
         schema.insert(keyword.into(), Value::Bool(false));
         if is_composed {

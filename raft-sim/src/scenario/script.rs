@@ -57,7 +57,7 @@ pub struct ScriptStep {
     /// What must be true all the while, with the scenario's rule switched off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meanwhile_off: Option<Condition>,
-    /// What the reader should notice.
+    /// What the user should notice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caption: Option<Text>,
 }

@@ -1,7 +1,7 @@
-//! What a register will have to hold.
+//! Lookahead for the sweep: the values that upcoming operations require.
 //!
-//! Each successful cas takes the value that it needs, and something has to have made it. So a value that is overwritten without use,
-//! or never seen, may be missing soon.
+//! Each successful cas consumes its expected value, which an earlier operation must have produced. An order that
+//! overwrites a value without using it may therefore lack that value later.
 
 use std::collections::BTreeMap;
 
@@ -9,19 +9,19 @@ use super::problem::{Kind, Problem};
 use super::states::State;
 use super::sweep::Open;
 
-/// Events that are looked at ahead.
+/// The length of the lookahead, in events.
 const LOOK_AHEAD: usize = 128;
 
-/// What the next operations need and make.
+/// The states that upcoming operations require and produce.
 pub(super) struct Demands(BTreeMap<State, Vec<Demand>>);
 
-/// What has to be there of a state until some operations return.
+/// The demand for one state until some operations return.
 #[derive(Clone, Copy, Default)]
 struct Demand {
-    /// The open operations that make it, and those that take it until then, a bit for each.
-    makers: u64,
+    /// Bit sets of the open operations that produce it and of those that consume it until then.
+    producers: u64,
     takers: u64,
-    /// How many make it of those that are not called yet, less those that take it.
+    /// Producers minus consumers among the operations that are not yet called.
     more: i32,
 }
 
@@ -32,7 +32,7 @@ impl Demands {
         let changes = || changes().filter(|(_, one)| one.is_change());
         for (place, one) in changes() {
             let demands = demands.entry(one.makes).or_insert_with(|| vec![Demand::default()]);
-            demands[0].makers |= 1 << place;
+            demands[0].producers |= 1 << place;
         }
         let mut sums: BTreeMap<State, Demand> = demands.iter().map(|(state, demands)| (*state, demands[0])).collect();
         for (at, event) in problem.events.iter().enumerate().skip(now + 1).take(LOOK_AHEAD) {
@@ -58,14 +58,14 @@ impl Demands {
         Self(demands)
     }
 
-    /// How close a register is to missing something, if it holds something and these of the open operations can still change it.
-    /// `None`: it will.
+    /// How close the register is to lacking a required value, given its state and the open operations that can still
+    /// change it. `None` if it certainly will.
     pub(super) fn need(&self, holds: State, usable: u64) -> Option<u32> {
         let mut need = 0;
         for (state, demands) in &self.0 {
             let spare = |demand: &Demand| {
-                let (makers, takers) = (usable & demand.makers, usable & demand.takers);
-                demand.more + makers.count_ones() as i32 - takers.count_ones() as i32
+                let (producers, takers) = (usable & demand.producers, usable & demand.takers);
+                demand.more + producers.count_ones() as i32 - takers.count_ones() as i32
             };
             let least = demands.iter().map(spare).min().unwrap_or_default() + i32::from(*state == holds);
             need += 64_u32 >> u32::try_from(least).ok()?.min(7);

@@ -1,8 +1,8 @@
-//! What must be older than what, and whether that can be.
+//! Ordering constraints between versions, and cycle detection.
 
 use std::collections::VecDeque;
 
-/// A graph in which an edge says: not newer than. The first nodes are versions, the others only pass that on.
+/// A graph whose edges mean "not newer than". The first nodes are versions; the others are auxiliary.
 pub(super) struct Graph {
     versions: usize,
     edges: Vec<Vec<u32>>,
@@ -19,8 +19,8 @@ impl Graph {
         }
     }
 
-    /// Says that each version that was `given` is not newer than each that was `taken` at a later time: with a node for each
-    /// moment, so that there are no more edges than versions.
+    /// Orders each version in `given` before each version in `taken` that has a later time. One auxiliary node per time
+    /// keeps the number of edges linear.
     pub(super) fn chain(&mut self, mut given: Vec<(u64, u32)>, mut taken: Vec<(u64, u32)>) {
         given.sort_unstable();
         taken.sort_unstable();
@@ -42,8 +42,8 @@ impl Graph {
         }
     }
 
-    /// A short circle through two versions at least, which cannot be: the versions on it in order.
-    pub(super) fn circle(&self) -> Option<Vec<u32>> {
+    /// The versions on a short cycle through at least two of them. Such a cycle is a contradiction.
+    pub(super) fn cycle(&self) -> Option<Vec<u32>> {
         let component = self.components();
         let mut sizes = vec![0_u32; self.edges.len()];
         for version in 0..self.versions {
@@ -61,18 +61,18 @@ impl Graph {
             there + back
         };
         let other = (0..self.versions as u32).filter(is_other).min_by_key(length)?;
-        let mut circle = vec![other];
+        let mut cycle = vec![other];
         for (steps, is_ahead) in [(&there, false), (&back, true)] {
             let mut at = other;
             while let Some((1.., previous)) = steps[at as usize] {
                 at = previous;
                 if (at as usize) < self.versions {
-                    if is_ahead { circle.push(at) } else { circle.insert(0, at) }
+                    if is_ahead { cycle.push(at) } else { cycle.insert(0, at) }
                 }
             }
         }
-        circle.pop();
-        Some(circle)
+        cycle.pop();
+        Some(cycle)
     }
 
     fn reversed(&self) -> Vec<Vec<u32>> {
@@ -85,7 +85,7 @@ impl Graph {
         reversed
     }
 
-    /// Steps from the start to each node, and the node before it.
+    /// The distance of each node from the start, and its predecessor.
     fn distances(&self, start: u32, next: impl Fn(u32) -> Vec<u32>) -> Vec<Option<(u32, u32)>> {
         let mut found = vec![None; self.edges.len()];
         found[start as usize] = Some((0, start));
@@ -101,7 +101,7 @@ impl Graph {
         found
     }
 
-    /// The strongly connected component of each node: once forwards by the time of leaving, once backwards (Kosaraju).
+    /// The strongly connected component of each node (Kosaraju's algorithm).
     fn components(&self) -> Vec<u32> {
         let count = self.edges.len();
         let (mut left, mut is_seen) = (Vec::with_capacity(count), vec![false; count]);

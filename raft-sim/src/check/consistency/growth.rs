@@ -1,4 +1,4 @@
-//! The guarantees of a session for a key that only grows: an answer tells everything that was appended before it.
+//! Session guarantees for an append-only key, where a read shows every earlier append.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use super::history::{Act, History, Operation, Status};
 use super::level::{Label, Level};
 use super::walk::{Moment, walks};
 
-/// Answers of a client, beside the longest one, that are compared with everything that it had appended.
+/// The number of a client's reads, besides prefixes of the longest, that are compared with all its appends.
 const MAX_FORKS: usize = 100;
 
-/// Two or three operations that contradict a guarantee, and a sentence. No assumption is needed.
+/// Two or three operations that violate a guarantee, and an explanation. This needs no assumption.
 pub(super) fn conflict(
     history: &History,
     operations: &[&Operation],
@@ -20,26 +20,26 @@ pub(super) fn conflict(
     if level == Level::MonotonicReads {
         return walks.iter().find_map(|walk| reads_go_back(walk, label));
     }
-    let answers = Answers::new(history, operations)?;
-    walks.iter().find_map(|walk| answers.conflict(walk, level, label))
+    let reads = Reads::new(history, operations)?;
+    walks.iter().find_map(|walk| reads.conflict(walk, level, label))
 }
 
-/// The text of an answer.
-fn answer(operation: &Operation) -> Option<&str> {
+/// The result of a successful read.
+fn read_result(operation: &Operation) -> Option<&str> {
     match &operation.act {
         Act::Read(value) if operation.status == Status::Ok => value.text(),
         _ => None,
     }
 }
 
-/// Two answers to a client of which the later one lacks something. Only the longest earlier answer must be looked at; and if two
-/// that came at once contradict each other, both, since no later one can have all that is in them.
+/// Two reads of a client of which the later one lacks something. It suffices to compare with the longest earlier read
+/// and, if two concurrent reads diverge, with both, since no later read can extend both.
 fn reads_go_back(walk: &[(u64, Moment, &Operation)], label: Label<'_>) -> Option<(Vec<u64>, String)> {
     let mut longest: Option<(&Operation, &str)> = None;
     let mut fork: Option<(&Operation, &str)> = None;
     walk.iter().find_map(|&(_, moment, one)| match moment {
         Moment::Return => {
-            let seen = answer(one)?;
+            let seen = read_result(one)?;
             let known = longest.map_or("", |(_, known)| known);
             if !seen.starts_with(known) && !known.starts_with(seen) {
                 fork = fork.or(Some((one, seen)));
@@ -49,7 +49,7 @@ fn reads_go_back(walk: &[(u64, Moment, &Operation)], label: Label<'_>) -> Option
             None
         }
         Moment::Call => {
-            let text = answer(one)?;
+            let text = read_result(one)?;
             let (earlier, _) = [longest, fork].into_iter().flatten().find(|(_, seen)| !text.starts_with(seen))?;
             let words =
                 format!("{} does not begin with what the client had read before: {}", label(one), label(earlier));
@@ -58,20 +58,20 @@ fn reads_go_back(walk: &[(u64, Moment, &Operation)], label: Label<'_>) -> Option
     })
 }
 
-/// What stands where in the longest answer, and what the pieces are.
-struct Answers<'a> {
+/// The appended pieces and their positions in the longest read.
+struct Reads<'a> {
     /// The text and the number of each append, in order.
     pieces: Vec<(&'a str, u64)>,
-    /// Where the answers begin to consist of pieces.
+    /// The length of the initial value, after which the pieces begin.
     start: usize,
     longest: &'a str,
     reader: Option<&'a Operation>,
-    /// Where the piece of an operation begins and ends in the longest answer.
+    /// The start and end of each operation's piece in the longest read.
     places: BTreeMap<u64, (usize, usize)>,
 }
 
-impl<'a> Answers<'a> {
-    /// `None` if the pieces cannot be told apart, or the longest answer consists of something else.
+impl<'a> Reads<'a> {
+    /// `None` if the pieces are ambiguous or the longest read does not consist of them.
     fn new(history: &'a History, operations: &[&'a Operation]) -> Option<Self> {
         let piece = |one: &&'a Operation| match &one.act {
             Act::Append(piece) => Some((&**piece, one.id)),
@@ -79,15 +79,15 @@ impl<'a> Answers<'a> {
         };
         let mut pieces: Vec<_> = operations.iter().filter_map(piece).collect();
         pieces.sort_unstable();
-        // No piece begins another one, so a text can be read in one way only.
+        // No piece is a prefix of another, so a string splits in only one way.
         let is_clear = pieces.first().is_some_and(|(piece, _)| !piece.is_empty())
             && pieces.windows(2).all(|pair| !pair[1].0.starts_with(pair[0].0));
-        let reader = operations.iter().copied().max_by_key(|one| answer(one).map(str::len));
-        let longest = reader.and_then(answer).filter(|_| is_clear)?;
+        let reader = operations.iter().copied().max_by_key(|one| read_result(one).map(str::len));
+        let longest = reader.and_then(read_result).filter(|_| is_clear)?;
         let start = history.initial.text().map_or(0, str::len);
-        let mut answers = Self { pieces, start, longest, reader, places: BTreeMap::new() };
-        answers.places = answers.read(longest)?;
-        Some(answers)
+        let mut reads = Self { pieces, start, longest, reader, places: BTreeMap::new() };
+        reads.places = reads.read(longest)?;
+        Some(reads)
     }
 
     /// Where the pieces of a text begin and end, by the number of their appends.
@@ -101,37 +101,37 @@ impl<'a> Answers<'a> {
             if piece.is_empty() || !rest.starts_with(piece) {
                 return None;
             }
-            // What was carried out twice was there from the first time on.
+            // An append that was applied twice counts at its first position.
             places.entry(id).or_insert((at, at + piece.len()));
             at += piece.len();
         }
         Some(places)
     }
 
-    /// How far into the longest answer something reaches that a client knew: what it appended, or what it had read. Beyond its
-    /// end if it is not there at all. `None`: it tells nothing.
+    /// The position in the longest read up to which a client's append or read reaches; beyond the end if it is absent.
+    /// `None` if the operation is irrelevant to the level.
     fn reach(&self, known: &Operation, level: Level) -> Option<usize> {
         let end = |id: &u64| self.places.get(id).map_or(usize::MAX, |(_, end)| *end);
         if level != Level::WritesFollowReads {
             return matches!(known.act, Act::Append(_)).then(|| end(&known.id));
         }
-        let text = answer(known)?;
+        let text = read_result(known)?;
         if self.longest.starts_with(text) {
             return Some(text.len());
         }
         self.read(text)?.keys().map(end).max()
     }
 
-    /// Up to where everything that a client knew must reach, for an operation that it called later: to the end of an answer, or
-    /// to the place of what it appended.
-    fn room(&self, later: &Operation, level: Level) -> Option<usize> {
+    /// The position that the client's earlier operations must not exceed: the end of a later read, or the start of a
+    /// later append.
+    fn limit(&self, later: &Operation, level: Level) -> Option<usize> {
         match level {
-            Level::ReadYourWrites => answer(later).filter(|text| self.longest.starts_with(text)).map(str::len),
+            Level::ReadYourWrites => read_result(later).filter(|text| self.longest.starts_with(text)).map(str::len),
             _ => self.places.get(&later.id).map(|(start, _)| *start),
         }
     }
 
-    /// Two operations of a client. Of all that it knew at a call, only what reaches furthest must be looked at.
+    /// Finds a violating pair of one client. At each call, only the earlier operation that reaches furthest matters.
     fn conflict(
         &self,
         walk: &[(u64, Moment, &Operation)],
@@ -148,11 +148,11 @@ impl<'a> Answers<'a> {
                 None
             }
             Moment::Call => {
-                let lacking = match self.room(one, level) {
-                    Some(room) => furthest.filter(|(reach, _)| *reach > room).map(|(_, first)| first),
+                let lacking = match self.limit(one, level) {
+                    Some(limit) => furthest.filter(|(reach, _)| *reach > limit).map(|(_, first)| first),
                     None if level == Level::ReadYourWrites && forks < MAX_FORKS => {
-                        // An answer that the longest one does not begin with is read by itself.
-                        let places = self.read(answer(one)?)?;
+                        // A read that is not a prefix of the longest one is split separately.
+                        let places = self.read(read_result(one)?)?;
                         forks += 1;
                         appended.iter().copied().find(|first| !places.contains_key(&first.id))
                     }

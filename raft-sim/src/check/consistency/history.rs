@@ -1,4 +1,4 @@
-//! The history of clients: what was asked, when, and what came back.
+//! The client history: operations with their invocations and results.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -11,10 +11,10 @@ use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::{MAX_HISTORY_OPERATIONS, MAX_HISTORY_VALUE_BYTES};
 use crate::base::suggest::did_you_mean;
 
-/// What clients asked of a store, and what they were told.
+/// The operations of the clients of a store.
 ///
-/// Two calls of one client may overlap. They are then as free of each other as calls of two clients, at every level of
-/// consistency: the order of a client is only what it can know, that one operation returned before it called the next.
+/// Two operations of one client may overlap. At every level they are then unordered, like those of two clients: a
+/// client's order is only that one operation returned before it called the next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
     /// What it is called in reports.
@@ -23,13 +23,13 @@ pub struct History {
     pub model: Model,
     /// What every key holds at first.
     pub initial: Value,
-    /// What the author says that the verdict is.
+    /// The verdict that the author of the file expects.
     pub expected: Option<Expected>,
     /// The operations, in any order.
     pub operations: Vec<Operation>,
 }
 
-/// What a key is, and so which operations it knows.
+/// The data type of a key, which determines its operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
     /// A register: read, write, cas. Several keys are several registers.
@@ -40,7 +40,7 @@ pub enum Model {
     Kv,
 }
 
-/// What the author of a history says about it.
+/// The expected verdict of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     /// It is linearizable.
@@ -68,7 +68,7 @@ pub struct Operation {
     pub status: Status,
 }
 
-/// What a client asked for, with the answer.
+/// A request with its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Act {
     /// The value of the key: `read` or `get`. The answer means nothing unless the operation is ok.
@@ -153,8 +153,8 @@ impl Model {
         Self::NAMES.iter().find(|(_, model)| *model == self).map_or("", |(name, _)| name)
     }
 
-    /// Whether its keys know what is asked.
-    fn knows(self, act: &Act) -> bool {
+    /// Whether the model has this operation.
+    fn supports(self, act: &Act) -> bool {
         match act {
             Act::Read(_) | Act::Write(_) => true,
             Act::Cas { .. } => self != Self::KvAppend,
@@ -255,7 +255,7 @@ impl History {
         jepsen::write(self)
     }
 
-    /// Checks what the readers check, for histories that were made otherwise.
+    /// Applies the readers' validation to a history that was built in code.
     pub fn validate(&self) -> Result<(), SimError> {
         let mut ids = Ids::default();
         check_value(&self.initial, self.model).map_err(|error| error.at("initial"))?;
@@ -267,15 +267,15 @@ impl History {
     }
 }
 
-/// A mistake in a history.
+/// An error in a history.
 pub(super) fn invalid(message: impl Into<String>) -> SimError {
     SimError::new(ErrorCode::InvalidHistory, message)
 }
 
-/// Whether an operation makes sense by itself.
+/// Validates one operation.
 pub(super) fn check(operation: &Operation, model: Model) -> Result<(), SimError> {
     let Operation { act, call, returned, status, .. } = operation;
-    if !model.knows(act) {
+    if !model.supports(act) {
         return Err(invalid(format!("the model {} has no operation {}", model.name(), act.name(model))).at("op"));
     }
     match (returned, status) {
@@ -329,7 +329,7 @@ pub(super) fn check_count(operations: usize) -> Result<(), SimError> {
 /// The numbers of the operations so far.
 #[derive(Default)]
 pub(super) struct Ids {
-    /// Most histories are numbered upwards: those that are larger than all before, and the others.
+    /// Ids usually increase. Those that exceed all earlier ones go into this sorted list, and the rest into `others`.
     rising: Vec<u64>,
     others: BTreeSet<u64>,
 }

@@ -19,7 +19,7 @@ const VERSION: u64 = 1;
 /// A valid line has about a dozen values. One with millions would take gigabytes to parse.
 const MAX_VALUES_PER_LINE: usize = 1_000;
 
-/// Reads a header and operations, one a line. Empty lines are passed over.
+/// Reads a header and one operation per line. Empty lines are skipped.
 pub(super) fn parse(text: &str, options: &ReadOptions) -> Result<HistoryFile, SimError> {
     let mut lines = Lines { rest: text, at: 0 };
     let (at, header) = lines.next().ok_or_else(|| invalid("the file is empty: a header is needed").at("line 1"))?;
@@ -73,7 +73,7 @@ impl<'a> Iterator for Lines<'a> {
     }
 }
 
-/// Reads any line, or says what is wrong with it.
+/// Reads any line with the general JSON parser, which gives precise errors.
 pub(super) fn read_carefully(text: &str, model: Model) -> Result<Operation, SimError> {
     let operation = line::<Raw>(text)?.operation()?;
     check(&operation, model).map(|()| operation)
@@ -132,7 +132,7 @@ pub(super) fn check_size(text: &str) -> Result<(), SimError> {
     Err(SimError::new(ErrorCode::TooLarge, message))
 }
 
-/// A mistake in a line, which is counted from 0.
+/// Prefixes the path of an error with a line, which is counted from 0.
 pub(super) fn in_line(at: usize, mut error: SimError) -> SimError {
     let path = error.path.take().map_or_else(String::new, |path| format!(": {path}"));
     if error.code == ErrorCode::InvalidScenario {
@@ -210,7 +210,7 @@ impl FromJson for Raw {
             status: object.required("status")?,
             result: object.optional("result")?,
         };
-        // What was cut out of a file must not be taken for nothing.
+        // A missing field must not be read as null.
         let needed = match raw.op.as_str() {
             "read" | "get" if raw.status == Status::Ok => Some("result"),
             "write" | "put" | "append" | "cas" => Some("value"),

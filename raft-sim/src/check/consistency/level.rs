@@ -74,7 +74,7 @@ impl Level {
         })
     }
 
-    /// Judges a history at this level in at most `budget` steps of a search.
+    /// Checks a history at this level in at most `budget` search steps.
     pub fn judge(self, history: &History, budget: u64) -> Verdict {
         self.judge_after(&[], history, budget)
     }
@@ -111,9 +111,9 @@ impl FromJson for Level {
 }
 
 impl History {
-    /// Whether it holds at a level, as conditions ask; `None` if that takes too long to say.
-    pub(crate) fn keeps(&self, level: Level) -> Option<bool> {
-        // Documents that ask are refused then: see `needed`.
+    /// Whether it satisfies a level, for scenario conditions. `None` if the search gives up.
+    pub(crate) fn satisfies(&self, level: Level) -> Option<bool> {
+        // Without the checkers, `require_checkers` refuses documents that would get here.
         if !cfg!(feature = "judges") {
             return None;
         }
@@ -125,8 +125,8 @@ impl History {
     }
 }
 
-/// Refuses a document that needs the judges of histories, where there are none.
-pub(crate) fn needed() -> Result<(), SimError> {
+/// Refuses a document that needs the consistency checkers, in a build without them.
+pub(crate) fn require_checkers() -> Result<(), SimError> {
     if cfg!(feature = "judges") {
         return Ok(());
     }
@@ -147,7 +147,7 @@ impl Ladder {
         verdicts
     }
 
-    /// The verdict of the level that follows those that are decided, for who wants to go on with something else in between.
+    /// The verdict of the first level that is not in `decided`, for callers that do other work between levels.
     pub fn next(history: &History, budget: u64, decided: &[(Level, Verdict)]) -> Option<(Level, Verdict)> {
         let level = *Level::ALL.get(decided.len())?;
         Some((level, level.judge_after(decided, history, budget)))

@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use super::clusters;
 use super::history::{Act, History, Operation, Status};
 use super::level::{Hooks, Label};
-use super::problem::{Problem, forked_answers};
+use super::problem::{Problem, diverging_reads};
 use super::search::{Found, furthest, longest, search};
 use super::states::normal;
 use super::sweep::{self, Swept};
 use super::value::Value;
 use super::verdict::{Conflict, Order, Verdict, state_after};
 
-/// Most operations that are named as those of which none can come next.
+/// An explanation names at most this many blocked operations.
 pub(super) const MAX_STUCK: usize = 20;
 
-/// Judges each key by itself, which is the same as all together (Herlihy and Wing, theorem 1): by sorting where no value is
-/// written twice, by all orders at once where they are few or lead somewhere soon, and else by a search of at most `budget` steps.
+/// Checks each key separately, which suffices (Herlihy and Wing, theorem 1). It sorts if written values are unique,
+/// then tries the sweep, and then searches for at most `budget` steps.
 pub(super) fn check(history: &History, budget: u64, Hooks { label, progress }: Hooks<'_>) -> Verdict {
     let mut keys: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     for (at, operation) in history.operations.iter().enumerate() {
@@ -82,9 +82,9 @@ fn dead_end(history: &History, key: &str, prefix: &[u32], stuck: &[u32], label: 
     Conflict { key: Some(key.into()), operations, prefix, words }
 }
 
-/// Two answers of a key that only grows of which none is a beginning of the other.
+/// Two reads of an append-only key of which neither is a prefix of the other.
 fn fork(history: &History, problem: &Problem, label: Label<'_>) -> Option<(Vec<u64>, String)> {
-    let (first, second) = forked_answers(history, problem)?;
+    let (first, second) = diverging_reads(history, problem)?;
     let words = |source: u32| label(&history.operations[source as usize]);
     let words = format!(
         "the key is only appended to, so one of two reads must be a prefix of the other, but neither is: {}; {}",
@@ -94,8 +94,8 @@ fn fork(history: &History, problem: &Problem, label: Label<'_>) -> Option<(Vec<u
     Some((ids(history, &[first, second]), words))
 }
 
-/// An answer that is impossible whatever the order: nobody gave the key that value, or only later, or it was certainly
-/// overwritten before the call. For keys that are not appended to. With the operations and a sentence.
+/// Finds a result that is impossible in every order: its value was never written, written only later, or certainly
+/// overwritten before the call. Applies to keys without appends. Returns the operations and an explanation.
 fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option<(Vec<u64>, String)> {
     let model = history.model;
     let operations = || sources.iter().map(|source| &history.operations[*source as usize]);
@@ -103,26 +103,27 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
         return None;
     }
     let overwriters = Overwriters::new(operations());
-    let mut makers: Vec<_> =
+    let mut producers: Vec<_> =
         operations().filter_map(|one| made(one).map(|value| (normal(model, value), one))).collect();
-    makers.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.call.cmp(&other.call)));
+    producers.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.call.cmp(&other.call)));
     let initial = normal(model, &history.initial);
     operations().find_map(|asked| {
         let value = normal(model, seen(asked)?);
         let end = asked.returned?;
-        let start = makers.partition_point(|(made, _)| *made < value);
-        let makers = &makers[start..];
-        let makers = &makers[..makers.partition_point(|(made, _)| *made == value)];
-        // A cas that swaps a value for itself cannot be where it found it.
-        let others =
-            |until: usize| makers[..until].iter().map(|(_, maker)| *maker).filter(|maker| maker.id != asked.id);
+        let start = producers.partition_point(|(made, _)| *made < value);
+        let producers = &producers[start..];
+        let producers = &producers[..producers.partition_point(|(made, _)| *made == value)];
+        // A cas that swaps a value for itself cannot be the source of the value that it found.
+        let others = |until: usize| {
+            producers[..until].iter().map(|(_, producer)| *producer).filter(|producer| producer.id != asked.id)
+        };
         let at_first =
             (value == initial).then(|| overwriters.since(None)).map(|over| over.filter(|over| over.1 < asked.call));
         if at_first == Some(None) {
             return None;
         }
         let at_first = at_first.flatten();
-        let Some(first) = others(makers.len()).next() else {
+        let Some(first) = others(producers.len()).next() else {
             return Some(match at_first {
                 None => (
                     vec![asked.id],
@@ -141,12 +142,13 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
                 ),
             });
         };
-        // What was made last is the least likely to be overwritten: few are looked at unless there is a contradiction.
+        // The latest write is the least likely to be overwritten, so this loop ends early unless there is a
+        // contradiction.
         let mut last = None;
-        for maker in others(makers.partition_point(|(_, maker)| maker.call <= end)).rev() {
-            let over = certain_end(maker).and_then(|end| overwriters.since(Some(end)));
+        for producer in others(producers.partition_point(|(_, producer)| producer.call <= end)).rev() {
+            let over = certain_end(producer).and_then(|end| overwriters.since(Some(end)));
             let (over, _) = over.filter(|(_, end)| *end < asked.call)?;
-            last = last.or(Some((maker, over)));
+            last = last.or(Some((producer, over)));
         }
         Some(match last {
             None => {
@@ -157,20 +159,20 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
                 );
                 (vec![asked.id, first.id], words)
             }
-            Some((maker, over)) => {
+            Some((producer, over)) => {
                 let words = format!(
                     "stale value: {} saw the value from {}, but {} had replaced it and completed earlier",
                     label(asked),
-                    label(maker),
+                    label(producer),
                     label(over)
                 );
-                (vec![asked.id, maker.id, over.id], words)
+                (vec![asked.id, producer.id, over.id], words)
             }
         })
     })
 }
 
-/// For any moment: which operation that was called after it, and overwrites, returned first.
+/// For any time, the successful write that was called after it and returned first.
 struct Overwriters<'a> {
     /// In order of the calls: the call, and the operation from there on that returned first.
     firsts: Vec<(u64, &'a Operation, u64)>,
@@ -197,7 +199,7 @@ impl<'a> Overwriters<'a> {
     }
 }
 
-/// What an operation found, if it is certain that it took effect.
+/// The value that a successful operation observed.
 fn seen(operation: &Operation) -> Option<&Value> {
     match &operation.act {
         _ if operation.status != Status::Ok => None,
@@ -206,7 +208,7 @@ fn seen(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// What an operation leaves, if it can have taken effect.
+/// The value that an operation writes, unless it failed.
 fn made(operation: &Operation) -> Option<&Value> {
     match &operation.act {
         _ if operation.status == Status::Fail => None,
@@ -216,7 +218,7 @@ fn made(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// By when an operation certainly took effect.
+/// The time by which an operation certainly took effect.
 fn certain_end(operation: &Operation) -> Option<u64> {
     operation.returned.filter(|_| operation.status == Status::Ok)
 }

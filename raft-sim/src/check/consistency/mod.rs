@@ -1,7 +1,7 @@
-//! What clients saw, and whether it can be explained.
+//! Consistency checkers for client histories.
 //!
-//! A [`History`] says who called what when, and what came back. It is read from files ([`HistoryFile`]) or taken
-//! from a run. Nothing here knows Raft: the judges look at the history alone.
+//! A [`History`] records each operation with its invocation and completion. It is read from a file ([`HistoryFile`]) or
+//! taken from a run. The checkers see only the history and know nothing about Raft.
 
 mod clusters;
 mod demand;
@@ -29,13 +29,13 @@ mod walk;
 
 pub use file::{FileFormat, HistoryFile, Location, ReadOptions};
 pub use history::{Act, Counts, Expected, History, Model, Operation, Status};
-pub(crate) use level::needed;
+pub(crate) use level::require_checkers;
 pub use level::{Ladder, Level};
 pub use simulated::clients_of;
 pub use value::Value;
 pub use verdict::{Conflict, Order, Verdict};
 
-/// Steps after which a judge gives up unless told otherwise: some seconds.
+/// The default number of search steps after which a checker gives up. They take a few seconds.
 pub const DEFAULT_BUDGET: u64 = 10_000_000;
 
 impl History {

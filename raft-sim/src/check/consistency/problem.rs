@@ -1,34 +1,34 @@
-//! A history as the search wants it: numbers in place of values, events in place of times.
+//! A history prepared for the search: values become state numbers, and times become event positions.
 
 use std::collections::BTreeMap;
 
 use super::history::{Act, History, Operation, Status};
-use super::states::{JUNK, State, States, normal};
+use super::states::{State, States, UNOBSERVED, normal};
 use super::value::Value;
 
-/// The search for one order of some operations of a history.
+/// The problem of ordering some operations of a history.
 ///
-/// Operations stand in *lanes*. One operation precedes another if both are in one lane and the first returned before the other
-/// was called. One lane for all: linearizability. A lane for each client: sequential consistency.
+/// Operations belong to *lanes*. One precedes another if both are in the same lane and the first returned before the
+/// second was called. Linearizability has one lane; sequential consistency has one per client.
 pub(super) struct Problem {
     /// The operations that took effect, then those that may have.
     pub(super) moves: Vec<Move>,
     /// How many of them took effect.
     pub(super) definite: usize,
-    /// Calls and returns of those that took effect, lane by lane in order of time; the heads of the lanes stand before them.
+    /// The heads of the lanes, then the calls and returns of the definite operations, lane by lane in order of time.
     pub(super) events: Vec<Event>,
     pub(super) lanes: usize,
     pub(super) keys: Vec<Key>,
     pub(super) states: States,
-    /// What may have taken effect, in classes of the same lane and the same effect.
-    pub(super) maybes: Vec<Maybes>,
-    /// The classes that can make a state.
-    pub(super) makers: Vec<Vec<u32>>,
-    /// How many classes [`Move::class`] tells apart.
+    /// The operations with an unknown outcome, in classes with the same lane and effect.
+    pub(super) indeterminate: Vec<Indeterminate>,
+    /// For each state, the classes that can produce it.
+    pub(super) producers: Vec<Vec<u32>>,
+    /// The number of distinct values of [`Move::class`].
     pub(super) classes: usize,
 }
 
-/// What an operation needs and does.
+/// The precondition and the effect of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Move {
     pub(super) kind: Kind,
@@ -39,16 +39,17 @@ pub(super) struct Move {
     pub(super) makes: State,
     /// The event of its return; [`NEVER`] if it need not take effect.
     pub(super) end: u32,
-    /// Operations of one class do the same in the same lane. For what need not take effect: its place in `maybes`.
+    /// Operations of one class have the same lane and effect. For an unknown outcome, this is an index into
+    /// `indeterminate`.
     pub(super) class: u32,
-    /// What is tried first has the lowest rank.
+    /// Lower ranks are tried first.
     pub(super) rank: u32,
-    /// Where it stands in the history.
+    /// Its index in the history.
     pub(super) source: u32,
 }
 
 impl Move {
-    /// Whether the key can hold something else then.
+    /// Whether it can change the state.
     pub(super) fn is_change(&self) -> bool {
         match self.kind {
             Kind::Write | Kind::Append => true,
@@ -60,9 +61,9 @@ impl Move {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
-    /// The key holds what is needed.
+    /// Requires the state `needs`.
     Read,
-    /// The key holds anything else.
+    /// Requires any state but `needs`.
     Refute,
     Write,
     Cas,
@@ -77,8 +78,8 @@ pub(super) struct Event {
     pub(super) is_return: bool,
 }
 
-/// Operations that may have taken effect and do the same in the same lane: the one that was called first is used first.
-pub(super) struct Maybes {
+/// Operations with an unknown outcome and the same lane and effect. They are used in the order of their calls.
+pub(super) struct Indeterminate {
     pub(super) lane: u32,
     /// The event that follows each call, and the operation, in order.
     pub(super) members: Vec<(u32, u32)>,
@@ -89,21 +90,21 @@ pub(super) struct Key {
     pub(super) initial: State,
     /// Whether something is appended to it, so that what it holds depends on more than the last operation.
     pub(super) has_appends: bool,
-    /// Whether nothing but appends changes it, so that each answer is a beginning of the next.
-    pub(super) only_grows: bool,
-    /// Whether an answer says that it did not hold something.
+    /// Whether only appends change it, so that each read is a prefix of the next.
+    pub(super) is_append_only: bool,
+    /// Whether it has a cas that found another value.
     pub(super) has_refutes: bool,
-    /// The answers in order of length, if it only grows.
-    pub(super) answers: Vec<u32>,
+    /// The reads in order of length, if it is append-only.
+    pub(super) reads: Vec<u32>,
     /// The classes that may have changed it.
-    pub(super) maybes: Vec<u32>,
+    pub(super) indeterminate: Vec<u32>,
 }
 
 /// No event and no operation.
 pub(super) const NEVER: u32 = u32::MAX;
 
 impl Problem {
-    /// Prepares the search for an order of the operations at `sources`; `lane` says in which of how many lanes one stands.
+    /// Prepares the operations at `sources`. `lane` assigns each to one of `lanes` lanes.
     pub(super) fn new(history: &History, sources: &[u32], lanes: usize, lane: impl Fn(&Operation) -> usize) -> Self {
         let operation = |source: u32| &history.operations[source as usize];
         let mut sources: Vec<_> = sources.iter().copied().filter(|source| matters(operation(*source))).collect();
@@ -120,32 +121,32 @@ impl Problem {
         let mut keys = Vec::new();
         for (key, has_appends) in appends.iter().enumerate() {
             let initial = states.of(key, &history.initial, *has_appends);
-            let (only_grows, has_refutes, answers, maybes) = (*has_appends, false, Vec::new(), Vec::new());
+            let (is_append_only, has_refutes, reads, indeterminate) = (*has_appends, false, Vec::new(), Vec::new());
             let has_appends = *has_appends;
-            keys.push(Key { initial, has_appends, only_grows, has_refutes, answers, maybes });
+            keys.push(Key { initial, has_appends, is_append_only, has_refutes, reads, indeterminate });
         }
         let mut moves = Vec::with_capacity(sources.len());
         for (at, (source, key)) in sources.iter().zip(&keys_of).enumerate() {
             let (operation, info) = (operation(*source), &mut keys[*key]);
             let mut state = |value: &Value| states.of(*key, value, info.has_appends);
             let (kind, needs, makes) = match &operation.act {
-                Act::Read(value) => (Kind::Read, state(value), JUNK),
-                Act::Cas { expected, swapped: false, .. } => (Kind::Refute, state(expected), JUNK),
+                Act::Read(value) => (Kind::Read, state(value), UNOBSERVED),
+                Act::Cas { expected, swapped: false, .. } => (Kind::Refute, state(expected), UNOBSERVED),
                 Act::Cas { expected, new, .. } => (Kind::Cas, state(expected), state(new)),
-                Act::Write(value) => (Kind::Write, JUNK, state(value)),
-                Act::Delete => (Kind::Write, JUNK, state(&Value::Null)),
-                Act::Append(piece) => (Kind::Append, JUNK, states.piece(piece)),
+                Act::Write(value) => (Kind::Write, UNOBSERVED, state(value)),
+                Act::Delete => (Kind::Write, UNOBSERVED, state(&Value::Null)),
+                Act::Append(piece) => (Kind::Append, UNOBSERVED, states.piece(piece)),
             };
-            info.only_grows &= matches!(kind, Kind::Read | Kind::Append);
+            info.is_append_only &= matches!(kind, Kind::Read | Kind::Append);
             info.has_refutes |= kind == Kind::Refute;
             if kind == Kind::Read {
-                info.answers.push(at as u32);
+                info.reads.push(at as u32);
             }
             let end = ends.get(at).copied().unwrap_or(NEVER);
             moves.push(Move { kind, key: *key as u32, needs, makes, end, class: 0, rank: 0, source: *source });
         }
         for (key, info) in keys.iter_mut().enumerate() {
-            info.answers.sort_by_key(|at| states.length(key, moves[*at as usize].needs));
+            info.reads.sort_by_key(|at| states.length(key, moves[*at as usize].needs));
         }
         let mut problem = Self {
             moves,
@@ -153,9 +154,9 @@ impl Problem {
             events,
             lanes,
             keys,
-            makers: vec![Vec::new(); states.count()],
+            producers: vec![Vec::new(); states.count()],
             states,
-            maybes: Vec::new(),
+            indeterminate: Vec::new(),
             classes: 0,
         };
         problem.classify(history, &lane);
@@ -163,7 +164,7 @@ impl Problem {
         problem
     }
 
-    /// Puts what is interchangeable into classes.
+    /// Groups interchangeable operations into classes.
     fn classify(&mut self, history: &History, lane: &impl Fn(&Operation) -> usize) {
         let mut order: Vec<_> = (0..self.moves.len()).collect();
         let lane_of = |one: &Move| lane(&history.operations[one.source as usize]);
@@ -195,31 +196,31 @@ impl Problem {
         for at in self.definite..self.moves.len() {
             self.moves[at].class -= before;
         }
-        self.collect_maybes(history, &firsts[before as usize..], lane);
+        self.collect_indeterminate(history, &firsts[before as usize..], lane);
     }
 
-    /// Lists what may have taken effect, by class, and by what it makes.
-    fn collect_maybes(&mut self, history: &History, firsts: &[usize], lane: &impl Fn(&Operation) -> usize) {
+    /// Indexes the operations with an unknown outcome by class and by the state that they produce.
+    fn collect_indeterminate(&mut self, history: &History, firsts: &[usize], lane: &impl Fn(&Operation) -> usize) {
         for (class, first) in firsts.iter().enumerate() {
             let one = self.moves[*first];
             let lane = lane(&history.operations[one.source as usize]) as u32;
-            self.maybes.push(Maybes { lane, members: Vec::new() });
-            self.keys[one.key as usize].maybes.push(class as u32);
+            self.indeterminate.push(Indeterminate { lane, members: Vec::new() });
+            self.keys[one.key as usize].indeterminate.push(class as u32);
             if one.kind != Kind::Append
-                && let Some(makers) = self.makers.get_mut(one.makes as usize)
+                && let Some(producers) = self.producers.get_mut(one.makes as usize)
             {
-                makers.push(class as u32);
+                producers.push(class as u32);
             }
         }
         for at in self.definite..self.moves.len() {
             let one = self.moves[at];
             let call = history.operations[one.source as usize].call;
-            let lane = self.maybes[one.class as usize].lane;
+            let lane = self.indeterminate[one.class as usize].lane;
             let after = self.event_after(history, lane, call);
-            self.maybes[one.class as usize].members.push((after, at as u32));
+            self.indeterminate[one.class as usize].members.push((after, at as u32));
         }
-        for maybes in &mut self.maybes {
-            maybes.members.sort_unstable();
+        for indeterminate in &mut self.indeterminate {
+            indeterminate.members.sort_unstable();
         }
     }
 
@@ -241,14 +242,14 @@ impl Problem {
         (start, next.map_or(self.events.len(), |head| head.move_at as usize))
     }
 
-    /// Orders what is tried: by the time until which it must be done, itself or the first answer that only it makes possible.
+    /// Ranks operations by deadline: their own return, or the first return of a read that only they can satisfy.
     fn rank(&mut self, history: &History) {
-        let mut makers = vec![0_u32; self.states.count()];
+        let mut producers = vec![0_u32; self.states.count()];
         let mut wanted = vec![u64::MAX; self.states.count()];
         let returned = |one: &Move| history.operations[one.source as usize].returned.unwrap_or(u64::MAX);
         for one in &self.moves {
             if matches!(one.kind, Kind::Write | Kind::Cas)
-                && let Some(count) = makers.get_mut(one.makes as usize)
+                && let Some(count) = producers.get_mut(one.makes as usize)
             {
                 *count += 1;
             }
@@ -261,7 +262,7 @@ impl Problem {
         }
         let due = |one: &Move| {
             let own = returned(one);
-            let is_only = matches!(one.kind, Kind::Write | Kind::Cas) && makers.get(one.makes as usize) == Some(&1);
+            let is_only = matches!(one.kind, Kind::Write | Kind::Cas) && producers.get(one.makes as usize) == Some(&1);
             if is_only { own.min(wanted[one.makes as usize]) } else { own }
         };
         let mut order: Vec<_> = self.moves.iter().enumerate().map(|(at, one)| (due(one), at)).collect();
@@ -272,7 +273,7 @@ impl Problem {
     }
 }
 
-/// Whether an operation can have changed something, or learned something.
+/// Whether an operation can have changed or observed the state.
 fn matters(operation: &Operation) -> bool {
     match operation.status {
         Status::Ok => true,
@@ -322,8 +323,8 @@ fn events(
     (events, ends)
 }
 
-/// Whether the first answer of a key that only grows is a beginning of the second, and so on. If not: the two.
-pub(super) fn forked_answers(history: &History, problem: &Problem) -> Option<(u32, u32)> {
+/// Two reads of an append-only key of which neither is a prefix of the other.
+pub(super) fn diverging_reads(history: &History, problem: &Problem) -> Option<(u32, u32)> {
     let text = |at: u32| {
         let source = problem.moves[at as usize].source;
         match &history.operations[source as usize].act {
@@ -331,11 +332,11 @@ pub(super) fn forked_answers(history: &History, problem: &Problem) -> Option<(u3
             _ => (source, Value::Null),
         }
     };
-    problem.keys.iter().filter(|key| key.only_grows).find_map(|key| {
-        key.answers.windows(2).find_map(|pair| {
+    problem.keys.iter().filter(|key| key.is_append_only).find_map(|key| {
+        key.reads.windows(2).find_map(|pair| {
             let [(first, shorter), (second, longer)] = [text(pair[0]), text(pair[1])];
-            let is_beginning = longer.text().unwrap_or_default().starts_with(shorter.text().unwrap_or_default());
-            (!is_beginning).then_some((first, second))
+            let is_prefix = longer.text().unwrap_or_default().starts_with(shorter.text().unwrap_or_default());
+            (!is_prefix).then_some((first, second))
         })
     })
 }

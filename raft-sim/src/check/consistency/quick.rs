@@ -1,6 +1,6 @@
-//! Lines of a history as programs write them: all fields, in the order of the format, without escapes.
+//! A fast path for lines as programs write them: all fields, in the documented order, without escapes.
 //!
-//! A line that is unusual in any way, or wrong, is left to the reader that can say what is wrong with it.
+//! Any other line is left to the general parser, which can report errors.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use super::jsonl::STATUSES;
 use super::value::{MAX_INTEGER, Value};
 use crate::base::limits::{MAX_HISTORY_VALUE_BYTES, MAX_TEXT_BYTES};
 
-/// The keys that were seen: each is held once.
+/// Interns keys.
 #[derive(Default)]
 pub(super) struct Keys(BTreeSet<Arc<str>>);
 
@@ -25,7 +25,7 @@ impl Keys {
     }
 }
 
-/// The operation in the first line of a text, if that is usual, and the lines after it. The end of the line need not be searched for.
+/// The operation on the first line of a text, if the fast path applies, and the remaining lines.
 pub(super) fn operation<'a>(text: &'a str, keys: &mut Keys) -> Option<(Operation, &'a str)> {
     let mut line = Line { text, at: 0 };
     line.sign(b'{')?;
@@ -102,7 +102,7 @@ impl<'a> Line<'a> {
     fn whole(&mut self) -> Option<u64> {
         let rest = self.rest();
         let (mut number, mut digits) = (0, 0);
-        // One digit more than there may be: so it is seen, and still fits.
+        // Reads one digit too many, so that a number that is too long is detected without overflow.
         for digit in rest.iter().map(|byte| byte.wrapping_sub(b'0')).take_while(|digit| *digit < 10).take(17) {
             number = number * 10 + u64::from(digit);
             digits += 1;
@@ -158,7 +158,7 @@ mod tests {
         format!(r#"{{"id":7,"client":1,"op":"{op}","key":"x","value":{value},{times},"result":{result}}}"#)
     }
 
-    /// Goal: a line that is read quickly is read as by the careful reader, for everything that a client can ask.
+    /// Goal: the fast path agrees with the general parser on every kind of operation.
     #[test]
     fn usual_lines_are_read_as_by_the_careful_reader() {
         let mut keys = Keys::default();
@@ -185,7 +185,7 @@ mod tests {
         }
     }
 
-    /// Goal: what is wrong, or unusual, is left to the careful reader.
+    /// Goal: invalid or unusual lines are left to the general parser.
     #[test]
     fn unusual_lines_are_left_alone() {
         let mut keys = Keys::default();

@@ -9,12 +9,12 @@ use super::problem::Problem;
 use super::search::{Found, furthest, search};
 use super::verdict::{Conflict, Order, Verdict};
 
-/// Judges all keys together, for keys that are in order each need not be in order together. At most `budget` steps.
+/// Checks all keys together, because sequential consistency is not composable. Takes at most `budget` steps.
 ///
-/// One operation of a client comes before another if it returned before the other was called; one whose outcome is unknown
-/// comes after what had returned before its call, at any distance, or never.
+/// One operation of a client precedes another if it returned before the other was called. One with an unknown outcome
+/// takes effect at any point after those that returned before its call, or never.
 pub(super) fn check(history: &History, budget: u64, hooks: Hooks<'_>) -> Verdict {
-    // What is linearizable is sequential, too, and mostly that is soon known.
+    // Linearizability implies sequential consistency and is usually much faster to check.
     if let Verdict::Holds { witness } = linearizable::check(history, budget, hooks)
         && let Some(operations) = merged(history, &witness)
     {
@@ -40,8 +40,8 @@ pub(super) fn check(history: &History, budget: u64, hooks: Hooks<'_>) -> Verdict
     }
 }
 
-/// One order of everything from those of the keys: each operation takes effect as early as they let it. `None` if a client would
-/// then not be in order, which takes operations that return and are called at the same time.
+/// Merges the orders of the keys, with each operation as early as possible. `None` if that breaks a client's order,
+/// which requires a return and a call at the same time.
 fn merged(history: &History, orders: &[Order]) -> Option<Vec<u64>> {
     let known: BTreeMap<u64, &Operation> =
         history.operations.iter().map(|operation| (operation.id, operation)).collect();
@@ -66,7 +66,7 @@ fn merged(history: &History, orders: &[Order]) -> Option<Vec<u64>> {
     Some(moments.into_iter().map(|(.., id)| id).collect())
 }
 
-/// Whether there is an innocent explanation.
+/// Whether a sequential order exists.
 pub(super) enum Explained {
     Yes,
     No,

@@ -1,22 +1,20 @@
-//! The guarantees of a session (Terry et al. 1994): what one client can rely on when its requests go to different servers.
+//! Session guarantees (Terry et al. 1994): what one client can rely on when its requests go to different servers.
 //!
-//! They are judged key by key. A value that only one operation wrote names a *version*; one that several wrote names none, and
-//! tells only when it was [written at the latest](stale). All versions of a key stand in one order, which nobody knows; a guarantee
-//! says which version is not newer than which other, and it is violated if these sentences go round in a circle.
+//! They are checked key by key. A value that only one operation wrote identifies a *version*; one that several wrote
+//! only [bounds the time of the write](stale). The versions of a key have one unknown order. Each guarantee adds
+//! constraints of the form "not newer than", and is violated if they form a cycle.
 //!
 //! - Monotonic reads: what a client read is not newer than what it reads later.
 //! - Read your writes: what a client wrote is not newer than what it reads later.
-//!
-//!   Both assume that a write takes effect between its call and its return, so that of two writes one after the other the
-//!   second is newer, whoever called them. A history that is sequentially consistent without that is not reported.
 //! - Monotonic writes: what a client wrote is not newer than what it writes later.
 //! - Writes follow reads: what a client read is not newer than what it writes later.
 //!
-//!   Both are seen through readers: they assume that reads are monotonic, and judge no key where they are not by themselves.
+//! The first two assume that a write takes effect between its call and its return, so that the later of two sequential
+//! writes is newer. A key that is sequentially consistent without this assumption is not reported. The last two are
+//! observed through reads: they assume monotonic reads, and skip a key whose reads are not monotonic.
 //!
-//! A key that is only appended to tells more: an answer contains all that came before. One to which is appended and that is
-//! overwritten as well tells only how old answers are. What is reported is a violation; what is not reported may be one that cannot
-//! be seen.
+//! On an append-only key, a read shows all earlier appends. On a key that is also overwritten, only the age of reads is
+//! checked. The check is sound but incomplete: every report is a violation, but some violations cannot be observed.
 
 use std::collections::BTreeMap;
 
@@ -30,7 +28,8 @@ use super::states::normal;
 use super::value::Value;
 use super::verdict::{Conflict, Verdict};
 
-/// Judges a guarantee of a session for each key. A search for an innocent explanation takes at most `budget` steps.
+/// Checks a session guarantee for each key. The search for a sequential order that excuses a conflict takes at most
+/// `budget` steps.
 pub(super) fn check(history: &History, level: Level, budget: u64, Hooks { label, progress }: Hooks<'_>) -> Verdict {
     let mut keys: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in history.operations.iter().filter(|operation| operation.status != Status::Fail) {
@@ -41,18 +40,18 @@ pub(super) fn check(history: &History, level: Level, budget: u64, Hooks { label,
     for (key, operations) in keys {
         let is_append = |operation: &&&Operation| matches!(operation.act, Act::Append(_));
         let appends = operations.iter().filter(is_append).count();
-        let only_grows = operations.iter().all(|operation| matches!(operation.act, Act::Append(_) | Act::Read(_)));
+        let is_append_only = operations.iter().all(|operation| matches!(operation.act, Act::Append(_) | Act::Read(_)));
         let of_reads = matches!(level, Level::MonotonicReads | Level::ReadYourWrites);
         let found = if appends == 0 {
             of_versions(history, &operations, level, label)
-        } else if only_grows {
+        } else if is_append_only {
             growth::conflict(history, &operations, level, label)
         } else {
             None
         };
         let found = found.map(|found| (found, appends == 0 && of_reads));
         let found = found.or_else(|| {
-            let is_unclear = of_reads && (appends == 0 || !only_grows);
+            let is_unclear = of_reads && (appends == 0 || !is_append_only);
             is_unclear.then(|| stale::conflict(history, &operations, level, label)).flatten().map(|found| (found, true))
         });
         progress(operations.len());
@@ -83,7 +82,7 @@ struct Seen<'a> {
     version: u32,
 }
 
-/// A contradiction between the versions of a key: the operations on a circle, and a sentence.
+/// A cycle among the versions of a key: its operations and an explanation.
 fn of_versions(
     history: &History,
     operations: &[&Operation],
@@ -92,7 +91,7 @@ fn of_versions(
 ) -> Option<(Vec<u64>, String)> {
     let versions = Versions::new(history, operations);
     let (reads, writes) = (versions.reads(operations), versions.writes());
-    let circle = |levels: &[Level]| {
+    let cycle = |levels: &[Level]| {
         let mut graph = versions.graph();
         for level in levels {
             let (given, taken) = match level {
@@ -100,7 +99,7 @@ fn of_versions(
                 Level::ReadYourWrites => (&writes, &reads),
                 Level::MonotonicWrites => (&writes, &writes),
                 Level::WritesFollowReads => (&reads, &writes),
-                // Not of a session: the order of all writes.
+                // Not a session guarantee: the real-time order of all writes.
                 Level::Linearizable | Level::Sequential => {
                     graph.chain(ends(&writes), calls(&writes));
                     continue;
@@ -111,12 +110,12 @@ fn of_versions(
                 graph.chain(ends(&given), calls(&taken.remove(&client).unwrap_or_default()));
             }
         }
-        graph.circle()
+        graph.cycle()
     };
     let found = match level {
-        Level::MonotonicReads | Level::ReadYourWrites => circle(&[Level::Linearizable, level]),
-        _ if circle(&[Level::MonotonicReads]).is_some() => None,
-        _ => circle(&[level, Level::MonotonicReads]),
+        Level::MonotonicReads | Level::ReadYourWrites => cycle(&[Level::Linearizable, level]),
+        _ if cycle(&[Level::MonotonicReads]).is_some() => None,
+        _ => cycle(&[level, Level::MonotonicReads]),
     }?;
     Some(versions.explain(&found, &reads, level, label))
 }
@@ -138,10 +137,10 @@ fn calls(seen: &[Seen<'_>]) -> Vec<(u64, u32)> {
     seen.iter().map(|one| (one.operation.call, one.version)).collect()
 }
 
-/// The versions of a key. The first is what was there before anything was written.
+/// The versions of a key. The first is the initial value.
 struct Versions<'a> {
     history: &'a History,
-    makers: Vec<&'a Operation>,
+    producers: Vec<&'a Operation>,
     /// The version that a value names; `None` if several have it.
     of_value: BTreeMap<Value, Option<u32>>,
 }
@@ -149,28 +148,28 @@ struct Versions<'a> {
 impl<'a> Versions<'a> {
     fn new(history: &'a History, operations: &[&'a Operation]) -> Self {
         let mut of_value = BTreeMap::from([(normal(history.model, &history.initial), Some(0))]);
-        let mut makers = Vec::new();
+        let mut producers = Vec::new();
         for operation in operations {
             let value = match &operation.act {
                 Act::Write(value) | Act::Cas { new: value, swapped: true, .. } => value,
                 Act::Delete => &Value::Null,
                 _ => continue,
             };
-            makers.push(*operation);
-            let version = Some(makers.len() as u32);
+            producers.push(*operation);
+            let version = Some(producers.len() as u32);
             of_value.entry(normal(history.model, value)).and_modify(|known| *known = None).or_insert(version);
         }
-        Self { history, makers, of_value }
+        Self { history, producers, of_value }
     }
 
     fn of(&self, value: &Value) -> Option<u32> {
         self.of_value.get(&normal(self.history.model, value)).copied().flatten()
     }
 
-    /// What was there at first is not newer than anything, and what a cas found not newer than what it left.
+    /// The constraints of every level: the initial value is oldest, and a cas follows the value that it found.
     fn graph(&self) -> Graph {
-        let mut graph = Graph::new(self.makers.len() + 1);
-        for version in 1..=self.makers.len() as u32 {
+        let mut graph = Graph::new(self.producers.len() + 1);
+        for version in 1..=self.producers.len() as u32 {
             graph.edge(0, version);
         }
         for one in self.writes() {
@@ -193,11 +192,11 @@ impl<'a> Versions<'a> {
     }
 
     fn writes(&self) -> Vec<Seen<'a>> {
-        self.makers.iter().zip(1..).map(|(operation, version)| Seen { operation, version }).collect()
+        self.producers.iter().zip(1..).map(|(operation, version)| Seen { operation, version }).collect()
     }
 
-    /// Names the operations of a circle: the client for whom one version came before another, or who wrote the two.
-    fn explain(&self, circle: &[u32], reads: &[Seen<'_>], level: Level, label: Label<'_>) -> (Vec<u64>, String) {
+    /// The operations behind a cycle: the writes of its versions, and the pairs of one client that order them.
+    fn explain(&self, cycle: &[u32], reads: &[Seen<'_>], level: Level, label: Label<'_>) -> (Vec<u64>, String) {
         let writes = self.writes();
         let (given, taken): (&[Seen<'_>], &[Seen<'_>]) = match level {
             Level::MonotonicReads => (reads, reads),
@@ -205,13 +204,13 @@ impl<'a> Versions<'a> {
             Level::MonotonicWrites => (&writes, &writes),
             _ => (reads, &writes),
         };
-        let next = circle.iter().skip(1).chain(circle.first());
+        let next = cycle.iter().skip(1).chain(cycle.first());
         let mut involved: Vec<&Operation> = Vec::new();
-        for (from, to) in circle.iter().zip(next) {
-            let makers =
-                [from, to].into_iter().filter_map(|version| Some(self.makers[version.checked_sub(1)? as usize]));
-            involved.extend(makers);
-            let written = [from, to].map(|version| version.checked_sub(1).map(|at| self.makers[at as usize]));
+        for (from, to) in cycle.iter().zip(next) {
+            let producers =
+                [from, to].into_iter().filter_map(|version| Some(self.producers[version.checked_sub(1)? as usize]));
+            involved.extend(producers);
+            let written = [from, to].map(|version| version.checked_sub(1).map(|at| self.producers[at as usize]));
             if let [Some(first), Some(second)] = written
                 && matches!(level, Level::MonotonicReads | Level::ReadYourWrites)
                 && first.status == Status::Ok
@@ -225,13 +224,13 @@ impl<'a> Versions<'a> {
         involved.sort_by_key(|operation| (operation.call, operation.id));
         involved.dedup_by_key(|operation| operation.id);
         let named: Vec<_> = involved.iter().map(|operation| label(operation)).collect();
-        let words = format!("{}: {}", told(level), named.join("; "));
+        let words = format!("{}: {}", describe_violation(level), named.join("; "));
         (involved.iter().map(|operation| operation.id).collect(), words)
     }
 }
 
-/// What is wrong when a guarantee is violated, and what that assumes.
-pub(super) fn told(level: Level) -> String {
+/// Describes the violation of a guarantee, and its assumption.
+pub(super) fn describe_violation(level: Level) -> String {
     let what = match level {
         Level::MonotonicReads => "a client read something older than what it had read",
         Level::ReadYourWrites => "a client read something older than what it had written",

@@ -30,7 +30,7 @@ impl History {
                 Some(Outcome::Fail) => Status::Fail,
                 Some(Outcome::Unknown) | None => Status::Unknown,
             };
-            // Who does not know the outcome has not been told anything.
+            // An operation with an unknown outcome has no return time.
             let returned = operation.returned.filter(|_| status != Status::Unknown).map(|(time, _)| time.0);
             let (key, call, at) = (operation.key.clone(), operation.called_at.0, history.operations.len());
             moments.push((operation.called, at, false));
@@ -56,7 +56,7 @@ pub fn clients_of<'a>(operations: impl IntoIterator<Item = &'a client::Operation
     clients.filter(|client| seen.insert(&***client)).cloned().collect()
 }
 
-/// What was asked and answered. `None`: nothing that concerns a key.
+/// The request and its result. `None` for an operation without a key.
 fn act(kind: &OperationKind) -> Option<Act> {
     let value = |text: &Option<Arc<str>>| text.clone().map_or(Value::Null, Value::Text);
     Some(match kind {
@@ -64,7 +64,7 @@ fn act(kind: &OperationKind) -> Option<Act> {
         OperationKind::Put { value } => Act::Write(Value::Text(value.clone())),
         OperationKind::Append { value } => Act::Append(value.clone()),
         OperationKind::Cas { expected, value: new, matched } => {
-            // Without an answer it may have been carried out.
+            // Without a response it may have succeeded.
             Act::Cas { expected: value(expected), new: Value::Text(new.clone()), swapped: matched.unwrap_or(true) }
         }
         OperationKind::Delete => Act::Delete,

@@ -1,21 +1,21 @@
-//! Answers that are too old for a client, whichever write they came from. So it does not matter that several wrote the same value,
-//! or that a key is appended to and overwritten.
+//! Finds reads that are too old for a client, whichever write they came from. This works even if several operations
+//! write the same value, or if a key is both appended to and overwritten.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{Act, History, Operation, Status};
 use super::level::{Label, Level};
-use super::sessions::told;
+use super::sessions::describe_violation;
 use super::states::normal;
 use super::value::Value;
 use super::walk::{Moment, walks};
 
-/// Different lengths of appended pieces up to which it is looked which of them an answer may end with.
+/// The check gives up if the appended pieces have more distinct lengths than this.
 const MAX_LENGTHS: usize = 64;
-/// When what a key held at first was written: before everything.
+/// The time of the initial value: before every operation.
 const START: u64 = 0;
 
-/// When an answer may have been written: not before `from`, and done by `until`.
+/// The interval in which a value may have been written.
 #[derive(Clone, Copy)]
 struct Span {
     from: u64,
@@ -33,8 +33,8 @@ impl Span {
     }
 }
 
-/// Two operations of a client of which the later one answers something that was written before what the client had written, or
-/// read. Assumes that a write takes effect between its call and its return.
+/// Two operations of a client of which the later one reads a value older than what the earlier one wrote or read.
+/// Assumes that a write takes effect between its call and its return.
 pub(super) fn conflict(
     history: &History,
     operations: &[&Operation],
@@ -42,7 +42,7 @@ pub(super) fn conflict(
     label: Label<'_>,
 ) -> Option<(Vec<u64>, String)> {
     let sources = Sources::new(history, operations)?;
-    // When what a client knows was written, at the earliest.
+    // The earliest time at which the value of an operation can have been written.
     let age = |known: &Operation| match &known.act {
         Act::Read(value) => sources.of(value).filter(|_| level == Level::MonotonicReads).map(|span| span.from),
         act => (level == Level::ReadYourWrites && act.is_mutation()).then(|| Span::of(known).from),
@@ -59,7 +59,10 @@ pub(super) fn conflict(
                 let Act::Read(value) = &one.act else { return None };
                 let span = sources.of(value).filter(|_| one.status == Status::Ok)?;
                 let (_, first) = newest.filter(|(from, _)| span.until < *from)?;
-                Some((vec![first.id, one.id], format!("{}: {}; {}", told(level), label(first), label(one))))
+                Some((
+                    vec![first.id, one.id],
+                    format!("{}: {}; {}", describe_violation(level), label(first), label(one)),
+                ))
             }
         })
     })
@@ -75,7 +78,7 @@ struct Sources<'a> {
 }
 
 impl<'a> Sources<'a> {
-    /// `None`: that would take too long to say.
+    /// `None` if the check would be too expensive.
     fn new(history: &'a History, operations: &[&'a Operation]) -> Option<Self> {
         let start = Span { from: START, until: START };
         let written = BTreeMap::from([(normal(history.model, &history.initial), start)]);
@@ -98,7 +101,7 @@ impl<'a> Sources<'a> {
         (sources.lengths.len() <= MAX_LENGTHS).then_some(sources)
     }
 
-    /// `None`: nobody can have written it.
+    /// `None` if no operation can have written it.
     fn of(&self, value: &Value) -> Option<Span> {
         let value = normal(self.history.model, value);
         let text = value.text().unwrap_or_default();

@@ -1,7 +1,7 @@
-//! What a key can hold, as numbers.
+//! Numbers the states of the keys.
 //!
-//! A state that no answer tells from another is not kept apart from it: what was never read or expected is [`JUNK`], and so
-//! is a text that is no beginning of what was.
+//! States that no operation can distinguish share the number [`UNOBSERVED`]: every value that was never read or
+//! expected, unless it is a prefix of one that was.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,10 +9,10 @@ use std::sync::Arc;
 use super::history::{Act, Model, Operation, Status};
 use super::value::Value;
 
-/// The number of what a key holds, among all keys.
+/// The number of a state, unique across keys.
 pub(super) type State = u32;
-/// Nothing that an answer could be. Every key can hold it.
-pub(super) const JUNK: State = 0;
+/// Any state that no operation observes. Every key can hold it.
+pub(super) const UNOBSERVED: State = 0;
 
 /// What the keys of a problem can hold.
 pub(super) struct States {
@@ -20,19 +20,19 @@ pub(super) struct States {
     observed: Vec<Vec<Value>>,
     /// The number of the first of them.
     first: Vec<State>,
-    /// Beginnings of texts, which only appends make: the text of which one, and how many bytes of it.
-    beginnings: Vec<(u32, usize)>,
+    /// Prefixes of observed strings, which only appends produce: the string and the length in bytes.
+    prefixes: Vec<(u32, usize)>,
     numbers: BTreeMap<(u32, u32, usize), State>,
     appended: BTreeMap<(State, u32, u32), State>,
     pieces: Vec<Arc<str>>,
-    /// How many values were observed: what follows are beginnings.
+    /// The number of observed values. Higher numbers are prefixes.
     values: State,
     model: Model,
 }
 
 impl States {
-    /// Collects what the operations of each key observe. In keys that know appends, what is no text is a state of its own as
-    /// well: something can come of it.
+    /// Collects the values that the operations observe. For a key with appends, a value that is not a string also gets
+    /// a state, because appending to it can produce an observed string.
     pub(super) fn new<'a>(
         model: Model,
         initial: &Value,
@@ -54,7 +54,7 @@ impl States {
                 _ => {}
             }
         }
-        let mut values = JUNK + 1;
+        let mut values = UNOBSERVED + 1;
         let first = observed.iter_mut().map(|observed| {
             observed.sort_unstable();
             observed.dedup();
@@ -63,8 +63,8 @@ impl States {
             first
         });
         let first = first.collect();
-        let (beginnings, numbers, appended, pieces) = (Vec::new(), BTreeMap::new(), BTreeMap::new(), Vec::new());
-        Self { observed, first, beginnings, numbers, appended, pieces, values, model }
+        let (prefixes, numbers, appended, pieces) = (Vec::new(), BTreeMap::new(), BTreeMap::new(), Vec::new());
+        Self { observed, first, prefixes, numbers, appended, pieces, values, model }
     }
 
     /// How many states there are before anything is appended.
@@ -72,14 +72,14 @@ impl States {
         self.values as usize
     }
 
-    /// The number of a value. In a key that knows appends, beginnings of what was observed have numbers too.
+    /// The state of a value. For a key with appends, prefixes of observed values have states too.
     pub(super) fn of(&mut self, key: usize, value: &Value, has_appends: bool) -> State {
         let value = normal(self.model, value);
         match self.observed[key].binary_search(&value) {
             Ok(at) => self.first[key] + at as State,
             Err(_) => match value {
-                Value::Text(text) if has_appends => self.beginning(key, &text, ""),
-                _ => JUNK,
+                Value::Text(text) if has_appends => self.prefix_state(key, &text, ""),
+                _ => UNOBSERVED,
             },
         }
     }
@@ -92,31 +92,31 @@ impl States {
 
     /// What a key holds once a piece was appended.
     pub(super) fn append(&mut self, key: usize, state: State, piece: u32) -> State {
-        if state == JUNK {
-            return JUNK;
+        if state == UNOBSERVED {
+            return UNOBSERVED;
         }
         if let Some(known) = self.appended.get(&(state, key as u32, piece)) {
             return *known;
         }
         let (text, piece_text) = (self.text(key, state), self.pieces[piece as usize].clone());
-        let result = self.beginning(key, &text, &piece_text);
+        let result = self.prefix_state(key, &text, &piece_text);
         self.appended.insert((state, key as u32, piece), result);
         result
     }
 
-    /// How long the text of a state is; nothing if it is none.
+    /// The length of a state's string, if it has one.
     pub(super) fn length(&self, key: usize, state: State) -> usize {
         match state.checked_sub(self.values) {
-            Some(at) => self.beginnings[at as usize].1,
-            None if state == JUNK => 0,
+            Some(at) => self.prefixes[at as usize].1,
+            None if state == UNOBSERVED => 0,
             None => self.observed[key][(state - self.first[key]) as usize].text().map_or(0, str::len),
         }
     }
 
-    /// The text of a state, as far as it is one: a number counts as its digits.
+    /// A state as a string. A number counts as its digits.
     fn text(&self, key: usize, state: State) -> String {
         if let Some(at) = state.checked_sub(self.values) {
-            let (whole, length) = self.beginnings[at as usize];
+            let (whole, length) = self.prefixes[at as usize];
             return self.observed[key][whole as usize].text().unwrap_or_default()[..length].into();
         }
         let value = &self.observed[key][(state - self.first[key]) as usize];
@@ -124,10 +124,10 @@ impl States {
     }
 
     /// The state whose text consists of two parts.
-    fn beginning(&mut self, key: usize, text: &str, piece: &str) -> State {
+    fn prefix_state(&mut self, key: usize, text: &str, piece: &str) -> State {
         let length = text.len() + piece.len();
         let observed = &self.observed[key];
-        // Texts are the last of the values in order.
+        // Strings sort after all other values.
         let at = observed.partition_point(|value| match value {
             Value::Text(whole) => {
                 let (head, tail) = whole.as_bytes().split_at(whole.len().min(text.len()));
@@ -135,31 +135,31 @@ impl States {
             }
             _ => true,
         });
-        let Some(Value::Text(whole)) = observed.get(at) else { return JUNK };
-        let is_beginning = whole.strip_prefix(text).is_some_and(|rest| rest.starts_with(piece));
-        if !is_beginning {
-            return JUNK;
+        let Some(Value::Text(whole)) = observed.get(at) else { return UNOBSERVED };
+        let is_prefix = whole.strip_prefix(text).is_some_and(|rest| rest.starts_with(piece));
+        if !is_prefix {
+            return UNOBSERVED;
         }
         if whole.len() == length {
             return self.first[key] + at as State;
         }
-        let next = self.values + self.beginnings.len() as State;
+        let next = self.values + self.prefixes.len() as State;
         let number = *self.numbers.entry((key as u32, at as u32, length)).or_insert(next);
         if number == next {
-            self.beginnings.push((at as u32, length));
+            self.prefixes.push((at as u32, length));
         }
         number
     }
 }
 
-/// What is appended to a value, in the words of the model.
+/// The result of an append.
 pub(super) fn concatenated(value: &Value, piece: &str) -> Value {
     let mut text = value.text().map_or_else(|| value.to_json(), Into::into);
     text.push_str(piece);
     Value::Text(text.into())
 }
 
-/// A value as the model holds it: for texts, nothing is the empty text.
+/// Normalizes a value: in the model `kv-append`, nil is the empty string.
 pub(super) fn normal(model: Model, value: &Value) -> Value {
     match (model, value) {
         (Model::KvAppend, Value::Null) => Value::from(""),

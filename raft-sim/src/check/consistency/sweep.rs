@@ -1,42 +1,42 @@
-//! All orders of a register at once, from event to event: linear in the length of a history.
+//! Tracks all legal orders of a register at once, event by event, in time linear in the length of the history.
 //!
-//! Nothing is placed before something returns that is not placed yet (after Lowe 2017, *just-in-time linearization*), except for
-//! answers that fit what the register holds: they stand nowhere better. An order is dropped if another one is as good:
+//! An operation is placed only when an unplaced one returns (*just-in-time linearization*, Lowe 2017), except that a
+//! read that matches the register is placed at once. An order is dropped if another one dominates it:
 //!
-//! - What it still has to place is all that matters, and what it can place. Which answers it gave, and when, is not.
-//! - A write that nobody sees can stand just before any other one. So after a write, those that are open are free to be seen
-//!   later, or never.
-//! - Of operations that do the same, the one that returns first goes first.
+//! - Only its state and its unplaced operations matter, not when it placed its reads.
+//! - An unobserved write can directly precede any other write. So after a write, the open writes may be observed later
+//!   or never.
+//! - Of equivalent operations, the one that returns first goes first.
 //!
-//! Where that leaves too many, those go on that are [furthest from missing something](super::demand). If they lead nowhere, more of
-//! them go on from a little earlier.
+//! If too many orders remain, those with the [most slack](super::demand) are kept. If they all fail, the sweep returns
+//! to a checkpoint and keeps more.
 
 use super::demand::Demands;
 use super::problem::{Kind, Move, NEVER, Problem};
 use super::states::State;
 
-/// Most orders that go on after a return: at first, where fewer lead nowhere, and where none is a cas. There it does not matter much
-/// which ones are dropped, and a search that follows one order at a time is quicker.
+/// The number of orders kept after a return: initially, after a failure, and for a key without a cas. For such a key it
+/// matters little which are dropped, and the backtracking search is faster.
 const WIDTH: usize = 8;
 const MAX_WIDTH: usize = 256;
 const WIDTH_WITHOUT_CAS: usize = 64;
-/// Events between two stages to which a sweep can go back.
+/// The number of events between two checkpoints.
 const STAGE: usize = 128;
 
 /// How a sweep ended.
 pub(super) enum Swept {
-    /// A legal order. Numbers of operations in the history.
+    /// A legal order, as indexes into the history.
     Order(Vec<u32>),
     /// There is none.
     Nothing,
-    /// There may be one: orders were dropped that might have led to it, or too much is open at a time.
+    /// Undecided: orders were dropped that might have succeeded, or too many operations are open at once.
     Unclear,
 }
 
-/// What an order has come to.
+/// The state that a partial order has reached.
 #[derive(Clone, Copy)]
-struct Way {
-    /// Which of the open operations have to be placed before they return, a bit for each.
+struct PartialOrder {
+    /// Bit set of the open operations that must be placed before they return.
     owed: u64,
     /// Which of them can change the register.
     usable: u64,
@@ -45,9 +45,9 @@ struct Way {
     last: u32,
 }
 
-impl Way {
-    /// Whether whatever can follow the other one can follow this one.
-    fn is_as_good_as(&self, other: &Self) -> bool {
+impl PartialOrder {
+    /// Whether it dominates the other: every continuation of that one also continues this one.
+    fn dominates(&self, other: &Self) -> bool {
         self.holds == other.holds && self.owed & !other.owed == 0 && other.usable & !self.usable == 0
     }
 }
@@ -58,7 +58,7 @@ struct Step {
     move_at: u32,
     /// The step before it.
     before: u32,
-    /// Whether it is a write that stands unseen before the last one that does not.
+    /// Whether it is an unobserved write, placed directly before the latest observed one.
     is_unseen: bool,
 }
 
@@ -67,17 +67,17 @@ struct Step {
 pub(super) struct Open {
     pub(super) move_at: u32,
     pub(super) one: Move,
-    /// The open operations that do the same and return before, a bit for each.
+    /// Bit set of the equivalent open operations that return earlier.
     twins: u64,
 }
 
-/// Where a sweep stands after some event.
+/// The state of a sweep after some event.
 #[derive(Clone)]
 struct Stage {
     open: [Option<Open>; 64],
     writes: u64,
-    ways: Vec<Way>,
-    /// Whether an order was dropped although no other was as good.
+    partials: Vec<PartialOrder>,
+    /// Whether an order was dropped that no other dominated.
     is_narrowed: bool,
 }
 
@@ -87,18 +87,18 @@ struct Sweep<'a> {
     now: usize,
     stage: Stage,
     steps: Vec<Step>,
-    /// Most orders that go on after a return.
+    /// The number of orders kept after a return.
     width: usize,
 }
 
 /// Looks for a legal order of the operations on one key.
 pub(super) fn order(problem: &Problem) -> Swept {
     let is_register = problem.keys.iter().all(|key| !key.has_appends);
-    if problem.keys.len() != 1 || problem.lanes != 1 || !is_register || !problem.maybes.is_empty() {
+    if problem.keys.len() != 1 || problem.lanes != 1 || !is_register || !problem.indeterminate.is_empty() {
         return Swept::Unclear;
     }
-    let start = Way { owed: 0, usable: 0, holds: problem.keys[0].initial, last: NEVER };
-    let stage = Stage { open: [None; 64], writes: 0, ways: vec![start], is_narrowed: false };
+    let start = PartialOrder { owed: 0, usable: 0, holds: problem.keys[0].initial, last: NEVER };
+    let stage = Stage { open: [None; 64], writes: 0, partials: vec![start], is_narrowed: false };
     let has_cas = problem.moves.iter().any(|one| one.kind == Kind::Cas);
     let width = if has_cas { WIDTH } else { WIDTH_WITHOUT_CAS };
     Sweep { problem, now: problem.lanes, stage, steps: Vec::new(), width }.run(has_cas)
@@ -108,7 +108,7 @@ impl Sweep<'_> {
     fn run(mut self, has_cas: bool) -> Swept {
         let first = self.now;
         let mut stages = Vec::new();
-        // Up to where more orders go on than at first.
+        // The event up to which more orders are kept than initially.
         let mut hard_until = first;
         while let Some(event) = self.problem.events.get(self.now) {
             if (self.now - first).is_multiple_of(STAGE) {
@@ -123,7 +123,7 @@ impl Sweep<'_> {
                 return Swept::Unclear;
             }
             self.now += 1;
-            match (self.stage.is_narrowed, self.stage.ways.is_empty()) {
+            match (self.stage.is_narrowed, self.stage.partials.is_empty()) {
                 (true, _) if !has_cas => return Swept::Unclear,
                 (true, true) if self.width == MAX_WIDTH => return Swept::Unclear,
                 (false, true) => return Swept::Nothing,
@@ -140,11 +140,11 @@ impl Sweep<'_> {
         Swept::Order(self.order())
     }
 
-    /// The operations of an order that came to the end.
+    /// The operations of a complete order.
     fn order(&self) -> Vec<u32> {
         let mut order = Vec::with_capacity(self.problem.moves.len());
         let mut unseen = Vec::new();
-        let mut last = self.stage.ways.first().map_or(NEVER, |way| way.last);
+        let mut last = self.stage.partials.first().map_or(NEVER, |partial| partial.last);
         while let Some(step) = self.steps.get(last as usize) {
             let one = self.problem.moves[step.move_at as usize];
             if step.is_unseen {
@@ -161,9 +161,9 @@ impl Sweep<'_> {
         order
     }
 
-    /// An operation is called. Whether there is a place for it.
+    /// Handles a call. Returns whether a slot was free.
     fn begin(&mut self, move_at: u32) -> bool {
-        let Stage { open, writes, ways, .. } = &mut self.stage;
+        let Stage { open, writes, partials, .. } = &mut self.stage;
         let Some(place) = open.iter().position(Option::is_none) else { return false };
         let (one, bit) = (self.problem.moves[move_at as usize], 1 << place);
         let mut twins = 0;
@@ -174,39 +174,39 @@ impl Sweep<'_> {
         }
         open[place] = Some(Open { move_at, one, twins });
         *writes |= if one.kind == Kind::Write { bit } else { 0 };
-        for way in ways {
-            if fits(one, way.holds) {
-                put(&mut self.steps, way, move_at, false);
+        for partial in partials {
+            if fits(one, partial.holds) {
+                put(&mut self.steps, partial, move_at, false);
             } else {
-                way.owed |= bit;
-                way.usable |= if one.is_change() { bit } else { 0 };
+                partial.owed |= bit;
+                partial.usable |= if one.is_change() { bit } else { 0 };
             }
         }
         true
     }
 
-    /// An operation returns: every order has to have placed it by now.
+    /// Handles a return: every order must have placed the operation by now.
     fn end(&mut self, at: u32) {
         let is_it = |open: &Option<Open>| open.is_some_and(|open| open.move_at == at);
         let Some(place) = self.stage.open.iter().position(is_it) else { return };
         let bit = 1 << place;
-        let mut left = std::mem::take(&mut self.stage.ways);
-        for way in &left {
-            self.finish(*way, at, bit);
+        let mut left = std::mem::take(&mut self.stage.partials);
+        for partial in &left {
+            self.finish(*partial, at, bit);
         }
-        left.retain(|way| (way.owed | way.usable) & bit != 0);
-        // Those behind `next` are looked at; what they lead to comes after them.
+        left.retain(|partial| (partial.owed | partial.usable) & bit != 0);
+        // The list is a work queue: orders are appended while it is processed.
         let mut next = 0;
-        while let Some(way) = left.get(next).copied() {
+        while let Some(partial) = left.get(next).copied() {
             next += 1;
-            let mut candidates = way.usable;
+            let mut candidates = partial.usable;
             while candidates != 0 {
                 let place = candidates.trailing_zeros();
                 candidates &= candidates - 1;
                 let known = self.steps.len();
-                let Some(then) = self.change(way, place) else { continue };
+                let Some(then) = self.change(partial, place) else { continue };
                 let mut is_kept = self.finish(then, at, bit);
-                if (then.owed | then.usable) & bit != 0 && !left.iter().any(|other| other.is_as_good_as(&then)) {
+                if (then.owed | then.usable) & bit != 0 && !left.iter().any(|other| other.dominates(&then)) {
                     let has_room = left.len() < 2 * self.width;
                     self.stage.is_narrowed |= !has_room;
                     if has_room {
@@ -227,64 +227,66 @@ impl Sweep<'_> {
         }
     }
 
-    /// Goes on with an order after the return of an operation, if it need not place it any more and none is as good.
-    fn finish(&mut self, mut way: Way, at: u32, bit: u64) -> bool {
-        if way.owed & bit != 0 {
+    /// Keeps an order after a return if it need not place that operation any more and no other order dominates it.
+    fn finish(&mut self, mut partial: PartialOrder, at: u32, bit: u64) -> bool {
+        if partial.owed & bit != 0 {
             return false;
         }
-        let is_unseen = way.usable & bit != 0;
-        way.usable &= !bit;
-        let ways = &mut self.stage.ways;
-        if ways.iter().any(|other| other.is_as_good_as(&way)) {
+        let is_unseen = partial.usable & bit != 0;
+        partial.usable &= !bit;
+        let partials = &mut self.stage.partials;
+        if partials.iter().any(|other| other.dominates(&partial)) {
             return false;
         }
         if is_unseen {
-            put(&mut self.steps, &mut way, at, true);
+            put(&mut self.steps, &mut partial, at, true);
         }
-        ways.retain(|other| !way.is_as_good_as(other));
-        ways.push(way);
-        if ways.len() > 8 * self.width {
+        partials.retain(|other| !partial.dominates(other));
+        partials.push(partial);
+        if partials.len() > 8 * self.width {
             self.narrow(4 * self.width);
         }
         true
     }
 
-    /// Drops the orders that are closest to missing something.
+    /// Drops the orders with the least slack.
     fn narrow(&mut self, width: usize) {
-        let Stage { open, ways, is_narrowed, .. } = &mut self.stage;
-        if ways.len() <= width {
+        let Stage { open, partials, is_narrowed, .. } = &mut self.stage;
+        if partials.len() <= width {
             return;
         }
         let demands = Demands::new(self.problem, self.now, open);
-        let need = |way: Way| Some((demands.need(way.holds, way.usable)? + way.owed.count_ones(), way));
-        let mut needs: Vec<_> = ways.drain(..).filter_map(need).collect();
+        let need = |partial: PartialOrder| {
+            Some((demands.need(partial.holds, partial.usable)? + partial.owed.count_ones(), partial))
+        };
+        let mut needs: Vec<_> = partials.drain(..).filter_map(need).collect();
         needs.sort_by_key(|(need, _)| *need);
         *is_narrowed |= needs.len() > width;
-        ways.extend(needs.into_iter().take(width).map(|(_, way)| way));
+        partials.extend(needs.into_iter().take(width).map(|(_, partial)| partial));
     }
 
-    /// Places an open operation that changes the register, if it can come next, and every answer that fits then.
-    fn change(&mut self, mut way: Way, place: u32) -> Option<Way> {
+    /// Places an open operation that changes the register, if it can come next, then every read that matches.
+    fn change(&mut self, mut partial: PartialOrder, place: u32) -> Option<PartialOrder> {
         let Open { move_at, one, twins } = self.stage.open[place as usize]?;
         let is_write = one.kind == Kind::Write;
-        if !is_write && one.needs != way.holds || way.usable & twins != 0 {
+        if !is_write && one.needs != partial.holds || partial.usable & twins != 0 {
             return None;
         }
-        put(&mut self.steps, &mut way, move_at, false);
-        way.usable &= !(1 << place);
-        way.owed &= !(1 << place);
-        way.owed &= if is_write { !self.stage.writes } else { u64::MAX };
-        way.holds = one.makes;
-        let mut answers = way.owed & !way.usable;
-        while answers != 0 {
-            let place = answers.trailing_zeros();
-            answers &= answers - 1;
-            if let Some(open) = self.stage.open[place as usize].filter(|open| fits(open.one, way.holds)) {
-                put(&mut self.steps, &mut way, open.move_at, false);
-                way.owed &= !(1 << place);
+        put(&mut self.steps, &mut partial, move_at, false);
+        partial.usable &= !(1 << place);
+        partial.owed &= !(1 << place);
+        partial.owed &= if is_write { !self.stage.writes } else { u64::MAX };
+        partial.holds = one.makes;
+        let mut reads = partial.owed & !partial.usable;
+        while reads != 0 {
+            let place = reads.trailing_zeros();
+            reads &= reads - 1;
+            if let Some(open) = self.stage.open[place as usize].filter(|open| fits(open.one, partial.holds)) {
+                put(&mut self.steps, &mut partial, open.move_at, false);
+                partial.owed &= !(1 << place);
             }
         }
-        Some(way)
+        Some(partial)
     }
 }
 
@@ -297,9 +299,9 @@ fn fits(one: Move, holds: State) -> bool {
     }
 }
 
-fn put(steps: &mut Vec<Step>, way: &mut Way, move_at: u32, is_unseen: bool) {
-    steps.push(Step { move_at, before: way.last, is_unseen });
-    way.last = steps.len() as u32 - 1;
+fn put(steps: &mut Vec<Step>, partial: &mut PartialOrder, move_at: u32, is_unseen: bool) {
+    steps.push(Step { move_at, before: partial.last, is_unseen });
+    partial.last = steps.len() as u32 - 1;
 }
 
 #[cfg(test)]
@@ -309,7 +311,7 @@ mod tests {
     use super::super::value::Value;
     use super::*;
 
-    /// 40 operations on a register of three values, of which about ten overlap. Now and then an answer is wrong.
+    /// 40 operations on a register with three values, about ten of them concurrent. Some results are wrong.
     fn random_problem(seed: u64) -> Problem {
         let mut state = seed;
         let mut roll = |sides: u64| {
@@ -337,8 +339,7 @@ mod tests {
         Problem::new(&history, &(0..40).collect::<Vec<_>>(), 1, |_| 0)
     }
 
-    /// Goal: where orders are dropped and the sweep has to go back, it finds what a search finds, and never says that there is
-    /// nothing where there is something.
+    /// Goal: when the sweep drops orders and backtracks, it agrees with the search and never misses an existing order.
     #[test]
     fn agrees_with_the_search() {
         let mut ends = [0; 3];

@@ -1,4 +1,4 @@
-//! What a judge says.
+//! The result of a consistency check.
 
 use std::sync::Arc;
 
@@ -6,21 +6,22 @@ use super::history::{Act, History, Operation};
 use super::states::{concatenated, normal};
 use super::value::Value;
 
-/// Whether a history can be explained.
+/// Whether a history satisfies a consistency level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It can.
+    /// It does.
     Holds {
-        /// In which order the operations took effect, for each key or for all of them together. Empty if the judge needed none.
+        /// The order in which the operations took effect, per key or for all keys together. Empty if the checker needed
+        /// none.
         witness: Vec<Order>,
     },
-    /// It cannot.
+    /// It does not.
     Violated(Box<Conflict>),
     /// The budget was used up before there was an answer.
     Exhausted {
         /// Steps that were spent.
         steps: u64,
-        /// Where the search was then.
+        /// The key that was being searched.
         key: Option<Arc<str>>,
     },
 }
@@ -34,26 +35,26 @@ pub struct Order {
     pub operations: Vec<u64>,
 }
 
-/// Why a history cannot be explained.
+/// Why a history violates a level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
-    /// About which key; `None`: it takes several.
+    /// The key; `None` if the violation involves several.
     pub key: Option<Arc<str>>,
     /// The numbers of the operations that contradict each other, or of which none can come next.
     pub operations: Vec<u64>,
     /// The longest legal order that was found, as numbers of operations. Empty if none was looked for.
     pub prefix: Vec<u64>,
-    /// What is wrong, in sentences.
+    /// The explanation.
     pub words: String,
 }
 
 impl Verdict {
-    /// Whether the history can be explained.
+    /// Whether the level holds.
     pub const fn holds(&self) -> bool {
         matches!(self, Self::Holds { .. })
     }
 
-    /// What is wrong, if something is.
+    /// The violation, if there is one.
     pub fn conflict(&self) -> Option<&Conflict> {
         match self {
             Self::Violated(conflict) => Some(conflict),

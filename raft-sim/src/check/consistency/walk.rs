@@ -1,17 +1,17 @@
-//! What each client did, and what it knew by then.
+//! The calls and returns of each client in order of time.
 
 use std::collections::BTreeMap;
 
 use super::history::{Operation, Status};
 
-/// What happens to an operation. All calls after a return know of it; one at the same time does not.
+/// A call or a return. A return precedes all later calls, but not a call at the same time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Moment {
     Call,
     Return,
 }
 
-/// The moments of each client in order of time: all calls, and the returns of what certainly took effect.
+/// The events of each client in order of time: all calls, and the returns of successful operations.
 pub(super) fn walks<'a>(operations: &[&'a Operation]) -> Vec<Vec<(u64, Moment, &'a Operation)>> {
     let mut clients: BTreeMap<u64, Vec<_>> = BTreeMap::new();
     for one in operations {

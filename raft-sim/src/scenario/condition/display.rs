@@ -1,4 +1,4 @@
-//! What is true or not, in sentences.
+//! Conditions as English sentences.
 
 use std::fmt;
 

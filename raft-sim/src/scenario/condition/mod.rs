@@ -176,7 +176,7 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         invariant: Option<String>,
     },
-    /// A habit was broken that a healthy cluster has: this one (`C2`), if one is named.
+    /// A health property was violated: this one (`C2`), if one is named.
     Lapse {
         #[serde(skip_serializing_if = "Option::is_none")]
         habit: Option<String>,
@@ -299,7 +299,7 @@ impl From<Role> for RoleName {
 }
 
 impl Condition {
-    /// Whether it, or one that it is made of, is such that `is_wanted`.
+    /// Whether it or a nested condition satisfies `is_wanted`.
     pub(crate) fn has(&self, is_wanted: &impl Fn(&Self) -> bool) -> bool {
         is_wanted(self)
             || match self {
@@ -386,7 +386,7 @@ impl Condition {
     }
 }
 
-/// What a condition on a history says if it does not say otherwise.
+/// The default of `holds` in a history condition.
 #[cfg(test)]
 const fn is_kept() -> bool {
     true

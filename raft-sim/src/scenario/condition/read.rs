@@ -133,7 +133,7 @@ impl FromJson for Condition {
             "violation" => Self::Violation { invariant: object.optional("invariant")? },
             "converged" => Self::Converged,
             "history" => {
-                consistency::needed()?;
+                consistency::require_checkers()?;
                 Self::History { level: object.required("level")?, holds: object.or("holds", true)? }
             }
             "not" => Self::Not { condition: object.required("condition")? },

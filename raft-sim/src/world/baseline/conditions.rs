@@ -60,7 +60,7 @@ pub(super) fn holds(condition: &Condition, world: &ContrastWorld) -> bool {
             };
             is_within(count as usize, *at_least, *at_most)
         }
-        Condition::History { level, holds } => world.history().keeps(*level) == Some(*holds),
+        Condition::History { level, holds } => world.history().satisfies(*level) == Some(*holds),
         Condition::Metric { name, server, at_least, at_most } => {
             let total = world.metrics().and_then(|metrics| metrics.total(*name, *server));
             total.is_some_and(|total| total.is_within(*at_least, *at_most))

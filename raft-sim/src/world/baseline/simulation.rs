@@ -69,7 +69,7 @@ impl Course for ContrastWorld {
     fn is_broken(&self, breaks: Breaks) -> bool {
         // Rules and invariants belong to Raft. Here only a consistency level or an expectation can be violated.
         match breaks {
-            Breaks::Level(level) => self.history().keeps(level) == Some(false),
+            Breaks::Level(level) => self.history().satisfies(level) == Some(false),
             other => other == Breaks::Expectation,
         }
     }

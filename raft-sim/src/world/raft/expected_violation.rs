@@ -16,7 +16,7 @@ impl Breaks {
             Self::Invariant(invariant) => world.violations().iter().any(|found| found.violation.invariant == invariant),
             Self::Liveness(property) => !has_come_true(property, world),
             Self::Habit(habit) => world.lapses().iter().any(|lapse| lapse.habit == habit),
-            Self::Level(level) => world.history().keeps(level) == Some(false),
+            Self::Level(level) => world.history().satisfies(level) == Some(false),
             // These expectations are checked together with all others.
             Self::Expectation => {
                 world.script().lines().iter().any(|line| line.expect_off.is_some() || line.meanwhile_off.is_some())

@@ -165,7 +165,7 @@ impl World {
             config,
         };
         load::start(&mut world);
-        if scenario.is_about_habits() {
+        if scenario.needs_health_monitor() {
             world.conduct = Some(Box::new(Conduct::new(&world)));
         }
         script_runner::update(&mut world);

@@ -1,28 +1,28 @@
-//! What counting tells before anything is tried.
+//! Prunes the search by counting the producers and consumers of each state.
 
 use super::Search;
 use crate::check::consistency::problem::{Kind, Move, NEVER};
 use crate::check::consistency::states::State;
 
-/// Events that are looked at ahead.
+/// The length of the lookahead, in events.
 const LOOK_AHEAD: usize = 96;
 
 /// How often a state can and must be reached from here to some return.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Visits {
     round: u32,
-    /// Operations that were called by then and make it.
+    /// Operations called by then that produce it.
     made: u32,
-    /// Operations that had to take it and make another one of it.
+    /// Operations that must consume it by then.
     taken: u32,
 }
 
 impl Search<'_> {
-    /// Looks a little ahead: whether each state that something needs before it returns can be made until then, as often as it
-    /// is taken away. For keys without appends, and one lane.
-    pub(super) fn has_enough_makers(&mut self) -> bool {
+    /// Whether each state that an upcoming operation requires can be produced in time, as often as it is consumed.
+    /// Applies to keys without appends and to a single lane.
+    pub(super) fn has_enough_producers(&mut self) -> bool {
         if self.problem.lanes > 1 {
-            // Other lanes can make what one needs at any time.
+            // Other lanes can produce a required state at any time.
             return true;
         }
         for lane in 0..self.problem.lanes as u32 {
@@ -56,7 +56,8 @@ impl Search<'_> {
         visits
     }
 
-    /// Whether what an operation needs is there or can be made before it returns at an event.
+    /// Whether the state that an operation requires is present, or can be produced before the event at which it
+    /// returns.
     fn can_be_made(&mut self, one: Move, lane: u32, end: u32) -> bool {
         let needed = match one.kind {
             Kind::Read => 1,
@@ -68,16 +69,16 @@ impl Search<'_> {
         };
         let is_there = u32::from(self.current[one.key as usize] == one.needs);
         let made = self.visits(one.needs).made + is_there;
-        made >= needed || made + self.maybes_until(one.needs, lane, end) >= needed
+        made >= needed || made + self.indeterminate_until(one.needs, lane, end) >= needed
     }
 
-    /// How many operations that may have taken effect make a state and were called before an event.
-    fn maybes_until(&self, state: State, lane: u32, end: u32) -> u32 {
+    /// The number of operations with an unknown outcome that produce a state and were called before an event.
+    fn indeterminate_until(&self, state: State, lane: u32, end: u32) -> u32 {
         let unused = |class: &u32| {
-            let maybes = &self.problem.maybes[*class as usize];
-            let called = maybes.members.partition_point(|(after, _)| *after <= end) as u32;
-            if maybes.lane == lane { called.saturating_sub(self.used_maybes[*class as usize]) } else { 0 }
+            let indeterminate = &self.problem.indeterminate[*class as usize];
+            let called = indeterminate.members.partition_point(|(after, _)| *after <= end) as u32;
+            if indeterminate.lane == lane { called.saturating_sub(self.used_maybes[*class as usize]) } else { 0 }
         };
-        self.problem.makers[state as usize].iter().map(unused).sum()
+        self.problem.producers[state as usize].iter().map(unused).sum()
     }
 }

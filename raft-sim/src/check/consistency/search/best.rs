@@ -1,4 +1,4 @@
-//! How far the search came, to show why it failed.
+//! The longest legal order that the search found, which explains a failure.
 
 use super::Search;
 
@@ -12,7 +12,7 @@ impl Search<'_> {
         }
     }
 
-    /// What should have come after the longest order: what took effect and has no predecessor left.
+    /// The definite operations that have no unplaced predecessor after the longest order.
     pub(super) fn stuck(&self) -> Vec<u32> {
         let mut is_placed = vec![false; self.problem.moves.len()];
         for at in &self.best {

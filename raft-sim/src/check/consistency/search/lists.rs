@@ -2,8 +2,8 @@
 
 use crate::check::consistency::problem::{NEVER, Problem};
 
-/// The events of each lane in order, as linked lists: what is placed is taken out, and put back at no cost (Lowe 2017). The
-/// number of a lane is that of its head.
+/// The events of each lane as a linked list, so that removing and restoring one takes constant time (Lowe 2017). A lane
+/// has the number of its head.
 pub(super) struct Lists {
     next: Vec<u32>,
     previous: Vec<u32>,
@@ -28,12 +28,12 @@ impl Lists {
         Self { next, previous }
     }
 
-    /// What follows an event or the head of a lane; [`NEVER`]: nothing.
+    /// The successor of an event or of the head of a lane, or [`NEVER`].
     pub(super) fn next(&self, at: u32) -> u32 {
         self.next[at as usize]
     }
 
-    /// What stands before an event.
+    /// The predecessor of an event.
     pub(super) fn previous(&self, at: u32) -> u32 {
         self.previous[at as usize]
     }
@@ -46,7 +46,7 @@ impl Lists {
         }
     }
 
-    /// Puts back what was taken out last.
+    /// Restores the event that was removed last.
     pub(super) fn link(&mut self, at: u32) {
         let (previous, next) = (self.previous(at), self.next(at));
         self.next[previous as usize] = at;

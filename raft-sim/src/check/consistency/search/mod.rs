@@ -1,13 +1,13 @@
-//! The search for an order that explains what clients saw.
+//! Backtracking search for a legal order of the operations.
 //!
-//! After Wing and Gong (1993), with the memory and the linked list of Lowe (2017): operations whose predecessors are all placed
-//! are placed one after the other, and taken back when nothing fits. What keeps it short, and loses no explanation:
+//! After Wing and Gong (1993), with the memoization and the linked list of Lowe (2017): it places operations whose
+//! predecessors are all placed, and backtracks when none fits. These reductions lose no solution:
 //!
-//! - An answer that fits the present state is placed at once: it changes nothing, so it stands nowhere better.
-//! - Of operations that do the same, the one that must be done first goes first.
-//! - A value is not overwritten while an answer still needs it and nobody can write it again.
-//! - A value that no answer needs is written just before another one, so nobody has to choose when.
-//! - What may have taken effect did so only if that helps: just before an operation that needs it.
+//! - A read that matches the current state is placed at once, because it changes nothing.
+//! - Of equivalent operations, the one with the earliest deadline goes first.
+//! - A value is not overwritten while a read still needs it and no operation can write it again.
+//! - A value that no read needs is written directly before another write.
+//! - An operation with an unknown outcome is placed only directly before one that needs it.
 
 mod ahead;
 mod best;
@@ -17,14 +17,14 @@ mod placing;
 
 use super::memo::{Fingerprint, Memo};
 use super::problem::{NEVER, Problem};
-use super::states::{JUNK, State};
+use super::states::{State, UNOBSERVED};
 use ahead::Visits;
 use lists::Lists;
 
 /// How a search ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Found {
-    /// An order of all operations that took effect, and of those that may have and did. Numbers of operations in the history.
+    /// A legal order, as indexes into the history. It includes the operations with an unknown outcome that took effect.
     Order(Vec<u32>),
     /// There is none. The longest order that is legal, and the operations of which one should come next.
     Nothing { prefix: Vec<u32>, stuck: Vec<u32> },
@@ -37,11 +37,11 @@ pub(super) fn search(problem: &mut Problem, budget: &mut u64) -> Found {
     Search::new(problem).run(budget)
 }
 
-/// Steps that are spent on showing how far things went well, once it is certain that they did not to the end.
+/// The budget for finding a long legal prefix once a violation is certain.
 const MAX_LONGEST: u64 = 20_000;
 
-/// The longest legal order that turns up in at most `budget` steps, and in no more than it is worth; with the operations of which one
-/// should come next. Unlike [`search`], it goes on where counting tells that it leads nowhere.
+/// The longest legal order found within `budget` and [`MAX_LONGEST`] steps, and the operations of which one should come
+/// next. Unlike [`search`], it does not prune by counting.
 pub(super) fn longest(problem: &mut Problem, budget: u64) -> (Vec<u32>, Vec<u32>) {
     let mut search = Search::new(problem);
     search.is_careless = true;
@@ -51,7 +51,7 @@ pub(super) fn longest(problem: &mut Problem, budget: u64) -> (Vec<u32>, Vec<u32>
     }
 }
 
-/// The same, unless the search that found nothing had come further.
+/// As [`longest`], but keeps the result of the failed search if that is longer.
 pub(super) fn furthest(problem: &mut Problem, budget: u64, known: (Vec<u32>, Vec<u32>)) -> (Vec<u32>, Vec<u32>) {
     let found = longest(problem, budget);
     if found.0.len() < known.0.len() { known } else { found }
@@ -59,19 +59,20 @@ pub(super) fn furthest(problem: &mut Problem, budget: u64, known: (Vec<u32>, Vec
 
 struct Search<'a> {
     problem: &'a mut Problem,
-    /// Whether to go on where counting tells that it leads nowhere.
+    /// Whether pruning by counting is off.
     is_careless: bool,
     lists: Lists,
     current: Vec<State>,
     /// The call event of each operation that took effect.
     calls: Vec<u32>,
     left: usize,
-    /// How many answers need a state, how many operations of any kind do, and how many make it.
+    /// For each state, how many reads require it, how many operations of any kind do, and how many produce it.
     needed: Vec<u32>,
     wanted: Vec<u32>,
-    makers: Vec<u32>,
-    /// Of each key: answers of a value to come, how many of the sorted ones are given, and what can overwrite it.
-    answers: Vec<u32>,
+    producers: Vec<u32>,
+    /// For each key: the reads still to place, how many of the sorted ones are placed, and the operations that can
+    /// overwrite it.
+    reads: Vec<u32>,
     answered: Vec<u32>,
     overwriters: Vec<u32>,
     is_placed: Vec<bool>,
@@ -89,11 +90,11 @@ struct Search<'a> {
     visits: Vec<Visits>,
     asked: Vec<State>,
     best: Vec<u32>,
-    /// How much of the best order stands in the present one.
+    /// The length of the common prefix of the best order and the current one.
     shared: usize,
 }
 
-/// A configuration on the way: what can be tried in it, and how it is left.
+/// A configuration on the search stack: its candidates, and how to undo it.
 struct Frame {
     start: u32,
     at: u32,
@@ -116,7 +117,7 @@ impl<'a> Search<'a> {
         let (states, keys) = (problem.states.count(), problem.keys.len());
         let (definite, classes) = (problem.definite, problem.classes);
         let current: Vec<_> = problem.keys.iter().map(|key| key.initial).collect();
-        let maybes = problem.maybes.len();
+        let indeterminate = problem.indeterminate.len();
         let mut search = Self {
             lists: Lists::new(problem),
             current,
@@ -124,12 +125,12 @@ impl<'a> Search<'a> {
             left: definite,
             needed: vec![0; states],
             wanted: vec![0; states],
-            makers: vec![0; states],
-            answers: vec![0; keys],
+            producers: vec![0; states],
+            reads: vec![0; keys],
             answered: vec![0; keys],
             overwriters: vec![0; keys],
             is_placed: vec![false; moves],
-            used_maybes: vec![0; maybes],
+            used_maybes: vec![0; indeterminate],
             order: Vec::new(),
             fingerprint: Fingerprint::default(),
             prints: (0..moves as u32).map(|at| Fingerprint::of(1, at)).collect(),
@@ -153,11 +154,11 @@ impl<'a> Search<'a> {
     }
 
     fn run(mut self, budget: &mut u64) -> Found {
-        self.place_answers();
+        self.place_reads();
         if self.left == 0 {
             return Found::Order(self.sources(&self.order));
         }
-        self.open(0, 0, JUNK);
+        self.open(0, 0, UNOBSERVED);
         while let Some(frame) = self.frames.last_mut() {
             if frame.at == frame.end {
                 let Frame { start, placed, key, held, .. } = *frame;
@@ -166,7 +167,7 @@ impl<'a> Search<'a> {
                 if self.frames.is_empty() {
                     break;
                 }
-                self.take_back(placed, key, held);
+                self.undo(placed, key, held);
                 continue;
             }
             let candidate = self.candidates[frame.at as usize];
@@ -187,7 +188,7 @@ impl<'a> Search<'a> {
             if self.memo.insert(self.fingerprint) {
                 self.open(placed, key, held);
             } else {
-                self.take_back(placed, key, held);
+                self.undo(placed, key, held);
             }
         }
         self.note_best();
@@ -195,7 +196,7 @@ impl<'a> Search<'a> {
         Found::Nothing { prefix: self.sources(&self.best), stuck: self.sources(&stuck) }
     }
 
-    /// Notes a configuration and what can be tried in it.
+    /// Pushes a configuration with its candidates.
     fn open(&mut self, placed: u32, key: u32, held: State) {
         let start = self.candidates.len() as u32;
         self.collect();

@@ -1,12 +1,12 @@
-//! Placing operations, and taking them back.
+//! Places operations and undoes placements.
 
 use super::Search;
 use crate::check::consistency::memo::Fingerprint;
 use crate::check::consistency::problem::{Kind, NEVER};
-use crate::check::consistency::states::{JUNK, State};
+use crate::check::consistency::states::{State, UNOBSERVED};
 
 impl Search<'_> {
-    /// Places an operation that changes a state, and every answer that fits then.
+    /// Places an operation that changes a state, then every read that matches.
     pub(super) fn place_move(&mut self, at: u32) {
         let one = self.problem.moves[at as usize];
         let key = &self.problem.keys[one.key as usize];
@@ -17,10 +17,10 @@ impl Search<'_> {
         let state = self.result(one, held);
         self.place(at);
         self.hold(one.key, state);
-        self.place_answers();
+        self.place_reads();
     }
 
-    /// Places the writes that nobody will see before one that overwrites them.
+    /// Places the writes that no read observes, directly before one that overwrites them.
     fn place_unwanted(&mut self, except: u32, key: u32) {
         for lane in 0..self.problem.lanes as u32 {
             let mut at = self.lists.next(lane);
@@ -43,11 +43,11 @@ impl Search<'_> {
 
     /// Whether no operation needs a state of a key without appends.
     fn is_unwanted(&self, state: State) -> bool {
-        state == JUNK || self.wanted[state as usize] == 0
+        state == UNOBSERVED || self.wanted[state as usize] == 0
     }
 
-    /// Places every answer that fits what the keys hold.
-    pub(super) fn place_answers(&mut self) {
+    /// Places every read that matches the current states.
+    pub(super) fn place_reads(&mut self) {
         for lane in 0..self.problem.lanes as u32 {
             let mut at = self.lists.next(lane);
             while at != NEVER {
@@ -58,7 +58,7 @@ impl Search<'_> {
                 let one = &self.problem.moves[event.move_at as usize];
                 let held = self.current[one.key as usize];
                 let fits = match one.kind {
-                    // What was read is never junk.
+                    // A value that was read is never `UNOBSERVED`.
                     Kind::Read => one.needs == held,
                     Kind::Refute => one.needs != held,
                     _ => false,
@@ -87,17 +87,17 @@ impl Search<'_> {
         self.left -= 1;
         self.lists.unlink(self.calls[at as usize]);
         self.lists.unlink(one.end);
-        if one.kind == Kind::Read && self.problem.keys[one.key as usize].only_grows {
-            let answers = &self.problem.keys[one.key as usize].answers;
+        if one.kind == Kind::Read && self.problem.keys[one.key as usize].is_append_only {
+            let reads = &self.problem.keys[one.key as usize].reads;
             let answered = &mut self.answered[one.key as usize];
-            while answers.get(*answered as usize).is_some_and(|answer| self.is_placed[*answer as usize]) {
+            while reads.get(*answered as usize).is_some_and(|read| self.is_placed[*read as usize]) {
                 *answered += 1;
             }
         }
     }
 
-    /// Takes back everything after `placed`: the last move, and what was placed with it.
-    pub(super) fn take_back(&mut self, placed: u32, key: u32, held: State) {
+    /// Undoes everything after `placed`: the last move and what was placed with it.
+    pub(super) fn undo(&mut self, placed: u32, key: u32, held: State) {
         self.note_best();
         self.shared = self.shared.min(placed as usize);
         while self.order.len() > placed as usize
@@ -114,35 +114,35 @@ impl Search<'_> {
             self.left += 1;
             self.lists.link(one.end);
             self.lists.link(self.calls[at as usize]);
-            if one.kind == Kind::Read && self.problem.keys[one.key as usize].only_grows {
-                self.recount_answers(one.key as usize, at);
+            if one.kind == Kind::Read && self.problem.keys[one.key as usize].is_append_only {
+                self.recount_reads(one.key as usize, at);
             }
         }
         self.hold(key, held);
     }
 
-    /// An answer is open again, and with it what is longer.
-    fn recount_answers(&mut self, key: usize, at: u32) {
+    /// A read is unplaced again, and so are the longer ones.
+    fn recount_reads(&mut self, key: usize, at: u32) {
         let states = &self.problem.states;
         let length = states.length(key, self.problem.moves[at as usize].needs);
-        let is_shorter = |answer: &u32| states.length(key, self.problem.moves[*answer as usize].needs) < length;
-        let first = self.problem.keys[key].answers.partition_point(is_shorter) as u32;
+        let is_shorter = |read: &u32| states.length(key, self.problem.moves[*read as usize].needs) < length;
+        let first = self.problem.keys[key].reads.partition_point(is_shorter) as u32;
         self.answered[key] = self.answered[key].min(first);
-        let answers = &self.problem.keys[key].answers;
-        while answers.get(self.answered[key] as usize).is_some_and(|answer| self.is_placed[*answer as usize]) {
+        let reads = &self.problem.keys[key].reads;
+        while reads.get(self.answered[key] as usize).is_some_and(|read| self.is_placed[*read as usize]) {
             self.answered[key] += 1;
         }
     }
 
     fn hold(&mut self, key: u32, state: State) {
         let held = std::mem::replace(&mut self.current[key as usize], state);
-        // States have numbers of their own, but for junk, which every key can hold.
-        let print = |state| Fingerprint::of(2 + u64::from(if state == JUNK { key } else { 0 }), state);
+        // States are numbered across keys, except `UNOBSERVED`, which every key can hold.
+        let print = |state| Fingerprint::of(2 + u64::from(if state == UNOBSERVED { key } else { 0 }), state);
         self.fingerprint.toggle(print(held));
         self.fingerprint.toggle(print(state));
     }
 
-    /// Keeps the counts of what is still needed, wanted and made.
+    /// Updates the counts of the states that are still required and produced.
     pub(super) fn count(&mut self, at: u32, change: fn(u32, u32) -> u32) {
         let one = self.problem.moves[at as usize];
         let update = |counts: &mut Vec<u32>, at: u32| {
@@ -154,17 +154,17 @@ impl Search<'_> {
             Kind::Read => {
                 update(&mut self.needed, one.needs);
                 update(&mut self.wanted, one.needs);
-                update(&mut self.answers, one.key);
+                update(&mut self.reads, one.key);
             }
             Kind::Refute | Kind::Append => {}
             Kind::Write | Kind::Cas => {
-                update(&mut self.makers, one.makes);
+                update(&mut self.producers, one.makes);
                 update(&mut self.overwriters, one.key);
                 if one.kind == Kind::Cas {
                     update(&mut self.wanted, one.needs);
                     if one.end != NEVER {
                         update(&mut self.needed, one.needs);
-                        update(&mut self.answers, one.key);
+                        update(&mut self.reads, one.key);
                     }
                 }
             }
