@@ -215,13 +215,13 @@ fn as_json(file: &HistoryFile, level: Level, verdict: &Verdict, options: &Args) 
             "verdict": "violated",
             "key": conflict.key.as_deref(),
             "operations": conflict.operations,
-            "locations": Vec::from_iter(file.locate(&conflict.operations).iter().map(|(operation, at)| json!({
+            "locations": file.locate(&conflict.operations).iter().map(|(operation, at)| json!({
                 "id": operation.id,
                 "line": at.line,
                 "index": at.index,
                 "returnLine": at.return_line,
                 "returnIndex": at.return_index,
-            }))),
+            })).collect::<Vec<_>>(),
             "prefix": conflict.prefix,
             "words": conflict.words,
         }),

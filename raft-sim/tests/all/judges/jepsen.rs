@@ -79,7 +79,7 @@ fn a_violation_names_lines_indexes_and_clients() {
          writes 1 to r), but line 5, :index 23 (client alice writes 2 to r) had replaced it and completed earlier"
     );
     let mixed = parse(&NAMED.replace(":alice", "0")).unwrap();
-    assert_eq!(Vec::from_iter(mixed.operations().map(|(operation, _)| operation.client)), [0, 0, 1]);
+    assert_eq!(mixed.operations().map(|(operation, _)| operation.client).collect::<Vec<_>>(), [0, 0, 1]);
     let unset = parse(&NAMED.replace(":read, :value 1", ":read, :value nil")).unwrap();
     assert!(verdict(&unset).conflict().unwrap().words.contains("Knossos"));
 }
