@@ -346,7 +346,8 @@ pub enum IgnoreReason {
     LeadsItself,
     /// As many reads wait here as may wait.
     Busy,
-    /// It says something that no correct server can say.
+    /// It says something that no correct server can say. A follower that rejects entries it has acknowledged is such a case;
+    /// see [`Progress::has_lost_entries`](crate::Progress::has_lost_entries).
     Impossible,
 }
 

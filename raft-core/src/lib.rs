@@ -83,7 +83,8 @@
 //!
 //! A vote and an acknowledgement are promises that a crash must not break, so they may leave only when they are durable
 //! (Figure 2). A node keeps them until [`Node::on_persisted`]; a driver cannot send them too early. What promises nothing
-//! leaves at once: a leader's entries travel while its own disk still writes them (dissertation §10.2.1).
+//! leaves at once: a leader's entries travel while its own disk still writes them (dissertation §10.2.1). Once a majority of
+//! other servers has stored them, the leader commits and applies them without waiting for its own disk.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -140,12 +141,14 @@
 //! ```
 //!
 //! A server that has promised something and lost its disk is not the same server any more: give it a new [`NodeId`].
+//! If it returns under its old one, the leader reports it with [`Progress::has_lost_entries`].
 //!
 //! ## 6. Snapshots
 //!
 //! A log must not grow for ever. [`Node::compact`] replaces its beginning, up to an applied entry, by the state of the state
-//! machine after that entry (§7). The next [`Ready::write`] carries the snapshot to the disk. A follower that needs what is
-//! gone gets the snapshot instead, in pieces, and hands it to its driver as [`Ready::restore`].
+//! machine after that entry (§7). The next [`Ready::write`] carries the snapshot to the disk. A leader keeps in memory the
+//! compacted entries that responsive followers still need. A follower that was silent for an election timeout gets the snapshot
+//! instead, in chunks, and hands it to its driver as [`Ready::restore`].
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -155,6 +158,10 @@
 //! cluster.settle();
 //! cluster.node(1).propose("hello".into())?;
 //! cluster.settle();
+//! for _ in 0..3 {                                      // S3 is silent for an election timeout
+//!     cluster.node(1).advance(raft_core::Ticks(50));
+//!     cluster.settle();
+//! }
 //!
 //! let (applied, state) = (cluster.node(1).last_applied(), cluster.0[&1].state.clone());
 //! cluster.node(1).compact(applied, state)?;
@@ -390,6 +397,7 @@ mod quorum;
 mod read;
 mod ready;
 mod rename;
+mod revision;
 mod rules;
 mod shared_vec;
 mod snapshot;
@@ -413,6 +421,7 @@ pub use quorum::QuorumRule;
 pub use read::{Read, ReadAbort, ReadBlock, ReadError, ReadId, ReadMode, ReadOutcome};
 pub use ready::{Committed, Ready};
 pub use rename::Rename;
+pub use revision::Revision;
 pub use rules::{Rule, Rules, UnknownRule};
 pub use shared_vec::SharedVec;
 pub use snapshot::Snapshot;

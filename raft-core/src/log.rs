@@ -212,12 +212,20 @@ impl Log {
             self.restart_after(snapshot);
             return false;
         }
+        self.drop_through(index);
+        self.configurations[0].1 = Arc::clone(&snapshot.configuration);
+        !self.entries.is_empty()
+    }
+
+    /// Removes the entries up to `index`, if the log reaches that far.
+    pub(crate) fn drop_through(&mut self, index: LogIndex) {
+        let Some(term) = self.term_at(index) else { return };
+        let configuration = Arc::clone(self.configuration_at(index));
         let covered = index.0.saturating_sub(self.last_included_index.0);
         self.entries.drop_front(usize::try_from(covered).unwrap_or(usize::MAX));
         self.configurations.retain(|(at, _)| *at > index);
-        self.configurations.insert(0, (index, Arc::clone(&snapshot.configuration)));
-        (self.last_included_index, self.last_included_term) = (index, snapshot.last_included_term);
-        !self.entries.is_empty()
+        self.configurations.insert(0, (index, configuration));
+        (self.last_included_index, self.last_included_term) = (index, term);
     }
 
     /// Discards every entry: the log starts, and for now ends, with what a snapshot covers.

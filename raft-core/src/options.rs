@@ -49,7 +49,7 @@ pub struct Options {
     pub max_apply_bytes: usize,
     /// Most bytes of the state machine in one `InstallSnapshot`.
     pub max_snapshot_chunk_bytes: usize,
-    /// Most bytes of a snapshot, taken here or received.
+    /// Most bytes of a snapshot, taken here or received, and of the compacted entries that a leader retains for followers.
     pub max_snapshot_bytes: usize,
     /// Most reads that wait for an answer at one server.
     pub max_pending_reads: usize,

@@ -3,6 +3,7 @@
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 
+use crate::revision::SinceV2;
 use crate::{LogIndex, NodeId, Options, Round, Snapshot, Ticks};
 
 /// What the leader knows about one follower's log.
@@ -40,7 +41,7 @@ pub struct Progress {
     pub(crate) silence: Ticks,
     /// Probing: the probe is on its way. Replicating: a heartbeat interval began with entries unacknowledged and no
     /// acknowledgement has come since.
-    /// Sending a snapshot: a piece is on its way.
+    /// Sending a snapshot: a chunk is on its way.
     pub(crate) waiting: bool,
     /// Latest round of heartbeats that the follower has answered (dissertation §6.4).
     pub(crate) round: Round,
@@ -50,6 +51,17 @@ pub struct Progress {
     pub(crate) catch_up: Option<Box<CatchUp>>,
     inflight: VecDeque<Inflight>,
     inflight_bytes: usize,
+    /// Set from when the follower rejects an entry that it has acknowledged until it acknowledges that entry again.
+    pub(crate) loss: SinceV2<Loss>,
+}
+
+/// What a leader knows about a follower that has rejected an acknowledged entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Loss {
+    /// The rejection came during this round, and may be older than the acknowledgement.
+    Suspected(Round),
+    /// The follower also rejected a request of a later round, which was sent after the acknowledgement had arrived.
+    Confirmed,
 }
 
 /// How a leader sends to a follower.
@@ -71,7 +83,7 @@ pub enum ProgressState {
     Probe,
     /// The logs match: entries are sent without waiting, up to the in-flight limits.
     Replicate,
-    /// What the follower needs is no longer in the log: it gets a snapshot, a piece at a time (§7).
+    /// What the follower needs is no longer in the log: it gets a snapshot, a chunk at a time (§7).
     Snapshot,
 }
 
@@ -81,7 +93,7 @@ pub(crate) struct Outgoing {
     pub(crate) snapshot: Snapshot,
     /// Bytes that the follower has.
     pub(crate) offset: usize,
-    /// A heartbeat interval began with a piece unanswered and nothing has come since.
+    /// A heartbeat interval began with a chunk unanswered and nothing has come since.
     pub(crate) stalled: bool,
 }
 
@@ -138,6 +150,7 @@ impl Progress {
             catch_up: None,
             inflight: VecDeque::new(),
             inflight_bytes: 0,
+            loss: SinceV2(None),
         }
     }
 
@@ -187,6 +200,7 @@ impl Progress {
     /// # cluster.settle();
     /// let (applied, leader) = (cluster.node(1).last_applied(), cluster.node(1));
     /// leader.compact(applied, b"the whole state".as_slice())?;
+    /// leader.discard_retained_entries();
     /// leader.fire_heartbeat();
     /// leader.drain_into(&mut Default::default());
     /// let follower = &leader.progress()[1];                // S3, which has nothing yet
@@ -201,6 +215,29 @@ impl Progress {
     /// Number of unacknowledged messages with entries.
     pub fn inflight(&self) -> usize {
         self.inflight.len()
+    }
+
+    /// Whether the follower has lost entries that it had acknowledged, for example because its disk was replaced.
+    ///
+    /// Raft does not tolerate that: the server may have forgotten its vote as well. The leader ignores its rejections as
+    /// [`IgnoreReason::Impossible`](crate::IgnoreReason::Impossible) and does not send those entries again. To recover, remove the
+    /// server from the cluster and add an empty one with a new id as a learner.
+    pub const fn has_lost_entries(&self) -> bool {
+        matches!(self.loss.0, Some(Loss::Confirmed))
+    }
+
+    /// Records that the follower rejected the entry at `index` in a request of `round`; returns whether that shows it to
+    /// have lost entries.
+    pub(crate) fn rejected(&mut self, index: LogIndex, round: Round, latest_round: Round) -> bool {
+        if index > self.match_index {
+            return false;
+        }
+        self.loss.0 = match self.loss.0 {
+            None => Some(Loss::Suspected(latest_round)),
+            Some(Loss::Suspected(since)) if round > since => Some(Loss::Confirmed),
+            known => known,
+        };
+        self.has_lost_entries()
     }
 
     /// Whether the window has room for another message with entries.
@@ -221,12 +258,15 @@ impl Progress {
             self.inflight_bytes -= oldest.bytes;
             self.inflight.pop_front();
         }
+        if match_index >= self.match_index {
+            self.loss.0 = None;
+        }
         if match_index <= self.match_index {
             return false;
         }
         self.match_index = match_index;
         self.next_index = self.next_index.max(match_index.next());
-        // A piece of a snapshot is not answered by this.
+        // A chunk of a snapshot is not answered by this.
         self.waiting &= self.state == ProgressState::Snapshot;
         true
     }

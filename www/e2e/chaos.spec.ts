@@ -208,7 +208,7 @@ test('a failure can be taken along as a link and as a file', async () => {
   expect(name).toBe('i19-0.modified-raft.json');
   expect(link).toMatch(/&modified-raft$/);
   const scenario = JSON.parse(bytes.toString());
-  expect(scenario).toMatchObject({ version: 1, rule: 'truncateOnConflict', breaks: 'I19' });
+  expect(scenario).toMatchObject({ version: 2, rule: 'truncateOnConflict', breaks: 'I19' });
 
   const other = await site.visit(new URL(link).hash);
   const shown = await ready(other.page);

@@ -99,7 +99,8 @@ impl Server for Ours {
     fn compact(&mut self) {
         let (index, data) = (LogIndex(self.state.len() as u64), encode(&self.state));
         // Refused when there is nothing new to compact.
-        let _ = self.run(|node| node.compact(index, data));
+        // The other side keeps no compacted entries either.
+        let _ = self.run(|node| node.compact(index, data).map(|()| node.discard_retained_entries()));
     }
 
     fn slow_disk(&mut self) {

@@ -40,7 +40,7 @@ impl Node {
     /// left to campaign in, which only a forged message can use up.
     pub(super) fn may_campaign(&self) -> bool {
         let is_voter = self.configuration().is_voter(self.id);
-        // Who is only about to leave may hold entries without which nobody else can win (dissertation §4.2.2).
+        // A server whose removal is uncommitted may hold entries without which no other can win (dissertation §4.2.2).
         let is_leaving = || {
             let index = self.log.configuration_index();
             index > self.commit_index && self.log.configuration_at(index.prev()).is_voter(self.id)
@@ -55,6 +55,14 @@ impl Node {
         self.event(Event::BecamePreCandidate { term });
         self.request_votes(term, true, false);
         self.count_own_vote();
+    }
+
+    fn win_pre_vote(&mut self) {
+        // The election gets a whole timeout (Figure 2); the pre-vote has used up part of the running one.
+        if self.revision.0.resets_timeout_after_pre_vote() {
+            self.restart_election_timer();
+        }
+        self.become_candidate(false);
     }
 
     /// Campaigns. When the leader itself asked for it, no lease stands in the way.
@@ -105,7 +113,7 @@ impl Node {
             node.configuration().is_quorum(node.quorum_rule(), |id| node.votes().contains(&(id, wanted)))
         };
         if answered(self, true) {
-            if pre_vote { self.become_candidate(false) } else { self.become_leader() }
+            if pre_vote { self.win_pre_vote() } else { self.become_leader() }
         } else if answered(self, false) {
             // The vote of this term stays where it is: becoming a follower is no new term.
             self.become_follower(None, FollowerReason::VotesDenied);
@@ -140,7 +148,7 @@ impl Node {
 
     pub(super) fn handle_request_vote(&mut self, candidate: NodeId, term: Term, request: RequestVote) {
         let pre_vote = request.pre_vote;
-        match self.judge_candidate(candidate, term, request) {
+        match self.decide_vote(candidate, term, request) {
             // A candidate that must not disturb a living leader gets no answer: a reply would tell it nothing but a term
             // to outbid. A pre-vote cannot disturb, so it is answered.
             Err(reason @ VoteDenial::LeaderAlive { .. }) if !pre_vote => {
@@ -167,7 +175,7 @@ impl Node {
 
     /// Decides on a vote and, for a real one, adopts the candidate's term first. In the order of the checks: a protected
     /// leader (nothing changes, not even the term), the term, the vote already given, the log.
-    fn judge_candidate(&mut self, candidate: NodeId, term: Term, request: RequestVote) -> Result<(), VoteDenial> {
+    fn decide_vote(&mut self, candidate: NodeId, term: Term, request: RequestVote) -> Result<(), VoteDenial> {
         let lease = self.lease_left();
         let is_protected = term > self.current_term && lease.0 > 0 && !request.leadership_transfer;
         if is_protected && self.rules.has(Rule::VoteStickiness) {
@@ -184,8 +192,8 @@ impl Node {
         if let Some(voted_for) = vote_given.filter(|_| self.rules.has(Rule::HonestNodes)) {
             return Err(VoteDenial::AlreadyVoted { voted_for });
         }
-        // A leader with leases reads by the word of those who have heard it. That binds them too when the term has come to them
-        // from somebody else than this candidate.
+        // A leader's lease relies on its followers not voting. That also holds when they learned the new term from a server
+        // other than this candidate.
         let may_be_read_by = lease.0 > 0 && self.options.lease_drift_permille.is_some();
         let is_first = !request.pre_vote && !request.leadership_transfer && self.voted_for.is_none();
         if may_be_read_by && is_first && self.rules.has(Rule::VoteStickiness) {
@@ -200,7 +208,7 @@ impl Node {
     }
 
     fn become_leader(&mut self) {
-        self.lead();
+        self.init_leadership();
         self.event(Event::BecameLeader { term: self.current_term });
         // A blank entry of the own term lets the leader commit what it inherited (§5.4.2, §8).
         if self.rules.has(Rule::NoOp) {

@@ -114,13 +114,24 @@ impl Node {
             return;
         }
         if self.configuration().is_joint() {
+            if self.transfer_defers_new_configuration() {
+                return;
+            }
             // Whoever leads when C_old,new is committed goes on to C_new (§6).
             let next = self.configuration().leave_joint();
             self.append_configuration(next);
         } else if !self.configuration().is_voter(self.id) {
             // It has managed the change without counting itself; now somebody else must lead (dissertation §4.2.2).
             self.heartbeat();
+            self.finish_transfer_before_leaving();
             self.become_follower(None, FollowerReason::NotAVoter);
+        }
+    }
+
+    /// Appends the `C_new` that a failed leadership transfer has deferred.
+    pub(super) fn resume_configuration_change(&mut self) {
+        if self.revision.0.protects_transfers() && self.has_committed_in_term() {
+            self.settle_configuration();
         }
     }
 }

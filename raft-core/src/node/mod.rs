@@ -1,10 +1,11 @@
 //! One server of a cluster.
 
+mod canonical;
 mod election;
-mod likeness;
 mod membership;
 mod reads;
 mod replication;
+mod retention;
 mod snapshots;
 mod time;
 mod transfer;
@@ -16,9 +17,11 @@ use core::fmt;
 use thiserror::Error;
 
 use crate::persist::{Durability, PersistedError};
+use crate::revision::Unhashed;
 use crate::{
     Committed, EntryKind, Event, FollowerReason, HardState, IgnoreReason, Log, LogIndex, Message, MessageKind, NodeId,
-    Options, OptionsError, Payload, Persisted, QuorumRule, Ready, Rpc, Rule, Rules, Snapshot, Term, WriteNumber,
+    Options, OptionsError, Payload, Persisted, QuorumRule, Ready, Revision, Rpc, Rule, Rules, Snapshot, Term,
+    WriteNumber,
 };
 use reads::Reads;
 use replication::Leadership;
@@ -55,6 +58,7 @@ pub struct Node {
     id: NodeId,
     options: Options,
     rules: Rules,
+    revision: Unhashed,
 
     /// Latest term seen. Never decreases.
     current_term: Term,
@@ -69,11 +73,11 @@ pub struct Node {
     commit_index: LogIndex,
     /// Highest index handed out to be applied; `last_applied <= applying <= commit_index`.
     applying: LogIndex,
-    /// Highest index applied, by the driver's word.
+    /// Highest index applied, as reported by the driver.
     last_applied: LogIndex,
 
     state: State,
-    /// The pieces of a leader's snapshot that have arrived.
+    /// The chunks of a leader's snapshot that have arrived.
     incoming: Option<Incoming>,
     reads: Reads,
     timers: Timers,
@@ -142,7 +146,7 @@ pub struct NodeSetup {
     /// Safeguards; all on unless something is to be shown.
     pub rules: Rules,
     /// Seed of the election timeouts and of the positions of reads. Servers may share it; a restarted server must get
-    /// another one, so that a late answer to a read of its former life is recognised.
+    /// another one, so that a late answer to a read of its previous incarnation is recognised.
     pub seed: u64,
 }
 
@@ -173,7 +177,7 @@ pub enum ProposeError {
         /// The limit.
         limit: usize,
     },
-    /// The leader is handing over its office (dissertation §3.10).
+    /// The leader is transferring leadership (dissertation §3.10).
     #[error("leadership is being handed to S{target}; try again when that has succeeded or failed")]
     TransferInProgress {
         /// The leader to be.
@@ -236,6 +240,7 @@ impl Node {
             id: setup.id,
             options: setup.options,
             rules: setup.rules,
+            revision: Unhashed(Revision::LATEST),
             // A log can be ahead of the stored term only if the term was not stored; it is never behind.
             current_term: hard_state.current_term.max(log.last_term()),
             // A vote of an older term says nothing about this one.
@@ -256,6 +261,13 @@ impl Node {
             committed: Vec::new(),
             events: Vec::new(),
         })
+    }
+
+    /// This node with the behaviour of an earlier release, to replay a run that was recorded with it. Call it before any input.
+    #[must_use]
+    pub const fn with_revision(mut self, revision: Revision) -> Self {
+        self.revision = Unhashed(revision);
+        self
     }
 
     /// Takes in a message. Nothing that the network can bring panics or fails: what cannot be used is ignored, with an
@@ -457,9 +469,11 @@ impl Node {
     }
 
     fn hand_out_committed(&mut self) {
-        // One batch at a time: a slow state machine must not pile up work here. Entries that this disk does not hold yet
-        // wait, so that a restart never finds less than was applied.
-        let upto = self.commit_index.min(self.durability.last_index);
+        // Committed entries are durable on a quorum. A leader does not wait for its own disk as well: if that hung, no client
+        // would be answered, while its heartbeats would prevent an election.
+        let skips_disk = self.role().is_leader() && self.revision.0.leader_applies_before_persisting();
+        let upto = if skips_disk { self.commit_index } else { self.commit_index.min(self.durability.last_index) };
+        // One batch at a time: a slow state machine must not pile up work here.
         let is_restoring = self.applying < self.log.last_included_index();
         if self.applying != self.last_applied || upto <= self.applying || is_restoring {
             return;

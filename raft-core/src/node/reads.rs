@@ -217,7 +217,7 @@ impl Node {
         let State::Leader(leadership) = &mut self.state else { return };
         let progress = core::mem::take(&mut leadership.progress);
         for peer in &progress {
-            self.show_alive(peer);
+            self.send_heartbeat(peer);
         }
         if let State::Leader(leadership) = &mut self.state {
             leadership.progress = progress;

@@ -1,12 +1,15 @@
 //! Log replication and commitment (§5.3, §5.4.2, dissertation §10.2).
 
+use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::node::State;
 use crate::node::reads::PendingRead;
+use crate::node::retention::Retained;
 use crate::node::transfer::Transfer;
+use crate::revision::SinceV2;
 use crate::{
     AppendEntries, AppendOutcome, CommitBlock, Entries, Entry, EntryKind, Event, FollowerReason, IgnoreReason,
     LogIndex, Message, MessageKind, Node, NodeId, Progress, ProgressState, Round, Rpc, Rule, SnapshotOutcome, Term,
@@ -26,16 +29,18 @@ pub(super) struct Leadership {
     pub(super) rounds: VecDeque<(Round, Ticks)>,
     /// Reads that wait for a round, or for the first commit of the term, oldest first.
     pub(super) reads: Vec<PendingRead>,
-    /// The hand-over under way.
+    /// The leadership transfer under way.
     pub(super) transfer: Option<Transfer>,
     /// Whether somebody was asked to campaign in spite of all leases: then this leader has none for the rest of its term.
     pub(super) has_waived_lease: bool,
+    /// Compacted entries that followers still need.
+    pub(super) retained: SinceV2<Box<Retained>>,
 }
 
 /// The leader's side.
 impl Node {
-    /// Takes office, with nothing known about the followers' logs.
-    pub(super) fn lead(&mut self) {
+    /// Becomes leader, with nothing known about the followers' logs.
+    pub(super) fn init_leadership(&mut self) {
         self.state = State::Leader(Leadership {
             uncommitted_bytes: self.log.iter_from(self.commit_index.next()).map(|(_, entry)| entry.size()).sum(),
             ..Leadership::default()
@@ -62,7 +67,7 @@ impl Node {
     /// Sends to every follower what it lacks, as far as its window allows. Called when output is taken, so that any
     /// number of proposals in between travels in one message.
     pub(super) fn replicate(&mut self) {
-        self.hand_over();
+        self.advance_transfer();
         self.begin_round_for_reads();
         let State::Leader(leadership) = &mut self.state else {
             return;
@@ -78,7 +83,7 @@ impl Node {
                     self.send_entries(peer, &mut run);
                     peer.waiting = true;
                 }
-                ProgressState::Snapshot if !peer.waiting => self.send_snapshot_piece(peer),
+                ProgressState::Snapshot if !peer.waiting => self.send_snapshot_chunk(peer),
                 ProgressState::Probe | ProgressState::Snapshot => {}
                 ProgressState::Replicate => {
                     let is_limited = self.rules.has(Rule::FlowControl);
@@ -93,9 +98,10 @@ impl Node {
         }
     }
 
-    /// Shows every follower that the leader lives, and repeats what seems lost.
+    /// Sends a heartbeat to every follower, and repeats what seems lost.
     pub(super) fn heartbeat(&mut self) {
         self.begin_round();
+        self.trim_retained();
         let last_index = self.log.last_index();
         let State::Leader(leadership) = &mut self.state else {
             return;
@@ -116,7 +122,7 @@ impl Node {
                 }
                 ProgressState::Replicate => {
                     peer.waiting = peer.inflight() > 0;
-                    self.show_alive(peer);
+                    self.send_heartbeat(peer);
                 }
             }
         }
@@ -127,19 +133,20 @@ impl Node {
     }
 
     /// Sends a follower something that asks nothing of it but an answer.
-    pub(super) fn show_alive(&mut self, peer: &Progress) {
+    pub(super) fn send_heartbeat(&mut self, peer: &Progress) {
         if peer.state == ProgressState::Snapshot {
-            return self.send_empty_piece(peer);
+            return self.send_empty_chunk(peer);
         }
         // Built on what is known to match, so a heartbeat that overtakes entries is not refused.
-        let known = peer.match_index.max(self.log.last_included_index());
+        let known = peer.match_index.max(self.first_retained_index().prev());
         self.send_append(peer.id, known, Entries::default());
     }
 
     fn send_entries(&mut self, peer: &mut Progress, run: &mut Run) {
         let first = peer.next_index;
         if run.first != first {
-            let entries = self.log.run(first, self.options.max_append_entries, self.options.max_append_bytes);
+            let entries =
+                self.log_holding(first).run(first, self.options.max_append_entries, self.options.max_append_bytes);
             *run = Run { first, bytes: entries.size(), entries };
         }
         // A probe stays where it is until it is answered; the window moves ahead.
@@ -158,7 +165,7 @@ impl Node {
     }
 
     fn send_append(&mut self, to: NodeId, prev_log_index: LogIndex, entries: Entries) {
-        let Some(prev_log_term) = self.log.term_at(prev_log_index) else {
+        let Some(prev_log_term) = self.log_holding(prev_log_index.next()).term_at(prev_log_index) else {
             return;
         };
         let (leader_commit, round) = (self.commit_index, self.round());
@@ -190,13 +197,16 @@ impl Node {
     }
 
     pub(super) fn handle_append_reply(&mut self, message: &Message, outcome: AppendOutcome, round: Round) {
-        let last_index = self.log.last_index();
+        let (last_index, latest_round, revision) = (self.log.last_index(), self.round(), self.revision());
         let Some(peer) = self.heard_from(message, round) else { return };
         let follower = peer.id;
         match outcome {
             AppendOutcome::Accepted { match_index } => self.handle_match(message, match_index),
             AppendOutcome::Conflict { prev_log_index, conflict_index, conflict_term } => {
                 if prev_log_index > last_index {
+                    return self.ignore(message, IgnoreReason::Impossible);
+                }
+                if revision.detects_lost_entries() && peer.rejected(prev_log_index, round, latest_round) {
                     return self.ignore(message, IgnoreReason::Impossible);
                 }
                 // A refusal that does not answer the present probe was overtaken by events.
@@ -213,7 +223,7 @@ impl Node {
                 } else {
                     prev_log_index
                 };
-                self.move_back(follower, next_index);
+                self.decrement_next_index(follower, next_index);
             }
             // To something from an older term of this leader.
             AppendOutcome::StaleTerm => self.ignore(message, IgnoreReason::Outdated),
@@ -222,7 +232,7 @@ impl Node {
 
     /// A follower's durable log equals this one up to `match_index`.
     pub(super) fn handle_match(&mut self, message: &Message, match_index: LogIndex) {
-        let (last_index, first_index) = (self.log.last_index(), self.log.first_index());
+        let (last_index, first_index) = (self.log.last_index(), self.first_retained_index());
         let State::Leader(leadership) = &mut self.state else { return };
         let Some(peer) = leadership.progress.iter_mut().find(|peer| peer.id == message.from) else { return };
         if match_index > last_index {
@@ -261,7 +271,7 @@ impl Node {
         if self.log.term_at(candidate) == Some(term) { after } else { after.min(conflict_index) }
     }
 
-    fn move_back(&mut self, follower: NodeId, next_index: LogIndex) {
+    fn decrement_next_index(&mut self, follower: NodeId, next_index: LogIndex) {
         let State::Leader(leadership) = &mut self.state else {
             return;
         };
@@ -383,9 +393,9 @@ impl Node {
     }
 
     /// Follows the leader of the current term; `false` if this node leads that term itself.
-    pub(super) fn obey(&mut self, leader: NodeId, kind: MessageKind) -> bool {
+    pub(super) fn accept_leader(&mut self, leader: NodeId, kind: MessageKind) -> bool {
         match self.state {
-            // Two leaders in one term: this node must not obey the other (§5.2).
+            // Two leaders in one term: this node must not follow the other (§5.2).
             State::Leader(_) => {
                 self.ignore_kind(leader, kind, IgnoreReason::LeadsItself);
                 return false;
@@ -398,7 +408,7 @@ impl Node {
     }
 
     pub(super) fn handle_append_entries(&mut self, leader: NodeId, append: AppendEntries) {
-        if !self.obey(leader, MessageKind::AppendEntries) {
+        if !self.accept_leader(leader, MessageKind::AppendEntries) {
             return;
         }
         if !self.agrees_with_snapshot(&append) {
@@ -502,12 +512,12 @@ impl Node {
         }
         self.log.truncate_after(first.prev());
         self.durability.touch_log(first);
-        self.take_back_acknowledgements(first);
+        self.withdraw_acknowledgements(first);
         self.event(Event::EntriesTruncated { first, last, committed: first <= self.commit_index });
     }
 
-    /// Takes back acknowledgements that have not left yet, of entries that are gone.
-    pub(super) fn take_back_acknowledgements(&mut self, first: LogIndex) {
+    /// Withdraws acknowledgements that have not left yet, of entries that are gone.
+    pub(super) fn withdraw_acknowledgements(&mut self, first: LogIndex) {
         self.gated.retain(|(_, message)| match message.rpc {
             Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, .. } => match_index < first,
             _ => true,

@@ -1,4 +1,4 @@
-//! Snapshots: taken here, sent piece by piece, received and installed (§7).
+//! Snapshots: taken here, sent chunk by chunk, received and installed (§7).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -11,7 +11,7 @@ use crate::{
     ProgressState, Round, Rpc, Rule, Snapshot, SnapshotOutcome, Term,
 };
 
-/// The pieces of a leader's snapshot that have arrived, from the first on. Lost in a crash: the leader begins again.
+/// The chunks of a leader's snapshot that have arrived, from the first on. Lost in a crash: the leader begins again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Incoming {
     /// The leader's term: another leader's snapshot of the same index need not be the same bytes.
@@ -66,6 +66,9 @@ pub enum CompactError {
 impl Node {
     /// Replaces the log up to `index` by `data`, the state of the state machine right after that entry (§7).
     ///
+    /// A leader retains in memory the replaced entries that a follower still needs, so that it is served from the log. It does so
+    /// while the follower answers within the shortest election timeout, and up to [`crate::Options::max_snapshot_bytes`].
+    ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
     /// # use raft_core::{CompactError, LogIndex};
@@ -100,6 +103,7 @@ impl Node {
             return Err(CompactError::NoConfiguration { index });
         }
         let snapshot = Snapshot { last_included_index: index, last_included_term, configuration, data };
+        self.retain_through(index);
         self.log.start_after(&snapshot);
         self.snapshot = Some(snapshot);
         self.durability.touch_snapshot(&self.log);
@@ -122,9 +126,9 @@ impl Node {
 
 /// The leader's side.
 impl Node {
-    /// Turns to the snapshot if what the follower needs next, or the entry before it, is no longer in the log.
+    /// Turns to the snapshot if what the follower needs next, or the entry before it, is neither in the log nor retained.
     pub(super) fn send_snapshot_if_needed(&mut self, peer: &mut Progress) {
-        if peer.next_index > self.log.last_included_index() {
+        if peer.next_index >= self.first_retained_index() {
             return;
         }
         // The one on its way goes on until it is installed, even if there is a newer one.
@@ -138,24 +142,24 @@ impl Node {
         }
     }
 
-    pub(super) fn send_snapshot_piece(&mut self, peer: &mut Progress) {
+    pub(super) fn send_snapshot_chunk(&mut self, peer: &mut Progress) {
         peer.waiting = true;
         let Some(outgoing) = &peer.outgoing else { return };
         let data = &outgoing.snapshot.data;
         let end = data.len().min(outgoing.offset.saturating_add(self.options.max_snapshot_chunk_bytes));
-        let piece = Payload::from(&data[outgoing.offset..end]);
+        let chunk = Payload::from(&data[outgoing.offset..end]);
         let done = end == data.len();
-        self.send_piece(peer.id, outgoing, piece, done);
+        self.send_chunk(peer.id, outgoing, chunk, done);
     }
 
     /// A heartbeat for a follower that gets a snapshot: its answer says what it has.
-    pub(super) fn send_empty_piece(&mut self, peer: &Progress) {
+    pub(super) fn send_empty_chunk(&mut self, peer: &Progress) {
         if let Some(outgoing) = &peer.outgoing {
-            self.send_piece(peer.id, outgoing, Payload::from([].as_slice()), false);
+            self.send_chunk(peer.id, outgoing, Payload::from([].as_slice()), false);
         }
     }
 
-    fn send_piece(&mut self, to: NodeId, outgoing: &Outgoing, data: Payload, done: bool) {
+    fn send_chunk(&mut self, to: NodeId, outgoing: &Outgoing, data: Payload, done: bool) {
         let Snapshot { last_included_index, last_included_term, ref configuration, .. } = outgoing.snapshot;
         let install = InstallSnapshot {
             last_included_index,
@@ -169,20 +173,19 @@ impl Node {
         self.send(to, Rpc::InstallSnapshot(install));
     }
 
-    /// At each heartbeat: repeats a piece that was not answered for an interval, of the latest snapshot.
+    /// At each heartbeat: repeats a chunk that was not answered for an interval. Turns to the latest snapshot if nothing has
+    /// arrived and the entries after the older one are gone.
     pub(super) fn keep_sending_snapshot(&mut self, peer: &mut Progress) {
         let Some(outgoing) = &mut peer.outgoing else { return };
         if !peer.waiting || !outgoing.stalled {
             outgoing.stalled = peer.waiting;
-            return self.show_alive(peer);
+            return self.send_heartbeat(peer);
         }
         // The answer may have been lost, or the follower may have lost all that it had.
-        let latest = self.snapshot.as_ref();
-        // What has begun to arrive would otherwise begin anew with each piece that is lost, and never end.
+        // A transfer that has begun goes on, or it would restart with each lost chunk and never end.
         let is_untouched = outgoing.offset == 0;
-        let newer =
-            latest.filter(|new| is_untouched && new.last_included_index > outgoing.snapshot.last_included_index);
-        if let Some(newer) = newer {
+        let is_obsolete = outgoing.snapshot.last_included_index.next() < self.first_retained_index();
+        if let Some(newer) = self.snapshot.as_ref().filter(|_| is_untouched && is_obsolete) {
             peer.send_snapshot(newer.clone());
         }
         peer.waiting = false;
@@ -219,7 +222,7 @@ impl Node {
 /// The follower's side.
 impl Node {
     pub(super) fn handle_install_snapshot(&mut self, leader: NodeId, install: InstallSnapshot) {
-        if !self.obey(leader, MessageKind::InstallSnapshot) {
+        if !self.accept_leader(leader, MessageKind::InstallSnapshot) {
             return;
         }
         let round = install.round;
@@ -231,7 +234,7 @@ impl Node {
             // A newer one may be on its way.
             self.incoming.take_if(|incoming| incoming.last_included_index <= self.commit_index);
             self.ignore_kind(leader, MessageKind::InstallSnapshot, IgnoreReason::Outdated);
-            // As with entries: a sign of life does not wait for the disk.
+            // As with entries: a heartbeat reply does not wait for the disk.
             let durable = self.durability.last_index.min(self.commit_index);
             if durable < self.commit_index {
                 self.acknowledge_snapshot(leader, durable, round);
@@ -250,7 +253,7 @@ impl Node {
         self.acknowledge_snapshot(leader, last_included_index, round);
     }
 
-    /// Adds a piece to what has arrived; returns the whole when it is complete.
+    /// Adds a chunk to what has arrived; returns the whole when it is complete.
     fn collect(&mut self, install: &InstallSnapshot) -> Option<Vec<u8>> {
         let InstallSnapshot { last_included_index, last_included_term, offset, ref data, done, .. } = *install;
         let term = self.current_term;
@@ -258,7 +261,7 @@ impl Node {
             (incoming.term, incoming.last_included_index, incoming.last_included_term)
                 == (term, last_included_index, last_included_term)
         };
-        // Within a term a leader turns only to newer snapshots, so a piece of an older one is late.
+        // Within a term a leader turns only to newer snapshots, so a chunk of an older one is late.
         if self.incoming.as_ref().is_some_and(|it| it.term == term && it.last_included_index > last_included_index) {
             return None;
         }
@@ -291,7 +294,7 @@ impl Node {
             let was_longer = self.log.last_index() > index;
             self.log.restart_after(&snapshot);
             self.durability.forget_after(old_commit);
-            self.take_back_acknowledgements(index.next());
+            self.withdraw_acknowledgements(index.next());
             if was_longer {
                 self.durability.touch_log(index.next());
             }

@@ -2,10 +2,10 @@
 //!
 //! | timer | runs in | fires | then |
 //! |---|---|---|---|
-//! | election | every role but leader | after a random wait without a leader's message or a granted vote | campaign (§5.2) |
+//! | election | every role but leader | after a random wait without a leader's message, a granted vote or a new campaign | campaign (§5.2) |
 //! | heartbeat | leader | every `heartbeat_interval` | an `AppendEntries` to everybody (§5.2) |
 //! | quorum | leader | when no quorum has answered for `election_timeout_min` | step down (dissertation §6.2) |
-//! | transfer | leader that hands over | after `election_timeout_min` | stay, take proposals again (dissertation §3.10) |
+//! | transfer | leader during a transfer | after `election_timeout_min` | stay, take proposals again (dissertation §3.10) |
 
 use core::hash::{Hash, Hasher};
 
@@ -31,7 +31,7 @@ pub(super) struct Timers {
     pub(super) leader_silence: Ticks,
 }
 
-/// The timer that a reader watches running out.
+/// The timer that a user watches running out.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -155,7 +155,7 @@ impl Node {
         heartbeat_left.min(quorum_left).min(transfer_left)
     }
 
-    /// The timer that a reader watches running out.
+    /// The timer that a user watches running out.
     pub fn timer(&self) -> Timer {
         match &self.state {
             State::Leader(_) => {
@@ -175,17 +175,17 @@ impl Node {
     }
 
     pub(super) fn restart_election_timer(&mut self) {
-        let timeout = self.wait_anew();
+        let timeout = self.reset_election_timeout();
         self.event(Event::ElectionTimeoutDrawn { timeout });
     }
 
-    /// Starts the wait for the leader's next sign of life. The draw is no event: it happens with every heartbeat.
+    /// Resets the election timeout without an event, because this happens with every heartbeat.
     pub(super) fn heard_from_leader(&mut self) {
-        self.wait_anew();
+        self.reset_election_timeout();
         self.timers.leader_silence = Ticks(0);
     }
 
-    fn wait_anew(&mut self) -> Ticks {
+    fn reset_election_timeout(&mut self) -> Ticks {
         // Drawn anew for every wait, or two servers with equal draws would tie for ever (§5.2).
         let timeout = if self.rules.has(Rule::RedrawTimeout) {
             draw(&self.options, self.rules, &mut self.random)
@@ -237,6 +237,7 @@ impl Node {
             && transfer.left.0 == 0
         {
             self.abort_transfer();
+            self.resume_configuration_change();
         }
         if self.timers.heartbeat_left.0 == 0 {
             self.fire_heartbeat();

@@ -5,7 +5,7 @@ use thiserror::Error;
 use crate::node::State;
 use crate::{Event, IgnoreReason, LogIndex, Message, Node, NodeId, Progress, Rpc, Ticks};
 
-/// A hand-over under way.
+/// A leadership transfer under way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Transfer {
     pub(super) target: NodeId,
@@ -96,6 +96,8 @@ impl Node {
     /// Hands leadership to `target`: proposals are refused until it campaigns, which it is asked to as soon as its log is
     /// complete. After the shortest election timeout the leader gives up and goes on.
     ///
+    /// A joint configuration stays in force meanwhile; whichever server leads afterwards completes the change.
+    ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
     /// # use raft_core::{Event, NodeId, ProposeError, Ready, Ticks};
@@ -163,7 +165,7 @@ impl Node {
     }
 
     /// Asks the target to campaign once its log is complete.
-    pub(super) fn hand_over(&mut self) {
+    pub(super) fn advance_transfer(&mut self) {
         let Some(TransferBlock::LogBehind { target, match_index, last_index, .. }) = self.transfer_block() else {
             return;
         };
@@ -182,7 +184,30 @@ impl Node {
         }
     }
 
-    /// Who is no voter any more cannot take over.
+    /// Whether the step from `C_old,new` to `C_new` must wait for the transfer. An entry appended after `TimeoutNow` would make the
+    /// other voters reject the target's log. A target that `C_new` removes is not waited for unless it was asked already.
+    pub(super) fn transfer_defers_new_configuration(&self) -> bool {
+        let defers = match self.transfer_block() {
+            Some(TransferBlock::NoElection { .. }) => true,
+            Some(TransferBlock::LogBehind { target, .. }) => self.configuration().voters().contains(&target),
+            None => false,
+        };
+        defers && self.revision.0.protects_transfers()
+    }
+
+    /// A removed leader steps down before the target's last acknowledgement may arrive. An election is needed in any case, so
+    /// the target is asked to campaign.
+    pub(super) fn finish_transfer_before_leaving(&mut self) {
+        if !self.revision.0.protects_transfers() {
+            return;
+        }
+        self.advance_transfer();
+        if let Some(TransferBlock::LogBehind { target, .. }) = self.transfer_block() {
+            self.send(target, Rpc::TimeoutNow);
+        }
+    }
+
+    /// Aborts the transfer if its target is no longer a voter.
     pub(super) fn check_transfer_target(&mut self) {
         if let State::Leader(leadership) = &self.state
             && let Some(transfer) = &leadership.transfer

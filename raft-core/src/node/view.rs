@@ -3,7 +3,7 @@
 use alloc::sync::Arc;
 
 use crate::node::{Node, Role, State};
-use crate::{Configuration, Log, LogIndex, NodeId, Options, Progress, Rules, Snapshot, Term};
+use crate::{Configuration, Log, LogIndex, NodeId, Options, Progress, Revision, Rules, Snapshot, Term};
 
 impl Node {
     /// The identity of the server.
@@ -19,6 +19,11 @@ impl Node {
     /// The safeguards that are on.
     pub const fn rules(&self) -> Rules {
         self.rules
+    }
+
+    /// The behaviour of this node: [`Revision::LATEST`] unless it replays a recorded run.
+    pub const fn revision(&self) -> Revision {
+        self.revision.0
     }
 
     /// Latest term this server has seen.

@@ -119,7 +119,7 @@ fn persist_before_send_a_leader_counts_itself_when_durable() {
     assert_eq!(Ok(leader.node().commit_index()), index);
 }
 
-/// Goal: followers alone may form the quorum; the leader applies only what its own disk holds.
+/// Goal: followers alone may form the quorum; the leader then applies the entry without waiting for its own disk.
 #[test]
 fn persist_before_send_a_leader_may_commit_before_it_is_durable_itself() {
     let mut leader = Server::new(1, 3).without(Rule::PreVote);
@@ -132,8 +132,7 @@ fn persist_before_send_a_leader_may_commit_before_it_is_durable_itself() {
     leader.step(accepted(2, 1, 1, 2));
     leader.step(accepted(3, 1, 1, 2));
     assert_eq!(leader.node().commit_index(), LogIndex(2));
-    assert!(leader.commands().is_empty());
-    leader.sync_all();
+    assert_eq!(leader.node().durable_index(), LogIndex(1));
     assert_eq!(leader.commands(), ["x"]);
 }
 

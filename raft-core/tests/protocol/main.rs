@@ -16,6 +16,7 @@ mod figure_7;
 mod harness;
 mod impossible;
 mod limits;
+mod liveness;
 mod quorums;
 mod renaming;
 mod robustness;

@@ -4,7 +4,8 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 use raft_core::{
-    Committed, Configuration, LogIndex, Node, NodeId, NodeSetup, Options, Persisted, Rules, SetupError, WriteNumber,
+    Committed, Configuration, LogIndex, Node, NodeId, NodeSetup, Options, Persisted, Revision, Rules, SetupError,
+    WriteNumber,
 };
 
 use crate::base::hash::hash_if_unusual;
@@ -18,6 +19,7 @@ use crate::parts::state_machine::Machine;
 #[derive(Clone, PartialEq, Eq)]
 pub struct Server {
     id: NodeId,
+    revision: Revision,
     pub(crate) node: Option<Node>,
     pub(crate) is_paused: bool,
     /// The snapshot that it is taking.
@@ -53,9 +55,11 @@ impl Server {
         rules: Rules,
         seed: u64,
         disk_latency: (Time, Time),
+        revision: Revision,
     ) -> Self {
         let mut server = Self {
             id,
+            revision,
             node: None,
             is_paused: false,
             taking: None,
@@ -89,14 +93,22 @@ impl Server {
 
     /// The node that a start would give, or why there is none.
     pub(crate) fn boot(&self, options: Options, rules: Rules, seed: u64) -> Result<Node, SetupError> {
-        Node::new(setup(self.id, options, rules, seed, self.life), self.disk.durable.clone())
+        let node = Node::new(setup(self.id, options, rules, seed, self.life), self.disk.durable.clone())?;
+        Ok(node.with_revision(self.revision))
     }
 
     /// A server with a node and a disk that need not belong together.
     #[cfg(test)]
     pub(crate) fn forged(node: Node, durable: Persisted) -> Self {
-        let mut server =
-            Self::new(node.id(), node.configuration(), *node.options(), node.rules(), 0, (Time(0), Time(0)));
+        let mut server = Self::new(
+            node.id(),
+            node.configuration(),
+            *node.options(),
+            node.rules(),
+            0,
+            (Time(0), Time(0)),
+            node.revision(),
+        );
         server.node = Some(node);
         server.disk.durable = durable;
         server
@@ -250,7 +262,20 @@ impl Server {
 
 impl Hash for Server {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { id, node, is_paused, taking, unheard_write, disk, clock, machine, applying, life, timer_at } = self;
+        let Self {
+            id,
+            node,
+            is_paused,
+            taking,
+            unheard_write,
+            disk,
+            clock,
+            machine,
+            applying,
+            life,
+            timer_at,
+            revision: _,
+        } = self;
         (id, node, is_paused, taking, unheard_write, disk, clock, machine, life, timer_at).hash(state);
         hash_if_unusual(applying, state);
     }
@@ -292,7 +317,7 @@ impl Applying {
 }
 
 /// A snapshot that is being taken.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Taking {
     /// The last entry that it covers.
     pub(crate) index: LogIndex,
@@ -304,6 +329,16 @@ pub(crate) struct Taking {
     pub(crate) is_blocking: bool,
     /// It would be ready if the server were not paused.
     pub(crate) is_overdue: bool,
+    /// An action asked for it, so a leader retains none of the entries that it covers.
+    pub(crate) is_manual: bool,
+}
+
+impl Hash for Taking {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        // `is_manual` follows from the event `begun`.
+        let Self { index, machine, begun, is_blocking, is_overdue, is_manual: _ } = self;
+        (index, machine, begun, is_blocking, is_overdue).hash(state);
+    }
 }
 
 impl Taking {

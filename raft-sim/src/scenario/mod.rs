@@ -7,6 +7,7 @@ pub(crate) mod expected_violation;
 mod schema;
 pub(crate) mod script;
 
+use raft_core::Revision;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
@@ -21,8 +22,8 @@ use crate::scenario::condition::Condition;
 use crate::scenario::expected_violation::Breaks;
 use crate::scenario::script::{ScriptStep, Text};
 
-/// The version of scenarios that this build reads.
-const VERSION: u32 = 1;
+/// The version of new scenarios. All earlier ones are read, too.
+const VERSION: u32 = 2;
 
 /// An experiment. Declarative only: nothing in it is ever executed as code.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -30,7 +31,7 @@ const VERSION: u32 = 1;
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Scenario {
-    /// Always 1.
+    /// 2, or 1 for the behaviour of the servers that version 1 runs were recorded with.
     pub version: u32,
     /// Its name in links.
     pub id: String,
@@ -187,6 +188,11 @@ impl Scenario {
         Ok(scenario)
     }
 
+    /// How its servers behave.
+    pub(crate) const fn revision(&self) -> Revision {
+        if self.version == 1 { Revision::V1 } else { Revision::V2 }
+    }
+
     /// Whether its runs need the health monitor.
     pub(crate) fn needs_health_monitor(&self) -> bool {
         let is_health_violation = |condition: &Condition| matches!(condition, Condition::Lapse { .. });
@@ -259,9 +265,10 @@ impl Scenario {
 impl FromJson for Scenario {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let mut object = Object::new(value)?;
-        check_version(object.required("version")?, VERSION, "scenarios")?;
+        let version = object.required("version")?;
+        check_version(version, VERSION, "scenarios")?;
         let scenario = Self {
-            version: VERSION,
+            version,
             id: object.required("id")?,
             title: object.required("title")?,
             question: object.optional("question")?,
@@ -329,10 +336,11 @@ fn merge(target: &mut Value, patch: &Value) {
 }
 
 /// Refuses documents of versions that this build does not know.
-pub(crate) fn check_version(version: u32, known: u32, documents: &str) -> Result<(), SimError> {
-    if version == known {
+pub(crate) fn check_version(version: u32, latest: u32, documents: &str) -> Result<(), SimError> {
+    if (1..=latest).contains(&version) {
         return Ok(());
     }
+    let known = if latest == 1 { "1".into() } else { format!("1–{latest}") };
     let message = format!("this build reads {documents} of version {known}, not {version}");
     Err(SimError::new(ErrorCode::UnsupportedVersion, message).at("version"))
 }

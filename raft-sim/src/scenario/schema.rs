@@ -104,8 +104,8 @@ fn generated() -> Value {
     let mut schema = Value::from(schema);
     allow_shorthands(&mut schema);
     schema["$id"] = json!("https://raft-playground.github.io/raft-playground/schemas/scenario.schema.json");
-    schema["title"] = json!("A scenario of the Raft playground, version 1");
-    schema["properties"]["version"] = json!({ "const": 1 });
+    schema["title"] = json!("A scenario of the Raft playground");
+    schema["properties"]["version"] = json!({ "enum": [1, 2] });
     schema
 }
 

@@ -5,7 +5,7 @@ use raft_sim::RuleName;
 use raft_sim::chaos::{Bug, Chaos, Style, schedule_of};
 
 /// Schedules that find most bugs.
-const SCHEDULES: u64 = 120;
+const SCHEDULES: u64 = 200;
 
 /// Bugs that need more schedules than a quick test has time for: `raft-sim bugs` finds them.
 const LATE: &[&str] = &[

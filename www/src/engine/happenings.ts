@@ -119,6 +119,7 @@ export interface Refusals {
   tooManyMembers: { members: number };
   notApplied: { index: number; lastApplied: number };
   alreadyCompacted: { index: number };
+  lostEntries: { node: number; matchIndex: number };
   noConfiguration: { index: number };
   snapshotTooLarge: { bytes: number; limit: number };
   transferUnderway: { target: number };

@@ -308,6 +308,8 @@ export const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string 
   tooManyMembers: ({ members }) => `${members} members are too many, at most 64 are allowed`,
   notApplied: ({ index, lastApplied }) => `entry ${index} is not applied yet, only ${lastApplied} is`,
   alreadyCompacted: ({ index }) => `the log is already compacted up to ${index}`,
+  lostEntries: ({ node, matchIndex }) =>
+    `S${node} has lost entries that it had acknowledged (up to ${matchIndex}); to recover, remove it from the cluster and add an empty server as a learner`,
   noConfiguration: ({ index }) =>
     `no configuration is known as of entry ${index}; wait for the entry that adds this server`,
   snapshotTooLarge: ({ bytes, limit }) => `the snapshot has ${bytes} bytes, but at most ${limit} are allowed`,

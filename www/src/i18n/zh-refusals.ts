@@ -32,6 +32,8 @@ export const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string 
   tooManyMembers: ({ members }) => `${members} 个成员太多，最多允许 64 个`,
   notApplied: ({ index, lastApplied }) => `条目 ${index} 尚未应用，目前应用到 ${lastApplied}`,
   alreadyCompacted: ({ index }) => `日志到 ${index} 为止已经压缩`,
+  lostEntries: ({ node, matchIndex }) =>
+    `S${node} 丢失了已确认的日志条目（此前已确认到 ${matchIndex}）；要恢复，请先把它移出集群，再添加一个空节点作为 Learner`,
   noConfiguration: ({ index }) => `条目 ${index} 处尚不知道任何配置；请等添加这台服务器的条目`,
   snapshotTooLarge: ({ bytes, limit }) => `快照有 ${bytes} 字节，最多允许 ${limit}`,
 };

@@ -151,11 +151,14 @@ impl Server {
         (result, sent)
     }
 
-    /// Replaces the log up to `index` by the state of the state machine right after it.
+    /// Replaces the log up to `index` by the state of the state machine right after it, and retains no entry.
     pub(crate) fn compact(&mut self, index: u64) -> (Result<(), CompactError>, Vec<Message>) {
         let data = self.state_at(LogIndex(index));
         let mut result = Ok(());
-        let sent = self.run(|node| result = node.compact(LogIndex(index), data.into_bytes()));
+        let sent = self.run(|node| {
+            result = node.compact(LogIndex(index), data.into_bytes());
+            node.discard_retained_entries();
+        });
         (result, sent)
     }
 
@@ -236,7 +239,7 @@ impl Server {
     }
 
     /// What a snapshot of the state machine right after `index` holds.
-    fn state_at(&self, index: LogIndex) -> String {
+    pub(crate) fn state_at(&self, index: LogIndex) -> String {
         let known = self.machine.iter().filter(|(at, _)| *at <= index);
         known.flat_map(|(at, command)| [at.to_string(), format!(" {command}\n")]).collect()
     }

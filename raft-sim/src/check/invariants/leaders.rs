@@ -100,10 +100,11 @@ impl Checker {
 /// Whether a follower's match index, next index, state and window are consistent.
 pub(crate) fn is_consistent(node: &Node, peer: &Progress) -> bool {
     let (match_index, next, base) = (peer.match_index(), peer.next_index(), node.log().last_included_index());
+    let retained = node.first_retained_index();
     let is_in_order = match_index < next && next <= node.log().last_index().next();
     let fits = match peer.state() {
-        ProgressState::Probe => peer.inflight() == 0 && next > base,
-        ProgressState::Replicate => peer.inflight() <= node.options().max_inflight_messages && next > base,
+        ProgressState::Probe => peer.inflight() == 0 && next >= retained,
+        ProgressState::Replicate => peer.inflight() <= node.options().max_inflight_messages && next >= retained,
         // The snapshot being sent ends right before `next`, and is not older than what the follower holds.
         ProgressState::Snapshot => match_index < next.prev() && next.prev() <= base && peer.inflight() == 0,
     };

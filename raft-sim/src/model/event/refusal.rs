@@ -3,7 +3,7 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use raft_core::{CompactError, MembershipError, ProposeError, ReadError, TransferError};
+use raft_core::{CompactError, LogIndex, MembershipError, NodeId, ProposeError, ReadError, TransferError};
 use serde::{Deserialize, Serialize};
 
 use crate::model::values::{Value, Values};
@@ -47,6 +47,7 @@ const KINDS: &[(&str, &[&str])] = &[
     ("noConfiguration", &["index"]),
     ("snapshotTooLarge", &["bytes", "limit"]),
     ("transferUnderway", &["target"]),
+    ("lostEntries", &["node", "matchIndex"]),
 ];
 
 /// Why a server is silent.
@@ -78,6 +79,15 @@ impl Refusal {
     /// Whoever was asked about a read leads no longer.
     pub(crate) fn leader_changed() -> Self {
         Self::new("leaderChanged", &[], &"the leader that it asked about the read is gone")
+    }
+
+    /// A leader does not repair the log of a follower that has lost acknowledged entries.
+    pub(crate) fn lost_entries(node: NodeId, match_index: LogIndex) -> Self {
+        let text = format!(
+            "S{node} has lost entries that it had acknowledged (up to {match_index}); to recover, remove it from the \
+             cluster and add an empty server as a learner"
+        );
+        Self::new("lostEntries", &[node.0, match_index.0], &text)
     }
 
     /// The reason as data.

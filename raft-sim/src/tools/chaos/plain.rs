@@ -57,11 +57,13 @@ impl Draw<'_> {
     pub(super) fn late_snapshots(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
         cluster.servers = self.one_of(&[3, 3, 5]);
         cluster.network.latency_ms = (Time::of_ticks(1), Time::of_ticks(self.one_of(&[20, 60])));
-        cluster.options.compact_every = self.one_of(&[Some(1), Some(2), Some(4)]);
+        // Automatic compaction retains what responsive followers need, so most snapshots here are asked for by an action.
+        cluster.options.compact_every = self.one_of(&[None, None, None, Some(2)]);
         cluster.options.max_snapshot_chunk_bytes = self.one_of(&[None, None, Some(20)]);
-        mix.gap_ms = (1, 30);
+        mix.gap_ms = (1, 12);
         mix.late_ms = self.one_of(&[30, 100, 300]);
         mix.weights = vec![
+            (Fault::Snapshot, 32),
             (Fault::Write, 8),
             (Fault::LateDuplicate, 4),
             (Fault::Delay, 4),

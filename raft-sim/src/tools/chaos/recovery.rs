@@ -49,10 +49,15 @@ impl Recovery {
             *absence = stream.between(0, 7);
         }
         let outsiders = stream.happens(500).then_some(absences);
+        Self { outsiders, is_blackout: stream.happens(100), ..Self::all_at_once(rules) }
+    }
+
+    /// Every server is healed at the same moment.
+    pub(crate) fn all_at_once(rules: RuleSet) -> Self {
         let needed = [Rule::PreVote, Rule::CheckQuorum, Rule::VoteStickiness];
         let keeps_leader = needed.into_iter().all(|rule| rules.raft.has(rule));
         let (has_no_op, checks_quorum) = (rules.raft.has(Rule::NoOp), rules.raft.has(Rule::CheckQuorum));
-        Self { outsiders, is_blackout: stream.happens(100), watch: 2, keeps_leader, has_no_op, checks_quorum }
+        Self { outsiders: None, is_blackout: false, watch: 2, keeps_leader, has_no_op, checks_quorum }
     }
 
     /// The same with outsiders in any case, who stay away for long.

@@ -251,7 +251,10 @@ impl Server {
         for (_, entry) in node.log().iter_from(LogIndex(1)).take_while(|(at, _)| *at <= index) {
             machine.apply(entry, true);
         }
-        node.compact(index, machine.to_bytes()).ok()
+        node.compact(index, machine.to_bytes()).ok()?;
+        // As the action `snapshot` does, by which a counterexample is replayed.
+        node.discard_retained_entries();
+        Some(())
     }
 
     /// A copy with permuted server ids.

@@ -134,7 +134,9 @@ impl World {
         let servers = voters
             .map(|id| (id, configuration.clone()))
             .chain(spares)
-            .map(|(id, configuration)| Server::new(id, &configuration, options, rules.raft, seed, config.disk.range()))
+            .map(|(id, configuration)| {
+                Server::new(id, &configuration, options, rules.raft, seed, config.disk.range(), scenario.revision())
+            })
             .collect::<Vec<_>>();
         let mut world = Self {
             options,

@@ -1,9 +1,9 @@
 //! What happens by itself: time, disks, and the consequences until every node is quiet.
 
-use raft_core::{LogIndex, NodeId, Ready};
+use raft_core::{Event as NodeEvent, IgnoreReason, LogIndex, MessageKind, NodeId, Ready};
 
 use super::{Due, World};
-use crate::model::event::EventKind;
+use crate::model::event::{EventKind, Refusal};
 use crate::model::rules::WorldRule;
 use crate::parts::disk::Sync;
 use crate::parts::transport::Transport;
@@ -88,7 +88,7 @@ impl World {
                 self.checker.happened(id, &event);
             }
             let begins = matches!(event, raft_core::Event::ElectionTimeout);
-            let event = self.event(Some(id), self.trigger, EventKind::Node(event));
+            let event = self.event(Some(id), self.trigger, self.explain(id, event));
             // What a node says follows from the last thing that it did.
             cause = Some(event);
             if begins {
@@ -141,6 +141,21 @@ impl World {
             self.answer_clients(id, &[]);
         }
         self.apply_or_queue(id, cause, &mut ready.committed) || was_told
+    }
+
+    /// A node's event as an event of the run. Where a leader ignores a follower that has lost entries, it gives that reason.
+    fn explain(&self, id: NodeId, event: NodeEvent) -> EventKind {
+        if let NodeEvent::MessageIgnored {
+            from,
+            kind: MessageKind::AppendEntriesReply,
+            reason: IgnoreReason::Impossible,
+        } = event
+            && let Some(node) = self.server(id).node()
+            && let Some(peer) = node.progress().iter().find(|peer| peer.id() == from && peer.has_lost_entries())
+        {
+            return EventKind::Refused(Refusal::lost_entries(from, peer.match_index()));
+        }
+        EventKind::Node(event)
     }
 
     /// Whether a node asks for nothing. Expensive; for debug builds.

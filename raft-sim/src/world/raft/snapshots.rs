@@ -15,13 +15,13 @@ pub(super) fn knows_cluster(node: &Node) -> bool {
 }
 
 impl World {
-    /// A server takes a snapshot because it was told to.
+    /// A server takes a snapshot because an action says so. It discards every entry that the snapshot covers, as in §7, so
+    /// that the user decides which followers need the snapshot.
     pub(super) fn take_snapshot(&mut self, id: NodeId) {
+        self.begin_snapshot(id, true);
         if self.config.options.snapshot_ms == Time(0) {
-            self.begin_snapshot(id);
             return self.end_snapshot(id);
         }
-        self.begin_snapshot(id);
         self.schedule_snapshot(id);
     }
 
@@ -33,13 +33,13 @@ impl World {
         let (applied, log) = (node.last_applied(), node.log());
         let is_due = applied.0 >= log.last_included_index().0 + u64::from(every);
         if is_due && knows_cluster(node) && applied_before.is_some_and(|before| before < applied) {
-            self.begin_snapshot(id);
+            self.begin_snapshot(id, false);
             // Even if it takes no time it is a step of its own, so that what was applied can be seen before it is gone.
             self.schedule_snapshot(id);
         }
     }
 
-    fn begin_snapshot(&mut self, id: NodeId) {
+    fn begin_snapshot(&mut self, id: NodeId, is_manual: bool) {
         let is_blocking = !self.rules.has(WorldRule::CopyOnWrite) && self.config.options.snapshot_ms > Time(0);
         let now = self.now;
         let server = self.server_mut(id);
@@ -50,7 +50,7 @@ impl World {
         let machine = server.machine.clone();
         let machine = self.spoil_snapshot(id, machine);
         let server = self.server_mut(id);
-        server.taking = Some(Taking { index, machine, begun, is_blocking, is_overdue: false });
+        server.taking = Some(Taking { index, machine, begun, is_blocking, is_overdue: false, is_manual });
         server.plan_timer();
     }
 
@@ -67,8 +67,11 @@ impl World {
             taking.is_overdue = true;
             return;
         }
-        let Some(Taking { index, machine, begun, .. }) = server.taking.take() else { return };
+        let Some(Taking { index, machine, begun, is_manual, .. }) = server.taking.take() else { return };
         let refusal = server.node.as_mut().and_then(|node| node.compact(index, machine.to_bytes()).err());
+        if let Some(node) = server.node.as_mut().filter(|_| is_manual) {
+            node.discard_retained_entries();
+        }
         self.trigger = Some(begun);
         if let Some(error) = refusal {
             self.refuse(Some(id), error);

@@ -1,4 +1,4 @@
-//! Nodes that will behave alike, made equal: for programs that search through all states of a cluster.
+//! The canonical form of a node, in which nodes that will behave alike are equal: for programs that search through all states of a cluster.
 
 use crate::node::time::Random;
 use crate::node::{Node, State};
@@ -8,7 +8,7 @@ impl Node {
     /// Forgets how the present came about, as far as nothing that this node will ever do depends on it: how many writes
     /// there were, in which order votes arrived, the times of timers that do not run, and the generator of timeouts if
     /// the rule `randomised-timeout` is off. Afterwards, the last durable write has number 0, and writes on their way have
-    /// numbers lower than before by what is returned.
+    /// numbers lower than before by what is returned. A leader also forgets which followers it suspects of having lost entries.
     ///
     /// Only for a node that was just drained, whose rules stay as they are, and whose follower is not asked for reads
     /// while answers to older reads are on their way.
@@ -36,7 +36,9 @@ impl Node {
         if let State::PreCandidate(votes) | State::Candidate(votes) = &mut self.state {
             votes.0.sort_unstable();
         }
-        if !self.role().is_leader() {
+        if let State::Leader(leadership) = &mut self.state {
+            leadership.progress.iter_mut().for_each(|peer| peer.loss.0 = None);
+        } else {
             self.timers.heartbeat_left = Ticks(0);
         }
         if !self.rules.has(Rule::RandomisedTimeout) {
@@ -71,6 +73,9 @@ impl Rename for Node {
                     }
                 }
                 leadership.progress.sort_unstable_by_key(|peer| peer.id);
+                if let Some(retained) = &mut leadership.retained.0 {
+                    retained.log = retained.log.renamed(name);
+                }
                 leadership.reads.iter_mut().for_each(|read| read.rename(name));
                 if let Some(transfer) = &mut leadership.transfer {
                     transfer.target = name(transfer.target);

@@ -1,0 +1,77 @@
+//! Progress while a fault lasts; `docs/chaos.md` describes the campaigns.
+
+use crate::parallel;
+use raft_sim::chaos::Stress;
+use raft_sim::{Action, ClusterConfig, EventId, Membership, Scenario, Time, Timeline};
+
+/// Runs each seed in one campaign, the campaigns in turn.
+fn assert_progress(seeds: u64) {
+    let failures = parallel::over(0..seeds, |seed| {
+        Stress::ALL[seed as usize % Stress::ALL.len()].run(seed).err().map(|failure| failure.to_string())
+    });
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn clusters_make_progress_under_stress() {
+    assert_progress(60);
+}
+
+#[test]
+#[ignore = "full tier"]
+fn clusters_make_progress_under_stress_with_10_000_seeds() {
+    assert_progress(10_000);
+}
+
+/// Goal: each campaign catches the stall that it is made for in the servers of version 1, with a seed that passes in version 2,
+/// and gives a scenario that can be opened.
+#[test]
+fn every_campaign_catches_version_1() {
+    for (stress, problem) in [
+        (Stress::SlowElection, "no write was acknowledged within"),
+        (Stress::HangingDisk, "no write was acknowledged for"),
+        (Stress::Compaction, "a healthy follower needs a snapshot"),
+        (Stress::SlowSnapshot, "one snapshot after another"),
+        (Stress::TransferDuringChange, "does not lead the next term"),
+    ] {
+        let mut failures = (0..40).filter_map(|seed| Some((seed, stress.run_version_1(seed).err()?)));
+        let found = failures.find(|(_, failure)| failure.problem.contains(problem));
+        let (seed, failure) = found.unwrap_or_else(|| panic!("{} finds nothing", stress.name()));
+        stress.run(seed).unwrap();
+        let scenario = Scenario::parse(&serde_json::to_string(&failure.scenario).unwrap()).unwrap();
+        assert!(Timeline::new(scenario).unwrap().run_script(1_000_000));
+    }
+}
+
+/// Goal: how often each campaign catches version 1 is what `docs/chaos.md` says.
+#[test]
+#[ignore = "full tier"]
+fn the_documented_share_of_seeds_catches_version_1() {
+    let caught = |stress: &Stress| parallel::over(0..100, |seed| stress.run_version_1(seed).err().map(drop)).len();
+    assert_eq!(Stress::ALL.iter().map(caught).collect::<Vec<_>>(), [15, 60, 26, 95, 22]);
+}
+
+/// Goal: the leader says that a follower with an emptied disk has lost acknowledged entries, and its advice works.
+#[test]
+fn a_follower_that_lost_its_disk_is_explained() {
+    let mut run = Timeline::of_cluster(ClusterConfig { spares: 1, ..ClusterConfig::of(3, 1) }).unwrap();
+    let change = |change| Action::ChangeMembership { server: None, change };
+    let actions = [
+        (0, Action::SetDiskLies { server: 3, on: true }),
+        (0, Action::Timeout { server: 1 }),
+        (200, Action::Propose { server: 1, command: "x=1".into() }),
+        (400, Action::Crash { server: 3, lose_unsynced: true }),
+        (400, Action::Restart { server: 3 }),
+        (800, change(Membership::Remove { remove: 3 })),
+        (1_000, change(Membership::AddLearner { add_learner: 4 })),
+    ];
+    for (ms, action) in actions {
+        run.advance_to(Time::of_ticks(ms), usize::MAX);
+        run.act(&action).unwrap();
+    }
+    run.advance_to(Time::of_ticks(1_400), usize::MAX);
+    let explanation = "S1 refuses: S3 has lost entries that it had acknowledged (up to 2); to recover, remove it from the \
+                       cluster and add an empty server as a learner";
+    assert!(run.events(EventId(0), usize::MAX).any(|(_, event)| event.sentence(run.world()) == explanation));
+    assert!(run.world().servers()[3].state().eq([("x", "1")]));
+}
