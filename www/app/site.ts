@@ -9,8 +9,8 @@ import { CONTRASTS, PARTS, titlesIn } from './experiments.js';
 import { followLanguage } from './language.js';
 import { followTheme } from './theme.js';
 
-const DEFAULT_RUN = 'servers=5';
-const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'servers', 'seed', 'src'];
+const DEFAULT_RUN = 'servers=5&preset=paper';
+const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'servers', 'seed', 'preset', 'src'];
 
 /** Errors that mean that the address names no run. */
 const ADDRESS_ERRORS = new Set([
@@ -79,7 +79,7 @@ function sayMissing(): void {
 
 function updateBar(): void {
   const parts = (shown.run || DEFAULT_RUN).split('&');
-  chooser.value = [...chooser.options].find(({ value }) => parts.includes(value))?.value ?? '';
+  chooser.value = [...chooser.options].find(({ value }) => parts.includes(value.split('&')[0] ?? ''))?.value ?? '';
   const current = isContrast(shown.run) ? null : layoutOf(shown.tab ?? lastTabs.sandbox);
   for (const link of layoutLinks) {
     const layout = link.dataset.layout as Layout;

@@ -8,6 +8,7 @@ export const zh: SiteWords = {
   site: '站点',
   sandbox: '沙盒',
   lab: '实验室',
+  tabs: '多标签页演示（英文）',
   article: '文章（英文）',
   experiment: '集群或实验',
   otherRun: '其他运行',

@@ -263,7 +263,7 @@ test('the judges find an order for a good history, and show it as points on the 
   await expect.poll(() => element.locator('.judged').textContent()).toContain('More has happened since');
   // On another branch it is another history.
   await element.evaluate((node: Element) => node.stepBack(100));
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(() => element.locator('.rung').count()).toBe(0);
   expect(problems).toEqual([]);
 });

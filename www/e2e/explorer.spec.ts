@@ -36,7 +36,7 @@ test('the shortest way to two leaders is found, told step by step, and played', 
   const longest = await watchTasks(page);
   const said = await listen(element);
   const before = await position(element);
-  expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('A majority decides');
+  expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('Require a majority');
   await field('servers').fill('4');
   await field('proposals').fill('0');
   await field('promise').selectOption('I1');

@@ -60,7 +60,7 @@ test('on a desk the buttons that break something are in sight at once', async ()
   const element = await ready(page);
   await page.evaluate(() => scrollTo(0, 0));
   const [crash, dock] = [
-    await element.locator('.faults [data-act="crash"]').boundingBox(),
+    await element.locator('.inspector [data-act="crash"]').boundingBox(),
     await element.locator('.dock').boundingBox(),
   ];
   if (!crash || !dock) throw new Error('no box');

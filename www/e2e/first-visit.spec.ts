@@ -50,7 +50,7 @@ function isOnTop(element: Locator, target: string): Promise<boolean> {
 
 const TARGETS = [
   '[data-do="play"]',
-  '.faults [data-act="crash"]',
+  '.inspector [data-act="crash"]',
   '.scrubber',
   '[data-panel="rules"]',
   '.ask-why',
@@ -117,7 +117,7 @@ test('what it points at works meanwhile, by mouse and by keyboard', async () => 
   else await card.locator('[data-do="tourNext"]').click({ trial: true });
   expect(await scrolled()).toBe(before);
   await card.locator('[data-do="tourNext"]').click();
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const status = () => element.evaluate((node: Element) => node.cluster?.frame().servers[0]?.status);
   await expect.poll(status).toBe(1);
   await page.keyboard.press('c');

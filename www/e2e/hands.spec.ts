@@ -57,7 +57,7 @@ test('a message dropped by hand is gone and never arrives', async () => {
 test('the leader crashes, another one follows, and the first comes back as a follower', async () => {
   const leader = (await position(element)).roles.indexOf(3) + 1;
   await element.locator(`[data-server="${leader}"]`).click();
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   expect((await position(element)).statuses[leader - 1]).toBe(1);
   expect(await element.locator(`[data-server="${leader}"]`).getAttribute('aria-label')).toContain('crashed');
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
@@ -67,7 +67,7 @@ test('the leader crashes, another one follows, and the first comes back as a fol
   const { roles } = await position(element);
   expect(roles.indexOf(3) + 1).toBeGreaterThan(0);
   expect(roles.indexOf(3) + 1).not.toBe(leader);
-  await element.locator('.faults [data-act="restart"]').click();
+  await element.locator('.inspector [data-act="restart"]').click();
   const after = await position(element);
   expect(after.statuses[leader - 1]).toBe(0);
   expect(after.roles[leader - 1]).toBe(0);
@@ -99,7 +99,7 @@ test('what is done in the past opens a branch, and the old future can be opened 
   const height = async () => (await element.locator('.transport').boundingBox())?.height;
   const before = await height();
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.stepBack(10));
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   expect((await position(element)).branch).not.toBe(future.branch);
   // The list of branches that appears beside the buttons moves nothing.
   expect(await element.locator('[data-do="branch"]').isVisible()).toBe(true);

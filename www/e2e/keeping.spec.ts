@@ -171,7 +171,7 @@ test('starting over forgets a run in which nothing was done', async () => {
 test('who starts over or chooses another experiment can go back to what they did', async () => {
   await open();
   await advance(element, 200);
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const mine = await position(element);
   const leave = {
     reset: () => element.locator('[data-do="reset"]').click(),
@@ -192,12 +192,12 @@ test('who starts over or chooses another experiment can go back to what they did
 
 test('who goes back from a run in which something was done can return to it', async () => {
   await open();
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const mine = await position(element);
   await element.locator('[data-do="reset"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await advance(element, 100);
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const other = await position(element);
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toEqual(mine);
@@ -211,7 +211,7 @@ test('what was done can still be taken back after a reload, and done again', asy
   await open();
   await advance(element, 100);
   const before = await position(element);
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const after = await position(element);
   await keeps(page);
   await reload();
@@ -226,7 +226,7 @@ test('what was done can still be taken back after a reload, and done again', asy
 test('a run survives that lies under servers of another design while the page is loaded again', async () => {
   await open('#scenario=split-brain');
   await advance(element, 200);
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   const mine = await position(element);
   await page.locator('#experiments').selectOption('scenario=write-all');
   const both = () =>
@@ -490,7 +490,7 @@ test('a run that is too long to be kept says so once, and all else survives', as
   const notice = () => text('.notice');
   await expect.poll(notice).toContain('too long to survive a reload');
   const since = await page.evaluate(() => Date.now());
-  await element.locator('.faults [data-act="crash"]').click();
+  await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(async () => (await stored(page)).some(({ at }) => at >= since)).toBe(true);
   expect(await notice()).toBe('');
   await show('chaos', '[data-do="start-chaos"]');

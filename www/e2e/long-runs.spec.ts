@@ -180,7 +180,7 @@ test.each(['takes', 'refuses'])(
     await expect.poll(() => el('.notice').textContent()).toContain('not JSON');
     await give(recording);
     await element.locator('.visit').waitFor();
-    await element.locator('.faults [data-act="crash"]').click();
+    await element.locator('.inspector [data-act="crash"]').click();
     await openPanel(element, 'rules');
     await expect.poll(async () => (await stored(page))[0]?.panel).toBe('rules');
     await page.reload();

@@ -81,7 +81,7 @@ test('a switch changes the run, which is modified Raft from then on: on the page
   await rule('majority').click();
   expect(await rulesOff()).toEqual(['majority']);
   expect(await mark().textContent()).toContain('Modified Raft: 1 rule off');
-  expect(await mark().getAttribute('title')).toContain('A majority decides');
+  expect(await mark().getAttribute('title')).toContain('Require a majority');
 
   await element.evaluate((node: Element) => {
     node.cluster?.advance(5_000);

@@ -52,7 +52,7 @@ test('a run goes on in the other language: same step, same selection, same panel
   expect(await position(element)).toEqual(before);
   expect(await element.locator('[data-panel="rules"]').getAttribute('aria-selected')).toBe('true');
   expect(await element.locator('[data-server="3"]').getAttribute('class')).toContain('selected');
-  expect(await element.locator('.rule').first().textContent()).toContain('投票先落盘再发出');
+  expect(await element.locator('.rule').first().textContent()).toContain('投票前持久化 votedFor');
   expect(problems).toEqual([]);
 });
 

@@ -18,6 +18,7 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @attr variant - Name of a variant of the scenario, such as `seven` of `two-f-plus-one`.
  * @attr rule - `off` begins a scenario with the rule that it is about switched off, `on` with it on.
  * @attr servers - Number of servers of a free cluster, 5 unless told.
+ * @attr preset - For a free cluster: `paper` (no pre-vote, no check-quorum) or `production`. It also adds spare servers.
  * @attr seed - Seed of the run.
  * @attr controls - `full` (also when empty), `mini` or `none` (also when absent).
  * @attr layout - With `full` controls: `sandbox` (the default) or `lab`.
@@ -52,7 +53,7 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
 /** Servers can import this file too: there it defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
-const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed'];
+const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset'];
 /** Those that name another run by themselves. */
 const OWN_SOURCES = ['scenario', 'src', 'servers'];
 const DEFAULT_SPEED = 0.04;
@@ -273,6 +274,7 @@ export class RaftPlayground extends Base {
       rule: this.getAttribute('rule') ?? undefined,
       servers: this.#number('servers'),
       seed: this.#number('seed'),
+      preset: this.getAttribute('preset') ?? undefined,
     };
     const { store } = playground;
     const isNew = await store.loader.open(source, keep);

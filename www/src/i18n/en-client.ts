@@ -1,7 +1,7 @@
-/** The words of the form with which a reader acts as a client. */
+/** Strings of the form for client requests. */
 export const client = {
   name: 'Client',
-  nameHint: 'Name of the client that asks; any name makes a new one',
+  nameHint: 'The client that sends the request. A new name creates a client.',
   operation: 'Operation; cas is compare and set',
   operations: {
     put: 'put',
@@ -10,7 +10,7 @@ export const client = {
     cas: 'cas',
     delete: 'delete',
     sync: 'sync',
-    retry: 'send again',
+    retry: 'retry',
   },
   mode: 'Kind of read',
   modes: {
@@ -21,15 +21,15 @@ export const client = {
     local: 'local',
   },
   modeHint: {
-    linearizable: 'The leader confirms that it leads before it answers',
+    linearizable: 'The leader confirms its leadership before it answers',
     lease: 'The leader answers at once while its lease lasts',
-    follower: 'A follower asks the leader up to where it must have applied, then answers itself',
-    session: 'Any server answers as soon as it is not older than what the client has seen',
-    local: 'Any server answers at once, from whatever it knows',
+    follower: 'A follower gets the read index from the leader, applies up to it, and answers',
+    session: 'Any server answers once it has applied everything that this client has seen',
+    local: 'Any server answers at once from its own state, which may be stale',
   },
-  expected: 'Expected value, empty: not set',
-  server: 'Which server is asked',
-  anyServer: 'leader',
+  expected: 'Expected value; leave empty for an unset key',
+  server: 'The server that gets the request',
+  anyServer: 'Leader',
   send: 'Send',
-  answer: { ok: 'done', fail: 'not done', unknown: 'outcome unknown', pending: 'waits for an answer' },
+  answer: { ok: 'OK', fail: 'failed', unknown: 'outcome unknown', pending: 'waiting' },
 };

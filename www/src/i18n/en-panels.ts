@@ -5,6 +5,7 @@ import { branches } from './en-branches.js';
 import { breakpoints } from './en-breakpoints.js';
 import { englishFact } from './en-facts.js';
 import { findingInEnglish } from './en-findings.js';
+import { givenLogs } from './en-given-logs.js';
 import { history } from './en-history.js';
 import { chaos, explorer, lab } from './en-lab.js';
 import { metrics } from './en-metrics.js';
@@ -13,6 +14,7 @@ import { decimal } from './numbers.js';
 
 /** The words of what is opened by hand: panels, sheets and files. They come with the first of it. */
 export const panelWords = {
+  givenLogs,
   // ------------------------------------------------------------ messages and events
   messagesLabel: 'Messages in flight',
   noMessages: 'No message is in flight.',

@@ -17,7 +17,9 @@ import type { Mark } from '../model/timeline-marks.js';
 import { client } from './en-client.js';
 import { cluster } from './en-cluster.js';
 import { englishEvent, englishMessage } from './en-events.js';
+import { inspector } from './en-inspector.js';
 import { logs } from './en-logs.js';
+import { toolbar } from './en-toolbar.js';
 import { tour } from './en-tour.js';
 import { decimal, tenths } from './numbers.js';
 
@@ -58,7 +60,7 @@ export const en = {
   messageName: (message: { kind: MessageKind; from: number; to: number; id: number }): string =>
     `${message.kind} S${message.from} to S${message.to} (message ${message.id})`,
   linkTitle: (a: number, b: number): string => `Link S${a} – S${b}`,
-  messageGone: 'This message has arrived or was lost.',
+  messageGone: 'This message was delivered or lost.',
   more: (count: number): string => `and ${count} more`,
   held: 'held',
   arrives: (timeMs: number): string => `arrives at ${en.ms(timeMs)}`,
@@ -69,10 +71,10 @@ export const en = {
   hold: 'Hold',
   release: 'Release',
   cut: 'Cut',
-  mend: 'Mend',
+  mend: 'Reconnect',
   cutOneWay: (a: number, b: number): string => `Cut S${a} → S${b} only`,
-  mendOneWay: (a: number, b: number): string => `Mend S${a} → S${b}`,
-  legendLabel: 'Shapes of messages',
+  mendOneWay: (a: number, b: number): string => `Reconnect S${a} → S${b}`,
+  legendLabel: 'Message types',
   legend: {
     requestVote: 'RequestVote',
     preVote: 'PreVote',
@@ -85,51 +87,7 @@ export const en = {
     readIndex: 'ReadIndex',
   },
 
-  // ------------------------------------------------------------ inspector
-  nothingSelected: 'Select a server, a message or a link.',
-  crash: 'Crash',
-  restart: 'Restart',
-  pauseServer: 'Freeze',
-  resume: 'Thaw',
-  timeout: 'Time out',
-  heartbeat: 'Heartbeat now',
-  propose: 'Propose here',
-  proposal: (index: number): string => `p=${index}`,
-  none: 'none',
-  onDisk: (value: string | number): string => `(on disk: ${value})`,
-  lastEntry: (index: number, term: number): string => (index === 0 ? 'empty' : `index ${index}, term ${term}`),
-  leaderKnown: 'leader it knows',
-  voters: 'voters',
-  configuration: ({ voters, votersOutgoing, learners }: ServerView['configuration']): string =>
-    [
-      servers(voters),
-      votersOutgoing.length > 0 ? `and a majority of ${servers(votersOutgoing)} (joint)` : '',
-      learners.length > 0 ? `learners ${servers(learners)}` : '',
-    ]
-      .filter((part) => part !== '')
-      .join(' · ') || 'no cluster',
-  snapshot: 'snapshot',
-  snapshotFact: ({ lastIncludedIndex, lastIncludedTerm, bytes }: NonNullable<ServerView['snapshot']>): string =>
-    `up to index ${lastIncludedIndex}, term ${lastIncludedTerm}, ${bytes} bytes`,
-  takingSnapshot: 'taking a snapshot',
-  upTo: (index: number): string => `up to index ${index}`,
-  lease: 'lease',
-  leaseHeld: 'held: reads need no round of heartbeats',
-  progressWord: ({ state, snapshot, catchUp }: ServerView['progress'][number]): string =>
-    [
-      snapshot ? `${state} ${snapshot.sent} of ${snapshot.total} bytes` : state,
-      catchUp ? `learner, ${catchUp.rounds} rounds${catchUp.caughtUp ? ', caught up' : ''}` : '',
-    ]
-      .filter((part) => part !== '')
-      .join(' · '),
-  progressCaption: 'What this leader knows about the others',
-  peer: 'peer',
-  progressState: 'state',
-  stateMachine: 'State machine',
-  empty: 'empty',
-  sentAt: 'sent at',
-  arrivesAt: 'arrives at',
-  whySent: 'Why was it sent?',
+  ...inspector,
 
   // ------------------------------------------------------------ events
   stallTitle: 'Why is nothing happening?',
@@ -147,40 +105,38 @@ export const en = {
   play: 'Play',
   pause: 'Pause',
   toStart: 'To the start',
-  toEnd: 'To the end of what has been run',
+  toEnd: 'To the latest step',
   stepBack: 'Step back',
   stepForward: 'Step',
   stepOf: (step: number, head: number): string => `step ${step} of ${head}`,
-  scrubber: 'Moment of the run',
+  scrubber: 'Timeline',
   speed: 'Speed',
   speedValue: (speed: number): string => {
     if (speed === Number.POSITIVE_INFINITY) return 'full speed';
     if (speed < 0.95) return `1/${Math.round(1 / speed)} real time`;
     return speed < 1.05 ? 'real time' : `${Math.round(speed)} × real time`;
   },
-  hurry: 'quiet, faster',
-  hurryHint: 'Nothing is in flight: this stretch passes six times as fast',
+  hurryHint: 'No message is in flight, so this stretch plays six times as fast',
   ms: (timeMs: number): string => `${tenths(timeMs)} ms`,
   fork: 'Fork',
   markName: ({ kind, term, server, broken }: Mark): string =>
     `${MARKS[kind]}${broken ? `: ${broken.name}` : ''}${kind === 'election' || kind === 'leader' ? `, term ${term}` : ''}${server === null ? '' : `, S${server}`}`,
   noMark: (direction: number): string => (direction > 0 ? 'No mark after this.' : 'No mark before this.'),
-  forkHint: 'Open a new branch at this moment; the old one is kept',
+  forkHint: 'Start a new branch at this step. The current branch is kept.',
   branch: 'Branch',
   /** The engine calls them `main` and `branch 1` until somebody gives them a name. */
   branchTitle: (name: string): string => name,
 
   // ------------------------------------------------------------ faults and clients
-  faultsLabel: 'Faults',
   partition: 'Partition',
   heal: 'Heal',
-  partitionTitle: 'Cut the cluster apart',
+  partitionTitle: 'Partition the cluster',
   partitionHint:
-    'Pick one side, by number keys or here, then Enter. Or drag a line across the ring or a loop around some servers. M picks the server that has the focus.',
-  cutApart: 'Cut apart',
+    'Tick the servers on one side, or press their numbers and then Enter. You can also drag a line across the stage.',
+  cutApart: 'Partition',
   cancel: 'Cancel',
   client: 'Client',
-  writeLabel: 'Ask as a client',
+  writeLabel: 'Client request',
   key: 'Key',
   value: 'Value',
 
@@ -200,37 +156,37 @@ export const en = {
     `Modified Raft: ${rules.slice(0, 2).join(', ')}${rules.length > 2 ? ', …' : ''} off`,
   checks: 'Checks',
   modifiedHint: (rules: string[]): string =>
-    `This is not Raft as published. Off, if only for a while: ${rules.join('; ')}`,
+    `This run may violate safety. These rules are or were off: ${rules.join('; ')}`,
   tryRule: (name: string, on: boolean): string => `${name}: ${on ? 'on' : 'off'}`,
   ruleName: (rule: RuleName): string => RULES[rule] ?? rule,
   ruleProtects: ({ protects }: RuleView): string => protects,
   /** Where a rule comes from: `§5.4.1`, `dissertation §9.6`. */
   section: (text: string): string => text,
   invariantName: (_id: string, name: string): string => name,
-  claims: (held: number, all: number): string => `${held} of ${all} claims held so far`,
-  expectation: { pending: 'not decided yet', held: 'held', failed: 'failed' },
+  claims: (held: number, all: number): string => `${held} of ${all} checks passed so far`,
+  expectation: { pending: 'not reached yet', held: 'passed', failed: 'failed' },
   /** What is claimed; what went wrong with its line of the script, if that is what is known. */
   claim: ({ text }: ExpectationView): string => text || 'always true',
   /** What went wrong. */
   error: ({ message }: Failure): string => message,
 
   // ------------------------------------------------------------ from run to run
-  /** Other runs than the reader's own, by what it was left for, and the way back. */
+  /** The notice about a run that replaced the user's own, and the way back. */
   visits: {
-    found: 'This run was found for you. Your own is kept.',
-    file: 'This run is from a file. Your own is kept.',
+    found: 'This run is a search result. Your own run is kept.',
+    file: 'This run is from a file. Your own run is kept.',
     preview: 'This is a preview of your scenario. Your own run is kept.',
-    anew: 'This is a new run. Your own is kept.',
-    other: 'This is your run again. The other one is kept, too.',
+    anew: 'This is a new run. Your previous run is kept.',
+    other: 'You are back in your run. The other run is kept too.',
     back: 'Back to my run',
     toOther: 'To the other run',
-    backOnce: 'Back to the run before',
-    isBack: 'This is your run again.',
+    backOnce: 'Back to the previous run',
+    isBack: 'You are back in your run.',
   },
-  resumed: 'Your run is as you left it. “Start over” begins a new one.',
+  resumed: 'Your last run was restored. “Start over” begins a new one.',
   opening: (name: string): string => `Opening ${name} …`,
-  oneFile: 'One file at a time, please.',
-  dropHere: 'Drop a recording, a scenario or a trace here',
+  oneFile: 'Open one file at a time.',
+  dropHere: 'Drop a recording, scenario, trace or client history',
   stoppedAt: ({ ids, step }: Hit): string =>
     `Stopped at ${ids.length === 1 ? 'breakpoint' : 'breakpoints'} ${ids.join(', ')}, step ${step}.`,
   noBreakpoint: 'No breakpoint is enabled.',
@@ -245,7 +201,7 @@ export const en = {
     why: 'Why',
     diagram: 'Diagram',
     rules: 'Rules',
-    history: 'Clients',
+    history: 'Client history',
     metrics: 'Metrics',
     chaos: 'Chaos',
     explorer: 'Explorer',
@@ -254,6 +210,7 @@ export const en = {
     author: 'Author',
     share: 'Share',
   },
+  toolbar,
   layouts: { sandbox: 'Sandbox', lab: 'Lab' },
   layoutsLabel: 'View',
   closeSheet: 'Close',
@@ -266,19 +223,19 @@ export const en = {
   help: 'Keyboard shortcuts',
   loading: 'Starting the cluster …',
   longRun: (steps: number, full: boolean): string =>
-    `${decimal(steps)} steps are recorded. ${full ? 'That is all a page can keep: start over, or go back and act there.' : 'Press play to go on.'}`,
-  ended: 'The experiment is over. Press play to see what happens next.',
-  moreDeeds: 'What else can happen here',
+    `${decimal(steps)} steps are recorded. ${full ? 'This is the limit for a page. Start over, or go back and branch.' : 'Press Play to continue.'}`,
+  ended: 'The scenario has ended. Press Play to continue the run.',
+  moreDeeds: 'More actions',
   undo: 'Undo',
   redo: 'Redo',
-  undone: 'Back to the moment before. Redo goes forward again.',
-  redone: 'Forward again.',
-  nothingToUndo: 'You have done nothing to this run that could be taken back.',
-  nothingToRedo: 'There is nothing to do again.',
-  forked: (branch: string): string => `You changed the past: this is now ${branch}.`,
+  undone: 'Undone.',
+  redone: 'Redone.',
+  nothingToUndo: 'There is nothing to undo.',
+  nothingToRedo: 'There is nothing to redo.',
+  forked: (branch: string): string => `You acted in the past, which started ${branch}.`,
   panicTitle: 'This is a bug in raft-playground',
   panicText:
-    'The engine of this cluster has stopped in the middle of its work. What it shows can no longer be trusted, so it is shown no longer. Please report it with the text below; it makes the same run again.',
+    'The engine crashed, so the state of this cluster cannot be trusted and is hidden. Please report the bug with the text below, which reproduces the run.',
   freshInstance: 'Start a fresh cluster',
   reportLabel: 'Seed and actions for the report',
   copyReport: 'Copy the report',
@@ -301,36 +258,32 @@ const MARKS: Record<Mark['kind'], string> = {
   violation: 'Violation',
 };
 
-function servers(ids: readonly number[]): string {
-  return ids.map((id) => `S${id}`).join(' ');
-}
-
 const RULES: Record<RuleName, string> = {
-  persistVote: 'Votes are on disk before they are sent',
-  persistTerm: 'Terms are on disk before they are used',
-  persistLog: 'Entries are on disk before they are acknowledged',
-  majority: 'A majority decides',
-  randomisedTimeout: 'Election timeouts are random',
-  redrawTimeout: 'Timeouts are drawn anew each time',
-  stepDownOnHigherTerm: 'A higher term makes anyone a follower',
+  persistVote: 'Persist votedFor before voting',
+  persistTerm: 'Persist currentTerm before using it',
+  persistLog: 'Persist entries before acknowledging them',
+  majority: 'Require a majority',
+  randomisedTimeout: 'Randomize election timeouts',
+  redrawTimeout: 'Draw a new timeout for each election',
+  stepDownOnHigherTerm: 'Step down on a higher term',
   preVote: 'Pre-vote',
-  checkQuorum: 'A leader without a quorum steps down',
-  voteStickiness: 'No vote while the leader is heard',
+  checkQuorum: 'Check-quorum',
+  voteStickiness: 'Ignore RequestVote while a leader is known',
   consistencyCheck: 'AppendEntries consistency check',
-  fastBackup: 'Fast backup of nextIndex',
+  fastBackup: 'Fast log backtracking',
   truncateOnConflict: 'Truncate only on conflict',
   electionRestriction: 'Election restriction',
-  commitCurrentTermOnly: 'Count replicas only for the current term',
-  noOp: 'A new leader commits a no-op',
+  commitCurrentTermOnly: 'Commit by counting only in the current term',
+  noOp: 'Append a no-op on election',
   flowControl: 'Flow control',
-  readIndex: 'A leader confirms that it leads before it answers a read',
-  retainSuffix: 'Entries after a snapshot are kept',
+  readIndex: 'Confirm leadership before a read',
+  retainSuffix: 'Keep the entries after a snapshot',
   jointConsensus: 'Joint consensus',
-  noOpBeforeConfig: 'A leader commits an entry before it changes the membership',
-  catchUpBeforeVote: 'A new server catches up before it votes',
-  honestNodes: 'No server votes twice',
-  copyOnWrite: 'A server goes on while it takes a snapshot',
-  groupCommit: 'Waiting writes share one sync',
-  clientSessions: 'A repeated command is carried out once',
-  sessionGuarantee: 'A client never reads backwards',
+  noOpBeforeConfig: 'Commit an entry before changing membership',
+  catchUpBeforeVote: 'Catch up before voting',
+  honestNodes: 'Vote once per term',
+  copyOnWrite: 'Copy-on-write snapshots',
+  groupCommit: 'Group commit',
+  clientSessions: 'Deduplicate client retries',
+  sessionGuarantee: 'Monotonic session reads',
 };

@@ -1,6 +1,6 @@
 import type { Strings } from './index.js';
 
-/** 读者以客户端身份发出请求的表单。 */
+/** 读者客户端请求的表单。 */
 export const client: Strings['form'] = {
   name: '客户端',
   nameHint: '发出请求的客户端的名字；填新名字就多一个客户端',
@@ -18,20 +18,20 @@ export const client: Strings['form'] = {
   modes: {
     linearizable: '线性一致',
     lease: '租约',
-    follower: '在跟随者上',
+    follower: '在 Follower 上',
     session: '会话',
     local: '本地',
   },
   modeHint: {
-    linearizable: '领导者先确认自己仍在领导，再回答',
-    lease: '租约有效期间，领导者立即回答',
-    follower: '跟随者先问领导者必须应用到哪里，再自己回答',
-    session: '任何服务器，只要不比该客户端见过的更旧就回答',
-    local: '任何服务器立即回答，知道什么就答什么',
+    linearizable: 'Leader 先确认自己的身份，再响应',
+    lease: '租约有效期间，Leader 立即响应',
+    follower: 'Follower 向 Leader 取得 read index，应用到该位置后响应',
+    session: '任意节点应用到该客户端见过的位置后即可响应',
+    local: '任意节点立即用本地状态响应，可能读到过期数据',
   },
   expected: '期望的值；留空表示未设置',
-  server: '发给哪台服务器',
-  anyServer: '领导者',
+  server: '发给哪个节点',
+  anyServer: 'Leader',
   send: '发送',
-  answer: { ok: '完成', fail: '未执行', unknown: '结果未知', pending: '等待回答' },
+  answer: { ok: '成功', fail: '未执行', unknown: '结果未知', pending: '等待响应' },
 };

@@ -7,6 +7,7 @@ import { branches } from './zh-branches.js';
 import { breakpoints } from './zh-breakpoints.js';
 import { chineseFact } from './zh-facts.js';
 import { findingInChinese } from './zh-findings.js';
+import { givenLogs } from './zh-given-logs.js';
 import { history } from './zh-history.js';
 import { chaos, explorer, lab } from './zh-lab.js';
 import { metrics } from './zh-metrics.js';
@@ -14,6 +15,7 @@ import { share } from './zh-share.js';
 
 /** 面板、帮助和文件所用的文字，首次打开其中之一时才加载。 */
 export const panelWords: PanelWords = {
+  givenLogs,
   // ------------------------------------------------------------ messages and events
   messagesLabel: '传输中的消息',
   noMessages: '没有传输中的消息。',

@@ -1,11 +1,14 @@
 import type { ChaosCommand } from '../panels/chaos/chaos.js';
 import type { ExplorerCommand } from '../panels/explorer/explorer.js';
 import type { ShareCommand } from '../panels/share/share.js';
+import type { MembershipGoal } from '../state/operator.js';
+import type { Sheet } from '../state/ui-state.js';
 import type { Visit } from '../ui/lab/found.js';
 import type { AuthorCommand } from './author-command.js';
 import type { BreakpointCommand } from './breakpoints.js';
 import type { FigureCommand } from './figure-command.js';
 import type { Action, Selection } from './index.js';
+import type { Preset } from './presets.js';
 import type { Layout, Tab } from './tabs.js';
 
 /** Every command that a view or a key can dispatch, with the type of its argument. */
@@ -22,6 +25,15 @@ export interface Commands {
   speed: number;
   /** Write what the client's form says. */
   write: undefined;
+  /** Open a sheet of the toolbar, or close it. */
+  sheet: Sheet | null;
+  traffic: boolean;
+  addServer: undefined;
+  /** Begin a membership change; `null` stops one. */
+  membership: MembershipGoal | null;
+  preset: Preset;
+  /** Start the run again with spare servers, or with other options. */
+  restartWith: 'spares' | { electionTimeoutMs: [number, number] };
   fork: undefined;
   /** Go to the moment before the user's last action, and forward again. */
   undo: undefined;

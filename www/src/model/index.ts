@@ -117,3 +117,10 @@ export function countBits(bits: number): number {
 export function isSpare(server: { member: number; voters: number; term: number; lastIndex: number }): boolean {
   return server.member === 0 && server.voters === 0 && server.term === 0 && server.lastIndex === 0;
 }
+
+/** The running leader with the highest term. */
+export function leaderOf<Server extends { role: number; status: number; term: number }>(frame: {
+  servers: readonly Server[];
+}): Server | undefined {
+  return frame.servers.filter(({ role, status }) => role === 3 && status === 0).sort((a, b) => b.term - a.term)[0];
+}

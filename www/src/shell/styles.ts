@@ -3,8 +3,7 @@ import logs from '../panels/logs/logs.css?inline';
 import scenario from '../panels/scenario/scenario.css?inline';
 import legend from '../panels/stage/legend.css?inline';
 import ring from '../panels/stage/ring.css?inline';
-import client from '../panels/toolbar/client.css?inline';
-import faults from '../panels/toolbar/faults.css?inline';
+import toolbar from '../panels/toolbar/toolbar.css?inline';
 import transport from '../panels/transport/transport.css?inline';
 import base from '../ui/base.css?inline';
 import { sheetOf } from '../ui/sheet.js';
@@ -13,21 +12,7 @@ import tokens from '../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
 import layout from './layout.css?inline';
 
-const SHEETS = [
-  tokens,
-  base,
-  ring,
-  legend,
-  scenario,
-  logs,
-  transport,
-  faults,
-  client,
-  inspector,
-  switches,
-  fatal,
-  layout,
-];
+const SHEETS = [tokens, base, ring, legend, scenario, logs, transport, toolbar, inspector, switches, fatal, layout];
 
 /** The one style sheet of all playgrounds of a page. What is opened later brings its own. */
 export const styles = (): CSSStyleSheet => sheetOf(SHEETS.join('\n'));

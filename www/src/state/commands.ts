@@ -1,7 +1,8 @@
-import type { Cluster } from '../engine.js';
+import { type Cluster, MAX_SERVERS } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
-import type { Action, Selection } from '../model/index.js';
+import { type Action, isSpare, type Selection } from '../model/index.js';
+import { differences, SPARES } from '../model/presets.js';
 import { layoutOf } from '../model/tabs.js';
 import { nextMark } from '../model/timeline-marks.js';
 import type { Player } from '../player.js';
@@ -44,6 +45,20 @@ function paused<Detail>(handle: (context: Context, detail: Detail) => void): Han
 /** What each command does to the store. */
 export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<Commands[K]> } = {
   act: onRun(act),
+  traffic: onRun(({ store }, traffic) => {
+    store.set({ traffic });
+    if (traffic) playAtHead(store);
+  }),
+  addServer: onRun(addServer),
+  membership: onRun(({ store }, goal) => {
+    store.set({ goal, sheet: null });
+    if (goal) playAtHead(store);
+  }),
+  preset: onRun((context, preset) => {
+    for (const { name, on } of differences(preset, context.store.summary.rules))
+      act(context, { type: 'setRule', rule: name, on: !on });
+  }),
+  restartWith: onRun(restartWith),
   fork: onRun((context) => {
     context.cluster.fork();
     sayForked(context);
@@ -84,7 +99,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
   runToNext: onRun(runToBreakpoint),
 
   select,
-  pick: (store, servers) => store.set({ picked: servers && new Set(servers) }),
+  pick: (store, servers) => store.set({ picked: servers && new Set(servers), sheet: null }),
   quorums: (store, quorums) => store.set({ quorums }),
   explain: onRun((context, event) => {
     if (event === null) context.store.set({ explained: null, subject: null, asksWhy: false });
@@ -98,6 +113,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
 
   showPanel: (store, tab) => store.showTab(tab),
   showLayout: (store, layout) => store.showTab(store.state.lastTabs[layout]),
+  sheet: (store, sheet) => store.set({ sheet, picked: null }),
   sharing: (store, sharing) => store.set({ sharing }),
   help: (store, help) => store.set({ help }),
   tour: (store, tour) => {
@@ -131,6 +147,40 @@ function act(context: Context, action: Action): void {
   const refusal = cluster.events({ since: outcome.firstEvent, limit: 8 }).find(({ kind }) => kind === 'refused');
   if (refusal) void store.report(withPanelWords(store.t).then((t) => t.happened(refusal)));
   if ('client' in action && outcome.operation != null) store.summary.noteRequest(outcome.operation);
+}
+
+/** Plays, so that the operator's requests are made. In the past this opens a branch, as any other action there does. */
+function playAtHead(store: Store): void {
+  const { cluster } = store;
+  if (!cluster) return;
+  const { step, headStep } = cluster.frame().header;
+  if (step < headStep) cluster.fork();
+  store.play();
+}
+
+function addServer({ store, cluster }: Context): void {
+  const { goal } = store.state;
+  const { servers } = cluster.frame();
+  const isKnown = servers.some(({ member }) => member !== 0);
+  const free = servers.filter((one) => (isKnown ? one.member === 0 : isSpare(one)) && !goal?.voters.includes(one.id));
+  const server = (free.find(isSpare) ?? free[0])?.id;
+  // The sheet offers to restart with spare servers.
+  if (!server) store.set({ sheet: 'membership' });
+  else {
+    store.set({ goal: { voters: [...(goal?.voters ?? []), server], joint: goal?.joint ?? false } });
+    playAtHead(store);
+    store.say(store.t.toolbar.joining(server));
+  }
+}
+
+function restartWith({ store, cluster }: Context, change: Commands['restartWith']): void {
+  const scenario = cluster.scenario();
+  const config = scenario.cluster;
+  if (change === 'spares') config.spares = Math.min((config.spares ?? 0) + SPARES, MAX_SERVERS - config.servers);
+  else config.options = { ...config.options, ...change };
+  // The rules carry over as they are now, so that a preset stays.
+  config.rules = Object.fromEntries(store.summary.rules.filter(({ on }) => !on).map(({ name }) => [name, false]));
+  void store.loader.visit({ scenario, breaks: null, play: store.state.playing, leftFor: 'anew' });
 }
 
 function sayForked({ store, cluster }: Context): void {

@@ -9,17 +9,17 @@ test('a run is modified Raft from the moment on in which a safeguard was off, al
   cluster.advance(100);
   expect(namesOf(cluster)).toEqual([]);
   const { step } = cluster.frame().header;
-  cluster.setRule('preVote', false);
-  expect(namesOf(cluster)).toEqual(['preVote']);
-  cluster.setRule('preVote', true);
+  cluster.setRule('persistVote', false);
+  expect(namesOf(cluster)).toEqual(['persistVote']);
+  cluster.setRule('persistVote', true);
   cluster.advance(500);
-  expect(namesOf(cluster)).toEqual(['preVote']);
+  expect(namesOf(cluster)).toEqual(['persistVote']);
   expect(await cluster.export('mermaid')).toContain('modified Raft: without pre-vote');
   cluster.seek(step);
   expect(namesOf(cluster)).toEqual([]);
   expect(await cluster.export('mermaid')).not.toContain('modified Raft');
   // What shows the whole branch shows that, too.
-  expect(rulesEverOffOnBranch(cluster).map(({ name }) => name)).toEqual(['preVote']);
+  expect(rulesEverOffOnBranch(cluster).map(({ name }) => name)).toEqual(['persistVote']);
 });
 
 test('a run that began without a safeguard stays modified Raft, and one without a rule of the world is none', async () => {
@@ -27,4 +27,9 @@ test('a run that began without a safeguard stays modified Raft, and one without 
   cluster.setRule('majority', true);
   cluster.advance(100);
   expect(namesOf(cluster)).toEqual(['majority']);
+});
+
+test('without a rule that protects only availability, it is still Raft', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 1, rules: { preVote: false, noOp: false } });
+  expect(namesOf(cluster)).toEqual([]);
 });

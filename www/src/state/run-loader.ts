@@ -104,14 +104,19 @@ export class RunLoader {
   }
 
   /** Shows a scenario that a panel produced, in the Sandbox. If it cannot be opened, nothing changes. */
-  visit({ scenario, breaks, play, leftFor = 'found' }: Commands['visit']): Promise<void> {
+  visit({ scenario, breaks, play, atEnd, leftFor = 'found' }: Commands['visit']): Promise<void> {
     const store = this.#store;
     const source = { text: JSON.stringify(scenario), breaks: breaks ?? undefined };
     const onShown = () => {
       store.showTab(store.state.lastTabs.sandbox);
+      if (leftFor !== 'anew') store.set({ sheet: null });
       if (play) store.play();
     };
-    return this.#replace(leftFor, async () => ({ cluster: await openSource(source), source, onShown }));
+    return this.#replace(leftFor, async () => {
+      const cluster = await openSource(source);
+      if (atEnd) cluster.runScript();
+      return { cluster, source, onShown };
+    });
   }
 
   /** Shows the run in a file. If it cannot be opened, nothing changes. */
@@ -274,7 +279,7 @@ export class RunLoader {
       const current = store.cluster;
       // One preview replaces another, unless the user has changed that one.
       const isPreview = leftFor === 'preview' && store.state.stack.at(-1)?.leftFor === 'preview';
-      const keep = !isPreview || (current !== null && this.#isModified(current));
+      const keep = !(isPreview || leftFor === 'anew') || (current !== null && this.#isModified(current));
       if (current && keep) this.#push(this.#stacked(current, leftFor));
       store.close(keep);
       this.#show(cluster, source);

@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
-import type { Frame, FrameServer } from '../model/index.js';
+import { leaderOf } from '../model/index.js';
 import type { Layout, Tab } from '../model/tabs.js';
 
 /** What the page is told about. The detail is always plain data. */
@@ -135,8 +135,4 @@ export class RunMonitor {
 function positionOf(cluster: Cluster): string {
   const { branch, step, headStep, timeMs } = cluster.frame().header;
   return `${branch} ${step} ${headStep} ${timeMs}`;
-}
-
-function leaderOf(frame: Frame): FrameServer | undefined {
-  return frame.servers.filter(({ role, status }) => role === 3 && status === 0).sort((a, b) => b.term - a.term)[0];
 }

@@ -80,9 +80,9 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
   return { session, tooLong };
 }
 
-/** What a page asks for, to be compared. */
+/** What a page asks for, to be compared. The preset does not count: sessions of 172bb09 have none, and must still open. */
 export function originOf(source: Source): string {
-  return JSON.stringify(Object.entries(source).filter(([, value]) => value !== undefined));
+  return JSON.stringify(Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset'));
 }
 
 /** The start of a run. The text that it was opened from may be as long as the run itself. */

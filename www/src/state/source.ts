@@ -1,5 +1,6 @@
 import { textOf } from '../engine/streams.js';
-import { Cluster, RaftError, type Scenario } from '../engine.js';
+import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError, type Scenario } from '../engine.js';
+import { isPreset, PRESETS, SPARES } from '../model/presets.js';
 import { part } from './failure.js';
 
 /** Where a cluster comes from; the first of these that is given counts. */
@@ -19,6 +20,8 @@ export interface Source {
   /** A string is no number, and is refused. */
   servers?: number | string | undefined;
   seed?: number | string | undefined;
+  /** For a free cluster: `paper` or `production`. It also gives the cluster spare servers. */
+  preset?: string | undefined;
   /** An invariant that the run is known to break, where its scenario does not say so. */
   breaks?: string | undefined;
 }
@@ -33,10 +36,19 @@ export async function openSource(source: Source): Promise<Cluster> {
   if (source.src?.startsWith('#')) return openText(source.src, source);
   if (source.src !== undefined) return openText(await download(source.src), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
-  const { servers = DEFAULT_SERVERS, seed } = source;
+  const { servers = DEFAULT_SERVERS, seed, preset } = source;
   // Cast, not checked: that is what the engine does, in words of its own.
-  const config = { servers, ...(seed === undefined ? {} : { seed }) } as Parameters<typeof Cluster.create>[0];
+  const config = { servers, ...presetConfig(preset, servers), ...(seed === undefined ? {} : { seed }) } as Parameters<
+    typeof Cluster.create
+  >[0];
   return Cluster.create(config);
+}
+
+function presetConfig(preset: string | undefined, servers: number | string): Partial<ClusterConfig> {
+  if (preset === undefined) return {};
+  if (!isPreset(preset))
+    throw new RaftError('invalidScenario', `preset must be paper or production, got ${JSON.stringify(preset)}`);
+  return { rules: PRESETS[preset], spares: Math.max(0, Math.min(SPARES, MAX_SERVERS - Number(servers))) || 0 };
 }
 
 async function openBuiltIn(name: string, source: Source): Promise<Cluster> {

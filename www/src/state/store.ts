@@ -9,6 +9,7 @@ import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';
 import { errorText } from './failure.js';
+import { Operator } from './operator.js';
 import { PanelState } from './panel-state.js';
 import { PlayableRun } from './playable.js';
 import { RunLoader } from './run-loader.js';
@@ -33,6 +34,7 @@ interface OpenRun {
   player: Player;
   monitor: RunMonitor;
   summary: RunSummary;
+  operator: Operator;
   stopListening(): void;
 }
 
@@ -124,7 +126,7 @@ export class Store {
     const player = new Player(new PlayableRun(cluster, this.breakpoints), {
       scheduler: this.host.scheduler,
       speed: this.state.speed,
-      onChange: (change) => (change === 'state' ? this.#onPlayerState(player) : this.changed()),
+      onChange: (change) => (change === 'state' ? this.#onPlayerState(player) : this.#onSteps()),
       onError: (error) => this.fail(error),
       shouldStop: (how) => this.#shouldStop(how),
     });
@@ -132,8 +134,15 @@ export class Store {
     const monitor = new RunMonitor(cluster, () => this.t, this.host, breaks);
     // A script may act on `element.cluster`. The store's own changes have been seen by then, and a panel's seeks undone.
     const stopListening = onSettledChange(cluster, () => this.attempt(() => monitor.hasMoved && this.changed()));
-    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster), stopListening };
-    this.set({ ...view, playing: false, fatal: null, asksWhy: view.explained !== null || view.subject !== null });
+    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster), operator: new Operator(), stopListening };
+    this.set({
+      ...view,
+      playing: false,
+      traffic: false,
+      goal: null,
+      fatal: null,
+      asksWhy: view.explained !== null || view.subject !== null,
+    });
     this.say('');
     this.changed();
     const { seed, experiment } = cluster;
@@ -208,6 +217,13 @@ export class Store {
     this.loader.dispose();
     this.close();
     this.panels.dispose();
+  }
+
+  #onSteps(): void {
+    const { traffic, goal } = this.state;
+    const run = this.#run;
+    if (run && (traffic || goal)) this.attempt(() => this.set({ goal: run.operator.act(run.cluster, traffic, goal) }));
+    this.changed();
   }
 
   #onPlayerState({ playing, speed }: Player): void {

@@ -1,8 +1,12 @@
 import type { Cluster } from '../engine.js';
 import type { Selection } from '../model/index.js';
 import type { Layout, Tab } from '../model/tabs.js';
+import type { MembershipGoal } from './operator.js';
 import type { Source } from './source.js';
 import { UndoStack } from './undo-stack.js';
+
+/** The sheets of the toolbar. */
+export type Sheet = 'request' | 'membership' | 'logs' | 'network';
 
 /** The part of the UI state that belongs to one run. */
 export interface RunView {
@@ -44,6 +48,11 @@ export interface UiState extends RunView {
   asksWhy: boolean;
   /** The stage shows the quorums of the last election and commit. */
   quorums: boolean;
+  sheet: Sheet | null;
+  /** A client makes requests while the run plays. */
+  traffic: boolean;
+  /** The membership change that the user has asked for, until it is reached. */
+  goal: MembershipGoal | null;
   sharing: boolean;
   help: boolean;
   /** The step of the tour that is shown. */
@@ -77,6 +86,9 @@ export function initialState(): UiState {
     lastTabs: { sandbox: 'inspect', lab: 'diagram' },
     asksWhy: false,
     quorums: false,
+    sheet: null,
+    traffic: false,
+    goal: null,
     sharing: false,
     help: false,
     tour: null,

@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { Action, Frame, OperationView } from '../../model/index.js';
+import { type Action, type Frame, isSpare, type OperationView } from '../../model/index.js';
 import { View, type ViewHost } from '../../ui/view.js';
 
 const OPERATIONS = ['put', 'get', 'append', 'cas', 'delete', 'sync', 'retry'] as const;
@@ -8,8 +8,8 @@ const MODES = ['linearizable', 'lease', 'follower', 'session', 'local'] as const
 type Mode = (typeof MODES)[number];
 
 /** Who asks unless another name is chosen, and names that are offered beside those of the scenario. */
-const READER = 'reader';
-const OFFERED = [READER, 'alice', 'bob', 'carol'];
+const DEFAULT_CLIENT = 'A';
+const OFFERED = [DEFAULT_CLIENT, 'B', 'C'];
 const UNSET = '∅';
 
 export interface ClientState {
@@ -24,15 +24,17 @@ export interface ClientState {
 export class ClientView extends View {
   #operation: Operation = 'put';
   #mode: Mode = 'linearizable';
-  #client = READER;
+  #client = DEFAULT_CLIENT;
   #server = 0;
+  /** Counts the writes that were sent while the form had no value field. */
+  #writes = 0;
   #state: ClientState | null = null;
 
   constructor(host: ViewHost) {
     super(host);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.write();
+      this.send();
     });
   }
 
@@ -59,7 +61,7 @@ export class ClientView extends View {
           <label title=${words.server}><span class="visually-hidden">${words.server}</span>
             <select name="server" @change=${this.#onServer}>
               <option value="0" .selected=${this.#server === 0}>${words.anyServer}</option>
-              ${state.frame.servers.map((server) => html`<option value=${server.id} .selected=${server.id === this.#server}>S${server.id}</option>`)}
+              ${state.frame.servers.filter((server) => !isSpare(server)).map((server) => html`<option value=${server.id} .selected=${server.id === this.#server}>S${server.id}</option>`)}
             </select></label>
           <button type="submit" data-act="write">${words.send} <kbd>W</kbd></button>
         </form>
@@ -102,7 +104,7 @@ export class ClientView extends View {
   };
 
   readonly #onName = (event: Event): void => {
-    this.#client = (event.target as HTMLInputElement).value.trim() || READER;
+    this.#client = (event.target as HTMLInputElement).value.trim() || DEFAULT_CLIENT;
     this.#again();
   };
 
@@ -114,22 +116,23 @@ export class ClientView extends View {
     if (this.#state) this.update(this.#state);
   }
 
-  /** Sends what the form says, then counts a value up so that the next write is a new one. */
-  write(): void {
-    this.emit('act', this.#action());
+  /** Sends the form's request, or the same with another operation. A number is then increased, so that each write differs. */
+  send(operation = this.#operation): void {
+    this.emit('act', this.#action(operation));
+    if (operation === 'get') return;
     const input = this.root.querySelector<HTMLInputElement>('input[name="value"]');
     const next = Number(input?.value);
     if (input && input.value.trim() !== '' && Number.isSafeInteger(next)) input.value = String(next + 1);
   }
 
-  #action(): Action {
+  #action(operation: Operation): Action {
     const text = (name: string) =>
       this.root.querySelector<HTMLInputElement>(`input[name="${name}"]`)?.value.trim() ?? '';
-    const client = text('client') || READER;
+    const client = text('client') || DEFAULT_CLIENT;
     const key = text('key') || 'x';
-    const value = text('value');
+    const value = this.root.querySelector('input[name="value"]') ? text('value') : String(++this.#writes);
     const at = this.#server > 0 ? { server: this.#server } : {};
-    switch (this.#operation) {
+    switch (operation) {
       case 'put':
         return { type: 'clientWrite', client, key, value, ...at };
       case 'append':

@@ -1,27 +1,130 @@
-import type { Strings } from '../../i18n/index.js';
-import { childHost, type Panel, type PanelContext } from '../../ui/panel.js';
+import { html, render, type TemplateResult } from 'lit';
+import type { Cluster } from '../../engine.js';
+import { type Strings, withPanelWords } from '../../i18n/index.js';
+import type { Commands } from '../../model/commands.js';
+import { leaderOf } from '../../model/index.js';
+import { differences, type Preset } from '../../model/presets.js';
+import { part } from '../../state/failure.js';
+import type { Sheet } from '../../state/ui-state.js';
+import type { Panel, PanelContext } from '../../ui/panel.js';
+import { dispatch } from '../../ui/view.js';
 import { ClientView } from './client.js';
-import { FaultsView } from './faults.js';
+import type { GivenLogsView } from './given-logs.js';
+import { MembershipView } from './membership.js';
+import { NetworkView } from './network.js';
+import { PartitionView } from './partition.js';
 
-/** The actions above the stage. */
+/** The row of actions above the stage, and the sheets that open below it. */
 export function mount(context: PanelContext<Strings>): Panel {
-  const { store } = context;
-  const client = new ClientView(childHost(context, 'client'));
-  const faults = new FaultsView(childHost(context, 'faults'));
-  const update: Panel['update'] = (cluster) => {
-    const frame = cluster.frame();
-    const { clients, lastRequest } = store.summary;
-    faults.update({ frame, selection: store.state.selection, picked: store.state.picked });
-    client.update({ frame, known: clients, last: lastRequest });
+  const { store, root, t, id } = context;
+  const words = t.toolbar;
+  const send =
+    <K extends keyof Commands>(name: K, detail: Commands[K]) =>
+    () =>
+      dispatch(root, name, detail);
+  const titles = {
+    request: words.request,
+    membership: words.membership,
+    logs: words.setLogs,
+    network: words.network,
+    partition: t.partitionTitle,
   };
+
+  /** Picking the sides of a partition takes the place of any other sheet. */
+  const openSheet = (): keyof typeof titles | null => (store.state.picked ? 'partition' : store.state.sheet);
+  const close = () => {
+    const opener = root.querySelector<HTMLElement>(`[data-sheet="${store.state.sheet ?? 'network'}"]`);
+    if (store.state.picked) dispatch(root, 'pick', null);
+    else dispatch(root, 'sheet', null);
+    opener?.focus();
+  };
+  root.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || !openSheet()) return;
+    event.preventDefault();
+    close();
+  });
+
+  function draw(cluster: Cluster): void {
+    const open = openSheet();
+    const { traffic, selection } = store.state;
+    const server = leaderOf(cluster.frame())?.id ?? (selection?.kind === 'server' ? selection.id : 1);
+    const opener = (sheet: Sheet, label: string, hint = titles[sheet]) =>
+      html`<button type="button" data-sheet=${sheet} title=${hint} aria-label=${titles[sheet]} aria-expanded=${open === sheet} aria-controls="${id}-sheet" @click=${send('sheet', open === sheet ? null : sheet)}>${label}</button>`;
+    const preset = (name: Preset): TemplateResult =>
+      html`<button type="button" data-preset=${name} title=${words.presetHints[name]} aria-pressed=${differences(name, store.summary.rules).length === 0} @click=${send('preset', name)}>${words.presets[name]}</button>`;
+    render(
+      html`
+        <div class="tool-row" role="group" aria-label=${words.label}>
+          <button type="button" class="primary" data-do="write" title="${words.write} (W)" @click=${() => client.send('put')}>${words.write}</button>
+          <button type="button" data-do="read" @click=${() => client.send('get')}>${words.read}</button>
+          ${opener('request', '⋯', words.requestHint)}
+          <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${send('traffic', !traffic)}>${words.traffic}</button>
+          <button type="button" data-do="addServer" title=${words.addServerHint} @click=${send('addServer', undefined)}>${words.addServer}</button>
+          ${opener('membership', `${words.membership}…`)}
+          <button type="button" data-do="snapshot" title=${words.snapshotHint} @click=${send('act', { type: 'snapshot', server })}>${words.snapshot}</button>
+          ${opener('logs', `${words.setLogs}…`)} ${opener('network', `${words.network}…`)}
+          <div class="segmented" role="group" aria-label=${words.preset}>${preset('paper')}${preset('production')}</div>
+        </div>
+        <section class="tool-sheet" id="${id}-sheet" data-open=${open ?? ''} aria-labelledby="${id}-title" ?hidden=${!open}>
+          <header><h3 id="${id}-title">${open ? titles[open] : ''}</h3><button type="button" class="small" data-do="closeSheet" @click=${close}>${t.closeSheet}</button></header>
+          ${Object.entries(hosts).map(([name, host]) => Object.assign(host, { hidden: name !== open }))}
+        </section>
+      `,
+      root,
+    );
+  }
+
+  const newHost = (className: string) => Object.assign(document.createElement('div'), { className });
+  const hosts = {
+    request: newHost('client'),
+    membership: newHost('membership'),
+    logs: newHost('set-logs'),
+    network: newHost('network'),
+    partition: newHost('partition'),
+  };
+  const hostOf = (name: keyof typeof hosts) => ({ root: hosts[name], t, id: `${id}-${name}` });
+  const client = new ClientView(hostOf('request'));
+  const membership = new MembershipView(hostOf('membership'));
+  const network = new NetworkView(hostOf('network'));
+  const partition = new PartitionView(hostOf('partition'));
+  let givenLogs: Promise<GivenLogsView | undefined> | undefined;
+
+  async function loadGivenLogs(): Promise<GivenLogsView | undefined> {
+    try {
+      const [{ GivenLogsView }, all] = await part(Promise.all([import('./given-logs.js'), withPanelWords(t)]));
+      const view = new GivenLogsView({ ...hostOf('logs'), t: all });
+      view.draw();
+      return view;
+    } catch (error) {
+      givenLogs = undefined;
+      store.set({ sheet: null });
+      store.fail(error);
+      return undefined;
+    }
+  }
+
+  function update(cluster: Cluster): void {
+    draw(cluster);
+    const frame = cluster.frame();
+    const { clients, lastRequest, scenario, markers } = store.summary;
+    const { sheet, picked, goal } = store.state;
+    client.update({ frame, known: clients, last: lastRequest });
+    if (picked) partition.update(frame, picked);
+    if (sheet === 'membership') membership.update({ frame, goal });
+    else membership.reset();
+    if (sheet === 'network') network.update({ frame, scenario, markers });
+    if (sheet === 'logs') givenLogs ??= loadGivenLogs();
+  }
+
   return {
     update,
     commands: {
       write(_, cluster) {
         // The key also works in the Lab, where this panel is not drawn.
         update(cluster);
-        client.write();
+        client.send();
       },
     },
+    dispose: () => void givenLogs?.then((view) => view?.dispose()),
   };
 }

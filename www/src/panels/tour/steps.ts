@@ -8,7 +8,7 @@ export type StepName = keyof Strings['tour']['steps'];
  */
 export const STEPS: readonly { name: StepName; target: string; tellsOf?: string }[] = [
   { name: 'play', target: '.transport [data-do="play"]', tellsOf: '.ring-view' },
-  { name: 'crash', target: '.faults [data-act="crash"], .faults [data-act="restart"]' },
+  { name: 'crash', target: '.inspector [data-act="crash"], .inspector [data-act="restart"]' },
   { name: 'lookBack', target: '.transport .scrubber' },
   { name: 'rules', target: '.tabs [data-panel="rules"]' },
   { name: 'why', target: '.ask-why' },

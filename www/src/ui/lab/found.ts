@@ -5,12 +5,14 @@ import { type Step, stepsOf } from './actions.js';
 
 /** A run that was found, and whether it plays at once. */
 export interface Visit {
+  /** Show the end of its script instead of the start. */
+  atEnd?: boolean;
   scenario: Scenario;
   /** What is broken in it, by number; a playing run stops there. */
   breaks: string | null;
   play: boolean;
   /** Why the present run is left, if not for one that was found. */
-  leftFor?: 'found' | 'preview';
+  leftFor?: 'found' | 'preview' | 'anew';
 }
 
 /** More lines than these are read in the playground. */

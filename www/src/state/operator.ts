@@ -1,0 +1,72 @@
+import { type Cluster, MEMBER } from '../engine.js';
+import { type Action, type Frame, leaderOf } from '../model/index.js';
+
+/** Simulated time between two requests of the automatic client. */
+const TRAFFIC_EVERY_MS = 150;
+/** Simulated time between two attempts at the next step of a membership change. */
+const RETRY_MS = 60;
+const TRAFFIC_CLIENT = 'auto';
+
+/** A membership change that takes several requests: new servers first join as learners and catch up. */
+export interface MembershipGoal {
+  /** The servers that are to vote. */
+  voters: readonly number[];
+  /** `true`: they replace the voters, through joint consensus. `false`: they are promoted one at a time. */
+  joint: boolean;
+}
+
+/**
+ * What an operator and a client would do by hand over time. It only makes ordinary requests, which are recorded like any other
+ * action, and only at the end of the branch: in the past they would fork it.
+ */
+export class Operator {
+  #trafficAtMs = 0;
+  #requests = 0;
+  #retryAtMs = 0;
+
+  /** Makes the requests that are due. Returns what is left of the goal: `null` once it is reached. */
+  act(cluster: Cluster, traffic: boolean, goal: MembershipGoal | null): MembershipGoal | null {
+    const { step, headStep, timeMs } = cluster.frame().header;
+    if (step < headStep) return goal;
+    if (traffic && isDue(timeMs, this.#trafficAtMs, TRAFFIC_EVERY_MS)) {
+      this.#trafficAtMs = timeMs + TRAFFIC_EVERY_MS;
+      const client = cluster.client(TRAFFIC_CLIENT);
+      if (++this.#requests % 3 === 0) client.get('x');
+      else client.put('x', String(this.#requests));
+    }
+    if (!goal || isReached(cluster.frame(), goal)) return null;
+    const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal);
+    if (next) {
+      this.#retryAtMs = timeMs + RETRY_MS;
+      cluster.act(next);
+    }
+    return goal;
+  }
+}
+
+/** A deadline that is more than one period away belongs to another branch. */
+const isDue = (nowMs: number, dueMs: number, periodMs: number): boolean => nowMs >= dueMs || nowMs < dueMs - periodMs;
+
+/** A joint change is reached when it has begun, because the leader finishes it by itself. */
+function isReached(frame: Frame, { voters, joint }: MembershipGoal): boolean {
+  return frame.servers.every(({ id, member }) =>
+    voters.includes(id) ? member & MEMBER.voter : !joint || !(member & MEMBER.voter),
+  );
+}
+
+function nextChange(cluster: Cluster, { voters, joint }: MembershipGoal): Action | null {
+  const frame = cluster.frame();
+  const leader = leaderOf(frame);
+  if (!leader || frame.header.joint) return null;
+  // The leader refuses a change until it has committed an entry of its term and the previous change.
+  const { entries } = cluster.log(leader.id, leader.commitIndex + 1);
+  if (entries.some(({ kind }) => kind !== 'command')) return null;
+  const joining = frame.servers.filter(({ id, member }) => voters.includes(id) && !(member & MEMBER.voter));
+  const outsider = joining.find(({ member }) => member === 0);
+  if (outsider) return { type: 'changeMembership', addLearner: outsider.id };
+  const caughtUp = joining.filter(({ id }) => frame.progress(leader.id, id).matchIndex >= leader.commitIndex);
+  if (!joint) return caughtUp[0] ? { type: 'changeMembership', addVoter: caughtUp[0].id } : null;
+  if (caughtUp.length < joining.length) return null;
+  const learners = frame.servers.filter(({ id, member }) => member & MEMBER.learner && !voters.includes(id));
+  return { type: 'changeMembership', voters: [...voters], learners: learners.map(({ id }) => id) };
+}
