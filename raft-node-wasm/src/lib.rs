@@ -81,6 +81,12 @@ impl RawNode {
         Ok(self.node.compact(LogIndex(index as u64), data)?)
     }
 
+    /// Frees the compacted entries that a leader retains for its followers.
+    #[wasm_bindgen(js_name = discardRetainedEntries)]
+    pub fn discard_retained_entries(&mut self) {
+        self.node.discard_retained_entries();
+    }
+
     /// Changes the role of one member and returns the index of the new configuration.
     #[wasm_bindgen(js_name = changeMember)]
     pub fn change_member(&mut self, change: &str, id: f64) -> Result<f64> {

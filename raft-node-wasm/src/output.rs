@@ -101,6 +101,7 @@ pub(crate) struct JsStatus {
     commit_index: f64,
     last_applied: f64,
     first_log_index: f64,
+    first_retained_index: f64,
     last_log_index: f64,
     ticks_until_timeout: f64,
     configuration: JsConfiguration,
@@ -123,6 +124,7 @@ impl From<&Node> for JsStatus {
             commit_index: node.commit_index().0 as f64,
             last_applied: node.last_applied().0 as f64,
             first_log_index: node.log().first_index().0 as f64,
+            first_retained_index: node.first_retained_index().0 as f64,
             last_log_index: node.log().last_index().0 as f64,
             ticks_until_timeout: node.ticks_until_deadline().0 as f64,
             configuration: node.configuration().into(),
@@ -137,6 +139,7 @@ struct JsProgress {
     id: f64,
     match_index: f64,
     next_index: f64,
+    has_lost_entries: bool,
 }
 
 impl From<&Progress> for JsProgress {
@@ -145,6 +148,7 @@ impl From<&Progress> for JsProgress {
             id: progress.id().0 as f64,
             match_index: progress.match_index().0 as f64,
             next_index: progress.next_index().0 as f64,
+            has_lost_entries: progress.has_lost_entries(),
         }
     }
 }

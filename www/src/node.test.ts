@@ -187,6 +187,31 @@ describe('the protocol', () => {
     }
   });
 
+  test('a leader retains compacted entries for a follower until they are discarded', async () => {
+    const group = await Group.create();
+    const { node } = group.at(1);
+    group.isolated.add(3);
+    const { index } = node.propose('a');
+    group.settle();
+    node.compact(index, 'a');
+    expect(node.status()).toMatchObject({ firstLogIndex: index + 1, firstRetainedIndex: index });
+    node.discardRetainedEntries();
+    expect(node.status().firstRetainedIndex).toBe(index + 1);
+  });
+
+  test('the leader reports a follower that has lost its storage', async () => {
+    const group = await Group.create();
+    group.at(3).writes = [];
+    await group.start(3);
+    for (let i = 0; i < 3; i++) group.heartbeat(1);
+    expect(
+      group
+        .at(1)
+        .node.status()
+        .progress.map(({ hasLostEntries }) => hasLostEntries),
+    ).toEqual([false, true]);
+  });
+
   test('joint consensus replaces a voter', async () => {
     const group = await Group.create();
     const { node } = group.at(1);

@@ -75,6 +75,11 @@ export class RaftNode {
     this.#call((raw) => raw.compact(last, bytes));
   }
 
+  /** Frees the compacted entries that a leader retains in memory. Followers that need them get the snapshot instead. */
+  discardRetainedEntries(): void {
+    this.#call((raw) => raw.discardRetainedEntries());
+  }
+
   /** Proposes a new configuration on the leader, one change at a time. Returns the position of its entry. */
   changeMembership(change: MembershipChange): { index: number; term: number } {
     const checked = check.change(change, 'change');

@@ -31,7 +31,7 @@ export interface Tuning {
   maxApplyBytes?: number;
   /** Bytes of data in one InstallSnapshot. Default 64 KiB. */
   maxSnapshotChunkBytes?: number;
-  /** Bytes of one snapshot. Default 256 MiB. */
+  /** Bytes of one snapshot, and of the compacted entries that a leader retains. Default 256 MiB. */
   maxSnapshotBytes?: number;
   /** Reads that wait at one node. Default 4,096. */
   maxPendingReads?: number;
@@ -226,10 +226,20 @@ export interface NodeStatus {
   lastApplied: number;
   /** The first index that is still in the log. */
   firstLogIndex: number;
+  /** Below `firstLogIndex` while a leader retains compacted entries for a follower. */
+  firstRetainedIndex: number;
   lastLogIndex: number;
   /** Ticks until the next timer fires. */
   ticksUntilTimeout: number;
   configuration: Configuration;
   /** The leader's view of each other member. Empty on other nodes. */
-  progress: { id: NodeId; matchIndex: number; nextIndex: number }[];
+  progress: Progress[];
+}
+
+export interface Progress {
+  id: NodeId;
+  matchIndex: number;
+  nextIndex: number;
+  /** The follower has lost entries that it acknowledged. Remove it, and add a node with a new id. */
+  hasLostEntries: boolean;
 }
