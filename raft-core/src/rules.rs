@@ -164,6 +164,24 @@ impl Rules {
     }
 }
 
+impl Rule {
+    /// Whether a run can violate safety without this rule. The other rules affect only availability or speed.
+    pub const fn is_safety_rule(self) -> bool {
+        !matches!(
+            self,
+            Self::RandomisedTimeout
+                | Self::RedrawTimeout
+                | Self::PreVote
+                | Self::CheckQuorum
+                | Self::VoteStickiness
+                | Self::FastBackup
+                | Self::NoOp
+                | Self::FlowControl
+                | Self::CatchUpBeforeVote
+        )
+    }
+}
+
 impl Default for Rules {
     fn default() -> Self {
         Self::SAFE

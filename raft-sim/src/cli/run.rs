@@ -150,7 +150,7 @@ fn json_report(lab: &Lab) -> Value {
     match lab {
         Lab::Raft(timeline) => {
             let world = timeline.world();
-            report["modified"] = json!(!world.rules().raft.is_safe());
+            report["modified"] = json!(world.rules().raft.off().any(raft_core::Rule::is_safety_rule));
             report["violations"] = (world.violations().iter())
                 .map(|found| {
                     let (id, message) = (found.violation.invariant.id(), found.violation.to_string());
@@ -182,7 +182,9 @@ fn print_totals(metrics: &MetricsReport) {
 fn text_report(lab: &Lab) -> String {
     let mut out = String::new();
     let kind = match lab {
-        Lab::Raft(timeline) if timeline.world().rules().raft.is_safe() => String::new(),
+        Lab::Raft(timeline) if !timeline.world().rules().raft.off().any(raft_core::Rule::is_safety_rule) => {
+            String::new()
+        }
         Lab::Raft(_) => " (modified Raft)".into(),
         Lab::Contrast(timeline) => format!(" ({})", timeline.world().config().design.name()),
     };

@@ -16,8 +16,8 @@ test('every format says what happened up to the present moment', async () => {
   expect(trace.end).toMatchObject({ stateHash: cluster.stateHash(), traceHash: cluster.traceHash() });
   expect(trace.events).toHaveLength(cluster.events().length);
   expect(JSON.parse(text['chrome-trace'] ?? '').traceEvents.length).toBeGreaterThan(20);
-  expect(text.mermaid).toMatch(/^sequenceDiagram\n {2}%% modified Raft: without pre-vote\n {2}participant S1\n/);
-  expect(text.shiviz).toMatch(/^\(\?<host>.*\n\n# modified Raft: without pre-vote\nuser \{"user":1\}\n0\.000 ms /);
+  expect(text.mermaid).toMatch(/^sequenceDiagram\n {2}%% Raft without pre-vote\n {2}participant S1\n/);
+  expect(text.shiviz).toMatch(/^\(\?<host>.*\n\n# Raft without pre-vote\nuser \{"user":1\}\n0\.000 ms /);
   expect(text['history-jsonl']).toMatch(/^\{"type":"history"/);
   expect(text.edn).toMatch(/^; \{"type":"history"/);
   expect(text.tla).toContain('"name":"BecomeLeader"');

@@ -8,10 +8,10 @@ export const logs: Strings['logs'] = {
   noop: 'no-op',
   configuration: '配置',
   joint: '联合',
-  voter: (name: string): string => `+ 投票成员 ${name}`,
-  learner: (name: string): string => `+ Learner ${name}`,
+  voter: (name: string): string => `${name} 可投票`,
+  learner: (name: string): string => `加入 Learner ${name}`,
   members: (voters: string[], learners: string[]): string =>
-    `${voters.join(' ')}${learners.length > 0 ? `，Learner ${learners.join(' ')}` : ''}`,
+    `${voters.join(' ')}${learners.length > 0 ? `，不投票：${learners.join(' ')}` : ''}`,
   snapshotThrough: (index: number): string => `快照（至索引 ${index}）`,
   details: '详情',
   detailsHint: '显示 nextIndex、matchIndex、lastApplied 和已持久化的位置',

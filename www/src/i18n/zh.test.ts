@@ -42,9 +42,9 @@ const SAME = new Set([
     'role.leader',
     'form.anyServer',
     'logs.noop',
-    'logs.learner',
+    
   ],
-  ...['logs.members', 'toolbar.range'],
+  ...['toolbar.range'],
   'termShort',
   'proposal',
   'legend.requestVote',

@@ -14,7 +14,7 @@ test('a run is modified Raft from the moment on in which a safeguard was off, al
   cluster.setRule('persistVote', true);
   cluster.advance(500);
   expect(namesOf(cluster)).toEqual(['persistVote']);
-  expect(await cluster.export('mermaid')).toContain('modified Raft: without pre-vote');
+  expect(await cluster.export('mermaid')).toContain('modified Raft: without persist-vote');
   cluster.seek(step);
   expect(namesOf(cluster)).toEqual([]);
   expect(await cluster.export('mermaid')).not.toContain('modified Raft');
@@ -32,4 +32,12 @@ test('a run that began without a safeguard stays modified Raft, and one without 
 test('without a rule that protects only availability, it is still Raft', async () => {
   using cluster = await Cluster.create({ servers: 3, seed: 1, rules: { preVote: false, noOp: false } });
   expect(namesOf(cluster)).toEqual([]);
+});
+
+test('the page and the exports agree on which rules are safety rules', async () => {
+  using plain = await Cluster.create({ servers: 1, seed: 1 });
+  for (const { name } of plain.rules()) {
+    using cluster = await Cluster.create({ servers: 1, seed: 1, rules: { [name]: false } });
+    expect((await cluster.export('mermaid')).includes('modified Raft'), name).toBe(namesOf(cluster).length > 0);
+  }
 });
