@@ -5,7 +5,7 @@ import measure from './panels/metrics/measure-worker.ts?worker&url';
 import brush from './panels/stage/brush-worker.ts?worker&url';
 import kind from './state/file-kind-worker.ts?worker&url';
 import press from './ui/figure/press-worker.ts?worker&url';
-import workshop from './workshop/worker.ts?worker&url';
+import workshop from './worker/main.ts?worker&url';
 
 /** What a Content-Security-Policy calls it. */
 export const POLICY = 'raft-playground';

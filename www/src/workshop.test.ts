@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { Cluster, EXPORT_FORMATS } from './engine.js';
-import type { Reply } from './workshop/protocol.js';
-import { Server } from './workshop/server.js';
+import type { Reply } from './worker/protocol.js';
+import { Server } from './worker/server.js';
 import {
   type ExplorerConfig,
   type HistoryOptions,

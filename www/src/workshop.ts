@@ -19,7 +19,7 @@ import type {
   ShrunkFailure,
   Style,
 } from './generated/workshop-glue.js';
-import { type Line, openLine } from './workshop/line.js';
+import { type Line, openLine } from './worker/connection.js';
 import type {
   Exploration,
   JudgeProgress,
@@ -29,8 +29,8 @@ import type {
   SweepSummary,
   TaskName,
   Tasks,
-} from './workshop/protocol.js';
-import * as shapes from './workshop/shapes.js';
+} from './worker/protocol.js';
+import * as shapes from './worker/shapes.js';
 
 export { RaftError } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
@@ -68,8 +68,8 @@ export type {
   UndecidedReason,
   VoteReason,
 } from './generated/workshop-glue.js';
-export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './workshop/protocol.js';
-export { MODELS, STYLES } from './workshop/shapes.js';
+export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './worker/protocol.js';
+export { MODELS, STYLES } from './worker/shapes.js';
 
 /** What goes with every task. */
 export interface Hooks<Progress = never> {

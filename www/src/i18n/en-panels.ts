@@ -3,6 +3,7 @@ import type { Finding } from '../panels/why/stalls.js';
 import { en } from './en.js';
 import { branches } from './en-branches.js';
 import { breakpoints } from './en-breakpoints.js';
+import { diagram } from './en-diagram.js';
 import { englishFact } from './en-facts.js';
 import { findingInEnglish } from './en-findings.js';
 import { givenLogs } from './en-given-logs.js';
@@ -10,7 +11,6 @@ import { history } from './en-history.js';
 import { chaos, explorer, lab } from './en-lab.js';
 import { metrics } from './en-metrics.js';
 import { share } from './en-share.js';
-import { decimal } from './numbers.js';
 
 /** The words of what is opened by hand: panels, sheets and files. They come with the first of it. */
 export const panelWords = {
@@ -27,31 +27,6 @@ export const panelWords = {
   debugDone: (step: number) =>
     `Step ${step} was repeated in the debug engine. Open the browser's developer tools first to pause in it.`,
   whyHint: 'First cause first. Select a line to go to that moment.',
-
-  // ------------------------------------------------------------ space-time diagram
-  diagram: {
-    label:
-      'Space-time diagram. Left and right move between the events of a lane, up to the cause and down along the message, Page Up and Page Down between lanes, Enter goes to the moment.',
-    hint: 'Select an event: what happened before it and what followed from it light up. Drag to pan, Ctrl and wheel to zoom, Shift and drag for a range.',
-    worldLane: 'acts',
-    otherClients: 'others',
-    tick: (timeMs: number): string => `${decimal(timeMs, 1)} ms`,
-    foldShort: (ms: number): string => `quiet ${ms < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`}`,
-    zoomIn: 'Zoom in',
-    zoomOut: 'Zoom out',
-    fit: 'Whole run',
-    fitHint: 'Show the whole run',
-    wide: 'Enlarge',
-    wideHint: 'Give the diagram the whole width',
-    follow: 'Follow',
-    fold: 'Fold quiet stretches',
-    exportHint: (format: string): string => `Save what is shown as ${format}`,
-    range: (fromMs: number, toMs: number): string => `${en.ms(fromMs)} to ${en.ms(toMs)}`,
-    cones: (past: Cone, future: Cone): string =>
-      `Before it: ${events(past.events)} on ${past.lanes} ${past.lanes === 1 ? 'lane' : 'lanes'} (solid blue). After it: ${events(future.events)} on ${future.lanes} ${future.lanes === 1 ? 'lane' : 'lanes'} (dashed violet).`,
-    ways: { back: 'caused by', along: 'leads to', before: 'before, here', after: 'after, here' },
-    go: 'Go to this moment',
-  },
 
   // ------------------------------------------------------------ why
   whyHow: 'Select a server, a link, a message or an event and press “Why?” to follow it back to where it began.',
@@ -120,6 +95,7 @@ export const panelWords = {
     ['?', 'this sheet'],
   ] as [string, string][],
 
+  diagram,
   history,
   metrics,
   lab,
@@ -129,12 +105,3 @@ export const panelWords = {
   breakpoints,
   share,
 };
-
-interface Cone {
-  events: number;
-  lanes: number;
-}
-
-function events(count: number): string {
-  return count === 1 ? '1 event' : `${count} events`;
-}

@@ -1,10 +1,10 @@
 import type { Fact } from '../model/index.js';
 import type { Finding } from '../panels/why/stalls.js';
 import type { PanelWords } from './index.js';
-import { decimal } from './numbers.js';
 import { zh } from './zh.js';
 import { branches } from './zh-branches.js';
 import { breakpoints } from './zh-breakpoints.js';
+import { diagram } from './zh-diagram.js';
 import { chineseFact } from './zh-facts.js';
 import { findingInChinese } from './zh-findings.js';
 import { givenLogs } from './zh-given-logs.js';
@@ -27,32 +27,6 @@ export const panelWords: PanelWords = {
   debugLoading: '正在加载调试版引擎…',
   debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。先打开浏览器的开发者工具，即可在这一步暂停。`,
   whyHint: '最初的原因在最前。选择一行即可跳到那一刻。',
-
-  // ------------------------------------------------------------ space-time diagram
-  diagram: {
-    label:
-      '时空图。左右键在同一泳道的事件间移动，上键到起因，下键沿消息前行，Page Up 和 Page Down 换泳道，回车键跳到该时刻。',
-    hint: '选中一个事件：在它之前发生的和由它引起的都会亮起。拖动平移，Ctrl 加滚轮缩放，Shift 加拖动选取一段。',
-    worldLane: '操作',
-    otherClients: '其他',
-    tick: (timeMs: number): string => `${decimal(timeMs, 1)} 毫秒`,
-    foldShort: (ms: number): string =>
-      `静默 ${ms < 1_000 ? `${Math.round(ms)} 毫秒` : `${(ms / 1_000).toFixed(1)} 秒`}`,
-    zoomIn: '放大',
-    zoomOut: '缩小',
-    fit: '全程',
-    fitHint: '显示整个运行',
-    wide: '加宽',
-    wideHint: '让时空图占满宽度',
-    follow: '跟随',
-    fold: '折叠静默时段',
-    exportHint: (format: string): string => `把所示部分存为 ${format}`,
-    range: (fromMs: number, toMs: number): string => `${zh.ms(fromMs)}至 ${zh.ms(toMs)}`,
-    cones: (past: Cone, future: Cone): string =>
-      `在它之前：${past.lanes} 条泳道上的 ${past.events} 个事件（蓝色实线）。在它之后：${future.lanes} 条泳道上的 ${future.events} 个事件（紫色虚线）。`,
-    ways: { back: '起因', along: '引出', before: '本道前一个', after: '本道后一个' },
-    go: '跳到这一时刻',
-  },
 
   // ------------------------------------------------------------ why
   whyHow: '选择一台服务器、一条链路、一条消息或一个事件，再按“为什么？”，即可一路追溯到起点。',
@@ -119,6 +93,7 @@ export const panelWords: PanelWords = {
     ['?', '本说明'],
   ] as [string, string][],
 
+  diagram,
   history,
   metrics,
   lab,
@@ -128,8 +103,3 @@ export const panelWords: PanelWords = {
   breakpoints,
   share,
 };
-
-interface Cone {
-  events: number;
-  lanes: number;
-}

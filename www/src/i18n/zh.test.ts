@@ -35,15 +35,7 @@ const SAME = new Set([
   'roleLetter.leader',
   'roleLetter.crashed',
   'roleLetter.paused',
-  ...[
-    'role.follower',
-    'role.preCandidate',
-    'role.candidate',
-    'role.leader',
-    'form.anyServer',
-    'logs.noop',
-    
-  ],
+  ...['role.follower', 'role.preCandidate', 'role.candidate', 'role.leader', 'form.anyServer', 'logs.noop'],
   ...['toolbar.range'],
   'termShort',
   'proposal',

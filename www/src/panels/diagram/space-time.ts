@@ -44,7 +44,6 @@ export class SpaceTimeView extends PanelView {
   readonly #live = document.createElement('div');
   #state: SpaceTimeState | null = null;
   #chosen: EventView | null = null;
-  #wide = false;
   /** Where to go once all is read. */
   #awaited: Standpoint | null = null;
   #drawnAt = performance.now();
@@ -230,7 +229,6 @@ export class SpaceTimeView extends PanelView {
           <button type="button" class="small" data-do="zoom-in" aria-label=${words.zoomIn} title="${words.zoomIn} (+)" @click=${() => stage.zoom(1 / 1.6)}>+</button>
           <button type="button" class="small" data-do="zoom-out" aria-label=${words.zoomOut} title="${words.zoomOut} (−)" @click=${() => stage.zoom(1.6)}>−</button>
           <button type="button" class="small" data-do="fit" title="${words.fitHint} (0)" @click=${() => stage.fit()}>${words.fit}</button>
-          <button type="button" class="small" data-do="wide" aria-pressed=${this.#wide} title=${words.wideHint} @click=${this.#toggleWide}>${words.wide}</button>
         </div>
         ${check('follow', words.follow, stage.follows, (checked) => stage.setFollows(checked))}
         ${check('fold', words.fold, stage.folding, (checked) => stage.setFolding(checked))}
@@ -254,12 +252,6 @@ export class SpaceTimeView extends PanelView {
       this.#detail,
     );
   }
-
-  readonly #toggleWide = (): void => {
-    this.#wide = !this.#wide;
-    this.root.classList.toggle('wide', this.#wide);
-    this.#renderTools();
-  };
 
   /** What is in view, as a figure; `null` as long as there is nothing to draw. */
   figure(): Picture | null {
