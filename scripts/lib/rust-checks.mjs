@@ -138,12 +138,15 @@ export const semver = () =>
  * The fuzz targets live outside of the workspace, because running them takes a nightly compiler. They build with any. A
  * check links nothing, so the fuzzer's own C++ need not be compiled: it is said to be there already.
  */
-export const fuzzTargets = () =>
-  run(
-    'cargo',
-    ['check', '--locked', '--manifest-path', at('raft-core/fuzz/Cargo.toml'), '--target-dir', join(target, 'fuzz')],
-    { env: { CUSTOM_LIBFUZZER_PATH: join(target, 'fuzz/never-linked.a') } },
-  );
+export async function fuzzTargets() {
+  for (const crate of ['raft-core', 'raft-sim']) {
+    await run(
+      'cargo',
+      ['check', '--locked', '--manifest-path', at(`${crate}/fuzz/Cargo.toml`), '--target-dir', join(target, 'fuzz')],
+      { env: { CUSTOM_LIBFUZZER_PATH: join(target, 'fuzz/never-linked.a') } },
+    );
+  }
+}
 
 /** Links raft-core, with every feature, into a program that cannot also hold the standard library. */
 export async function noStd() {

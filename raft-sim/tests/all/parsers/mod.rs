@@ -57,3 +57,8 @@ fn mutated_documents_are_refused_or_valid() {
         mutate(sample, properties::document);
     }
 }
+
+#[test]
+fn mutated_logs_are_refused_or_valid() {
+    mutate("S1: 1 1 2 # the leader\nS2: 1, 1\nS3: empty", properties::logs);
+}

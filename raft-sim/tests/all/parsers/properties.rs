@@ -4,6 +4,7 @@
 
 use raft_sim::export::Trace;
 use raft_sim::judge::{HistoryFile, Level, ReadOptions, Value};
+use raft_sim::logs::{Logs, MAX_ENTRIES, MAX_SERVERS, MAX_TERM};
 use raft_sim::{Action, Condition, ExplorerConfig, Reading, Recording, Scenario, strip_jsonc};
 
 /// A history is refused with a line, or is valid, can be checked, and has its operations on lines that exist.
@@ -49,4 +50,21 @@ pub(crate) fn document(text: &str) -> bool {
         ExplorerConfig::parse(text).is_ok(),
     ];
     scenario.is_some() || others.contains(&true)
+}
+
+/// Typed logs are refused with a line, or are within the limits and can be analyzed.
+pub(crate) fn logs(text: &str) -> bool {
+    let logs = match Logs::parse(text) {
+        Ok(logs) => logs,
+        Err(error) => {
+            assert!((1..=text.len() + 1).contains(&error.line), "{text}");
+            return false;
+        }
+    };
+    assert!((1..=MAX_SERVERS).contains(&logs.servers().len()), "{text}");
+    for log in logs.servers() {
+        assert!(log.terms.len() <= MAX_ENTRIES && log.terms.iter().all(|term| *term <= MAX_TERM), "{text}");
+    }
+    assert_eq!(logs.analyze(0).logs.len(), logs.servers().len(), "{text}");
+    true
 }
