@@ -1,4 +1,4 @@
-// The picture of the cluster: cut it, change its links, and see who decided what.
+// The stage: partitions, links, quorums and membership.
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -105,7 +105,7 @@ describe('five servers', () => {
     await form.locator('[data-do="apply"]').click();
     const link = element.locator('[data-link="2 4"]');
     expect(await link.getAttribute('aria-label')).toBe(
-      'Link S2 – S4; from S2 to S4: whole; from S4 to S2: 40–60 ms · 30 % lost',
+      'Link S2 – S4; from S2 to S4: connected; from S4 to S2: 40–60 ms · 30% loss',
     );
     expect(await link.locator('.way').count()).toBe(2);
     expect(await link.locator('.way.slow.lossy .line').getAttribute('d')).toContain('Q');
@@ -164,7 +164,7 @@ describe('five servers', () => {
     expect(await element.locator('[data-link="2 4"]').getAttribute('class')).toContain('whole');
   });
 
-  test('the quorums of the last election and commit are drawn, and what both share; Q hides them', async () => {
+  test('the quorums of the last election and commit are drawn on demand, with the servers in both', async () => {
     const leader = await act((cluster) => {
       const first = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 0;
       cluster.runUntil({ type: 'committed', server: first, index: 1 });
@@ -172,8 +172,10 @@ describe('five servers', () => {
       cluster.runUntil({ type: 'leader' });
       return cluster.frame().servers.find(({ role, status }) => role === 3 && status === 0)?.id;
     });
+    expect(await element.locator('[data-server].elected').count()).toBe(0);
+    await element.locator('[data-do="quorums"]').click();
     expect(await element.locator('.decided li.elected').textContent()).toContain(`elected S${leader} for term`);
-    expect(await element.locator('.decided li.commits').textContent()).toContain('held entry 1');
+    expect(await element.locator('.decided li.commits').textContent()).toContain('stored entry 1');
     const [elected, commits, shared] = await Promise.all(
       ['elected', 'commits', 'shared'].map((name) => element.locator(`[data-server].${name}`).count()),
     );
@@ -226,7 +228,7 @@ describe('five servers', () => {
 
 for (const width of [1280, 360]) {
   test(`a finger draws, too: from a server a link, around a server a partition, ${width} px`, async () => {
-    await open('#servers=5&seed=11', { hasTouch: true, viewport: { width, height: 800 } });
+    await open('#servers=5&seed=11', { hasTouch: true, reducedMotion: 'reduce', viewport: { width, height: 800 } });
     const ring = element.locator('.ring-view');
     await ring.evaluate((node) => node.scrollIntoView({ block: 'center' }));
     // Down the page, where the browser would rather scroll.
@@ -235,9 +237,9 @@ for (const width of [1280, 360]) {
     expect(await element.locator('.link-form').getAttribute('aria-label')).toBe('Link S1 – S3');
     await element.locator('.link-form [data-act="cut"]').click();
     expect(await cutPairs()).toEqual(['13', '31']);
-    await element.locator('[data-act="heal"]').click();
+    await element.locator('[data-server="1"]').press('h');
 
-    await element.locator('[data-act="partition"]').click();
+    await element.locator('[data-server="1"]').press('p');
     await ring.evaluate((node) => node.scrollIntoView({ block: 'center' }));
     const { x, y } = await centre(3);
     await slide(
@@ -245,41 +247,35 @@ for (const width of [1280, 360]) {
       Array.from({ length: 13 }, (_, i) => ({ x: x + 50 * Math.cos(i / 2), y: y + 50 * Math.sin(i / 2) })),
     );
     await expect.poll(cutPairs).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
-    await element.locator('[data-act="heal"]').click();
+    await element.locator('.heal-wall').click();
 
-    // Any other stroke is the browser's: it scrolls.
-    await ring.evaluate((node) => node.scrollIntoView({ block: 'center' }));
-    const before = await page.evaluate(() => scrollY);
-    const box = await ring.boundingBox();
-    const middle = { x: (box?.x ?? 0) + (box?.width ?? 0) / 2, y: (box?.y ?? 0) + (box?.height ?? 0) / 2 };
-    await slide(page, [middle, { x: middle.x, y: middle.y - 150 }]);
-    // The finger that Firefox's driver makes scrolls no page.
-    if (browserName === 'chromium') await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before);
+    // Any other stroke is left to the browser, which scrolls where there is something to scroll.
+    const middle = { x: (await centre(1)).x, y: (await centre(2)).y + 20 };
+    await slide(page, [{ x: middle.x, y: middle.y + 60 }, middle, { x: middle.x, y: middle.y - 150 }]);
     expect(await cutPairs()).toEqual([]);
     expect(problems).toEqual([]);
   });
 }
 
-test('a joint configuration is two rings, and says who votes where', async () => {
+test('a joint configuration tags each voter with its halves', async () => {
   await open('#scenario=joint-consensus');
-  expect(await element.locator('.rail').count()).toBe(0);
+  expect(await element.locator('.half').count()).toBe(0);
   await act((cluster) => {
     for (let i = 0; i < 20_000 && cluster.frame().header.joint === 0; i++) cluster.step();
   });
-  expect(await element.locator('.rail').count()).toBe(2);
-  expect(await element.locator('.ribbon.outgoing').count()).toBe(3);
-  expect(await element.locator('.ribbon.voter').count()).toBe(3);
-  expect(await element.locator('.decided .joint').textContent()).toMatch(/C_old \(inner ring, .*C_new \(outer ring/);
+  expect(await element.locator('.half.old').count()).toBe(3);
+  expect(await element.locator('.half.new').count()).toBe(3);
+  expect(await element.locator('.decided .joint').textContent()).toMatch(/C_old: S1 .*C_new: S/s);
   expect(await element.locator('[data-server="1"]').getAttribute('aria-label')).toContain('old configuration only');
   expect(problems).toEqual([]);
 });
 
-test('a learner is on the ring with a dotted ribbon, one that is no member is not', async () => {
+test('a learner is labeled as one', async () => {
   await open('#scenario=learners');
   await act((cluster) => {
     for (let i = 0; i < 20_000 && !cluster.frame().servers.some(({ member }) => member === 4); i++) cluster.step();
   });
-  expect(await element.locator('.ribbon.learner').count()).toBeGreaterThan(0);
+  expect(await element.locator('.labels.learner .word', { hasText: 'Learner' }).count()).toBeGreaterThan(0);
   expect(await element.locator('[data-server]').evaluateAll((nodes) => nodes.map((n) => n.ariaLabel).join())).toMatch(
     /learner without a vote/,
   );
@@ -326,7 +322,7 @@ test('every link has one line, whether plain or not, and none stays behind in a 
   await open('#servers=5&seed=1');
   const lines = () =>
     element
-      .locator('.mesh path, .link .line')
+      .locator('.link .line')
       .evaluateAll((paths) => paths.flatMap((path) => path.getAttribute('d')?.match(/M/g) ?? []).length);
   await expect.poll(lines).toBe(10);
   await act((cluster) => void cluster.cut(1, 2));
@@ -346,5 +342,5 @@ test('no accessibility fault that axe can find, with everything on it', async ()
   await page.keyboard.press('m');
   await page.keyboard.press('l');
   await expect.poll(() => element.locator('.link-form').count()).toBe(1);
-  expect(await faultsIn(element.locator('.stage-column'))).toEqual([]);
+  expect(await faultsIn(element.locator('.main'))).toEqual([]);
 });

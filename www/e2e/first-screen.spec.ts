@@ -11,7 +11,7 @@ const site = useSite();
 
 async function open(path: string) {
   const { page, problems } = await site.visit(path, {
-    viewport: { width: 360, height: 740 },
+    viewport: { width: 390, height: 844 },
     reducedMotion: 'reduce',
   });
   const element = await ready(page);
@@ -46,12 +46,12 @@ test('a free cluster is seen whole at first sight, and the controls stay as high
   expect(problems).toEqual([]);
 });
 
-test('an experiment that is played brings its ring up from below its words', async () => {
+test('a scenario shows its whole stage and its caption while it plays', async () => {
   const { element, problems } = await open('#scenario=figure-8');
-  expect(await covered(element)).toBeGreaterThan(50);
+  expect(await covered(element)).toBeLessThanOrEqual(0);
   await element.locator('[data-do="play"]').click();
   await expect.poll(() => covered(element)).toBeLessThanOrEqual(0);
-  expect(await element.locator('.captions').isVisible()).toBe(true);
+  await element.locator('.captions').waitFor();
   expect(problems).toEqual([]);
 });
 

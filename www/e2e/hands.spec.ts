@@ -1,4 +1,4 @@
-// What a reader does with a pointer: drop, crash, restart, step back, fork, cut apart, ask why.
+// What a user does with a pointer: drop, crash, restart, step back, fork, cut apart, ask why.
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
@@ -29,7 +29,7 @@ test('something true moves within ten seconds of opening the page', async () => 
   });
   // As the cluster counts time, which passes at 0.04 of ours at least: on a busy machine both take longer.
   expect(await first.jsonValue()).toBeLessThan(10_000 * 0.04);
-  const place = () => playground.locator('[data-message] > g').first().getAttribute('transform');
+  const place = () => playground.locator('[data-message]').first().getAttribute('transform');
   const before = await place();
   await expect.poll(place).not.toBe(before);
   expect((await position(playground)).messages).toBeGreaterThan(0);
@@ -128,7 +128,7 @@ test('what was done to the run is undone and redone, by button and by key', asyn
   await expect.poll(down).toBe(2);
   expect((await position(element)).hash).toBe(hash);
   await page.keyboard.press('Control+Shift+Z');
-  await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to do again');
+  await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to redo');
   expect(problems).toEqual([]);
 });
 
@@ -140,7 +140,7 @@ test('everything else that can happen to a server or a link is a sentence to cho
         .flatMap((event) => (event.kind === 'acted' ? [event.data] : [])),
     );
   await element.locator('[data-server="2"]').click();
-  await element.locator('.more-deeds summary').click();
+  await element.locator('[data-item="more"]').click();
   const form = element.locator('.more-deeds form');
   await form.locator('select').selectOption({ label: 'let the clock of S2 run at 500 ‰' });
   await form.locator('input').fill('2000');
@@ -159,6 +159,7 @@ test('everything else that can happen to a server or a link is a sentence to cho
   await expect.poll(() => element.locator('.notice').textContent()).toContain('S2 refuses');
   await element.locator('[data-link="1 2"]').focus();
   await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
   await form.locator('select').selectOption({ label: 'keep the messages between S1 and S2' });
   await form.locator('button').click();
   await expect.poll(done).toContainEqual(expect.objectContaining({ type: 'holdLink', a: 1, b: 2 }));
@@ -169,17 +170,18 @@ test('a line dragged across the ring cuts the cluster apart, and Heal mends it',
   const box = await element.locator('svg.ring').boundingBox();
   if (!box) throw new Error('the ring is not drawn');
   const { x, y, width, height } = box;
-  await page.mouse.move(x + 4, y + height * 0.62);
+  await page.mouse.move(x + 4, y + height * 0.58);
   await page.mouse.down();
-  for (let i = 1; i <= 12; i++) await page.mouse.move(x + 4 + ((width - 8) * i) / 12, y + height * 0.62);
+  for (let i = 1; i <= 12; i++) await page.mouse.move(x + 4 + ((width - 8) * i) / 12, y + height * 0.58);
   await page.mouse.up();
   await expect.poll(() => element.locator('.link.cut').count()).toBe(6);
-  await element.locator('[data-act="heal"]').click();
+  await element.locator('.heal-wall').click();
   expect(await element.locator('.link.cut').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
 test('a client write becomes a committed entry on every row of the logs', async () => {
+  await element.locator('[data-sheet="request"]').click();
   await element.locator('input[name="key"]').fill('colour');
   await element.locator('input[name="value"]').fill('blue');
   await element.locator('[data-act="write"]').click();
@@ -208,7 +210,12 @@ test('an event explains itself by the chain of its causes, and a line of the cha
 test('a refused action is a remark, and the cluster goes on', async () => {
   const before = await position(element);
   await element.locator('.scenario').evaluate((node) => {
-    node.dispatchEvent(new CustomEvent('raft-act', { detail: { type: 'crash', server: 99 }, bubbles: true }));
+    node.dispatchEvent(
+      new CustomEvent('raft-command', {
+        detail: { name: 'act', detail: { type: 'crash', server: 99 } },
+        bubbles: true,
+      }),
+    );
   });
   expect(await element.locator('.notice.problem').textContent()).toMatch(/server/);
   expect((await position(element)).hash).toBe(before.hash);
@@ -241,8 +248,9 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
   await page.mouse.click(at(0.27, 'x', 'width'), at(0.27, 'y', 'height'));
   expect(await element.locator('.link-form').getAttribute('aria-label')).toBe('Link S2 – S4');
 
+  await page.keyboard.press('Escape');
   await element.locator('[data-server="1"]').click();
-  await element.locator('.more-deeds summary').click();
+  await element.locator('[data-item="more"]').click();
   const deeds = element.locator('.more-deeds select');
   const jump = await deeds.locator('option', { hasText: 'clock' }).first().getAttribute('value');
   await deeds.selectOption(jump);

@@ -118,7 +118,7 @@ test('buttons, tabs, sliders and the scrubber can all be reached', async () => {
     '[data-do="reset"]',
     '[data-server]',
     '[data-act="crash"]',
-    '[data-act="write"]',
+    '[data-do="write"]',
     '[role="tab"]',
     '.seek',
     '[data-do="play"]',
@@ -140,6 +140,7 @@ test('in an article, shortcuts work only while the focus is inside', async () =>
 
 test('typing into a field is typing, not commanding', async () => {
   const before = await position(element);
+  await element.locator('[data-sheet="request"]').click();
   await element.locator('input[name="key"]').focus();
   await page.keyboard.type('chf');
   expect((await position(element)).hash).toBe(before.hash);

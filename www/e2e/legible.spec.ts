@@ -1,4 +1,4 @@
-// The ring can be read with up to nine servers: all of them say what they are, and nothing lies on their words.
+// With up to nine servers, each shows its role, term and value, and no label covers another.
 
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -9,13 +9,13 @@ type Playground = HTMLElementTagNameMap['raft-playground'];
 
 const site = useSite();
 
-for (const [width, locale] of [
-  [1280, 'en-US'],
-  [360, 'en-US'],
-  [360, 'zh-CN'],
+for (const [width, height, locale] of [
+  [1366, 660, 'en-US'],
+  [390, 844, 'en-US'],
+  [390, 844, 'zh-CN'],
 ] as const) {
-  test(`3 to 9 servers tell role, term and vote, and nothing lies on that: ${width} px, ${locale}`, async () => {
-    const { page, problems } = await site.visit('', { viewport: { width, height: 900 }, locale });
+  test(`3 to 9 servers show role, term and value, uncovered: ${width} px, ${locale}`, async () => {
+    const { page, problems } = await site.visit('', { viewport: { width, height }, locale, reducedMotion: 'reduce' });
     const element = await ready(page);
     for (let servers = 3; servers <= 9; servers++) {
       await load(element, servers);
@@ -48,8 +48,8 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
       cluster.advance(45);
     } else {
       cluster.runUntil({ type: 'leader' });
-      cluster.act({ type: 'clientWrite', client: 'a', key: 'x', value: '1' });
-      cluster.advance(200);
+      cluster.act({ type: 'clientWrite', client: 'a', key: 'x', value: 'new' });
+      cluster.advance(400);
     }
     node.refresh();
 
@@ -74,18 +74,18 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
         .filter((part) => getComputedStyle(part).display !== 'none' && part.getBoundingClientRect().width > 0)
         .map((part) => boxOf(part, of));
     const groups = [...root.querySelectorAll('.server.labels')];
-    const words = groups.flatMap((group, i) => seen(group, '.word, .term, .vote', i + 1));
+    const words = groups.flatMap((group, i) => seen(group, '.line-of-label, .pill text', i + 1));
     const inside = groups.flatMap((group, i) => seen(group, '.name, .letter', i + 1));
     const badges = groups.flatMap((group, i) => seen(group, '.badge', i + 1));
-    const timers = [...root.querySelectorAll('[data-server] .timer-track')].map((track, i) => boxOf(track, i + 1));
+    const shapes = [...root.querySelectorAll('[data-server] .shape')].map((track, i) => boxOf(track, i + 1));
     const stage = boxOf(root.querySelector('.ring-view') as Element, 0);
 
     // Letters do not fill the height of their boxes.
     const meet = (a: Box, b: Box) =>
       a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
-    const isOnTimer = (word: Box, timer: Box) => {
-      const radius = (timer.right - timer.left) / 2;
-      const [x, y] = [timer.left + radius, timer.top + radius];
+    const covers = (word: Box, shape: Box) => {
+      const radius = (shape.right - shape.left) / 2;
+      const [x, y] = [shape.left + radius, shape.top + radius];
       const away = (from: number, to: number, at: number) => Math.max(from - at, 0, at - to);
       return Math.hypot(away(word.left, word.right, x), away(word.top, word.bottom, y)) < radius;
     };
@@ -94,19 +94,19 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
       for (const other of [...words.slice(i + 1), ...badges]) {
         if (meet(word, other)) faults.push(`${word.name} meets ${other.name}`);
       }
-      for (const timer of timers) if (isOnTimer(word, timer)) faults.push(`${word.name} lies on S${timer.of}`);
+      for (const shape of shapes)
+        if (word.kind && covers(word, shape)) faults.push(`${word.name} lies on S${shape.of}`);
       if (word.left < stage.left - 1 || word.right > stage.right + 1) faults.push(`${word.name} is beside the stage`);
       if (word.top < stage.top - 1 || word.bottom > stage.bottom + 1)
         faults.push(
           `${word.name} is off the stage by ${Math.max(stage.top - word.top, word.bottom - stage.bottom).toFixed(1)} px`,
         );
     }
-    for (const { id, term, role, status, votedFor } of cluster.frame().servers) {
-      const own = [...words, ...inside].filter(({ of }) => of === id);
-      const says = (what: string) => own.some(({ text, kind }) => text === what || kind === what);
-      const hasVotes = status !== 1 && (role === 1 || role === 2 || (votedFor > 0 && votedFor !== id));
-      for (const what of [`S${id}`, `T${term}`, 'word', ...(hasVotes ? ['vote'] : [])])
-        if (!says(what)) faults.push(`S${id} does not say its ${what}`);
+    for (const { id, term } of cluster.frame().servers) {
+      const shown = [...words, ...inside].flatMap(({ of, text }) => (of === id ? text : [])).join(' ');
+      for (const what of [`S${id}`, `T${term}`, ...(moment === 'work' ? ['x = new'] : [])])
+        if (!shown.includes(what)) faults.push(`S${id} does not show ${what}`);
+      if (!groups[id - 1]?.querySelector('.word')?.textContent) faults.push(`S${id} does not show its role`);
     }
     return faults;
   }, moment);

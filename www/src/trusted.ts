@@ -2,7 +2,6 @@
 
 import painter from './panels/diagram/painter-worker.ts?worker&url';
 import measure from './panels/metrics/measure-worker.ts?worker&url';
-import brush from './panels/stage/brush-worker.ts?worker&url';
 import kind from './state/file-kind-worker.ts?worker&url';
 import press from './ui/figure/press-worker.ts?worker&url';
 import workshop from './worker/main.ts?worker&url';
@@ -11,7 +10,7 @@ import workshop from './worker/main.ts?worker&url';
 export const POLICY = 'raft-playground';
 
 /** The only scripts that are ever started by their address. */
-const WORKERS = { brush, kind, measure, painter, press, workshop } as const;
+const WORKERS = { kind, measure, painter, press, workshop } as const;
 type Name = keyof typeof WORKERS;
 
 /** As much of the browser's interface as is used; where it is missing, an address is a string. */

@@ -1,15 +1,13 @@
-import type { Commit, Election } from '../model/stage-facts.js';
-import type { WayState } from '../panels/stage/link-mark.js';
-import type { Membership } from '../panels/stage/server-mark.js';
+import type { Commit, Election, Membership, WayState } from '../model/stage-facts.js';
 import { ranges, span } from './ranges.js';
 
-/** What the picture of the cluster says, in English. */
+/** Strings of the stage. */
 export const cluster = {
-  lost: { chance: 'lost', cut: 'cut', crashed: 'down', dropped: 'dropped', full: 'full' },
+  lost: { chance: 'lost', cut: 'cut', crashed: 'down', dropped: 'dropped', full: 'queue full' },
   linkQuality: ({ latencyMs, lossPermille }: Pick<WayState, 'latencyMs' | 'lossPermille'>): string =>
     [
       ...(latencyMs ? [`${span(latencyMs)} ms`] : []),
-      ...(lossPermille === null ? [] : [`${lossPermille / 10} % lost`]),
+      ...(lossPermille === null ? [] : [`${lossPermille / 10}% loss`]),
     ].join(' · '),
   linkLabel: (a: number, b: number, there: WayState, back: WayState): string => {
     const [one, other] = [way(there), way(back)];
@@ -17,13 +15,17 @@ export const cluster = {
       ? `Link S${a} – S${b}, ${one}`
       : `Link S${a} – S${b}; from S${a} to S${b}: ${one}; from S${b} to S${a}: ${other}`;
   },
-  memberShort: {
-    old: 'C_old only',
-    new: 'C_new only',
-    both: 'C_old, C_new',
-    learner: 'learner',
-    outsider: 'no member',
-  } as Record<Membership, string>,
+  allLinks: (quality: string): string => `All links: ${quality}`,
+  wall: 'partition',
+  healHint: 'Reconnect all links (H)',
+  legendNote: 'T2 is the term. The arc around a server is its timer. A dotted line leads from a client to its server.',
+
+  learner: 'Learner',
+  outsider: 'not a member',
+  /** The halves of a joint configuration. */
+  half: { old: 'old', new: 'new' },
+  writingSnapshot: 'writing snapshot',
+  receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,
   serverNotes: (notes: {
     elected: boolean;
     commits: boolean;
@@ -36,16 +38,54 @@ export const cluster = {
     ...(notes.commits ? ['in the quorum of the last commit'] : []),
   ],
 
+  clientLabel: (name: string, server: number | null, request: string): string =>
+    `Client ${name}${server === null ? '' : ` at S${server}`}: ${request}`,
+  answer: {
+    ok: 'OK',
+    fail: 'failed',
+    unknown: 'unknown',
+    mismatch: 'no match',
+    stale: (value: string): string => `${value} (stale)`,
+  },
+
+  menu: {
+    crash: 'Crash',
+    restart: 'Restart',
+    pause: 'Pause',
+    resume: 'Resume',
+    timeout: 'Time out',
+    isolate: 'Isolate',
+    write: 'Write here',
+    read: 'Read here',
+    snapshot: 'Take snapshot',
+    transfer: 'Make leader',
+    remove: 'Remove',
+    addLearner: 'Add as learner',
+    why: 'Why?',
+    more: 'More actions…',
+    deliver: 'Deliver',
+    drop: 'Drop',
+    duplicate: 'Duplicate',
+    delay: (ms: number): string => `Delay by ${ms} ms`,
+    hold: 'Hold',
+    release: 'Release',
+    cut: 'Cut',
+    reconnect: 'Reconnect',
+    cutOneWay: (from: number, to: number): string => `Cut S${from} → S${to} only`,
+    reconnectOneWay: (from: number, to: number): string => `Reconnect S${from} → S${to} only`,
+    edit: 'Edit latency and loss…',
+  },
+
   quorums: 'Quorums',
-  quorumsHint: 'Show who elected the last leader and who held the last committed entry',
+  quorumsHint: 'Show the votes, and the quorums of the last election and the last commit',
   electedBy: ({ leader, term, servers }: Election): string => `${names(servers)} elected S${leader} for term ${term}`,
   committedBy: ({ leader, index, servers }: Commit): string =>
-    `${names(servers)} held entry ${index} when S${leader} committed it`,
-  shared: (ids: readonly number[]): string => (ids.length === 0 ? 'no server is in both' : `${names(ids)} in both`),
-  nothingDecided: 'Nobody has been elected yet.',
-  joint: (inner: readonly number[], outer: readonly number[]): string =>
-    `Joint configuration: a majority of C_old (inner ring, ${names(inner)}) and one of C_new (outer ring, ${names(outer)}) must agree`,
-  learners: (ids: readonly number[]): string => `${names(ids)} only ${ids.length === 1 ? 'learns' : 'learn'}`,
+    `${names(servers)} stored entry ${index} when S${leader} committed it`,
+  shared: (ids: readonly number[]): string =>
+    ids.length === 0 ? 'No server is in both quorums' : `In both quorums: ${names(ids)}`,
+  nothingDecided: 'No leader has been elected yet.',
+  joint: (old: readonly number[], next: readonly number[]): string =>
+    `Joint consensus needs a majority of\nC_old: ${names(old)} and of\nC_new: ${names(next)}`,
 
   linkForm: 'Link',
   linkFrom: 'From',
@@ -66,7 +106,7 @@ const MEMBERS: Record<Membership, string> = {
   new: 'votes in the new configuration only',
   both: 'votes in both configurations',
   learner: 'learner without a vote',
-  outsider: 'no member of the cluster',
+  outsider: 'not a member of the cluster',
 };
 
 function names(ids: readonly number[]): string {
@@ -76,9 +116,9 @@ function names(ids: readonly number[]): string {
 function way(state: WayState): string {
   const words = [
     ...(state.cut ? ['cut'] : []),
-    ...(state.held ? ['keeps its messages'] : []),
+    ...(state.held ? ['holding messages'] : []),
     ...(state.flapping ? ['flapping'] : []),
     cluster.linkQuality(state),
   ].filter((word) => word !== '');
-  return words.length === 0 ? 'whole' : words.join(', ');
+  return words.length === 0 ? 'connected' : words.join(', ');
 }

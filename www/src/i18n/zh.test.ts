@@ -38,6 +38,7 @@ const SAME = new Set([
   ...['role.follower', 'role.preCandidate', 'role.candidate', 'role.leader', 'form.anyServer', 'logs.noop'],
   ...['toolbar.range'],
   'termShort',
+  'cluster.learner',
   'proposal',
   'legend.requestVote',
   'legend.preVote',

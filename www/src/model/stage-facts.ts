@@ -1,12 +1,12 @@
-import type { Scenario } from './index.js';
+import type { OperationView, Scenario } from './index.js';
 
-/** What the ring shows of a run besides its present frame. Plain data. */
+/** What the stage shows of a run besides its current frame. */
 export interface RingFacts {
   quorums: Quorums;
   links: LinkQualities;
 }
 
-/** The servers that decided last. */
+/** The quorums of the last election and the last commit. */
 export interface Quorums {
   election: Election | null;
   commit: Commit | null;
@@ -15,18 +15,18 @@ export interface Quorums {
 export interface Election {
   leader: number;
   term: number;
-  /** Those whose votes it counted. */
+  /** The servers whose votes it counted. */
   servers: readonly number[];
 }
 
 export interface Commit {
   leader: number;
   index: number;
-  /** Those that the leader counted as holding the entry when it committed it. */
+  /** The servers that the leader knew to store the entry when it committed it. */
   servers: readonly number[];
 }
 
-/** The servers in both quorums: whoever was elected last has heard from one that holds what was committed last. */
+/** The servers that are in both quorums. */
 export function sharedBy({ election, commit }: Quorums): number[] {
   return election && commit ? election.servers.filter((id) => commit.servers.includes(id)) : [];
 }
@@ -38,7 +38,7 @@ export interface LinkQuality {
 }
 
 export interface LinkQualities {
-  /** How links are that nobody has changed. */
+  /** The quality of a link that has not been changed. */
   usual: LinkQuality;
   /** Those that differ, by `directionKey`. */
   special: ReadonlyMap<number, LinkQuality>;
@@ -64,6 +64,29 @@ export const isLossy = (quality: LinkQuality, usual: LinkQuality): boolean => qu
 export const isSpecial = (quality: LinkQuality, usual: LinkQuality): boolean =>
   quality.lossPermille !== usual.lossPermille || quality.latencyMs.some((ms, i) => ms !== usual.latencyMs[i]);
 
+/** The state of one direction of a link. */
+export interface WayState {
+  cut: boolean;
+  held: boolean;
+  flapping: boolean;
+  slow: boolean;
+  lossy: boolean;
+  /** `null` where it equals the rest of the network. */
+  latencyMs: LinkQuality['latencyMs'] | null;
+  lossPermille: number | null;
+}
+
+/** A server's place in the configuration, unless it is an ordinary voter. The first three are the halves of a joint one. */
+export type Membership = 'old' | 'new' | 'both' | 'learner' | 'outsider';
+
+/** A client with its latest operation. */
+export interface ClientFact {
+  operation: OperationView;
+  /** The server that got the request. */
+  server: number | null;
+  stale: boolean;
+}
+
 /** A message that did not arrive. */
 export interface Loss {
   message: number;
@@ -77,10 +100,10 @@ export interface Loss {
   progress: number;
 }
 
-/** For so much simulated time one sees where a message was lost. */
+/** How long a lost message is shown, in simulated time. */
 export const LOSS_SHOWN_MS = 40;
 
-/** Nothing is known yet. */
+/** The facts of a run in which nothing has happened. */
 export const NO_FACTS: RingFacts = {
   quorums: { election: null, commit: null },
   links: { usual: usualQuality(undefined), special: new Map() },

@@ -10,7 +10,7 @@ interface Change {
   quality: Partial<LinkQuality>;
 }
 
-/** How the links are at any moment of a run, by what was done to them before it. */
+/** The latency and loss of each link at any step of a run, from the actions before that step. */
 export class LinkHistory {
   #markers: readonly Marker[] = [];
   #changes: Change[] = [];

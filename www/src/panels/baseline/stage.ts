@@ -1,7 +1,7 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import type { ContrastWords } from '../../i18n/en-contrast.js';
 import type { ContrastMessage, ContrastServer, ContrastView } from '../../model/index.js';
-import { between, lane, type RingGeometry, ringGeometry } from '../stage/geometry.js';
+import { between, lane, type RingGeometry, ringGeometry } from './geometry.js';
 
 /** The drawing's own units; it is scaled as a whole. */
 const WIDTH = 480;

@@ -1,10 +1,19 @@
-// A stroke across the ring parts the servers as a user means it.
-
 import { expect, test } from 'vitest';
-import { type Point, partedBy, ringGeometry, serverAt, spanOf, stretchOf } from './geometry.js';
+import { lane, layOut, type Point, partedBy, placeOf, serverAt, spanOf } from './geometry.js';
 
-const { places } = ringGeometry(5, 600, 450);
-const at = (id: number): Point => places[id - 1] ?? { x: Number.NaN, y: Number.NaN };
+const ids = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+const stage = (groups: number[][], width: number, height: number) =>
+  layOut({ groups, width, height, hasClients: true, hasFooter: true });
+const SIZES = [
+  [985, 280],
+  [985, 220],
+  [370, 285],
+  [680, 340],
+] as const;
+
+const five = stage([ids(5)], 600, 450);
+const { places } = five;
+const at = (id: number): Point => placeOf(five, id);
 const line = (from: Point, to: Point): Point[] =>
   Array.from({ length: 20 }, (_, i) => ({
     x: from.x + ((to.x - from.x) * i) / 19,
@@ -32,70 +41,63 @@ test('a stroke that parts nothing, or is hardly one, is none', () => {
   expect(partedBy([{ x: 1, y: 1 }], places)).toBeNull();
 });
 
-test('every size stays inside the drawing', () => {
-  for (let servers = 1; servers <= 25; servers++) {
-    const { places: all, radius } = ringGeometry(servers, 340, 290);
-    expect(all).toHaveLength(servers);
-    for (const { x, y } of all) {
-      expect(x - radius).toBeGreaterThanOrEqual(0);
-      expect(x + radius).toBeLessThanOrEqual(340);
-      expect(y - radius).toBeGreaterThanOrEqual(0);
-      expect(y + radius).toBeLessThanOrEqual(290);
-    }
-  }
-});
-
-test('servers stand apart, with their timers, up to 25 of them on a narrow page', () => {
-  for (const [width, height] of [
-    [310, 380],
-    [583, 470],
-  ] as const) {
-    for (let servers = 2; servers <= 25; servers++) {
-      const { places, radius, timer } = ringGeometry(servers, width, height);
-      for (const [i, a] of places.entries()) {
-        for (const b of places.slice(i + 1)) {
-          expect([servers, Math.hypot(a.x - b.x, a.y - b.y) > 2 * (radius + timer)]).toEqual([servers, true]);
-        }
+test('up to 25 servers stay inside the stage and apart from each other', () => {
+  for (const [width, height] of SIZES) {
+    for (let count = 1; count <= 25; count++) {
+      const { places, radius, timer } = stage([ids(count)], width, height);
+      const all = [...places.values()];
+      expect(all).toHaveLength(count);
+      for (const [i, a] of all.entries()) {
+        expect(Math.min(a.x, a.y, width - a.x, height - a.y)).toBeGreaterThanOrEqual(radius + timer);
+        for (const b of all.slice(i + 1))
+          expect(Math.hypot(a.x - b.x, a.y - b.y), `${count} in ${width}`).toBeGreaterThan(2 * (radius + timer));
       }
     }
   }
 });
 
-test('neighbours are equally far from each other along the ring', () => {
-  const { places } = ringGeometry(25, 583, 470);
-  const gaps = places.map((place, i) => {
-    const next = places[(i + 1) % 25] as Point;
-    return Math.hypot(place.x - next.x, place.y - next.y);
-  });
-  expect(Math.max(...gaps) / Math.min(...gaps)).toBeLessThan(1.02);
+test('the sides of a partition lie on either side of a wall, where their messages stop', () => {
+  for (const [width, height] of SIZES) {
+    const geometry = stage(
+      [
+        [1, 4],
+        [2, 3, 5],
+      ],
+      width,
+      height,
+    );
+    expect(geometry.walls).toHaveLength(1);
+    const [wall = 0] = geometry.walls;
+    expect(ids(5).filter((id) => placeOf(geometry, id).x < wall)).toEqual([1, 4]);
+    expect(lane(geometry, 1, 3).end.x).toBeLessThan(wall);
+    expect(lane(geometry, 3, 1).end.x).toBeGreaterThan(wall);
+  }
+});
+
+test('sides that do not fit share one ring', () => {
+  expect(
+    stage(
+      ids(9).map((id) => [id]),
+      370,
+      285,
+    ),
+  ).toEqual(stage([ids(9)], 370, 285));
 });
 
 test('a quorum spans a polygon that holds no other server', () => {
-  const geometry = ringGeometry(9, 583, 410);
+  const geometry = stage([ids(9)], 583, 410);
   expect(spanOf(geometry, [1])).toBe('');
   expect(spanOf(geometry, [1, 4])).toMatch(/^M[\d.]+ [\d.]+L[\d.]+ [\d.]+$/);
   const span = spanOf(geometry, [1, 3, 6]);
   const corners = [...span.matchAll(/([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
   expect(span.endsWith('Z')).toBe(true);
-  // Around the same corners as a stroke, nobody else is inside; on the corners themselves it may be either.
+  // The corners themselves may count as inside or outside.
   const inside = partedBy([...corners, corners[0] as Point], geometry.places) ?? [];
   expect(inside.filter((id) => ![1, 3, 6].includes(id))).toEqual([]);
 });
 
-test('stretches of the ribbon meet half-way, and end soon where nobody goes on', () => {
-  const geometry = ringGeometry(5, 583, 410);
-  const ends = (id: number, after: boolean) =>
-    [...stretchOf(geometry, id, 0, { before: true, after }).matchAll(/(-?[\d.]+) (-?[\d.]+)(?=A|$)/g)].map(
-      ([at]) => at,
-    );
-  expect(ends(1, true)[1]).toBe(ends(2, true)[0]);
-  expect(ends(5, true)[1]).toBe(ends(1, true)[0]);
-  expect(ends(1, false)[1]).not.toBe(ends(2, true)[0]);
-});
-
 test('a point near a server is at it', () => {
-  const geometry = ringGeometry(5, 600, 450);
-  const { x, y } = geometry.places[2] as Point;
-  expect(serverAt(geometry, { x: x + 10, y: y - 10 })).toBe(3);
-  expect(serverAt(geometry, geometry.ellipse.centre)).toBeNull();
+  const { x, y } = at(3);
+  expect(serverAt(five, { x: x + 10, y: y - 10 })).toBe(3);
+  expect(serverAt(five, { x: 300, y: 225 })).toBeNull();
 });

@@ -1,96 +1,148 @@
-/** Where everything stands in the ring, in CSS pixels of the drawing. */
+/** Positions on the stage, in CSS pixels. */
 export interface Point {
   x: number;
   y: number;
 }
 
-export interface RingGeometry {
+/** The center of a server, and the room for its label. */
+export interface Place extends Point {
+  /** The label is above the server, outside the ring. */
+  above: boolean;
+  /** How far the label may reach to each side of `x`. */
+  left: number;
+  right: number;
+}
+
+export interface Geometry {
   width: number;
   height: number;
-  /** Radius of one server. */
+  /** Radius of a server. */
   radius: number;
-  /** How far outside of it the timer runs. */
+  /** Distance from a server's edge to its timer. */
   timer: number;
   /** Half the size of a message. */
   message: number;
-  /** Centre of server i + 1. */
-  places: Point[];
-  /** The ellipse that all of them stand on, and where on it. */
-  ellipse: Ellipse;
-  angles: number[];
+  /** Font size of labels. */
+  font: number;
+  /** Lines of a server's label; 0 in a crowd. */
+  lines: number;
+  /** Width of the column for clients at each side; 0 on a narrow stage, where they are in a row above `top`. */
+  gutter: number;
+  /** The vertical extent of the servers' area. */
+  top: number;
+  bottom: number;
+  /** By server id. */
+  places: ReadonlyMap<number, Place>;
+  /** The x of each wall between two sides of a partition. */
+  walls: readonly number[];
 }
 
-export interface Ellipse {
-  centre: Point;
-  rx: number;
-  ry: number;
+export interface Plan {
+  width: number;
+  height: number;
+  /** The servers on each side of a partition; one group if there is none. */
+  groups: readonly (readonly number[])[];
+  hasClients: boolean;
+  /** Buttons cover the bottom corners. */
+  hasFooter: boolean;
 }
 
-/** From this number of servers on there is no room for words around them. */
+/** From this number of servers on there is no room for labels. */
 export const CROWD = 10;
-/**
- * Two lines of words beyond a server: from its edge to the first one below it, from that one to the next, how far aside they stand
- * at the sides of the ring, and what room they take beyond the timer. Those of small servers are small.
- */
-const WORDS = { near: 24, line: 17.5, aside: 8, room: 38 };
-const SMALL_WORDS = { near: 18, line: 12.5, aside: 24, room: 26 };
-/** Room that they take at both sides of the ring. */
-const BESIDE = 24;
-const TIMER_ROOM = 12;
-/** How far a ribbon goes on beyond its last server. */
-const STUB = 20;
-/** Parts in which an ellipse is measured. */
+const WIDE = 620;
+const CLIENT_ROW = 34;
+const FOOTER = 24;
+const WALL_HEAD = 30;
+/** The least width of a column of servers between two walls. */
+const COLUMN = 68;
+/** Segments in which an ellipse is measured. */
 const SAMPLES = 720;
+const NOWHERE: Place = { x: 0, y: 0, above: false, left: 0, right: 0 };
 
-export function ringGeometry(servers: number, width: number, height: number): RingGeometry {
-  const crowded = servers >= CROWD;
-  const radius = crowded ? crowdRadius(servers, width, height) : fewRadius(servers, width, height);
-  const margin = radius + (crowded ? 7 : TIMER_ROOM);
-  // Words stand outside of the ring, where no message flies; a crowd has none.
-  const room = crowded ? 0 : wordsOf(radius).room;
-  const centre = { x: width / 2, y: height / 2 };
-  const rx = servers === 1 ? 0 : Math.max(0, Math.min(width / 2 - margin - (crowded ? 2 : BESIDE), height * 0.62));
-  const ry = servers === 1 ? 0 : Math.max(0, height / 2 - room - margin);
-  const angles = evenAngles(servers, rx, ry);
-  const lowest = Math.max(...angles.map((angle) => ry * Math.sin(angle)));
-  // A polygon with an odd number of corners leaves room below; use it.
-  if (servers > 1 && !crowded) centre.y += (ry - lowest) / 2;
-  const ellipse = { centre, rx, ry };
-  const timer = radius < SMALL ? 4 : 6;
-  const message = Math.max(radius < 16 ? 5.5 : 7, Math.round(radius * 0.3));
-  const places = angles.map((angle) => onEllipse(ellipse, angle));
-  return { width, height, radius, timer, message, places, ellipse, angles };
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
+export const placeOf = ({ places }: Geometry, id: number): Place => places.get(id) ?? NOWHERE;
+export const lineHeight = (font: number): number => font + 2;
+
+/** Puts each group on a ring of its own, side by side. If they do not fit, all servers share one ring and there is no wall. */
+export function layOut({ width, height, groups: wanted, hasClients, hasFooter }: Plan): Geometry {
+  const all = wanted.flat().sort((a, b) => a - b);
+  const count = all.length;
+  const isWide = width >= WIDE;
+  const gutter = isWide ? clamp(width * 0.185, 128, 250) : 0;
+  const top = !isWide && hasClients ? CLIENT_ROW : 0;
+  const bottom = height - (!isWide && hasFooter ? FOOTER : 0);
+  const [areaWidth, areaHeight] = [width - 2 * gutter, bottom - top];
+  const columnsOf = ({ length }: readonly number[]) => (length <= 2 ? 1.15 : length * 0.6);
+  const totalOf = (groups: Plan['groups']) => groups.reduce((sum, group) => sum + columnsOf(group), 0);
+  const groups = count < CROWD && areaWidth / totalOf(wanted) >= COLUMN ? wanted : [all];
+
+  const scale = count <= 5 ? 1 : count <= 7 ? 0.88 : 0.8;
+  let radius = Math.round(clamp(Math.min(areaHeight * 0.086, areaWidth * 0.06, 36) * scale, 14, 36));
+  const timer = radius < 20 ? 4 : 5;
+  const font = radius >= 30 ? 14 : radius >= 23 ? 13 : radius >= 16 ? 12 : 11;
+  const lines = count >= CROWD ? 0 : areaWidth / count >= 112 && areaHeight < 360 ? 1 : 2;
+  const reach = radius + timer;
+  const spread = clamp(areaHeight - 2 * (reach + 9 + lines * lineHeight(font)), 0, 440);
+
+  const places = new Map<number, Place>();
+  const walls: number[] = [];
+  let left = gutter;
+  for (const [i, group] of groups.entries()) {
+    const room = (areaWidth * columnsOf(group)) / totalOf(groups);
+    const margin = reach + (lines === 0 ? 4 : isWide && groups.length > 1 ? Math.min(56, room * 0.13) : 20);
+    const rx = Math.max(0, Math.min(room / 2 - margin, spread * (0.5 + 0.2 * group.length)));
+    for (const [k, point] of ring(group.length, rx, spread, groups.length > 1).entries()) {
+      const [x, y] = [left + room / 2 + point.x, (top + bottom) / 2 + point.y];
+      // The top of a wall has a label and a button.
+      const inset = (isWall: boolean) => (isWall && y < top + 100 ? WALL_HEAD : 2);
+      const [from, to] = [left + inset(i > 0), left + room - inset(i < groups.length - 1)];
+      places.set(group[k] as number, { x, y, above: point.above, left: x - from, right: to - x });
+    }
+    if (i > 0) walls.push(left);
+    left += room;
+  }
+
+  const pairs = [...places.values()].flatMap((a, i, list) => list.slice(i + 1).map((b) => [a, b] as const));
+  const nearest = Math.min(...pairs.map(([a, b]) => Math.hypot(a.x - b.x, a.y - b.y)));
+  radius = clamp(Math.floor(nearest / 2 - timer - 1), 6, radius);
+  for (const [a, b] of pairs) {
+    narrowLabel(a, b, radius + timer, lines * lineHeight(font));
+    narrowLabel(b, a, radius + timer, lines * lineHeight(font));
+  }
+  const message = clamp(Math.round(radius * 0.34), 6, 10);
+  return { width, height, radius, timer, message, font, lines, gutter, top, bottom, places, walls };
 }
 
-/** Below this radius the words beyond a server are small, and its term moves inside. */
-export const SMALL = 22;
-
-const wordsOf = (radius: number) => (radius < SMALL ? SMALL_WORDS : WORDS);
-
-/** Where the lines of words of a server are, seen from its centre: outside of the ring. */
-export function wordsBeyond({ radius, angles }: RingGeometry, id: number): { x: number; y: number; line: number } {
-  const { near, line, aside } = wordsOf(radius);
-  const angle = angles[id - 1] ?? 0;
-  const isAbove = Math.sin(angle) < -0.01;
-  // Letters stand on their line: above a server it is nearer than below.
-  return { x: aside * Math.cos(angle), y: isAbove ? 4 - radius - near - line : radius + near, line };
+/** Points around the origin that span `spread` vertically. The first is on top; two are side by side unless `isColumn`. */
+function ring(count: number, rx: number, spread: number, isColumn: boolean): (Point & { above: boolean })[] {
+  if (count === 1) return [{ x: 0, y: 0, above: false }];
+  if (count === 2 && !isColumn) return [-rx, rx].map((x) => ({ x, y: 0, above: false }));
+  // Equal angles keep links clear of other servers; from seven servers on they would crowd the ends of a flat ring.
+  const angles = count <= 6 ? evenAngles(count, 1, 1) : evenAngles(count, rx, spread / 2);
+  const ry = spread / (1 + Math.max(...angles.map(Math.sin)));
+  const widest = Math.max(0.5, ...angles.map(Math.cos));
+  return angles.map((angle) => ({
+    x: (rx * Math.cos(angle)) / widest,
+    y: ry * (1 + Math.sin(angle)) - spread / 2,
+    // Below a server at the very side, a label would meet the term of the next one.
+    above: Math.sin(angle) < (count > 4 ? 0.01 : -0.01),
+  }));
 }
 
-function fewRadius(servers: number, width: number, height: number): number {
-  const crowd = servers <= 5 ? 1 : servers <= 7 ? 0.8 : 0.72;
-  return Math.round(Math.min(38, Math.max(12, Math.min(width, height) * 0.085)) * crowd);
+/** Keeps the label of `place` clear of another server and of that server's label. */
+function narrowLabel(place: Place, other: Place, reach: number, height: number): void {
+  const middleOf = ({ y, above }: Place) => y + (above ? -1 : 1) * (reach + 3 + height / 2);
+  const apart = Math.abs(other.x - place.x);
+  let room = Number.POSITIVE_INFINITY;
+  if (Math.abs(middleOf(place) - middleOf(other)) < height) room = apart / 2 - 3;
+  if (Math.abs(middleOf(place) - other.y) < height / 2 + reach) room = Math.min(room, apart - reach - 2);
+  const side = other.x < place.x ? 'left' : 'right';
+  place[side] = Math.min(place[side], room);
 }
 
-/** As large as servers can be that stand side by side with their timers. */
-function crowdRadius(servers: number, width: number, height: number): number {
-  const [a, b] = [width / 2 - 20, height / 2 - 20];
-  const round = Math.PI * (3 * (a + b) - Math.sqrt(Math.max(0, (3 * a + b) * (a + 3 * b))));
-  return Math.round(Math.min(20, Math.max(8, round / servers / 2 - 6)));
-}
-
-/** Angles at which servers stand at equal distances along an ellipse, the first one on top; two stand side by side. */
+/** Angles of points at equal distances along an ellipse, the first one on top. */
 function evenAngles(servers: number, rx: number, ry: number): number[] {
-  const start = servers === 2 ? Math.PI : -Math.PI / 2;
+  const start = -Math.PI / 2;
   if (rx === 0 || ry === 0) return Array.from({ length: servers }, (_, i) => start + (2 * Math.PI * i) / servers);
   const lengths = [0];
   const angleOf = (sample: number) => start + (2 * Math.PI * sample) / SAMPLES;
@@ -109,86 +161,50 @@ function evenAngles(servers: number, rx: number, ry: number): number[] {
   });
 }
 
-function onEllipse({ centre, rx, ry }: Ellipse, angle: number): Point {
-  return { x: centre.x + rx * Math.cos(angle), y: centre.y + ry * Math.sin(angle) };
+/** The layout `to`, with its servers `fraction` of the way from their places in `from`. */
+export function blend(from: Geometry, to: Geometry, fraction: number): Geometry {
+  const places = [...to.places].map(
+    ([id, place]) => [id, { ...place, ...between(from.places.get(id) ?? place, place, fraction) }] as const,
+  );
+  return { ...to, places: new Map(places) };
 }
 
-/**
- * The stretch of the ring that belongs to a server, `outward` from where it stands: half-way to the neighbours that go on with
- * it, and a little beyond the server where they do not.
- */
-export function stretchOf(
-  { ellipse, angles, radius }: RingGeometry,
-  id: number,
-  outward: number,
-  goesOn: { before: boolean; after: boolean },
-): string {
-  const count = angles.length;
-  const here = angles[id - 1];
-  if (here === undefined || count < 2 || ellipse.rx === 0) return '';
-  const turn = 2 * Math.PI;
-  const next = (angles[id % count] as number) + (id === count ? turn : 0);
-  const before = (angles[(id - 2 + count) % count] as number) - (id === 1 ? turn : 0);
-  const band = { centre: ellipse.centre, rx: ellipse.rx + outward, ry: ellipse.ry + outward };
-  const slope = Math.hypot(band.rx * Math.sin(here), band.ry * Math.cos(here)) || 1;
-  const stub = (radius + STUB) / slope;
-  const begin = goesOn.before ? (before + here) / 2 : Math.max(here - stub, (before + here) / 2);
-  const end = goesOn.after ? (here + next) / 2 : Math.min(here + stub, (here + next) / 2);
-  const [from, to] = [onEllipse(band, begin), onEllipse(band, end)];
-  const large = end - begin > Math.PI ? 1 : 0;
-  return `M${pair(from)}A${band.rx.toFixed(1)} ${band.ry.toFixed(1)} 0 ${large} 1 ${pair(to)}`;
+/** The path of the polygon that has these servers as corners. */
+export function spanOf({ places }: Geometry, ids: readonly number[]): string {
+  const corners = ids.flatMap((id) => places.get(id) ?? []);
+  if (corners.length < 2) return '';
+  const mean = (axis: 'x' | 'y') => corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length;
+  const angleOf = ({ x, y }: Point) => Math.atan2(y - mean('y'), x - mean('x'));
+  const sorted = corners.toSorted((a, b) => angleOf(a) - angleOf(b));
+  return `M${sorted.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}${corners.length > 2 ? 'Z' : ''}`;
 }
 
-/** The shape that some servers span: a polygon with them as corners, which holds no other server. */
-export function spanOf({ places }: RingGeometry, ids: readonly number[]): string {
-  if (ids.length < 2) return '';
-  const corners = ids.map((id) => pair(places[id - 1] ?? { x: 0, y: 0 }));
-  return `M${corners.join('L')}${ids.length > 2 ? 'Z' : ''}`;
+/** The server at or near a point. */
+export function serverAt({ places, radius }: Geometry, point: Point): number | null {
+  return [...places].find(([, { x, y }]) => Math.hypot(x - point.x, y - point.y) <= radius + 12)?.[0] ?? null;
 }
 
-function pair({ x, y }: Point): string {
-  return `${x.toFixed(1)} ${y.toFixed(1)}`;
-}
-
-/** The server at a point, with some room around it. */
-export function serverAt({ places, radius }: RingGeometry, point: Point): number | null {
-  const at = places.findIndex(({ x, y }) => Math.hypot(x - point.x, y - point.y) <= radius + TIMER_ROOM);
-  return at < 0 ? null : at + 1;
-}
-
-/** The stretch between two servers that a message travels, a little to the right of the straight line. */
-export interface Lane {
-  from: number;
-  to: number;
-  start: Point;
-  end: Point;
-}
-
-export function lane(geometry: RingGeometry, from: number, to: number): Lane {
-  const a = geometry.places[from - 1] ?? { x: 0, y: 0 };
-  const b = geometry.places[to - 1] ?? a;
+/** The path of a message: a little to the right of the link, and no further than the first wall. */
+export function lane(geometry: Geometry, from: number, to: number): { start: Point; end: Point } {
+  const [a, b] = [placeOf(geometry, from), placeOf(geometry, to)];
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const ux = (b.x - a.x) / length;
-  const uy = (b.y - a.y) / length;
+  const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   const gap = geometry.radius + geometry.timer + 4;
+  let reach = length - gap;
+  for (const wall of geometry.walls) {
+    if (a.x < wall !== b.x < wall) reach = Math.min(reach, (wall - a.x) / ux - geometry.message);
+  }
   const side = geometry.message * 0.8;
-  return {
-    from,
-    to,
-    start: { x: a.x + ux * gap - uy * side, y: a.y + uy * gap + ux * side },
-    end: { x: b.x - ux * gap - uy * side, y: b.y - uy * gap + ux * side },
-  };
+  const at = (along: number) => ({ x: a.x + ux * along - uy * side, y: a.y + uy * along + ux * side });
+  return { start: at(gap), end: at(reach) };
 }
 
 export function between(start: Point, end: Point, fraction: number): Point {
   return { x: start.x + (end.x - start.x) * fraction, y: start.y + (end.y - start.y) * fraction };
 }
 
-/**
- * Which servers a stroke parts from the rest: those inside a closed loop, or those on one side of a line
- * drawn across. `null` when the stroke parts nothing.
- */
-export function partedBy(stroke: Point[], places: Point[]): number[] | null {
+/** The servers inside a closed loop, or on one side of a line. `null` if the stroke separates nothing. */
+export function partedBy(stroke: Point[], places: ReadonlyMap<number, Point>): number[] | null {
   const first = stroke[0];
   const last = stroke.at(-1);
   if (!first || !last || stroke.length < 3) return null;
@@ -201,8 +217,8 @@ export function partedBy(stroke: Point[], places: Point[]): number[] | null {
   if (length < 40) return null;
   const straight = Math.hypot(last.x - first.x, last.y - first.y) / length > 0.75;
   const inside = straight ? (p: Point) => side(first, last, p) > 0 : (p: Point) => within(stroke, p);
-  const group = places.flatMap((place, i) => (inside(place) ? [i + 1] : []));
-  return group.length === 0 || group.length === places.length ? null : group;
+  const group = [...places].flatMap(([id, place]) => (inside(place) ? [id] : []));
+  return group.length === 0 || group.length === places.size ? null : group;
 }
 
 function side(a: Point, b: Point, p: Point): number {

@@ -1,28 +1,25 @@
-import { type Point, partedBy, type RingGeometry, serverAt } from './geometry.js';
+import { type Geometry, type Point, partedBy, serverAt } from './geometry.js';
 import { svg } from './svg.js';
 
 export interface Drawing {
-  geometry(): RingGeometry;
-  /** Whether a stroke means anything. */
+  geometry(): Geometry;
+  /** False in a figure. */
   isOffered(): boolean;
-  /** Whether strokes on a touch screen draw, and servers are picked rather than joined. */
+  /** One side of a partition is being picked: a finger draws, and a drag from a server does nothing. */
   picking(): boolean;
   parted(group: number[]): void;
   joined(from: number, to: number): void;
 }
 
-/** Less than this is a click. */
+/** A drag of fewer pixels is a click. */
 const SLACK = 8;
 
-/**
- * Strokes across the ring: around some servers or between them, which parts them from the rest; and from one server to another,
- * which picks the link between them.
- */
+/** Drags on the stage: a loop around servers or a line between them makes a partition; a drag between two servers edits their link. */
 export class Gestures {
   readonly element = svg('path', { class: 'stroke' });
   readonly #root: HTMLElement;
   readonly #drawing: Drawing;
-  /** The one that draws. */
+  /** The pointer that is drawing. */
   #pointer: number | null = null;
   #from: number | null = null;
   #points: Point[] = [];
@@ -40,7 +37,7 @@ export class Gestures {
     const server = target?.closest<SVGElement>('[data-server]');
     const picking = this.#drawing.picking();
     // On a touch screen a stroke scrolls the page, unless it begins at a server or the user has asked to draw a partition.
-    if (target?.closest('[data-message]') || (event.pointerType === 'touch' && !server && !picking)) return;
+    if (target?.closest('[data-message], button') || (event.pointerType === 'touch' && !server && !picking)) return;
     if (server && picking) return;
     this.#from = server ? Number(server.dataset.server) : null;
     this.#points = [this.#point(event)];
@@ -58,21 +55,21 @@ export class Gestures {
   readonly #onMove = (event: PointerEvent): void => {
     const first = this.#points[0];
     if (!first || event.pointerId !== this.#pointer) return;
-    // It was let go where nobody could see it.
+    // The button was released outside the page.
     if (event.buttons === 0) {
       this.#end();
       return;
     }
     const here = this.#point(event);
-    // Until it has moved it is a click on what is there, which a captured pointer would not tell.
+    // Capturing earlier would retarget a click.
     const isAway = Math.hypot(here.x - first.x, here.y - first.y) > SLACK;
     if (isAway) this.#root.setPointerCapture(event.pointerId);
     if (this.#from === null) this.#points.push(here);
     else {
       if (this.#points.length === 1 && !isAway) return;
-      const from = this.#drawing.geometry().places[this.#from - 1] ?? first;
+      const from = this.#drawing.geometry().places.get(this.#from) ?? first;
       const to = serverAt(this.#drawing.geometry(), here);
-      this.#points = [from, to === null ? here : (this.#drawing.geometry().places[to - 1] ?? here)];
+      this.#points = [from, to === null ? here : (this.#drawing.geometry().places.get(to) ?? here)];
     }
     this.element.setAttribute('class', this.#from === null ? 'stroke' : 'stroke wire');
     this.element.setAttribute('d', pathOf(this.#points));

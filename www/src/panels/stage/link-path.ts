@@ -6,7 +6,7 @@ const WAVE = { length: 12, height: 3 };
 /** A wave begins and ends as a straight line, under the servers. */
 const STRAIGHT = 14;
 
-/** A line from `a` to `b`, `aside` to the right of the straight one. Slow links are waves: their way is longer. */
+/** A line from `a` to `b`, `aside` to the right of the straight one. A slow link is a wave. */
 export function linkPath(a: Point, b: Point, aside: number, wavy: boolean): string {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
@@ -23,14 +23,14 @@ export function linkPath(a: Point, b: Point, aside: number, wavy: boolean): stri
   return `${path}L${at(length, 0)}`;
 }
 
-/** Where signs and words of a direction stand: `fraction` of the way, and `aside`. */
+/** The point `fraction` of the way from `a` to `b`, and `aside` to the right. */
 export function alongLink(a: Point, b: Point, aside: number, fraction: number): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   return { x: a.x + (b.x - a.x) * fraction - uy * aside, y: a.y + (b.y - a.y) * fraction + ux * aside };
 }
 
-/** A tip at the origin that points in the direction of a link. */
+/** An arrowhead at the origin that points in the direction of a link. */
 export function tip(a: Point, b: Point): string {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
@@ -39,7 +39,7 @@ export function tip(a: Point, b: Point): string {
   return `M${at(-6, -4)}L${at(0, 0)}L${at(-6, 4)}`;
 }
 
-/** Where the words of a direction stand: to its right, growing away from the line. */
+/** The position of a direction's label: to its right, growing away from the line. */
 export function wordsBeside(
   a: Point,
   b: Point,
@@ -49,6 +49,6 @@ export function wordsBeside(
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const right = -(b.y - a.y) / length;
   const { x, y } = alongLink(a, b, aside, fraction);
-  // Letters stand on their base line.
+  // `y` is the baseline.
   return { x, y: y + 4, anchor: Math.abs(right) < 0.35 ? 'middle' : right > 0 ? 'start' : 'end' };
 }

@@ -2,9 +2,9 @@ import { type EventView, type Frame, KIND_NAMES } from '../../model/index.js';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import type { EventSource } from '../../state/quorum-finder.js';
 
-/** Events that are looked through between two frames; at full speed nobody could see more. */
+/** The most events that are searched between two frames. */
 const MOST_EVENTS = 240;
-/** The messages that were lost a moment ago, by the time of the run: the same at every visit of that moment. */
+/** The messages that were lost recently, in simulated time. */
 export class Losses {
   #source: EventSource | null = null;
   #branch = -1;
@@ -12,7 +12,7 @@ export class Losses {
   #losses = 0;
   #timeMs = 0;
   #recent: Loss[] = [];
-  /** How far each message in flight had come when it was last seen: sent at, arrives at. */
+  /** The send and arrival times of each message that was in flight in the last frame. */
   #seen = new Map<number, readonly [number, number]>();
 
   recent(source: EventSource, frame: Frame): readonly Loss[] {
@@ -55,7 +55,7 @@ export class Losses {
     this.#recent = [...this.#recent, loss];
   }
 
-  /** Links and receivers lose a message when it would arrive; a hand may take it out on its way. */
+  /** Links and receivers lose a message on arrival; the user may drop it on its way. */
   #progress(why: Loss['why'], message: number, timeMs: number): number {
     if (why === 'full') return 0;
     if (why !== 'dropped') return 1;

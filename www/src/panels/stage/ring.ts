@@ -1,291 +1,303 @@
-import type { Frame, FrameServer, Selection } from '../../model/index.js';
-import { type Loss, NO_FACTS, type RingFacts } from '../../model/stage-facts.js';
-import { afterPicture } from '../../ui/after-picture.js';
+import { render, svg as template } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Frame, Selection } from '../../model/index.js';
+import type { LinkQualities, Loss, Quorums } from '../../model/stage-facts.js';
 import { View, type ViewHost } from '../../ui/view.js';
-import { CROWD, type RingGeometry, ringGeometry } from './geometry.js';
+import { clientMarks } from './client-mark.js';
+import { type Data, groupsOf, membershipOf, snapshotProgress } from './facts.js';
+import { blend, CROWD, type Geometry, layOut, spanOf } from './geometry.js';
 import { Gestures } from './gestures.js';
-import { LinkMark } from './link-mark.js';
-import { LossMark } from './loss-mark.js';
-import { Mesh } from './mesh.js';
-import { QuorumMarks } from './quorum-marks.js';
-import { knowsMembers, Ribbon } from './ribbon.js';
-import { type Membership, ServerMark } from './server-mark.js';
-import { Attributes, keep, svg } from './svg.js';
-import { Traffic } from './traffic.js';
+import { entryText } from './labels.js';
+import { linkMark } from './link-mark.js';
+import { type ServerNotes, serverLabels, serverMark } from './server-mark.js';
+import { svg } from './svg.js';
+import { lossMark, Traffic } from './traffic.js';
 
-/** In narrower or fuller rings only the link that is looked at says its numbers. */
+/** On a narrower or fuller stage, only the selected link shows its latency and loss. */
 const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
-/** From so many servers on a narrow ring is taller. */
-const MANY = 6;
-/** So many messages are a great part of all elements. */
+/** From this number of messages on, the view has the part `dense`. */
 const DENSE = 20;
-/** Links that change in one picture; 25 servers have 300. */
-const NEXT_LINKS = 75;
+/** How long servers take to move to new places. */
+const MOVE_MS = 320;
+const MARKS = '[data-server], [data-message], [data-link]';
 
-export interface RingState {
+export interface RingState extends Data {
   frame: Frame;
   selection: Selection | null;
-  /** Servers picked for one side of a partition, while that is being drawn. */
+  /** Servers picked for one side of a partition, while that mode lasts. */
   picked: ReadonlySet<number> | null;
-  /** The user prefers no motion. */
+  /** Servers jump to new places, without moving there. */
+  jumps: boolean;
+  /** The user prefers reduced motion. */
   still: boolean;
-  playing: boolean;
-  /** There is no room for what mends again: nothing is cut here. */
+  /** A figure: it has no menus and no gestures. */
   compact: boolean;
-  /** The quorums of the last election and commit are drawn. */
-  quorums: boolean;
-  /** Messages that were lost a moment ago. */
+  /** The script has clients, so their room is reserved from the start. */
+  expectsClients: boolean;
+  /** `null` unless quorums and votes are shown. */
+  quorums: Quorums | null;
+  links: LinkQualities;
   losses: readonly Loss[];
-  facts: RingFacts;
 }
 
-const NO_QUORUMS = NO_FACTS.quorums;
+export interface RingHooks {
+  /** Asks for another `update`. */
+  invalidate(): void;
+  /** Opens or closes the menu of what has just been selected. `at` is the click's position in the viewport. */
+  toggleMenu(selection: Selection, mark: SVGElement, at: DOMRect | null): void;
+}
 
 /**
- * The cluster as a ring, drawn anew every frame from a pool of SVG elements.
+ * The cluster as an SVG drawing.
  *
- * Servers, messages and links share one tab stop; up and down move within it, and Enter selects. While a side of a
- * partition is being picked, Enter is left to the playground, which cuts.
+ * Servers, messages and links share one tab stop. Up and down move within it, and Enter selects and opens the menu. While one
+ * side of a partition is being picked, Enter is left to the shell, which makes the partition.
  */
 export class RingView extends View {
-  readonly #svg = svg('svg', { role: 'group', part: 'stage', class: 'ring', opacity: 0 });
-  readonly #svgAt = new Attributes(this.#svg);
+  readonly svg = svg('svg', { role: 'group', part: 'stage', class: 'ring' });
+  readonly #back = svg('g', { 'aria-hidden': 'true' });
   readonly #links = svg('g', { class: 'links' });
-  readonly #servers = svg('g', { class: 'servers' });
-  readonly #labels = svg('g');
-  readonly #linkWords = svg('g', { 'aria-hidden': 'true' });
-  readonly #losses = svg('g', { class: 'losses', 'aria-hidden': 'true' });
-  readonly #ribbon = new Ribbon();
-  readonly #mesh = new Mesh();
-  readonly #quorums = new QuorumMarks();
-  readonly #gestures: Gestures;
-  readonly #traffic: Traffic;
-  readonly #linkMarks: LinkMark[] = [];
-  readonly #serverMarks: ServerMark[] = [];
-  readonly #lossMarks: LossMark[] = [];
+  readonly #linkLabels = svg('g', { 'aria-hidden': 'true' });
+  readonly #front = svg('g');
+  readonly #heal = document.createElement('button');
+  readonly #traffic = new Traffic();
+  readonly #hooks: RingHooks;
   readonly #resize: ResizeObserver;
-  #geometry: RingGeometry = ringGeometry(0, 0, 0);
   #state: RingState | undefined;
-  #stop: Element | null = null;
-  #lossesShown = 0;
-  /** No link and no message waits for a later picture. */
-  #isWhole = true;
+  #size = { width: 0, height: 0 };
+  /** The layout that is drawn, on its way from `from` to `to`. */
+  #geometry = layOut({ ...this.#size, groups: [], hasClients: false, hasFooter: false });
+  #move = { plan: '', from: this.#geometry, to: this.#geometry, startedAt: 0 };
+  /** What the links were last drawn from. */
+  #linksOf: readonly unknown[] = [];
+  #tabStop: Element | null = null;
 
-  constructor(host: ViewHost) {
+  constructor(host: ViewHost, hooks: RingHooks) {
     super(host);
-    this.#traffic = new Traffic(this.root, this.t);
-    this.#gestures = new Gestures(this.root, {
+    this.#hooks = hooks;
+    const gestures = new Gestures(this.root, {
       geometry: () => this.#geometry,
       isOffered: () => this.#state?.compact === false,
       picking: () => this.#state?.picked != null,
-      parted: (group) => this.#part(group),
-      joined: (from, to) => this.emit('editLink', { a: from, b: to }),
+      parted: (group) => this.#partition(group),
+      joined: (a, b) => this.emit('editLink', { a, b }),
     });
-    this.#svg.append(this.#ribbon.element, this.#quorums.element, this.#mesh.element, this.#links, this.#servers);
-    this.#svg.append(this.#labels, this.#linkWords, this.#losses, this.#traffic.element, this.#gestures.element);
-    this.root.append(this.#svg);
-    this.#resize = new ResizeObserver(() => this.#layOut() && this.#state && this.update(this.#state));
+    this.svg.append(this.#back, this.#links, this.#linkLabels, this.#front, this.#traffic.element, gestures.element);
+    const { heal: textContent, cluster } = this.t;
+    Object.assign(this.#heal, { type: 'button', className: 'small heal-wall', textContent, title: cluster.healHint });
+    this.#heal.addEventListener('click', () => this.emit('act', { type: 'heal' }));
+    this.root.append(this.svg, this.#heal);
+    this.#resize = new ResizeObserver(() => {
+      this.#measure();
+      hooks.invalidate();
+    });
     this.#resize.observe(this.root);
-    this.root.addEventListener('click', this.#onClick);
-    this.root.addEventListener('keydown', this.#onKey);
-  }
-
-  /** Makes what stands for so many servers and their links, which the next update would do otherwise. It is not seen before that. */
-  prepare(servers: number): void {
-    if (this.#serverMarks.length !== servers) this.#populate(servers);
+    this.svg.addEventListener('click', this.#onClick);
+    this.svg.addEventListener('contextmenu', this.#onClick);
+    this.svg.addEventListener('keydown', this.#onKey);
   }
 
   update(state: RingState): void {
     this.#state = state;
-    const { frame, selection, picked } = state;
-    this.prepare(frame.header.servers);
-    if (this.#geometry.width === 0) this.#layOut();
-    const quorums = state.quorums ? state.facts.quorums : NO_QUORUMS;
-    const hasLinks = this.#updateLinks(state);
-    this.#ribbon.update(frame);
-    this.#quorums.update(quorums, this.#geometry);
-    const known = knowsMembers(frame);
-    const timerPainted = this.#traffic.begin(state);
-    for (const [i, mark] of this.#serverMarks.entries()) {
-      const server = frame.servers[i] as FrameServer;
-      mark.update(server, this.t, {
-        selected: selection?.kind === 'server' && selection.id === server.id,
-        picked: picked?.has(server.id) ?? false,
-        elected: quorums.election?.servers.includes(server.id) ?? false,
-        commits: quorums.commit?.servers.includes(server.id) ?? false,
-        member: known ? membership(server.member, frame.header.joint === 1) : null,
-        timerPainted,
-      });
-    }
-    this.root.part.toggle('dense', frame.header.servers >= CROWD || frame.header.messages >= DENSE);
-    this.#svg.classList.toggle('picking', picked !== null);
-    this.#svg.classList.toggle('drawable', !state.compact);
-    this.#svgAt.set('opacity', null);
-    this.#svgAt.set('aria-label', state.compact ? this.t.ringLabelCompact : this.t.ringLabel);
-    const focused = this.#focused();
-    this.#isWhole = this.#traffic.update(state, this.#geometry, this.#serverMarks, focused) && hasLinks;
-    if (!this.#isWhole) afterPicture(() => this.#state === state && this.update(state));
-    this.#updateLosses(state);
-    // Whoever was at a message that has arrived goes on at a server.
+    const { frame, compact } = state;
+    if (this.#size.width === 0) this.#measure();
+    const geometry = this.#layOut(state);
+    const count = geometry.places.size;
+    const focused = this.#focusedMark();
+    this.root.part.toggle('dense', count >= CROWD || frame.header.messages >= DENSE);
+    this.svg.classList.toggle('crowd', count >= CROWD);
+    this.svg.classList.toggle('tight', geometry.width < TIGHT_WIDTH || count > TIGHT_SERVERS);
+    this.svg.classList.toggle('picking', state.picked !== null);
+    this.svg.classList.toggle('drawable', !compact);
+    this.svg.ariaLabel ??= compact ? this.t.ringLabelCompact : this.t.ringLabel;
+    this.#drawLinks(state, geometry);
+    this.#drawServers(state, geometry);
+    this.#traffic.update(state, geometry, this.t);
+    // When the focused message arrives, the focus goes to a server.
     const isGone = focused !== null && !focused.isConnected;
     this.#updateTabStop(isGone ? null : focused);
-    if (isGone) (this.#stop as SVGElement | null)?.focus({ preventScroll: true });
-  }
-
-  /** The drawing with everything in it, nothing of it painted; to be looked at before the next update. */
-  pose(): Element {
-    do if (this.#state) this.update({ ...this.#state, playing: false });
-    while (!this.#isWhole);
-    return this.#svg;
+    if (isGone) (this.#tabStop as SVGElement | null)?.focus({ preventScroll: true });
   }
 
   dispose(): void {
     this.#resize.disconnect();
-    this.#traffic.dispose();
   }
 
-  /** Returns whether all are up to date. */
-  #updateLinks({ frame, facts, selection }: RingState): boolean {
-    let left = NEXT_LINKS;
-    for (const link of this.#linkMarks) {
-      const selected = selection?.kind === 'link' && selection.a === link.a && selection.b === link.b;
-      keep(link.element, this.#links, true);
-      if (link.update(frame, facts.links, selected, this.t) && --left === 0) break;
-    }
-    if (left < NEXT_LINKS) this.#mesh.update(this.#linkMarks);
-    return left > 0;
+  #measure(): void {
+    const { clientWidth: width, clientHeight: height } = this.root;
+    if (width === 0 || height === 0) return;
+    this.#size = { width, height };
+    this.svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
   }
 
-  #updateLosses({ frame, losses }: RingState): void {
-    for (const [i, loss] of losses.entries()) {
-      let mark = this.#lossMarks[i];
-      if (!mark) {
-        mark = new LossMark();
-        this.#lossMarks.push(mark);
+  /** The layout of this frame. After a partition or a new member, servers move to their new places. */
+  #layOut({ frame, clients, expectsClients, compact, jumps }: RingState): Geometry {
+    const hasClients = expectsClients || clients.length > 0;
+    const plan = { ...this.#size, groups: groupsOf(frame), hasClients, hasFooter: !compact };
+    const [key, now, from] = [JSON.stringify(plan), performance.now(), this.#geometry];
+    if (key !== this.#move.plan) this.#move = { plan: key, from, to: layOut(plan), startedAt: now };
+    const move = this.#move;
+    const isResized = from.width !== plan.width || from.height !== plan.height;
+    if (jumps || isResized) move.startedAt = Number.NEGATIVE_INFINITY;
+    const fraction = (now - move.startedAt) / MOVE_MS;
+    if (fraction < 1) this.#hooks.invalidate();
+    this.#geometry = fraction < 1 ? blend(move.from, move.to, 1 - (1 - fraction) ** 3) : move.to;
+    return this.#geometry;
+  }
+
+  #drawLinks(state: RingState, geometry: Geometry): void {
+    const ids = [...geometry.places.keys()].sort((a, b) => a - b);
+    let faults = '';
+    for (const from of ids) {
+      for (const to of ids) {
+        const link = state.frame.link(from, to);
+        faults += link ? link.cut + 2 * link.held + 4 * link.flapping : 0;
       }
-      if (i >= this.#lossesShown) this.#losses.append(mark.element);
-      mark.update(loss, frame.header.timeMs, this.#geometry, this.t);
     }
-    for (let i = losses.length; i < this.#lossesShown; i++) this.#lossMarks[i]?.element.remove();
-    this.#lossesShown = losses.length;
+    const inputs = [geometry, faults, state.links, state.selection];
+    if (inputs.every((input, i) => input === this.#linksOf[i])) return;
+    this.#linksOf = inputs;
+    const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => linkMark(a, b, state, geometry, this.t)));
+    render(
+      repeat(
+        links,
+        ({ key }) => key,
+        ({ line }) => line,
+      ),
+      this.#links,
+    );
+    render(
+      links.map(({ labels }) => labels),
+      this.#linkLabels,
+    );
+    const [wall] = geometry.walls;
+    this.#heal.hidden = wall === undefined || state.compact;
+    this.#heal.style.translate = `calc(${wall ?? 0}px - 50%) ${geometry.top + 20}px`;
   }
 
-  #populate(servers: number): void {
-    for (const layer of [this.#links, this.#linkWords, this.#servers]) layer.replaceChildren();
-    this.#linkMarks.length = 0;
-    this.#serverMarks.length = 0;
-    this.#mesh.update([]);
-    for (let a = 1; a <= servers; a++) {
-      for (let b = a + 1; b <= servers; b++) this.#linkMarks.push(new LinkMark(a, b, this.#linkWords));
-      this.#serverMarks.push(new ServerMark(a));
-    }
-    this.#servers.append(...this.#serverMarks.map(({ element }) => element));
-    this.#labels.replaceChildren(...this.#serverMarks.map(({ labels }) => labels));
-    this.#ribbon.populate(servers);
-    this.#svg.classList.toggle('crowd', servers >= CROWD);
-    this.#svg.classList.toggle('many', servers >= MANY);
-    this.#geometry.width = 0;
-  }
-
-  /** Puts everything that stands still where there is room for it. Returns whether there is any. */
-  #layOut(): boolean {
-    const { width, height } = this.root.getBoundingClientRect();
-    if (width === 0 || height === 0) return false;
-    this.#svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-    this.#svg.classList.toggle('tight', width < TIGHT_WIDTH || this.#serverMarks.length > TIGHT_SERVERS);
-    this.#geometry = ringGeometry(this.#serverMarks.length, width, height);
-    for (const link of this.#linkMarks) link.place(this.#geometry);
-    for (const [i, mark] of this.#serverMarks.entries()) mark.place(this.#geometry, i + 1);
-    this.#ribbon.place(this.#geometry);
-    return true;
+  #drawServers(state: RingState, geometry: Geometry): void {
+    const { t } = this;
+    const { frame, quorums, losses } = state;
+    const { top, bottom } = geometry;
+    const servers = frame.servers
+      .filter(({ id }) => geometry.places.has(id))
+      .map((server) => ({ server, notes: notesOf(server.id, state) }));
+    const clients = clientMarks(state.clients, geometry, t);
+    const quorum = (name: keyof Quorums) => {
+      const ids = quorums?.[name]?.servers ?? [];
+      return template`<path class="quorum ${name} ${ids.length === 2 ? 'pair' : ''}" d=${spanOf(geometry, ids)}></path>`;
+    };
+    const wall = (x: number) =>
+      template`<g class="wall"><path d="M${x} ${top + 18}V${bottom - 4}"></path><text x=${x} y=${top + 13}>${t.cluster.wall}</text></g>`;
+    render(
+      template`${quorum('commit')}${quorum('election')}${geometry.walls.map(wall)}${clients.map(({ line }) => line)}`,
+      this.#back,
+    );
+    render(
+      template`<g class="servers">${repeat(
+        servers,
+        ({ server }) => server.id,
+        ({ server, notes }) => serverMark(server, notes, geometry, t),
+      )}</g>
+        <g aria-hidden="true">${servers.map(({ server, notes }) => serverLabels(server, notes, geometry, t))}</g>
+        ${clients.map(({ mark }) => mark)}
+        <g class="losses" aria-hidden="true">${losses.map((loss) => lossMark(loss, frame.header.timeMs, geometry, t))}</g>`,
+      this.#front,
+    );
   }
 
   /** Exactly one mark can be reached with Tab: the focused one, else the selected one, else the first server. */
   #updateTabStop(focused: Element | null): void {
-    const { selection } = this.#state ?? {};
-    const stop = focused ?? (selection && this.#markOf(selection)?.element) ?? this.#serverMarks[0]?.element ?? null;
-    if (stop === this.#stop) return;
-    this.#stop?.setAttribute('tabindex', '-1');
+    const selection = this.#state?.selection;
+    const stop = focused ?? (selection && this.#markOf(selection)) ?? this.svg.querySelector('[data-server]');
+    if (stop === this.#tabStop) return;
+    this.#tabStop?.setAttribute('tabindex', '-1');
     stop?.setAttribute('tabindex', '0');
-    this.#stop = stop;
+    this.#tabStop = stop;
   }
 
-  /** The mark that the keyboard is at. */
-  #focused(): Element | null {
-    return this.#svg.contains(this.focused) ? this.focused : null;
+  #focusedMark(): Element | null {
+    return this.svg.contains(this.focused) ? this.focused : null;
   }
 
-  #markOf(selection: Selection): { element: Element } | undefined {
-    switch (selection.kind) {
-      case 'server':
-        return this.#serverMarks[selection.id - 1];
-      case 'message':
-        return this.#traffic.markOf(selection.id);
-      case 'link':
-        return this.#linkMarks.find(({ a, b }) => a === selection.a && b === selection.b);
-    }
+  #markOf(selection: Selection): SVGElement | null {
+    const value = selection.kind === 'link' ? `${selection.a} ${selection.b}` : selection.id;
+    return this.svg.querySelector(`[data-${selection.kind}="${value}"]`);
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const marks = [...this.#servers.children, ...this.#traffic.elements, ...this.#links.children] as SVGElement[];
-    const at = marks.indexOf(event.target as SVGElement);
-    if (at < 0) return;
-    if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-      const next = (at + (event.key === 'ArrowDown' ? 1 : -1) + marks.length) % marks.length;
-      marks[next]?.focus();
-      this.#updateTabStop(this.#focused());
-    } else if (/^[1-9]$/.test(event.key)) {
-      // The playground selects it; the focus goes along, so that the next key is about the same server.
-      this.#serverMarks[Number(event.key) - 1]?.element.focus();
+    const { key, target } = event;
+    if (event.altKey || event.ctrlKey || event.metaKey || !(target instanceof SVGElement)) return;
+    if (key === 'ArrowDown' || key === 'ArrowUp') {
+      const marks = MARKS.split(', ').flatMap((kind) => [...this.svg.querySelectorAll<SVGElement>(kind)]);
+      marks.at((marks.indexOf(target) + (key === 'ArrowDown' ? 1 : -1)) % marks.length)?.focus();
+      this.#updateTabStop(this.#focusedMark());
+    } else if (/^[1-9]$/.test(key)) {
+      // The shell selects the server. The focus follows, so that the next key is about the same one.
+      this.#markOf({ kind: 'server', id: Number(key) })?.focus();
       return;
-    } else if (event.key === 'Enter' && !this.#state?.picked) {
-      this.#pick(event.target as Element);
-    } else {
-      return;
-    }
+    } else if (
+      (key === 'Enter' || key === 'ContextMenu' || (key === 'F10' && event.shiftKey)) &&
+      !this.#state?.picked
+    ) {
+      this.#activate(target, null);
+    } else return;
     event.preventDefault();
     event.stopPropagation();
   };
 
   readonly #onClick = (event: MouseEvent): void => {
-    if (event.target instanceof Element) this.#pick(event.target);
+    const mark = (event.target as Element).closest<SVGElement>(MARKS);
+    if (!mark || (event.type === 'contextmenu' && this.#state?.compact)) return;
+    event.preventDefault();
+    // A click that a screen reader makes has no pointer.
+    const hasPointer = event.detail > 0 || event.button === 2;
+    this.#activate(mark, hasPointer ? new DOMRect(event.clientX, event.clientY) : null);
   };
 
-  #pick(target: Element): void {
-    const mark = target.closest<SVGElement>('[data-server], [data-message], [data-link]');
-    if (!mark) return;
-    const { server, message, link } = mark.dataset;
+  #activate(mark: SVGElement, at: DOMRect | null): void {
+    const { server, message, link = '' } = mark.dataset;
     const picked = this.#state?.picked;
     if (server && picked) {
       const group = new Set(picked);
       if (!group.delete(Number(server))) group.add(Number(server));
-      // The next one may be picked before this one is drawn.
-      if (this.#state) this.#state.picked = group;
       this.emit(
         'pick',
         [...group].sort((a, b) => a - b),
       );
-    } else if (server) this.emit('select', { kind: 'server', id: Number(server) });
-    else if (message) this.emit('select', { kind: 'message', id: Number(message) });
-    else if (link) {
-      const [a = 0, b = 0] = link.split(' ').map(Number);
-      this.emit('select', { kind: 'link', a, b });
+      return;
     }
+    const [a = 0, b = 0] = link.split(' ').map(Number);
+    const selection: Selection = link
+      ? { kind: 'link', a, b }
+      : { kind: server ? 'server' : 'message', id: Number(server ?? message) };
+    this.emit('select', selection);
+    if (!picked && !this.#state?.compact) this.#hooks.toggleMenu(selection, mark, at);
   }
 
-  #part(group: number[]): void {
-    const others = this.#serverMarks.map((_, i) => i + 1).filter((id) => !group.includes(id));
-    this.emit('act', { type: 'partition', groups: [group, others] });
+  #partition(group: number[]): void {
+    const others = this.#state?.frame.servers.map(({ id }) => id).filter((id) => !group.includes(id)) ?? [];
+    this.emit('act', { type: 'partition', groups: [group.sort((a, b) => a - b), others] });
     this.emit('pick', null);
   }
 }
 
-/** What a server is in the cluster, where that does not go without saying. */
-function membership(member: number, joint: boolean): Membership | null {
-  if (member === 0) return 'outsider';
-  if ((member & 3) === 0) return 'learner';
-  if (!joint) return null;
-  return member === 1 ? 'new' : member === 2 ? 'old' : 'both';
+function notesOf(id: number, { frame, selection, picked, quorums, values, clients, compact }: RingState): ServerNotes {
+  const server = frame.servers[id - 1];
+  const own = values.get(id) ?? [];
+  return {
+    selected: selection?.kind === 'server' && selection.id === id,
+    picked: picked?.has(id) ?? false,
+    elected: quorums?.election?.servers.includes(id) ?? false,
+    commits: quorums?.commit?.servers.includes(id) ?? false,
+    member: server ? membershipOf(server, frame) : null,
+    values: own,
+    stale: clients.some(
+      ({ stale, operation: read }) => stale && read.server === id && entryText(read.key, read.value) === own[0],
+    ),
+    receiving: server?.status === 1 ? null : snapshotProgress(frame, id),
+    showsVote: quorums !== null,
+    hasMenu: !compact,
+  };
 }

@@ -1,180 +1,155 @@
+import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { type Appearance, appearance, countBits, type FrameServer, termTint } from '../../model/index.js';
+import type { Membership } from '../../model/stage-facts.js';
 import { widthOf } from '../../ui/figure/letters.js';
-import { CROWD, type RingGeometry, SMALL, wordsBeyond } from './geometry.js';
+import { type Geometry, lineHeight, placeOf } from './geometry.js';
+import { flow, SEPARATOR } from './labels.js';
 import { tick } from './message-mark.js';
-import { Attributes, keep, svg, Text } from './svg.js';
+import { translate } from './svg.js';
 
-/** What is known of a server besides its state. */
+/** What is shown about a server besides its frame. */
 export interface ServerNotes {
   selected: boolean;
   picked: boolean;
-  /** It belongs to the quorum of the last election, of the last commit. */
+  /** It is in the quorum of the last election; of the last commit. */
   elected: boolean;
   commits: boolean;
-  /** What it is in the cluster, unless that goes without saying. */
+  /** `null` for an ordinary voter. */
   member: Membership | null;
-  /** Somebody else draws its timer. */
-  timerPainted: boolean;
+  /** Its state machine as `key = value`, the most relevant key first. */
+  values: readonly string[];
+  /** It has answered a stale read with the first of them. */
+  stale: boolean;
+  /** The fraction of a snapshot that the leader has sent it. */
+  receiving: number | null;
+  showsVote: boolean;
+  hasMenu: boolean;
 }
 
-export type Membership = 'old' | 'new' | 'both' | 'learner' | 'outsider';
+export const BADGES = {
+  elected: `M-6 -6h12v12h-12Z${tick(3.3)}`,
+  commits: `${circle(6.5)}${tick(3.2)}`,
+  star: star(7.5),
+};
 
-/** Between the term and the vote, and the size of the letters of the latter. */
-const GAP = 4;
-const VOTE_SIZE = 11.5;
+function classOf(server: FrameServer, { member, elected, commits }: ServerNotes): string {
+  const names = [member, elected && 'elected', commits && 'commits', elected && commits && 'shared'];
+  return ['server', appearance(server), ...names.filter(Boolean)].join(' ');
+}
 
-/** One server of the ring: its role as shape, letter and word, its timer as an arc that runs out. */
-export class ServerMark {
-  readonly element = svg('g', { part: 'node', tabindex: -1, role: 'button' });
-  /** The words around it. They are no part of the button, whose name says the same in a sentence. */
-  readonly labels = svg('g', { 'aria-hidden': 'true' });
-  readonly #timer = svg('circle', { class: 'timer', pathLength: 100 });
-  readonly #track = svg('circle', { class: 'timer-track' });
-  readonly #halo = svg('circle', { class: 'halo' });
-  readonly #shape = svg('path', { class: 'shape' });
-  readonly #sign = svg('path', { class: 'sign' });
-  readonly #name = svg('text', { class: 'name' });
-  readonly #letter = svg('text', { class: 'letter' });
-  /** Its role, and below that its term and its vote. */
-  readonly #words = svg('g');
-  readonly #word = svg('text', { class: 'word' });
-  readonly #chip = svg('rect', { class: 'term-chip', rx: 5, height: 17 });
-  readonly #term = svg('text', { class: 'term' });
-  readonly #vote = svg('text', { class: 'vote' });
-  readonly #elected = svg('path', { class: 'badge elected' });
-  readonly #commits = svg('path', { class: 'badge commits' });
-  readonly #star = svg('path', { class: 'badge star' });
-  readonly #shared = svg('circle', { class: 'shared-ring' });
-  /** Its timer as it runs: where, how much of a turn is left, and a name for how it looks. */
-  readonly timer = { element: this.#timer, face: '', x: 0, y: 0, radius: 0, left: 0 };
-  /** Its badges; without a name for how they look there are none. */
-  readonly badges = { middle: this.labels, parts: [this.#elected, this.#commits, this.#star], face: '', x: 0, y: 0 };
-  readonly #at = new Attributes(this.element);
-  readonly #labelsAt = new Attributes(this.labels);
-  readonly #timerAt = new Attributes(this.#timer);
-  readonly #chipAt = new Attributes(this.#chip);
-  readonly #letterText = new Text(this.#letter);
-  readonly #wordText = new Text(this.#word);
-  #radius = 0;
-  #isCrowded = false;
-  #shown: Appearance | undefined;
-  #told: string | undefined;
+/** A server as a button: its role as a shape, its timer as an arc that runs out. */
+export function serverMark(server: FrameServer, notes: ServerNotes, geometry: Geometry, t: Strings): SVGTemplateResult {
+  const { radius, timer } = geometry;
+  const { timerKind, timerTotalMs, timerRemainingMs, status } = server;
+  const look = appearance(server);
+  const isRunning = timerKind !== 0 && status === 0 && timerTotalMs > 0;
+  const left = isRunning ? Math.min(1, timerRemainingMs / timerTotalMs) : 0;
+  const arc = radius + timer + (look === 'leader' ? 1 : 0);
+  const turn = 2 * Math.PI * arc;
+  const name = [
+    t.serverLabel(server, look),
+    ...t.cluster.serverNotes(notes),
+    ...activity(server, notes, t),
+    ...notes.values,
+  ];
+  return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} transform=${translate(placeOf(geometry, server.id))}
+      class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}"
+      aria-label=${name.join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
+    <circle class="halo" r=${radius + timer + (geometry.lines ? 5 : 2)}></circle>
+    <circle class="timer ${timerKind === 1 ? 'election' : 'heartbeat'}" r=${arc} transform="rotate(-90)"
+      stroke-dasharray="${(left * turn).toFixed(1)} ${Math.ceil(turn)}"></circle>
+    <path class="shape" d=${shapeOf(look, radius)}></path>
+    <path class="sign" d=${signOf(look, radius)}></path>
+  </g>`;
+}
 
-  constructor(id: number) {
-    this.#name.textContent = `S${id}`;
-    this.element.dataset.server = String(id);
-    this.element.append(this.#shared, this.#halo, this.#track, this.#timer, this.#shape);
-    this.#words.append(this.#word, this.#chip, this.#term, this.#vote);
-    this.labels.append(this.#name, this.#letter, this.#words, this.#elected, this.#commits, this.#star);
-  }
-
-  place(geometry: RingGeometry, id: number): void {
-    const { x, y } = geometry.places[id - 1] ?? { x: 0, y: 0 };
-    const r = geometry.radius;
-    for (const part of [this.element, this.labels]) {
-      part.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+/** The text in and around a server. It is hidden from screen readers, which get the same from the button's name. */
+export function serverLabels(
+  server: FrameServer,
+  notes: ServerNotes,
+  geometry: Geometry,
+  t: Strings,
+): SVGTemplateResult {
+  const { radius: r, lines } = geometry;
+  const { member, elected, commits, receiving } = notes;
+  const term = t.termShort(server.term);
+  const [x, y] = [r * 0.62 + 2, r * 0.6 + 4];
+  const size = r < 20 ? 10 : 11;
+  const half = (name: 'old' | 'new', dy: number) =>
+    member === name || member === 'both' ? pill(`half ${name}`, t.cluster.half[name], -x, dy, size, -1) : nothing;
+  const badge = (name: keyof typeof BADGES, dx: number) =>
+    svg`<path class="badge ${name}" d=${BADGES[name]} transform=${translate({ x: x + 5 + dx, y })}></path>`;
+  return svg`<g class="${classOf(server, notes)} labels" transform=${translate(placeOf(geometry, server.id))}>
+    <text class="name" y=${lines ? r * 0.21 : 0} font-size=${Math.max(r * 0.6, lines ? 11 : 7)}>S${server.id}</text>
+    ${
+      lines
+        ? svg`${pill(`term ${termTint(server.term)}`, term, x, -y, size, 1)}${half('old', -y)}${half('new', y)}
+          ${elected ? badge('elected', 0) : nothing}${commits ? badge('commits', elected ? 15 : 0) : nothing}
+          ${elected && commits ? badge('star', 30) : nothing}${caption(server, notes, geometry, t)}`
+        : svg`<text class="letter" y=${r * 0.58} font-size=${r * 0.52}>${term}</text>`
     }
-    for (const circle of [this.#timer, this.#track]) circle.setAttribute('r', String(r + geometry.timer));
-    Object.assign(this.timer, { x, y, radius: r + geometry.timer });
-    Object.assign(this.badges, { x, y });
-    this.#timer.setAttribute('transform', 'rotate(-90)');
-    const small = r < SMALL;
-    this.#halo.setAttribute('r', String(r + (small ? geometry.timer + 3.5 : 12)));
-    this.#shared.setAttribute('r', String(r + (small ? geometry.timer + 1 : 11)));
-    this.#isCrowded = geometry.places.length >= CROWD;
-    this.#placeBadges(r);
-    this.#name.setAttribute('y', (r * (small ? 0.02 : 0.06)).toFixed(1));
-    this.#name.setAttribute('font-size', (r * (small ? 0.68 : 0.44)).toFixed(1));
-    this.#letter.setAttribute('y', (r * (small ? 0.5 : 0.54)).toFixed(1));
-    this.#letter.setAttribute('font-size', (r * (small ? 0.52 : 0.3)).toFixed(1));
-    const words = wordsBeyond(geometry, id);
-    this.#words.setAttribute('transform', at(words.x, words.y));
-    this.#chip.setAttribute('y', String(words.line - 12.5));
-    for (const part of [this.#term, this.#vote]) part.setAttribute('y', String(words.line));
-    if (r !== this.#radius) this.#shown = this.#told = undefined;
-    this.#radius = r;
-  }
-
-  #placeBadges(r: number): void {
-    const [x, y, s] = [0.84 * (r + 6), -0.66 * (r + 6), r < SMALL ? 5 : 7];
-    this.#elected.setAttribute('d', `M${-s} ${-s}h${2 * s}v${2 * s}h${-2 * s}Z${tick(s * 0.55)}`);
-    this.#commits.setAttribute('d', `M${-s} 0A${s} ${s} 0 1 1 ${s} 0A${s} ${s} 0 1 1 ${-s} 0Z${tick(s * 0.5)}`);
-    this.#star.setAttribute('d', star(s * 1.2));
-    this.#elected.setAttribute('transform', at(-x, y));
-    this.#commits.setAttribute('transform', at(x, y));
-    this.#star.setAttribute('transform', at(x, -y));
-  }
-
-  update(server: FrameServer, t: Strings, notes: ServerNotes): void {
-    const { selected, picked, elected, commits, member } = notes;
-    const look = appearance(server);
-    if (look !== this.#shown) {
-      this.#shown = look;
-      this.#shape.setAttribute('d', shapeOf(look, this.#radius));
-      const sign = signOf(look, this.#radius);
-      this.#sign.setAttribute('d', sign);
-      keep(this.#sign, this.element, sign !== '');
-      this.#wordText.set(t.role[look]);
+    ${
+      lines && (receiving !== null || server.takingSnapshot)
+        ? svg`<path class="progress-track ${receiving === null ? 'writing' : ''}" d="M${-r / 2} ${r * 0.5}h${r}"></path>
+          <path class="progress" d="M${-r / 2} ${r * 0.5}h${r * (receiving ?? 0)}"></path>`
+        : nothing
     }
-    const size = this.#radius < SMALL ? ' small' : '';
-    const outside = member === 'outsider' ? ' outsider' : '';
-    const quorum = elected && commits ? ' elected commits shared' : elected ? ' elected' : commits ? ' commits' : '';
-    this.#at.set(
-      'class',
-      `server ${look}${size}${selected ? ' selected' : ''}${picked ? ' picked' : ''}${outside}${quorum}`,
-    );
-    this.#labelsAt.set('class', `server labels ${look}${size}${outside}${quorum}${member ? ' member' : ''}`);
-    this.badges.face = this.#isCrowded ? '' : quorum;
-    this.#updateTimer(server, `${look}${outside}`, notes.timerPainted);
-
-    const term = t.termShort(server.term);
-    this.#letterText.set(size ? term : t.roleLetter[look]);
-    this.#chipAt.set('class', `term-chip ${termTint(server.term)}`);
-    this.#tell(term, voteLine(server, t) || (member ? t.cluster.memberShort[member] : ''));
-    const said = t.cluster.serverNotes({ elected, commits, member, picked });
-    this.#at.set('aria-label', [t.serverLabel(server, look), ...said].join(', '));
-    this.#at.set('aria-pressed', String(selected));
-  }
-
-  /** The term and the vote side by side, in the middle together. A small server has its term inside. */
-  #tell(term: string, vote: string): void {
-    const told = `${term} ${vote}`;
-    if (told === this.#told) return;
-    this.#told = told;
-    const width = 12 + term.length * 6.6;
-    const left = -(width + (vote === '' ? 0 : GAP + widthOf(vote, VOTE_SIZE))) / 2;
-    this.#term.textContent = term;
-    this.#term.setAttribute('x', (left + width / 2).toFixed(1));
-    this.#chip.setAttribute('width', width.toFixed(1));
-    this.#chip.setAttribute('x', left.toFixed(1));
-    this.#vote.textContent = vote;
-    this.#vote.setAttribute('x', this.#radius < SMALL ? '0' : ((width + GAP) / 2).toFixed(1));
-  }
-
-  #updateTimer(server: FrameServer, look: string, isPainted: boolean): void {
-    const { timerKind, timerTotalMs, timerRemainingMs, status } = server;
-    const isRunning = timerKind !== 0 && status === 0 && timerTotalMs > 0;
-    const kind = isRunning ? (timerKind === 1 ? 'election' : 'heartbeat') : 'none';
-    this.timer.left = isRunning ? Math.min(1, timerRemainingMs / timerTotalMs) : 0;
-    this.timer.face = `${look} ${kind}`;
-    this.#timerAt.set('class', `timer ${kind}${isPainted ? ' painted' : ''}`);
-    if (!isPainted) this.#timerAt.set('stroke-dasharray', `${(this.timer.left * 100).toFixed(1)} 101`);
-  }
+  </g>`;
 }
 
-function voteLine(server: FrameServer, t: Strings): string {
-  if (server.status === 1) return '';
-  // While the configuration is joint, others vote as well.
-  const { role, votesGranted, voters } = server;
-  if (role === 1 || role === 2) return t.votes(countBits(votesGranted & voters), countBits(voters));
-  return server.votedFor > 0 && server.votedFor !== server.id ? t.votedFor(server.votedFor) : '';
+/** A rounded tag that begins at `x` and grows to the right (1) or the left (-1). */
+function pill(name: string, text: string, x: number, y: number, size: number, direction: 1 | -1): SVGTemplateResult {
+  const width = widthOf(text, size) + size + 1;
+  const height = size + 6;
+  return svg`<g class="pill ${name}" transform=${translate({ x: x + (direction * width) / 2, y })}>
+    <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${height / 2}></rect>
+    <text y=${size * 0.36} font-size=${size}>${text}</text>
+  </g>`;
 }
 
-export function shapeOf(look: Appearance, r: number): string {
+/** The role, then as many details as fit. */
+function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t: Strings): SVGTemplateResult[] {
+  const { radius, timer, font, lines } = geometry;
+  const { above, left, right } = placeOf(geometry, server.id);
+  const look = appearance(server);
+  const role = notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look];
+  const details = [
+    ...(notes.member === 'outsider' ? [t.cluster.outsider] : []),
+    ...activity(server, notes, t),
+    ...notes.values,
+  ];
+  const rows = flow(role, details, left + right, font, lines);
+  const step = lineHeight(font);
+  const first = above ? -(radius + timer + 8 + (rows.length - 1) * step) : radius + timer + 3 + font;
+  return rows.map((row, i) => {
+    const half = widthOf(row.join(SEPARATOR), font) / 2;
+    const x = 2 * half > left + right ? (right - left) / 2 : Math.max(half - left, Math.min(0, right - half));
+    const parts = row.map((part, k) => {
+      const kind = i + k === 0 ? 'word' : notes.stale && part === notes.values[0] ? 'detail stale' : 'detail';
+      return svg`<tspan class=${kind}>${k > 0 ? SEPARATOR + part : part}</tspan>`;
+    });
+    return svg`<text class="line-of-label" x=${x.toFixed(1)} y=${first + i * step} font-size=${font}>${parts}</text>`;
+  });
+}
+
+/** Snapshots and votes. */
+function activity(server: FrameServer, { receiving, showsVote }: ServerNotes, t: Strings): string[] {
+  const { id, status, role, votesGranted, voters, votedFor } = server;
+  if (status === 1) return [];
+  const texts: string[] = [];
+  if (receiving !== null) texts.push(t.cluster.receivingSnapshot(Math.round(receiving * 100)));
+  if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot);
+  // In a joint configuration the voters of C_old answer too; the count is that of C_new.
+  if (role === 1 || role === 2) texts.push(t.votes(countBits(votesGranted & voters), countBits(voters)));
+  else if (showsVote && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
+  return texts;
+}
+
+function shapeOf(look: Appearance, r: number): string {
   switch (look) {
     case 'leader':
-      return polygon(6, r * 1.06, Math.PI / 6);
+      return polygon(6, r * 1.16, Math.PI / 6);
     case 'candidate':
       return polygon(4, r * 1.16, 0);
     case 'preCandidate':
@@ -186,10 +161,6 @@ export function shapeOf(look: Appearance, r: number): string {
 
 function signOf(look: Appearance, r: number): string {
   const s = r * 0.26;
-  if (look === 'leader') {
-    const y = -r * 0.62;
-    return `M${-s} ${y + s * 0.5}L${-s} ${y - s * 0.5}L${-s * 0.45} ${y}L0 ${y - s * 0.8}L${s * 0.45} ${y}L${s} ${y - s * 0.5}L${s} ${y + s * 0.5}Z`;
-  }
   if (look === 'crashed') {
     const d = r * 0.68;
     return `M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}`;
@@ -201,11 +172,7 @@ function signOf(look: Appearance, r: number): string {
   return '';
 }
 
-function at(x: number, y: number): string {
-  return `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
-}
-
-export function star(r: number): string {
+function star(r: number): string {
   const points = Array.from({ length: 10 }, (_, i) => {
     const angle = (i * Math.PI) / 5 - Math.PI / 2;
     const out = i % 2 === 0 ? r : r * 0.45;

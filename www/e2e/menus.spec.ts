@@ -1,0 +1,135 @@
+// The menus of servers, messages and links, and what the stage shows of their results.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { faults } from './axe.js';
+import { openPanel, position, ready } from './element.js';
+import { useSite, type VisitOptions } from './harness.js';
+
+const site = useSite();
+let page: Page;
+let problems: string[];
+let element: Locator;
+
+/** Opens three servers that play in real time, and resolves to their leader. */
+async function open(options: VisitOptions = {}): Promise<number> {
+  const viewport = { width: 1366, height: 660 };
+  ({ page, problems } = await site.visit('#servers=3&seed=1&preset=paper', {
+    viewport,
+    reducedMotion: 'reduce',
+    ...options,
+  }));
+  element = await ready(page);
+  await element.evaluate((node) => node.setAttribute('speed', '1'));
+  await element.locator('[data-do="play"]').click();
+  await expect.poll(leaders).toHaveLength(1);
+  return (await leaders())[0] as number;
+}
+
+const leaders = () =>
+  element.locator('[data-server].leader').evaluateAll((marks) => marks.map(({ dataset }) => Number(dataset.server)));
+const server = (id: number) => element.locator(`[data-server="${id}"]`);
+const menu = () => element.locator('[role="menu"]');
+const client = (name: string) => element.locator(`[data-client-mark="${name}"] .bubble`).textContent();
+const label = async (id: number) => (await server(id).getAttribute('aria-label')) ?? '';
+
+async function choose(id: number, item: string): Promise<void> {
+  await server(id).click();
+  await menu().locator(`[data-item="${item}"]`).click();
+}
+
+test('leadership is transferred from the menu of a follower', { tags: 'quick' }, async () => {
+  const target = ((await open()) % 3) + 1;
+  expect(await element.locator('[data-server]').count()).toBe(3);
+  await choose(target, 'transfer');
+  await expect.poll(leaders).toEqual([target]);
+  const transfers = await element.evaluate(({ cluster }: RaftPlayground) =>
+    cluster?.lastEvents({ kinds: ['transferRequested'] }),
+  );
+  expect(transfers).toMatchObject([{ data: { target } }]);
+  expect(await menu().isVisible()).toBe(false);
+  expect(problems).toEqual([]);
+});
+
+test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
+  const old = await open();
+  await choose(old, 'write');
+  await expect.poll(() => client('A')).toContain('put x = 1 → OK');
+  await choose(old, 'isolate');
+  await expect.poll(leaders).toHaveLength(2);
+  expect(await element.locator('.wall').count()).toBe(1);
+  await choose((await leaders()).find((id) => id !== old) as number, 'write');
+  await expect.poll(() => client('A')).toContain('put x = 2 → OK');
+  await openPanel(element, 'rules');
+  await element.locator('[data-rule="readIndex"]').click();
+  await choose(old, 'read');
+  await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
+  expect(await element.locator('.detail.stale').textContent()).toContain('x = 1');
+  await element.locator('.violation-card').waitFor();
+  await element.locator('.heal-wall').click();
+  expect(await element.locator('.wall').count()).toBe(0);
+  expect(problems).toEqual([]);
+});
+
+test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'quick' }, async () => {
+  const leader = await open();
+  await choose(leader, 'write');
+  await element.locator('[data-do="play"]').click();
+  const focused = () => menu().locator(':focus').getAttribute('data-item');
+  await server(leader).press('ContextMenu');
+  expect(await focused()).toBe('crash');
+  expect(await menu().locator('[data-item="transfer"]').isDisabled()).toBe(true);
+  expect(await faults(page)).toEqual([]);
+  await page.keyboard.press('ArrowUp');
+  expect(await focused()).toBe('more');
+  await page.keyboard.press('Escape');
+  expect(await menu().isVisible()).toBe(false);
+  for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  expect(await label(leader)).toContain('paused');
+  // The focus is back on the server, and a shortcut works from its open menu.
+  for (const key of ['Enter', 'c']) await page.keyboard.press(key);
+  expect((await position(element)).statuses[leader - 1]).toBe(1);
+  expect(await menu().isVisible()).toBe(false);
+  expect(problems).toEqual([]);
+});
+
+test('the menu of a link cuts one direction, and opens the form', async () => {
+  await open();
+  const link = element.locator('[data-link="1 2"]');
+  await link.press('Enter');
+  await menu().locator('[data-item="cut 2 1"]').click();
+  expect(await link.getAttribute('class')).toContain('cut-back');
+  await link.press('Enter');
+  await menu().locator('[data-item="edit"]').click();
+  await element.locator('.link-form :focus').waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('on a phone a tap opens the menu inside the playground, and a tap elsewhere closes it', async () => {
+  await open({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  for (const id of [1, 2, 3]) {
+    await server(id).tap();
+    const { x = -1, y = -1, width = 0, height = 0 } = (await menu().boundingBox()) ?? {};
+    const top = (await element.boundingBox())?.y ?? 0;
+    expect(Math.min(x, y - top, 390 - x - width, 844 - y - height)).toBeGreaterThanOrEqual(0);
+    await element.locator('.top').tap({ position: { x: 2, y: 2 } });
+    expect(await menu().isVisible()).toBe(false);
+  }
+});
+
+test('a server that receives a snapshot shows its progress', async () => {
+  const leader = await open();
+  await choose(leader, 'write');
+  await expect.poll(() => client('A')).toContain('OK');
+  await choose(leader, 'snapshot');
+  await element.evaluate((node: RaftPlayground, id) => {
+    const { cluster } = node;
+    node.pause();
+    cluster?.advance(100);
+    cluster?.act({ type: 'changeMembership', addLearner: 4 });
+    for (let i = 0; i < 500 && !cluster?.frame().progress(id, 4).snapshotTotal; i++) cluster?.step();
+    node.refresh();
+  }, leader);
+  expect(await element.locator('.labels.learner').textContent()).toMatch(/Learner · snapshot \d+%/);
+});

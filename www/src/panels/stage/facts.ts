@@ -1,0 +1,130 @@
+import { type Cluster, MEMBER } from '../../engine.js';
+import { type Frame, type FrameServer, isSpare, type OperationView, type ViolationView } from '../../model/index.js';
+import type { ClientFact, LinkQualities, Membership } from '../../model/stage-facts.js';
+import { entryText } from './labels.js';
+
+/** Clients are looked for in this many of the latest operations. */
+const WINDOW = 64;
+const RECENT_EVENTS = 500;
+const MAX_CLIENTS = 4;
+const MAX_VALUES = 3;
+const SENDING_SNAPSHOT = 3;
+
+/** The state machines and the clients at one step. */
+export interface Data {
+  /** By server id: a few `key = value`, the key that clients used last first. */
+  values: ReadonlyMap<number, readonly string[]>;
+  /** The client with the latest request first. */
+  clients: readonly ClientFact[];
+}
+
+export function recentOperations(cluster: Cluster): OperationView[] {
+  return cluster.history({ since: Math.max(0, cluster.frame().header.clients - WINDOW), limit: WINDOW });
+}
+
+export function readData(cluster: Cluster, violations: readonly ViolationView[]): Data {
+  const operations = recentOperations(cluster);
+  const keys = operations.map(({ key }) => key);
+  const values = new Map<number, string[]>();
+  for (const { id } of cluster.frame().servers.filter(({ lastApplied }) => lastApplied > 0)) {
+    const entries = Object.entries(cluster.inspect(id).state).reverse();
+    entries.sort(([a], [b]) => keys.lastIndexOf(b) - keys.lastIndexOf(a));
+    values.set(
+      id,
+      entries.slice(0, MAX_VALUES).map(([key, value]) => entryText(key, value)),
+    );
+  }
+  const clients = new Map<string, ClientFact>();
+  for (const operation of operations.toReversed()) {
+    if (clients.has(operation.client) || clients.size === MAX_CLIENTS) continue;
+    const stale = isStale(operation, operations) || violations.some((violation) => isAbout(violation, operation));
+    clients.set(operation.client, { operation, server: operation.server ?? serverAsked(cluster, operation), stale });
+  }
+  return { values, clients: [...clients.values()] };
+}
+
+/** Where a request went that no server has accepted. */
+function serverAsked(cluster: Cluster, { id }: OperationView): number | null {
+  const since = Math.max(0, cluster.frame().header.events - RECENT_EVENTS);
+  const asked = cluster.lastEvents({ since, kinds: ['asked'], limit: 2 * MAX_CLIENTS });
+  return asked.find((event) => event.kind === 'asked' && event.data.operation === id)?.server ?? null;
+}
+
+/** Whether the checker reports this read as not linearizable. */
+function isAbout({ contradiction: [call, answer] }: ViolationView, read: OperationView): boolean {
+  if (read.kind !== 'get' || read.outcome !== 'ok' || call.type !== 'acknowledged') return false;
+  return call.called === read.calledMs && 'server' in answer && answer.server === read.server;
+}
+
+/**
+ * Whether a read returned a value that a completed write had replaced before the read was called. The checker does not report
+ * this for local and session reads, which promise less.
+ */
+export function isStale(read: OperationView, operations: readonly OperationView[]): boolean {
+  if (read.kind !== 'get' || read.outcome !== 'ok') return false;
+  const writes = operations.filter(
+    ({ kind, key, outcome, matched }) =>
+      key === read.key && kind !== 'get' && kind !== 'sync' && outcome !== 'fail' && matched !== false,
+  );
+  const sources = writes.filter(({ kind, value }) => {
+    if (kind === 'append') return read.value?.endsWith(value ?? '');
+    return read.value === (kind === 'delete' ? null : value);
+  });
+  // The value comes from a write that is not among these operations.
+  if (sources.length === 0 && read.value !== null) return false;
+  return writes.some((write) => precedes(write, read) && sources.every((source) => precedes(source, write)));
+}
+
+/** Whether `a` succeeded before `b` was called. At equal times that is only known of one client's operations. */
+function precedes(a: OperationView, b: OperationView): boolean {
+  if (a.outcome !== 'ok' || a.returnedMs === null || a.id >= b.id) return false;
+  return a.returnedMs < b.calledMs || (a.returnedMs === b.calledMs && a.client === b.client);
+}
+
+/** The sides of a partition: the groups of servers between which every link is cut both ways. Spares are left out. */
+export function groupsOf(frame: Frame): number[][] {
+  const isCut = (from: number, to: number) => frame.cut(from, to) && !frame.link(from, to)?.flapping;
+  const left = new Set(frame.servers.filter((server) => !isSpare(server)).map(({ id }) => id));
+  const groups: number[][] = [];
+  for (const first of left) {
+    const group = [first];
+    left.delete(first);
+    for (const a of group) {
+      for (const b of left) if (!(isCut(a, b) && isCut(b, a)) && left.delete(b)) group.push(b);
+    }
+    groups.push(group.sort((a, b) => a - b));
+  }
+  return groups;
+}
+
+export function membershipOf({ member }: FrameServer, { servers, header }: Frame): Membership | null {
+  if (member === 0) return servers.some((other) => other.member !== 0) ? 'outsider' : null;
+  if (member === MEMBER.learner) return 'learner';
+  if (!header.joint) return null;
+  if (!(member & MEMBER.voter)) return 'old';
+  return member & MEMBER.outgoingVoter ? 'both' : 'new';
+}
+
+/** The fraction of its snapshot that a leader has sent to a server; `null` if none is sending one that can arrive. */
+export function snapshotProgress(frame: Frame, to: number): number | null {
+  for (const { id, role, status } of frame.servers) {
+    if (role !== 3 || status !== 0 || frame.cut(id, to)) continue;
+    const { state, snapshotSent, snapshotTotal } = frame.progress(id, to);
+    if (state === SENDING_SNAPSHOT) return snapshotSent / Math.max(1, snapshotTotal);
+  }
+  return null;
+}
+
+/** The same links, with a quality that most of them share as the usual one: a change to the whole network marks no single link. */
+export function withCommonQuality(links: LinkQualities, servers: number): LinkQualities {
+  const counts = new Map<string, number>();
+  const directions = servers * (servers - 1);
+  if (servers < 3 || links.special.size < directions) return links;
+  for (const quality of links.special.values()) {
+    const key = `${quality.latencyMs} ${quality.lossPermille}`;
+    const count = (counts.get(key) ?? 0) + 1;
+    if (count > directions / 2) return { ...links, usual: quality };
+    counts.set(key, count);
+  }
+  return links;
+}

@@ -1,0 +1,131 @@
+import { type Cluster, MEMBER } from '../../engine.js';
+import type { Strings } from '../../i18n/index.js';
+import type { Command } from '../../model/commands.js';
+import { type Action, type Frame, type FrameServer, KIND_NAMES, leaderOf, type Selection } from '../../model/index.js';
+import type { MenuContent, MenuItem } from '../../ui/menu.js';
+import { groupsOf, recentOperations } from './facts.js';
+
+const DELAY_MS = 50;
+/** A request goes to the first of these clients that is idle. Reads have their own, so that the last write stays on the stage. */
+const WRITERS = ['A', 'C', 'D'];
+const READERS = ['B', 'C', 'D'];
+
+type Words = Strings['cluster']['menu'];
+type Name = { [K in keyof Words]: Words[K] extends string ? K : never }[keyof Words];
+
+export interface MenuContext {
+  cluster: Cluster;
+  t: Strings;
+  dispatch(command: Command): void;
+  /** Opens the inspector's list of other actions. */
+  showMore(): void;
+}
+
+/** The menu of a server, a message or a link; `null` if it is gone. Items that do not apply are disabled, so that none moves. */
+export function menuOf(selection: Selection, context: MenuContext): MenuContent | null {
+  const { cluster, t, dispatch } = context;
+  const frame = cluster.frame();
+  const words = t.cluster.menu;
+  const item = (name: Name, run: () => void, more: Partial<MenuItem> = {}): MenuItem => ({
+    name,
+    label: words[name],
+    run,
+    ...more,
+  });
+  const send = (detail: Action) => dispatch({ name: 'act', detail });
+  const act = (name: Name, action: Action, more?: Partial<MenuItem>) => item(name, () => send(action), more);
+  const why = item('why', () => dispatch({ name: 'why', detail: selection }), { key: 'Y' });
+  const more = item('more', context.showMore);
+
+  function serverMenu({ id: server, status, role, member, lastApplied, lastIncludedIndex }: FrameServer): MenuContent {
+    const down = { disabled: status !== 0 };
+    const leader = leaderOf(frame);
+    const others = frame.servers.map(({ id }) => id).filter((id) => id !== server);
+    const groups = groupsOf(frame);
+    const isIsolated = groups.length > 1 && groups.some((group) => group.length === 1 && group[0] === server);
+    const rejoin = () => {
+      for (const b of others) send({ type: 'mend', a: server, b });
+    };
+    const faults = [
+      status === 1
+        ? act('restart', { type: 'restart', server }, { key: 'C' })
+        : act('crash', { type: 'crash', server }, { key: 'C' }),
+      status === 2 ? act('resume', { type: 'resume', server }) : act('pause', { type: 'pause', server }, down),
+      act('timeout', { type: 'timeout', server }, { key: 'T', disabled: status !== 0 || role === 3 }),
+      isIsolated
+        ? item('reconnect', rejoin)
+        : act('isolate', { type: 'partition', groups: [[server], others] }, { disabled: groups.flat().length < 2 }),
+    ];
+    const requests = [
+      item('write', () => send(request(cluster, 'clientWrite', server)), down),
+      item('read', () => send(request(cluster, 'clientRead', server)), down),
+    ];
+    const operations = [
+      act('snapshot', { type: 'snapshot', server }, { disabled: status !== 0 || lastApplied <= lastIncludedIndex }),
+      act(
+        'transfer',
+        { type: 'transferLeadership', target: server },
+        { disabled: !leader || leader.id === server || !(member & MEMBER.voter) },
+      ),
+      leader && member === 0
+        ? act('addLearner', { type: 'changeMembership', addLearner: server })
+        : act('remove', { type: 'changeMembership', remove: server }, { disabled: !leader }),
+    ];
+    return { title: `S${server}`, groups: [faults, requests, operations, [why, more]] };
+  }
+
+  function messageMenu(message: number): MenuContent | null {
+    const found = frame.messages.find(({ id }, i) => id === message && i < frame.header.messages);
+    if (!found) return null;
+    const isHeld = found.arrivesMs < 0;
+    const items = [
+      ...(['deliver', 'drop', 'duplicate'] as const).map((type) => act(type, { type, message })),
+      {
+        name: 'delay',
+        label: words.delay(DELAY_MS),
+        disabled: isHeld,
+        run: () => send({ type: 'delay', message, ms: DELAY_MS }),
+      },
+      isHeld ? act('release', { type: 'release', message }) : act('hold', { type: 'hold', message }),
+    ];
+    return { title: `${KIND_NAMES[found.kind]} S${found.from} → S${found.to}`, groups: [items, [why]] };
+  }
+
+  function linkMenu(a: number, b: number): MenuContent {
+    const oneWay = (from: number, to: number): MenuItem => {
+      const type = frame.cut(from, to) ? 'mend' : 'cut';
+      const label = type === 'mend' ? words.reconnectOneWay(from, to) : words.cutOneWay(from, to);
+      return { name: `${type} ${from} ${to}`, label, run: () => send({ type, a: from, b: to, oneWay: true }) };
+    };
+    const both = isCutBothWays(frame, a, b)
+      ? act('reconnect', { type: 'mend', a, b })
+      : act('cut', { type: 'cut', a, b });
+    const edit = item('edit', () => dispatch({ name: 'editLink', detail: { a, b } }), { key: 'L' });
+    return {
+      title: t.linkTitle(a, b),
+      groups: [
+        [both, oneWay(a, b), oneWay(b, a)],
+        [edit, why, more],
+      ],
+    };
+  }
+
+  if (selection.kind === 'message') return messageMenu(selection.id);
+  if (selection.kind === 'link') return linkMenu(selection.a, selection.b);
+  const server = frame.servers[selection.id - 1];
+  return server ? serverMenu(server) : null;
+}
+
+const isCutBothWays = (frame: Frame, a: number, b: number): boolean => frame.cut(a, b) && frame.cut(b, a);
+
+/** A request for the key that was used last. A write has a number that is higher than any recent one. */
+function request(cluster: Cluster, type: 'clientWrite' | 'clientRead', server: number): Action {
+  const operations = recentOperations(cluster);
+  const key = operations.findLast(({ kind }) => kind !== 'sync')?.key ?? 'x';
+  const names = type === 'clientWrite' ? WRITERS : READERS;
+  const isIdle = (name: string) => !operations.some(({ client, outcome }) => client === name && outcome === null);
+  const client = names.find(isIdle) ?? (names[0] as string);
+  if (type === 'clientRead') return { type, client, key, server, mode: 'readIndex' };
+  const numbers = operations.map(({ value }) => Number(value)).filter(Number.isSafeInteger);
+  return { type, client, key, server, value: String(Math.max(0, ...numbers) + 1) };
+}
