@@ -1,6 +1,5 @@
 import type { Condition } from '../model/index.js';
-import type { Trouble } from '../panels/author/author.js';
-import type { Wrong } from '../panels/author/problem.js';
+import type { RunFailure, Wrong } from '../model/scenario-problem.js';
 import { decimal } from './numbers.js';
 
 const n = (value: number): string => decimal(value);
@@ -82,7 +81,7 @@ export const author = {
     `It runs for ${ms(timeMs)}${claims.all === 0 ? '' : `; claims that hold: ${claims.held} of ${n(claims.all)}`}.`,
   endless: 'Its script is very long: whether all of it comes true was not tried.',
   goesWrong: 'It does not go as it says:',
-  trouble: ({ text }: Trouble): string => text,
+  trouble: ({ text }: RunFailure): string => text,
   otherwise:
     'Run again, it ends otherwise than what you saw: things happened within the same microsecond. Look at the preview.',
   refused: 'It cannot be run yet:',

@@ -1,6 +1,6 @@
+import type { Bound } from '../model/explorer.js';
+import { contradiction } from '../model/found-run.js';
 import type { Style } from '../model/index.js';
-import type { Bound } from '../panels/explorer/explorer.js';
-import { contradiction } from '../ui/lab/format.js';
 import { decimal } from './numbers.js';
 
 const number = (value: number): string => decimal(value);
@@ -33,6 +33,7 @@ export const lab = {
 
 /** The words of the panel of chaos. */
 export const chaos = {
+  empty: 'Test Raft with random faults',
   intro:
     'Every seed draws a cluster, its clients and a mix of faults. Then everything is healed, and the cluster must work again. All of it is judged.',
   style: 'Style of trouble',
@@ -158,6 +159,7 @@ export const chaos = {
 
 /** The words of the panel of the explorer. */
 export const explorer = {
+  empty: 'Check every reachable state',
   intro:
     'Every state that a small cluster can reach, one step after the other. What is found is reached by the fewest steps there are.',
   example: 'Example',

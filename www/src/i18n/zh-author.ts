@@ -1,5 +1,5 @@
 import type { Condition } from '../model/index.js';
-import type { Wrong } from '../panels/author/problem.js';
+import type { Wrong } from '../model/scenario-problem.js';
 import type { AuthorWords } from './en-author.js';
 import { decimal } from './numbers.js';
 import { chineseCondition } from './zh-conditions.js';

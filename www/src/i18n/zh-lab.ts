@@ -60,6 +60,7 @@ export const lab: PanelWords['lab'] = {
 
 /** 混沌面板。 */
 export const chaos: PanelWords['chaos'] = {
+  empty: '用随机故障测试 Raft',
   intro: '每个种子抽取一个集群、它的客户端和一组故障。之后一切恢复，集群必须重新正常工作。全过程都受检查。',
   style: '故障风格',
   first: '第一个种子',
@@ -181,6 +182,7 @@ export const chaos: PanelWords['chaos'] = {
 
 /** 探索面板。 */
 export const explorer: PanelWords['explorer'] = {
+  empty: '检查所有可达状态',
   intro: '一步一步走遍一个小集群能到达的每个状态。找到的东西总是用最少的步数到达。',
   example: '示例',
   exampleOwn: '自定',

@@ -1,14 +1,14 @@
-import type { ChaosCommand } from '../panels/chaos/chaos.js';
-import type { ExplorerCommand } from '../panels/explorer/explorer.js';
-import type { ShareCommand } from '../panels/share/share.js';
 import type { MembershipGoal } from '../state/operator.js';
 import type { Sheet } from '../state/ui-state.js';
-import type { Visit } from '../ui/lab/found.js';
 import type { AuthorCommand } from './author-command.js';
 import type { BreakpointCommand } from './breakpoints.js';
+import type { ChaosCommand } from './chaos.js';
+import type { ExplorerCommand } from './explorer.js';
 import type { FigureCommand } from './figure-command.js';
+import type { Visit } from './found-run.js';
 import type { Action, Selection } from './index.js';
 import type { Preset } from './presets.js';
+import type { ShareCommand } from './share-command.js';
 import type { Layout, Tab } from './tabs.js';
 
 /** Every command that a view or a key can dispatch, with the type of its argument. */

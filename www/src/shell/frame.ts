@@ -41,7 +41,7 @@ export function frame(props: FrameProps): TemplateResult {
           <div class="transport" part="toolbar" data-slot="transport"></div>
         </div>
         <div class="side">
-          ${wayBack(props)} ${slot('violations')}
+          ${wayBack(props)} ${slot('recording')} ${slot('violations')}
           <div class="panels" ?hidden=${controls !== 'full'}>
             ${tabList(props)} ${[...TABS.sandbox, ...TABS.lab].map(tabPanel)}
           </div>

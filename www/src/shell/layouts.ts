@@ -14,13 +14,19 @@ const LAYOUTS = {
 } satisfies Record<string, PanelName[]>;
 
 /** The panels that are visible in this state. */
-export function visiblePanels(controls: Controls, state: UiState, hasViolations: boolean): PanelName[] {
+export function visiblePanels(
+  controls: Controls,
+  state: UiState,
+  hasViolations: boolean,
+  isRecording = false,
+): PanelName[] {
   const isFull = controls === 'full';
   const panels: (PanelName | false)[] = [
     ...LAYOUTS[isFull ? layoutOf(state.tab) : controls],
     hasViolations && 'violations',
     isFull && state.tab,
     isFull && state.tab === 'events' && state.asksWhy && 'why',
+    isFull && isRecording && state.tab !== 'author' && 'recording',
     isFull && state.sharing && 'share',
     state.help && 'help',
     state.tour !== null && 'tour',

@@ -35,6 +35,7 @@ export const PANELS = {
   breakpoints: lazy(() => import('../panels/breakpoints/panel.js')),
   branches: lazy(() => import('../panels/branches/panel.js')),
   author: lazy(() => import('../panels/author/panel.js')),
+  recording: lazy(() => import('../panels/author/recording-bar.js')),
   share: lazy(() => import('../panels/share/panel.js')),
   help: lazy(() => import('../panels/help/panel.js')),
   tour: lazy(() => import('../panels/tour/panel.js')),

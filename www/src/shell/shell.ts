@@ -40,7 +40,10 @@ export class Shell {
   readonly #hasRun = computed(() => this.#store.cluster !== null);
   readonly #hasViolations = computed(() => (this.#store.cluster?.frame().header.violations ?? 0) > 0);
   readonly #visible = computed(
-    () => new Set(visiblePanels(this.#controls, this.#store.state, this.#hasViolations.value)),
+    () =>
+      new Set(
+        visiblePanels(this.#controls, this.#store.state, this.#hasViolations.value, this.#store.author.isRecording),
+      ),
   );
   readonly #frameTask: TaskHandle;
   #isDisposed = false;

@@ -46,34 +46,14 @@ export function isTooLong(cluster: Cluster): boolean {
   });
 }
 
-/** A run as far as a script can tell it. What is `known` of the same run is not fetched again; of the rest, `most` actions of a branch. */
-export function read(cluster: Cluster, known?: Saved, most = MAX_LINES): Saved {
+/** The branches and actions of a run, up to the length of a script. Actions in `known` are not fetched again. */
+export function read(cluster: Cluster, known?: Saved): Saved {
   const branches = cluster.branches().map(({ id, parent, forkStep }) => {
     const before = known?.branches[id]?.actions ?? [];
-    const fresh = cluster.actions(id, before.length, Math.min(most, MAX_LINES - before.length));
+    const fresh = cluster.actions(id, before.length, MAX_LINES - before.length);
     return { parent, forkStep, actions: before.concat(fresh) };
   });
   return { scenario: cluster.experiment, branches, current: cluster.frame().header.branch };
-}
-
-/** Actions that are read at a time. */
-export const PORTION = 2_000;
-
-const countOf = (saved?: Saved): number => saved?.branches.reduce((sum, { actions }) => sum + actions.length, 0) ?? 0;
-
-/** What is `known` and a portion more. `isAll`: that was little, and so all there is. */
-export function readOn(cluster: Cluster, known?: Saved): { saved: Saved; isAll: boolean } {
-  const saved = read(cluster, known, PORTION);
-  return { saved, isAll: countOf(saved) - countOf(known) < PORTION };
-}
-
-/** All that `read` gives, a portion at a time. */
-export function* reading(cluster: Cluster): Generator<void, Saved> {
-  for (let known: Saved | undefined; ; yield) {
-    const { saved, isAll } = readOn(cluster, known);
-    if (isAll) return saved;
-    known = saved;
-  }
 }
 
 /** What was done by hand on the way to the end of the branch that is shown, in order. */

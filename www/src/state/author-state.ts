@@ -1,33 +1,45 @@
+import { signal } from '@preact/signals-core';
 import type { Cluster } from '../engine.js';
 import type { Embedding } from '../model/author-command.js';
 import type { Scenario } from '../model/index.js';
 import type { Mark } from './author-marks.js';
 
-/** What an author is at, as plain data. */
+/** The author's state as plain data, for the session. */
 export interface AuthorNotes {
   draft: Scenario | null;
-  /** What the editor says, if somebody has typed it. */
+  /** The editor's text, if the user has typed it. */
   text: string | null;
   isRecording: boolean;
 }
 
-/** Where an author's work lies while the panel comes and goes. */
+/** The author's work. It outlives the panel. `isRecording` and the marks are signals, because two views show them. */
 export class AuthorState implements AuthorNotes {
   draft: Scenario | null = null;
   text: string | null = null;
-  isRecording = false;
   embedding: Embedding = { from: 'link', controls: 'mini' };
-  /** Earlier states of the draft, the latest one last. */
+  /** Earlier drafts, the latest one last. */
   past: (Scenario | null)[] = [];
+  readonly #isRecording = signal(false);
   readonly #marks = new WeakMap<Cluster, Mark[]>();
+  readonly #marksRevision = signal(0);
 
-  /** What was said about the moments of a run. */
+  get isRecording(): boolean {
+    return this.#isRecording.value;
+  }
+
+  set isRecording(value: boolean) {
+    this.#isRecording.value = value;
+  }
+
+  /** The captions and assertions that were added to a run. */
   marksOf(cluster: Cluster): Mark[] {
+    void this.#marksRevision.value;
     return this.#marks.get(cluster) ?? [];
   }
 
   setMarks(cluster: Cluster, marks: Mark[]): void {
     this.#marks.set(cluster, marks);
+    this.#marksRevision.value = this.#marksRevision.peek() + 1;
   }
 
   notes(): AuthorNotes {

@@ -11,33 +11,3 @@ export class Pace {
 }
 
 const SHORTEST_MS = 200;
-
-/** Lets something through now and then, and the last of it always. */
-export class Throttle {
-  readonly #work: () => void;
-  readonly #everyMs: number;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #at = Number.NEGATIVE_INFINITY;
-
-  constructor(work: () => void, everyMs: number) {
-    this.#work = work;
-    this.#everyMs = everyMs;
-  }
-
-  ask(): void {
-    const wait = this.#at + this.#everyMs - performance.now();
-    if (wait <= 0) this.now();
-    else this.#timer ??= setTimeout(() => this.now(), wait);
-  }
-
-  now(): void {
-    this.stop();
-    this.#at = performance.now();
-    this.#work();
-  }
-
-  stop(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-  }
-}

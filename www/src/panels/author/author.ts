@@ -2,12 +2,11 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, Scenario, Words } from '../../model/index.js';
-import { Portions } from '../../ui/portions.js';
+import type { Problem, RunFailure } from '../../model/scenario-problem.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './author.css?inline';
 import { type Gift, give } from './give.js';
-import type { Problem } from './problem.js';
 import { linesOf, type Row, stepList, textOf } from './steps.js';
 
 export interface AuthorState {
@@ -31,13 +30,6 @@ export interface Draft {
   editor: { isOpen: boolean; isLoading: boolean; problems: readonly Problem[] };
 }
 
-/** What does not go as a scenario says: in English, and what it is about if that is a claim or an invariant. */
-export interface Trouble {
-  text: string;
-  claim?: Condition;
-  invariant?: string;
-}
-
 /** What came of running it. */
 export type Trial =
   | { is: 'running' }
@@ -46,19 +38,15 @@ export type Trial =
       is: 'done';
       endMs: number | null;
       claims: { held: number; all: number };
-      problems: readonly Trouble[];
+      problems: readonly RunFailure[];
       isOtherwise: boolean;
     };
-
-/** Lines of a script that are added at a time. */
-const NEXT_ROWS = 20;
 
 /** Makes a scenario of a run: recorded, put into words, previewed and given away. */
 export class AuthorView extends PanelView {
   /** Where the editor is, once it has been opened. */
   readonly code = document.createElement('div');
   readonly #words: AuthorWords;
-  readonly #portions = new Portions(NEXT_ROWS, () => this.#state && this.update(this.#state));
   #state: AuthorState | null = null;
   /** A step whose caption is to be written next. */
   #writing: number | null = null;
@@ -87,7 +75,7 @@ export class AuthorView extends PanelView {
     if (this.#isOpening && draft?.editor.isOpen && !draft.editor.isLoading) {
       this.#isOpening = false;
       const text = this.code.querySelector<HTMLElement>('[contenteditable]');
-      this.code.scrollIntoView({ block: 'center' });
+      this.code.scrollIntoView({ block: 'nearest' });
       text?.focus({ preventScroll: true });
     }
     if (this.#writing !== null) {
@@ -178,6 +166,8 @@ export class AuthorView extends PanelView {
     const { scenario, rows, gift } = draft;
     return html`
       ${this.#trial(draft.trial)}
+      <div class="author-columns">
+      <div>
       <section aria-labelledby="${this.id}-about">
         <h3 id="${this.id}-about">${words.about}</h3>
         <div class="author-about">
@@ -191,8 +181,9 @@ export class AuthorView extends PanelView {
         <h3 id="${this.id}-steps">${words.steps}</h3>
         ${rows.length === 0 ? html`<p class="quiet">${words.noSteps}</p>` : stepList(rows, this.#host)}
       </section>
-      ${give(gift, this.#host)}
-      ${this.#editor(draft)}`;
+      </div>
+      <div>${give(gift, this.#host)} ${this.#editor(draft)}</div>
+      </div>`;
   }
 
   #trial(trial: Trial): TemplateResult {
@@ -278,7 +269,6 @@ export class AuthorView extends PanelView {
       t: this.t,
       words: this.#words,
       id: this.id,
-      portions: this.#portions,
       command: this.#command,
       remove: this.#remove,
       move: this.#move,

@@ -10,8 +10,8 @@ import { layOut } from './layout-json.js';
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 
 /** As `line path kind what`. */
-async function told(text: string): Promise<string[]> {
-  return (await mistakesIn(text)).map(({ line, path, wrong }) => {
+function told(text: string): string[] {
+  return mistakesIn(text).map(({ line, path, wrong }) => {
     const { kind, ...rest } = wrong;
     const values = Object.values(rest).flat();
     return [line, path, kind, ...(values.length > 4 ? [...values.slice(0, 2), '…'] : values)].join(' ');
@@ -36,7 +36,7 @@ test('each mistake is told once, where it is, and of the alternative that was me
       { do: { type: 'changeMembership' } },
     ],
   };
-  expect(await told(await layOut(bad))).toEqual([
+  expect(told(layOut(bad))).toEqual([
     '2 version oneOf 1 2',
     '4 title.fr unknown fr',
     '6 cluster.servers type integer string',
@@ -57,25 +57,31 @@ test('each mistake is told once, where it is, and of the alternative that was me
 });
 
 test('what is no JSON is told at its line, whatever is wrong with it', async () => {
-  expect(await told('{"a": 1,')).toEqual(['1  json']);
-  expect(await told('{\n"a" 1}')).toEqual(['2  json']);
-  expect(await told('')).toEqual(['1  json']);
-  expect(await told('{} x')).toEqual(['1  json']);
-  expect(await told('{"a":\n\n tru}')).toEqual(['3  json']);
-  expect(await told('{"a": "\u0001"}')).toEqual(['1  json']);
+  expect(told('{"a": 1,')).toEqual(['1  json']);
+  expect(told('{\n"a" 1}')).toEqual(['2  json']);
+  expect(told('')).toEqual(['1  json']);
+  expect(told('{} x')).toEqual(['1  json']);
+  expect(told('{"a":\n\n tru}')).toEqual(['3  json']);
+  expect(told('{"a": "\u0001"}')).toEqual(['1  json']);
+});
+
+test('comments and trailing commas are not errors, and keep the lines of the errors after them', () => {
+  const text =
+    '// A draft\n{"version": 2, "id": "x", "title": {"en": "a // b"}, /* three */\n"cluster": {"servers": "3",},}';
+  expect(told(text)).toEqual(['3 cluster.servers type integer string']);
 });
 
 test('foreign documents of any kind are told what they lack', async () => {
-  expect(await told('{"traceEvents": []}')).toEqual([
+  expect(told('{"traceEvents": []}')).toEqual([
     '1  missing version',
     '1  missing id',
     '1  missing title',
     '1  missing cluster',
     '1 traceEvents unknown traceEvents',
   ]);
-  for (const text of ['null', '5', '[]', '"x"', 'true']) expect(await told(text), text).toHaveLength(1);
+  for (const text of ['null', '5', '[]', '"x"', 'true']) expect(told(text), text).toHaveLength(1);
   const keys = '{"__proto__": 1, "constructor": 2, "a/b~c%20": 3}';
-  expect((await told(keys)).slice(4)).toEqual([
+  expect(told(keys).slice(4)).toEqual([
     '1 __proto__ unknown __proto__',
     '1 constructor unknown constructor',
     '1 a/b~c%20 unknown a/b~c%20',
@@ -84,14 +90,14 @@ test('foreign documents of any kind are told what they lack', async () => {
 
 test('of very many mistakes the first ones are told, and a text that is too long is not read', async () => {
   const script = Array.from({ length: 200 }, () => ({ do: 5 }));
-  expect(await mistakesIn(JSON.stringify({ script }))).toHaveLength(MAX_PROBLEMS);
-  const [one, ...more] = await mistakesIn(' '.repeat(MAX_SCENARIO + 1));
+  expect(mistakesIn(JSON.stringify({ script }))).toHaveLength(MAX_PROBLEMS);
+  const [one, ...more] = mistakesIn(' '.repeat(MAX_SCENARIO + 1));
   expect(one?.wrong).toEqual({ kind: 'tooLarge', bytes: MAX_SCENARIO + 1, max: MAX_SCENARIO });
   expect(more).toEqual([]);
 });
 
 test('what only the engine knows is told at the path that it names', async () => {
-  const text = await layOut({
+  const text = layOut({
     version: 1,
     id: 'x',
     title: { en: 'X' },
@@ -101,15 +107,15 @@ test('what only the engine knows is told at the path that it names', async () =>
       { atMs: 2, do: { type: 'crash', server: 9 } },
     ],
   });
-  expect(await told(text)).toEqual([]);
+  expect(told(text)).toEqual([]);
   const error = await Cluster.fromScenario(text).catch((error: unknown) => error);
-  const { path, line, from, to, wrong } = await mistakeOf(error, text);
+  const { path, line, from, to, wrong } = mistakeOf(error, text);
   expect([path, line, text.slice(from, to)]).toEqual(['script[1].do.server', 8, '"server"']);
   expect(wrong).toEqual({ kind: 'engine', message: 'there is no server 9; they are 1 to 3' });
 });
 
 test('every built-in scenario is free of mistakes', async () => {
   for (const file of readdirSync(SCENARIOS).filter((name) => name !== 'expected-hashes.json')) {
-    expect([file, await told(readFileSync(new URL(file, SCENARIOS), 'utf8'))]).toEqual([file, []]);
+    expect([file, told(readFileSync(new URL(file, SCENARIOS), 'utf8'))]).toEqual([file, []]);
   }
 });

@@ -1,11 +1,11 @@
 import { type OutputUnit, type Schema, Validator } from '@cfworker/json-schema';
+import stripJsonComments from 'strip-json-comments';
 import schema from '../../../../schemas/scenario.schema.json';
-import { inSlices } from '../../engine/slices.js';
 import { RaftError } from '../../engine.js';
+import type { Problem, Wrong } from '../../model/scenario-problem.js';
 import { discriminating } from './discriminating.js';
 import { MAX_SCENARIO } from './draft.js';
 import { type Path, Places, pathIn, pathText } from './locate.js';
-import type { Problem, Wrong } from './problem.js';
 
 /** Of longer texts the engine names the first mistake, and the schema is not asked: the page has to answer meanwhile. */
 const MAX_CHECKED = 300_000;
@@ -24,8 +24,9 @@ function checkOf(rules: Schema): Check {
 }
 
 /** What is wrong with the text of a scenario, before the engine is asked. */
-export async function mistakesIn(text: string): Promise<Problem[]> {
-  const bytes = text.length > MAX_SCENARIO ? text.length : new TextEncoder().encode(text).length;
+export function mistakesIn(source: string): Problem[] {
+  const text = withoutComments(source);
+  const bytes = new TextEncoder().encode(source).length;
   if (bytes > MAX_SCENARIO) {
     return [{ path: '', line: 1, from: 0, to: 0, wrong: { kind: 'tooLarge', bytes, max: MAX_SCENARIO } }];
   }
@@ -33,29 +34,29 @@ export async function mistakesIn(text: string): Promise<Problem[]> {
   try {
     document = JSON.parse(text);
   } catch {
-    const places = await Places.in(text);
+    const places = new Places(text);
     const place = places.error ?? { from: 0, to: 0 };
     return [{ ...place, path: '', line: places.lineOf(place), wrong: { kind: 'json' } }];
   }
   if (text.length > MAX_CHECKED) return [];
-  const found = await inSlices(wrongs(document));
+  const found = wrongs(document);
   if (found.length === 0) return [];
-  const places = await Places.in(text);
+  const places = new Places(text);
   return found.map(([path, wrong]) => at(places, path, wrong)).sort((a, b) => a.from - b.from);
 }
 
-function* wrongs(document: unknown): Generator<void, Found[]> {
+/** The engine accepts comments and trailing commas. They are replaced by spaces here, which keeps every position. */
+const withoutComments = (text: string): string => stripJsonComments(text, { trailingCommas: true });
+
+function wrongs(document: unknown): Found[] {
   ofScenario ??= checkOf(discriminating(schema) as Schema);
-  yield;
   ofLine ??= checkOf({ $defs: (discriminating(schema) as Schema).$defs, $ref: '#/$defs/ScriptStep' });
-  yield;
   const script = (document as { script?: unknown } | null)?.script;
   const isLong = Array.isArray(script);
   const found = ofScenario(isLong ? { ...(document as object), script: [] } : document, []);
   for (const [i, line] of (isLong ? script : []).entries()) {
     if (found.length >= MAX_PROBLEMS) break;
     found.push(...ofLine(line, ['script', String(i)]));
-    yield;
   }
   return found.slice(0, MAX_PROBLEMS);
 }
@@ -84,11 +85,11 @@ function isTold(path: Path, found: readonly Found[]): boolean {
 }
 
 /** What the engine says, which has the last word. */
-export async function mistakeOf(error: unknown, text: string): Promise<Problem> {
+export function mistakeOf(error: unknown, text: string): Problem {
   const message = error instanceof Error ? error.message : String(error);
   const { path = '' } = (error instanceof RaftError ? (error.details ?? {}) : {}) as { path?: string };
   const rest = path !== '' && message.startsWith(path) ? message.slice(path.length).replace(/^:?\s+/, '') : message;
-  return at(await Places.in(text), pathIn(path), { kind: 'engine', message: rest });
+  return at(new Places(withoutComments(text)), pathIn(path), { kind: 'engine', message: rest });
 }
 
 function at(places: Places, path: Path, wrong: Wrong): Problem {

@@ -93,8 +93,8 @@ test('given away, a line that only waits stays if the next one waits from there 
 });
 
 test('the text of a scenario has a line for each step, and says the same', async () => {
-  const text = await layOut(scenario);
+  const text = layOut(scenario);
   expect(JSON.parse(text)).toEqual(scenario);
   expect(text.split('\n')).toContain('    { "atMs": 10, "do": { "type": "timeout", "server": 1 } },');
-  expect(await layOut({ a: [], b: {}, c: [1, [2]] })).toBe('{\n  "a": [],\n  "b": {},\n  "c": [1, [2]]\n}');
+  expect(layOut({ a: [], b: {}, c: [1, [2]] })).toBe('{\n  "a": [],\n  "b": {},\n  "c": [1, [2]]\n}');
 });

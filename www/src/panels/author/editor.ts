@@ -15,9 +15,6 @@ export interface EditorWords {
 /** Tells what the page has put in from what somebody has typed. */
 const fromPage = Annotation.define<boolean>();
 
-/** An editor that is out of view draws every line that is put in: with more characters than these it is drawn anew. */
-const LONG = 20_000;
-
 /** Longer texts are plain: the editor would parse ahead in them for a tenth of a second at a time. */
 const MAX_COLOURED = 60_000;
 const PLAIN: Extension = [];
@@ -29,19 +26,14 @@ const colourIfShort = EditorState.transactionExtender.of(({ startState, newDoc }
 
 /** A text field for JSON. It knows nothing about what the text says: mistakes are found elsewhere and shown here. */
 export class JsonEditor {
-  readonly #parent: HTMLElement;
-  readonly #extensions: Extension;
   readonly #view: EditorView;
-  #isOutdated = false;
 
-  /** It is empty and nowhere until it is shown. */
-  constructor(parent: HTMLElement, root: ShadowRoot, words: EditorWords, onInput: (text: string) => void) {
-    this.#parent = parent;
-    this.#extensions = [
+  constructor(parent: HTMLElement, root: ShadowRoot, doc: string, words: EditorWords, onInput: (text: string) => void) {
+    const extensions = [
+      language.of(languageOf(doc)),
       lineNumbers(),
       history(),
       colourIfShort,
-      EditorState.changeFilter.of(() => !this.#isOutdated),
       indentOnInput(),
       bracketMatching(),
       highlightActiveLine(),
@@ -60,32 +52,15 @@ export class JsonEditor {
         if (docChanged && !transactions.some((one) => one.annotation(fromPage))) onInput(state.doc.toString());
       }),
     ];
-    this.#view = new EditorView({ root });
-  }
-
-  /** Begins with a text, in steps that take their time each. */
-  *begin(text: string): Generator<void, void> {
-    const state = EditorState.create({ doc: text, extensions: [this.#extensions, language.of(languageOf(text))] });
-    yield;
-    this.#view.setState(state);
-  }
-
-  show(): void {
-    this.#parent.append(this.#view.dom);
+    this.#view = new EditorView({ doc, extensions, parent, root });
   }
 
   get text(): string {
     return this.#view.state.doc.toString();
   }
 
-  /** Takes no typing until it is given another text. */
-  outdate(): void {
-    this.#isOutdated = true;
-  }
-
   /** Replaces the text, as a change that can be undone. */
   set text(given: string) {
-    this.#isOutdated = false;
     const text = given.replaceAll(/\r\n?/g, '\n');
     const before = this.text;
     if (text === before) return;
@@ -94,9 +69,7 @@ export class JsonEditor {
     while (from < most && text[from] === before[from]) from++;
     while (from + kept < most && text[text.length - 1 - kept] === before[before.length - 1 - kept]) kept++;
     const changes = { from, to: before.length - kept, insert: text.slice(from, text.length - kept) };
-    const change = this.#view.state.update({ changes, annotations: fromPage.of(true) });
-    if (changes.insert.length > LONG) this.#view.setState(change.state);
-    else this.#view.dispatch(change);
+    this.#view.dispatch({ changes, annotations: fromPage.of(true) });
   }
 
   /** Underlines mistakes of the present text. */
@@ -145,7 +118,7 @@ const COLOURS = HighlightStyle.define([
 
 const LOOK = EditorView.theme({
   '&': {
-    maxHeight: '360px',
+    maxHeight: 'max(300px, 100dvh - 380px)',
     border: '1px solid var(--raft-line-strong)',
     borderRadius: 'var(--raft-radius-small)',
     backgroundColor: 'var(--raft-sunken)',

@@ -1,12 +1,10 @@
-import { inSlices } from '../../engine/slices.js';
-
 /** Longest line of a document. */
 const WIDTH = 100;
 
 /** JSON for people: what fits on a line stands on one. */
-export const layOut = (value: unknown): Promise<string> => inSlices(lines(value, ''));
+export const layOut = (value: unknown): string => lines(value, '');
 
-function* lines(value: unknown, indent: string): Generator<void, string> {
+function lines(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null) return inLine(value);
   // The document itself and the lines of its script stand one below the other.
   const isTall = indent === '' || (indent === '  ' && Array.isArray(value) && typeof value[0] === 'object');
@@ -16,8 +14,7 @@ function* lines(value: unknown, indent: string): Generator<void, string> {
   const parts: string[] = [];
   for (const [key, part] of Array.isArray(value) ? value.entries() : entries(value)) {
     const name = typeof key === 'string' ? `${JSON.stringify(key)}: ` : '';
-    parts.push(deeper + name + (yield* lines(part, deeper)));
-    yield;
+    parts.push(deeper + name + lines(part, deeper));
   }
   if (parts.length === 0) return inLine(value);
   const [open, close] = Array.isArray(value) ? '[]' : '{}';

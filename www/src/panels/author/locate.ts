@@ -1,6 +1,5 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@lezer/json';
-import { inSlices } from '../../engine/slices.js';
 
 /** Keys and indices, from the outermost one on. */
 export type Path = readonly string[];
@@ -17,15 +16,10 @@ export class Places {
   /** The first thing that JSON does not allow. */
   readonly error: Place | null;
 
-  static async in(text: string): Promise<Places> {
-    const root = await inSlices(parsing(text));
-    return new Places(text, root, await inSlices(firstError(root, text)));
-  }
-
-  private constructor(text: string, root: SyntaxNode, error: Place | null) {
+  constructor(text: string) {
     this.#text = text;
-    this.#root = root;
-    this.error = error;
+    this.#root = parser.parse(text).topNode;
+    this.error = firstError(this.#root, text);
   }
 
   /** What a path leads to: a field by its name, an item by its beginning; the last part that is there. */
@@ -64,20 +58,10 @@ export class Places {
   }
 }
 
-function* parsing(text: string): Generator<void, SyntaxNode> {
-  const parse = parser.startParse(text);
-  for (;;) {
-    const tree = parse.advance();
-    if (tree) return tree.topNode;
-    yield;
-  }
-}
-
-function* firstError(root: SyntaxNode, { length }: string): Generator<void, Place | null> {
+function firstError(root: SyntaxNode, { length }: string): Place | null {
   const cursor = root.cursor();
   while (!cursor.type.isError) {
     if (!cursor.next()) return null;
-    yield;
   }
   // Where something is missing, the text goes on with what is too much.
   const from = Math.min(cursor.from, Math.max(0, length - 1));

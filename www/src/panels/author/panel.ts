@@ -10,8 +10,8 @@ import { embedOf } from '../../state/embedding.js';
 import { errorText } from '../../state/failure.js';
 import { beginsModified } from '../../state/modified.js';
 import type { Moment } from '../../state/undo-stack.js';
-import { hooksOf, type Mount, type PaneHooks } from '../../ui/panel.js';
-import { dispatch, type PanelHost } from '../../ui/view.js';
+import { hooksOf, type Mount, type PaneHooks, type PanelContext } from '../../ui/panel.js';
+import { dispatch } from '../../ui/view.js';
 import { download } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';
 import { AuthorView, type Draft } from './author.js';
@@ -35,8 +35,8 @@ export const mount: Mount = async (context) => {
     update,
     commands: {
       author(command, cluster) {
-        // Recording starts where the user acts. Everything else needs the draft in view.
-        if (command.do !== 'toggle' || store.author.isRecording) store.showTab('author');
+        if (command.do === 'record') store.showTab(store.state.lastTabs.sandbox);
+        else if (!worksInRecordingBar(command, store.author)) store.showTab('author');
         update(cluster);
         void author.handle(command);
       },
@@ -45,9 +45,16 @@ export const mount: Mount = async (context) => {
   };
 };
 
+/** Whether a command can be carried out without leaving the current tab. */
+function worksInRecordingBar(command: AuthorCommand, { isRecording, draft }: AuthorState): boolean {
+  if (command.do === 'toggle') return !isRecording;
+  if (command.do === 'captionHere') return isRecording || !draft;
+  return command.do === 'caption' && isRecording;
+}
+
 /** Makes a scenario of a run: knows the run and the draft, and does what the author wants with them. */
 class AuthorPane {
-  readonly #host: PanelHost;
+  readonly #host: PanelContext;
   readonly #words: AuthorWords;
   readonly #hooks: PaneHooks;
   readonly #desk: AuthorState;
@@ -62,9 +69,8 @@ class AuthorPane {
   #undone: Moment | null = null;
   /** What was changed last: typing on in the same field is one change. */
   #lastChange = '';
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: PanelHost, words: AuthorWords, desk: AuthorState, hooks: PaneHooks) {
+  constructor(host: PanelContext, words: AuthorWords, desk: AuthorState, hooks: PaneHooks) {
     this.#host = host;
     this.#words = words;
     this.#hooks = hooks;
@@ -101,7 +107,6 @@ class AuthorPane {
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
     this.#stage.dispose();
   }
 
@@ -180,7 +185,7 @@ class AuthorPane {
       }
       case 'save': {
         const name = this.#fileOf(draft);
-        download(new Blob([`${await layOut(finished(draft))}\n`], { type: 'application/json' }), name);
+        download(new Blob([`${layOut(finished(draft))}\n`], { type: 'application/json' }), name);
         return remark(t.share.saved(name));
       }
       case 'link':
@@ -245,7 +250,8 @@ class AuthorPane {
       this.#stage.times = times.toSpliced(put.at, 0, atMs);
       at = put.at;
     }
-    if ('caption' in what) this.#view.write(at);
+    // In another tab, the recording bar takes the focus.
+    if ('caption' in what && this.#host.store.state.tab === 'author') this.#view.write(at);
     this.#hooks.remark(remark);
   }
 
@@ -301,13 +307,7 @@ class AuthorPane {
     if (!cluster) return;
     const { isRecording, draft, past } = this.#desk;
     const { header } = cluster.frame();
-    this.#markTab(isRecording);
     const showsRun = isRecording || !draft;
-    clearTimeout(this.#timer);
-    if (showsRun && !this.#recorder.catchUp(cluster)) {
-      this.#timer = setTimeout(this.#hooks.onChange);
-      return;
-    }
     this.#view.update({
       nowMs: header.timeMs,
       isRecording,
@@ -345,11 +345,6 @@ class AuthorPane {
   /** The name of a file tells when the run is not Raft as published. */
   #fileOf(scenario: Scenario): string {
     return fileName(scenario.id, beginsModified(scenario, this.#rules), 'json');
-  }
-
-  #markTab(isRecording: boolean): void {
-    const scope = this.#host.root.getRootNode() as ShadowRoot;
-    scope.querySelector('[data-panel="author"]')?.classList.toggle('recording', isRecording);
   }
 }
 

@@ -7,7 +7,6 @@ import {
   type Mark,
   marksOf,
   read,
-  readOn,
   type Saved,
   type Take,
 } from '../../state/author-marks.js';
@@ -30,13 +29,6 @@ export class Recorder {
     return { saved: cluster.pack(), marks: this.#desk.marksOf(cluster), end };
   }
 
-  /** Reads a portion of what has been done. Returns whether that was little, and so all of it. */
-  catchUp(cluster: Cluster): boolean {
-    const { saved, isAll } = readOn(cluster, this.#known(cluster));
-    this.#last = { of: cluster, saved };
-    return isAll;
-  }
-
   look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
     const isLeft = (one: Deed | Mark) => end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
     const happened = this.#happened(cluster).filter((one) => !isLeft(one));
@@ -53,6 +45,13 @@ export class Recorder {
     const mark: Mark = { branch, step, timeMs, ...what };
     this.#desk.setMarks(cluster, [...this.#desk.marksOf(cluster), mark]);
     return this.#happened(cluster).indexOf(mark);
+  }
+
+  /** The caption that was added last on this branch, and its row. */
+  latestCaption(cluster: Cluster): { at: number; caption: Words } | null {
+    const happened = this.#happened(cluster);
+    const mark = this.#desk.marksOf(cluster).findLast((one) => one.caption && happened.includes(one));
+    return mark?.caption ? { at: happened.indexOf(mark), caption: mark.caption } : null;
   }
 
   /** Changes what was said in a row, or takes it away. */

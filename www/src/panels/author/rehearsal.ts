@@ -1,8 +1,6 @@
-import { pause } from '../../engine/pause.js';
-import { inSlices } from '../../engine/slices.js';
 import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model/index.js';
-import type { Trouble } from './author.js';
+import type { RunFailure } from '../../model/scenario-problem.js';
 import type { Times } from './draft.js';
 import { serversOf } from './writing.js';
 
@@ -19,20 +17,18 @@ export interface Rehearsal {
   /** Of what it claims, how much held. */
   claims: { held: number; all: number };
   /** What did not go as it says. */
-  problems: Trouble[];
+  problems: RunFailure[];
   /** What the servers are like in the end. */
   servers: string;
 }
 
-/** Runs a scenario to the end of its script. Throws what the engine says of one that it refuses; `null`: nobody wants it any more. */
-export async function rehearse(scenario: string | Scenario, isWanted: () => boolean): Promise<Rehearsal | null> {
+/** Runs a scenario to the end of its script. Throws if the engine rejects it. */
+export async function rehearse(scenario: string | Scenario): Promise<Rehearsal> {
   const cluster = await Cluster.fromScenario(scenario);
   try {
     const read = cluster.experiment;
     const { script = [] } = read;
-    const times = await inSlices(play(cluster, script.length, isWanted));
-    await pause();
-    if (!isWanted()) return null;
+    const times = play(cluster, script.length);
     const expectations = cluster.expectations();
     return {
       scenario: { ...read, script },
@@ -42,7 +38,7 @@ export async function rehearse(scenario: string | Scenario, isWanted: () => bool
         held: expectations.filter(({ result }) => result === 'held').length,
         all: expectations.length,
       },
-      problems: troubles(cluster),
+      problems: failuresOf(cluster),
       servers: serversOf(cluster.frame()),
     };
   } finally {
@@ -51,21 +47,20 @@ export async function rehearse(scenario: string | Scenario, isWanted: () => bool
 }
 
 /** Runs a script of so many lines, and tells when each was done. */
-function* play(cluster: Cluster, lines: number, isWanted: () => boolean): Generator<void, Times> {
+function play(cluster: Cluster, lines: number): Times {
   const times = new Array<number | null>(lines).fill(null);
   let done = cluster.scriptPosition();
-  for (let steps = 0; done < lines && steps < MAX_STEPS && isWanted() && cluster.step(); steps++) {
+  for (let steps = 0; done < lines && steps < MAX_STEPS && cluster.step(); steps++) {
     const position = cluster.scriptPosition();
     // A script that has failed is over all at once.
     if (position === done + 1) times[done] = cluster.frame().header.timeMs;
     done = position;
-    yield;
   }
   return times;
 }
 
 /** The problems of a run, each with what it is about. */
-function troubles(cluster: Cluster): Trouble[] {
+function failuresOf(cluster: Cluster): RunFailure[] {
   const failed = cluster.expectations().filter(({ result }) => result === 'failed');
   const violations = cluster.violations();
   return cluster.problems().map((text) => {

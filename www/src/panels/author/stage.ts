@@ -1,15 +1,13 @@
-import { pause } from '../../engine/pause.js';
-import { inSlices } from '../../engine/slices.js';
 import { RaftError } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Scenario } from '../../model/index.js';
+import type { Problem } from '../../model/scenario-problem.js';
 import type { AuthorState } from '../../state/author-state.js';
 import type { Draft, Trial } from './author.js';
 import { finished, MAX_SCENARIO, type Times } from './draft.js';
 import type { JsonEditor } from './editor.js';
 import { layOut } from './layout-json.js';
-import type { Problem } from './problem.js';
 import { linkTo, rehearse } from './rehearsal.js';
 import type { Ending } from './writing.js';
 
@@ -86,17 +84,9 @@ export class Stage {
     this.#problems = [];
     if (draft) this.rehearse(draft, ending);
     else this.#turn++;
-    if (this.#editor && draft) void this.#put(draft, this.#editor);
-  }
-
-  async #put(draft: Scenario, editor: JsonEditor): Promise<void> {
-    const turn = this.#turn;
-    // A long one takes a moment, in which a key would bring back the draft before.
-    editor.outdate();
-    const text = await layOut(draft);
-    if (turn !== this.#turn) return;
-    editor.text = text;
-    editor.mark([]);
+    if (!this.#editor || !draft) return;
+    this.#editor.text = layOut(draft);
+    this.#editor.mark([]);
   }
 
   /** Runs a draft when nobody has changed it for a moment. */
@@ -110,9 +100,9 @@ export class Stage {
   async #rehearse(draft: Scenario, ending: Ending | null, turn: number): Promise<void> {
     const isWanted = () => turn === this.#turn;
     try {
-      const result = await rehearse(draft, isWanted);
-      const link = result && (await linkTo(finished(draft)));
-      if (!result || !link || !isWanted()) return;
+      const result = await rehearse(draft);
+      const link = await linkTo(finished(draft));
+      if (!isWanted()) return;
       const { times, endMs, claims, problems, servers } = result;
       const isComparable = ending !== null && endMs !== null && Math.abs(endMs - ending.timeMs) < 0.002;
       const isOtherwise = isComparable && servers !== ending.servers;
@@ -142,19 +132,14 @@ export class Stage {
     }
   }
 
-  /** To read its code, to make it, to fill it and to show it take their time each. */
   async #makeEditor(): Promise<void> {
     this.#tools = await import('./editing.js');
-    await pause();
+    if (this.#isOver) return;
+    const { text, draft } = this.#desk;
     const words = { label: this.#words.editor, phrases: this.#words.phrases };
-    const editor = new this.#tools.JsonEditor(this.#code, this.#root, words, (text) => this.#onInput(text));
-    await pause();
-    await this.#fill(editor);
-    if (this.#isOver) return editor.dispose();
-    editor.show();
-    this.#editor = editor;
-    if (this.#desk.text !== null) this.#onInput(editor.text);
-    await pause();
+    const doc = text ?? (draft ? layOut(draft) : '');
+    this.#editor = new this.#tools.JsonEditor(this.#code, this.#root, doc, words, (typed) => this.#onInput(typed));
+    if (text !== null) this.#onInput(this.#editor.text);
     this.#hooks.onChange();
   }
 
@@ -182,12 +167,6 @@ export class Stage {
     this.#editor?.dispose();
   }
 
-  async #fill(editor: JsonEditor): Promise<void> {
-    const { text, draft } = this.#desk;
-    await inSlices(editor.begin(text ?? (draft ? await layOut(draft) : '')));
-    if (draft !== this.#desk.draft || text !== this.#desk.text) await this.#fill(editor);
-  }
-
   #onInput(text: string): void {
     this.#desk.text = text;
     this.#isTyped = this.#isAhead = true;
@@ -202,24 +181,23 @@ export class Stage {
     const tools = this.#tools;
     if (!tools) return;
     const isWanted = () => turn === this.#turn;
-    let problems = await tools.mistakesIn(text);
-    if (!isWanted()) return;
+    let problems: Problem[] = [];
     try {
-      const result = problems.length === 0 ? await rehearse(text, isWanted) : null;
+      const { scenario, times, endMs, claims, problems: failures } = await rehearse(text);
       if (!isWanted()) return;
-      if (result) {
-        const { scenario, times, endMs, claims, problems } = result;
-        this.#hooks.onDraft(scenario);
-        this.#isAhead = false;
-        this.#link = null;
-        const link = await linkTo(finished(scenario));
-        if (!isWanted()) return;
-        this.#link = link;
-        Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, isOtherwise: false } });
-      }
+      this.#hooks.onDraft(scenario);
+      this.#isAhead = false;
+      this.#link = null;
+      const link = await linkTo(finished(scenario));
+      if (!isWanted()) return;
+      this.#link = link;
+      this.times = times;
+      this.trial = { is: 'done', endMs, claims, problems: failures, isOtherwise: false };
     } catch (error) {
-      problems = [await tools.mistakeOf(error, text)];
       if (!isWanted()) return;
+      // The engine stops at the first error. The schema finds the others.
+      problems = tools.mistakesIn(text);
+      if (problems.length === 0) problems = [tools.mistakeOf(error, text)];
     }
     if (problems.length !== this.#problems.length) this.#hooks.say(this.#words.saysMistakes(problems.length));
     this.#problems = problems;

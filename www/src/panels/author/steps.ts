@@ -3,7 +3,6 @@ import type { AuthorWords } from '../../i18n/en-author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, ScriptStep, Words } from '../../model/index.js';
-import type { Portions } from '../../ui/portions.js';
 
 /** A line of the script, and when it is done. */
 export interface Row {
@@ -33,7 +32,6 @@ export interface StepsHost {
   t: PanelStrings;
   words: AuthorWords;
   id: string;
-  portions: Portions;
   command: (command: AuthorCommand) => void;
   /** Removes a row and leaves the focus near it. */
   remove: (at: number) => void;
@@ -48,7 +46,7 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
   return html`
     ${more > 0 ? html`<p class="quiet">${words.earlier(more)}</p>` : nothing}
     <ol class="author-steps" start=${more + 1}>
-      ${host.portions.take(rows, ({ at, isFixed }) => (isFixed ? -1 - at : at)).map((row) => one(row, row === rows.at(-1), host))}
+      ${rows.map((row) => one(row, row === rows.at(-1), host))}
     </ol>`;
 }
 
@@ -61,7 +59,7 @@ function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: S
       <span class="when">${timeMs === null ? (step.afterMs === undefined ? '' : words.after(step.afterMs)) : words.at(timeMs)}</span>
       <div class="what">
         ${said.map((sentence) => html`<p>${sentence}</p>`)}
-        ${caption ? captionFields(at, caption, isFixed, host) : nothing}
+        ${caption ? captionFields(at, caption, host) : nothing}
       </div>
       ${
         isFixed
@@ -91,9 +89,13 @@ function sentences(step: ScriptStep, isLast: boolean, { t, words }: StepsHost): 
   return said;
 }
 
-function captionFields(at: number, caption: Words, isFixed: boolean, { words, command }: StepsHost): TemplateResult {
+/** The English and the Chinese field of a step's caption. */
+export function captionFields(
+  at: number,
+  caption: Words,
+  { words, command }: Pick<StepsHost, 'words' | 'command'>,
+): TemplateResult {
   const { en, zh = '' } = caption;
-  if (isFixed) return html`<p class="said">${en}</p>`;
   const put = (change: Partial<Words>) => {
     const { en, zh = '' } = { ...caption, ...change };
     command({ do: 'caption', at, caption: zh === '' ? { en } : { en, zh } });

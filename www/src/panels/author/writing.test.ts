@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { MAX_LINES } from '../../engine/shapes.js';
 import { Cluster, type Scenario } from '../../engine.js';
 import { author as zh } from '../../i18n/zh-author.js';
-import { isTooLong, type Mark, PORTION } from '../../state/author-marks.js';
+import { isTooLong, type Mark } from '../../state/author-marks.js';
 import { AuthorState } from '../../state/author-state.js';
 import { UndoStack } from '../../state/undo-stack.js';
 import { Recorder } from './recorder.js';
@@ -57,9 +57,9 @@ test('whoever acts right at a step acts after it, at most an instant later', asy
   run.advance(500);
   const { scenario, ending } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.map(({ atMs }) => atMs)).toEqual([timeMs + 0.001, timeMs + 0.001, expect.any(Number)]);
-  const result = await rehearse(scenario, () => true);
-  expect(result?.problems).toEqual([]);
-  expect(result?.servers).toBe(ending.servers);
+  const result = await rehearse(scenario);
+  expect(result.problems).toEqual([]);
+  expect(result.servers).toBe(ending.servers);
 });
 
 test('a message is called by kind and link, so that the step can be read and survives a change', async () => {
@@ -134,9 +134,9 @@ test('what was said about one moment stands in the order of time, and before wha
   ]);
 });
 
-test('of more deeds than are read at a time each is a line, once and in order', async () => {
+test('each of thousands of actions becomes one line, in order', async () => {
   const run = await Cluster.create({ servers: 3, seed: 1 });
-  const texts = Array.from({ length: 2 * PORTION + 1 }, (_, i) => `note ${i}`);
+  const texts = Array.from({ length: 4_001 }, (_, i) => `note ${i}`);
   for (const text of texts) run.act({ type: 'note', text });
   const { scenario } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.flatMap((line) => (line.do?.type === 'note' ? [line.do.text] : []))).toEqual(texts);
@@ -181,7 +181,7 @@ test('what is recorded is read from the run: also what nobody told the recorder'
   expect(recorder.look(run).rows).toHaveLength(1);
 });
 
-test('a rehearsal says when each line is done and what goes wrong, and can be left', async () => {
+test('a rehearsal says when each line is done and what goes wrong', async () => {
   const scenario: Scenario = {
     version: 1,
     id: 'x',
@@ -195,17 +195,16 @@ test('a rehearsal says when each line is done and what goes wrong, and can be le
       { atMs: 2_000 },
     ],
   };
-  const result = await rehearse(scenario, () => true);
-  expect(result?.times.map((time) => typeof time)).toEqual(['number', 'number', 'number', 'object', 'object']);
-  expect(result?.claims).toEqual({ held: 0, all: expect.any(Number) });
-  const problems = result?.problems ?? [];
+  const result = await rehearse(scenario);
+  expect(result.times.map((time) => typeof time)).toEqual(['number', 'number', 'number', 'object', 'object']);
+  expect(result.claims).toEqual({ held: 0, all: expect.any(Number) });
+  const problems = result.problems;
   expect(problems.map(({ text, claim }) => [/^line \d+/.test(text), claim?.type])).toContainEqual([true, 'leader']);
   expect(problems.map(zh.trouble).join()).not.toMatch(/line|leads|time/);
-  expect(await rehearse(scenario, () => false)).toBeNull();
   const again = await Cluster.fromLink(await linkTo(scenario));
   expect(again.scenario().script).toHaveLength(5);
   expect(again.frame().header.step).toBe(0);
-  await expect(rehearse({ ...scenario, cluster: { servers: 99 } }, () => true)).rejects.toMatchObject({
+  await expect(rehearse({ ...scenario, cluster: { servers: 99 } })).rejects.toMatchObject({
     details: { path: 'cluster.servers' },
   });
 });

@@ -1,18 +1,7 @@
 import { bisectLeft, rollup } from 'd3-array';
-import { pause } from '../../engine/pause.js';
-import { inSlices } from '../../engine/slices.js';
 import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model/index.js';
-import {
-  type Deed,
-  deedsOf,
-  inOrder,
-  type Mark,
-  marksOf,
-  reading,
-  type Take,
-  timeOf,
-} from '../../state/author-marks.js';
+import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Take, timeOf } from '../../state/author-marks.js';
 
 /** The shortest time there is. */
 const INSTANT_MS = 0.001;
@@ -41,14 +30,13 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
       cluster.switchBranch(end.branch, end.step);
       cluster.fork();
     }
-    await pause();
-    const run = await inSlices(reading(cluster));
+    const run = read(cluster);
     const { headStep, endTimeMs } = cluster.frame().header;
     cluster.seek(headStep);
     const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };
     const { script: before = [] } = run.scenario;
     const isPlayedOut = cluster.scriptPosition() >= before.length;
-    const script = await inSlices(lines(cluster, before, deedsOf(run), marksOf(run, marks)));
+    const script = lines(cluster, before, deedsOf(run), marksOf(run, marks));
     // Whatever comes of the last thing that was done is worth waiting for.
     if (script.length > before.length && isPlayedOut) {
       const atMs = after(endTimeMs, headStep, cluster);
@@ -67,12 +55,12 @@ export function serversOf({ servers }: Frame): string {
     .join(', ');
 }
 
-function* lines(
+function lines(
   cluster: Cluster,
   before: readonly ScriptStep[],
   deeds: readonly Deed[],
   marks: readonly Mark[],
-): Generator<void, ScriptStep[]> {
+): ScriptStep[] {
   const stepsAt = rollup(
     deeds,
     (atOnce) => atOnce.map(({ step }) => step),
@@ -90,7 +78,6 @@ function* lines(
   };
   let atMs = 0;
   for (const one of inOrder(deeds, marks)) {
-    yield;
     cluster.seek(one.step);
     const what = told(one, cluster);
     follow(cluster.scriptPosition());

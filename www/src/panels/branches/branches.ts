@@ -15,6 +15,7 @@ import { rowAfter, type TreeRow, treeRows } from './tree.js';
 export interface ServerState {
   id: number;
   look: Appearance;
+  isSpare: boolean;
   term: number;
   lastIndex: number;
   lastTerm: number;

@@ -1,5 +1,5 @@
 import type { BranchView, Cluster } from '../../engine.js';
-import { appearance } from '../../model/index.js';
+import { appearance, isSpare } from '../../model/index.js';
 import { keepingPlace } from '../../state/keep-position.js';
 import { align } from './align.js';
 import type { Comparison, ServerState } from './branches.js';
@@ -153,6 +153,7 @@ function states(cluster: Cluster): { timeMs: number; servers: ServerState[] } {
     servers: servers.map((server) => ({
       id: server.id,
       look: appearance(server),
+      isSpare: isSpare(server),
       term: server.term,
       lastIndex: server.lastIndex,
       lastTerm: server.lastTerm,

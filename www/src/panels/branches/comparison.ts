@@ -34,12 +34,14 @@ export function comparison(
             </table>`
           : nothing
       }
+      <div>
       <div class="servers-at group" role="group" aria-label=${words.serversAt}>
         <span>${words.serversAt}</span>
         <button type="button" class="small" data-do="at-difference" aria-pressed=${!options.atEnds} @click=${() => options.show(false)}>${words.atDifference}</button>
         <button type="button" class="small" data-do="at-ends" aria-pressed=${options.atEnds} @click=${() => options.show(true)}>${words.atEnds}</button>
       </div>
       ${servers(options.atEnds ? found.ends : found.difference, nameA, nameB, t)}
+      </div>
     </section>
   `;
 }
@@ -71,6 +73,7 @@ function servers([atA, atB]: readonly [ServersAt, ServersAt], a: string, b: stri
       <tbody>
         ${atA.servers.map((server, i) => {
           const other = atB.servers[i];
+          if (server.isSpare && other?.isSpare) return nothing;
           const kind = other && facts(server, t) === facts(other, t) ? 'same' : 'differs';
           return html`<tr class=${kind}>
             <td>${serverCell(server, t)}</td>

@@ -13,7 +13,8 @@ export interface BreakpointsState {
   /** The number of the one whose deletion can be taken back. */
   deleted: number | null;
   latest: Hit | null;
-  servers: number;
+  /** The servers that the form offers. */
+  servers: readonly number[];
 }
 
 /** Where a playing run is to stop: a form, and the list of what there is. */
@@ -23,6 +24,7 @@ export class BreakpointsView extends PanelView {
 
   constructor(host: PanelHost) {
     super(host);
+    this.root.classList.add('breakpoint-columns');
     adopt(this.root, css);
     adopt(this.root, deletionCss);
     this.root.addEventListener('keydown', (event) => this.#onKey(event));
@@ -38,6 +40,7 @@ export class BreakpointsView extends PanelView {
           ${form(state.servers, this.t, formFocus(this.root))}
           ${this.#empty ? html`<p class="problem" role="alert">${words.needsOne}</p>` : nothing}
         </form>
+        <div class="breakpoint-list">
         <div class="breakpoint-bar">
           <button type="button" class="small" data-do="run-to-next" title=${words.runToNextHint} ?disabled=${!breakpoints.some(({ enabled }) => enabled)}
             @click=${() => this.emit('runToNext', null)}>${words.runToNext} <kbd>N</kbd></button>
@@ -52,6 +55,7 @@ export class BreakpointsView extends PanelView {
             (breakpoint) => this.#row(breakpoint),
           )}
         </ul>
+        </div>
       `,
       this.root,
     );

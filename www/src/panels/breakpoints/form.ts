@@ -25,7 +25,7 @@ export function formFocus(root: HTMLElement): FormFocus {
 }
 
 /** The fields of a new breakpoint: what most want first, the rest folded away. */
-export function form(servers: number, t: PanelStrings, { state }: FormFocus): TemplateResult {
+export function form(servers: readonly number[], t: PanelStrings, { state }: FormFocus): TemplateResult {
   const words = t.breakpoints;
   const needs = state === '' ? null : STATES[state];
   return html`
@@ -80,10 +80,10 @@ function widen({ target }: Event): void {
   if (kind?.value === FIRST_KIND && kind.dataset.chosen === undefined) kind.value = '';
 }
 
-function serverField(name: string, servers: number, any: string | null): TemplateResult {
+function serverField(name: string, servers: readonly number[], any: string | null): TemplateResult {
   return html`<select name=${name}>
     ${any === null ? nothing : html`<option value="">${any}</option>`}
-    ${Array.from({ length: servers }, (_, i) => html`<option value=${i + 1}>S${i + 1}</option>`)}
+    ${servers.map((id) => html`<option value=${id}>S${id}</option>`)}
   </select>`;
 }
 

@@ -1,3 +1,4 @@
+import { isSpare } from '../../model/index.js';
 import type { Mount } from '../../ui/panel.js';
 import { BreakpointsView } from './breakpoints.js';
 
@@ -10,7 +11,10 @@ export const mount: Mount = (context) => {
         breakpoints: breakpoints.list(cluster),
         deleted: breakpoints.lastRemoved,
         latest: breakpoints.latest(cluster),
-        servers: cluster.frame().header.servers,
+        servers: cluster
+          .frame()
+          .servers.filter((server) => !isSpare(server))
+          .map(({ id }) => id),
       }),
   };
 };

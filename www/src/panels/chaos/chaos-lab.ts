@@ -1,15 +1,16 @@
+import type { ChaosCommand, ChaosForm, Trial } from '../../model/chaos.js';
+import type { TakeCommand } from '../../model/found-run.js';
 import type { Failure, RuleName, ShrinkProgress, ShrunkFailure, SweepResult } from '../../model/index.js';
 import { failureOf } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';
 import { wholeNumber } from '../../ui/lab/format.js';
-import type { TakeCommand } from '../../ui/lab/found.js';
-import type { LabHooks } from '../../ui/lab/job-panel.js';
+import type { JobHooks } from '../../ui/lab/job-panel.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
 import { Pace } from '../../util/pace.js';
 import type { SweepConfig, SweepProgress } from '../../workshop.js';
-import { type ChaosCommand, type ChaosForm, type ChaosState, keyOf, type Sweep, type Trial } from './chaos.js';
+import { type ChaosState, keyOf, type Sweep } from './chaos.js';
 import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './chaos-notes.js';
 
 /** What is worth saying aloud. */
@@ -21,7 +22,7 @@ export type ChaosNews =
 
 /** Sweeps and shrinks in the workshop, and keeps what came of it. It outlives the words and views that show it. */
 export class ChaosLab implements Resumable {
-  hooks: LabHooks<ChaosNews> | null = null;
+  hooks: JobHooks<ChaosNews> | null = null;
   #form: Omit<ChaosForm, 'without'> = { style: 'swarm', first: '0', count: '200', dials: {}, guided: false };
   /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;

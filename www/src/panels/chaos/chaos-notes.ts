@@ -1,7 +1,8 @@
 import * as is from '../../engine/arguments.js';
+import type { ChaosForm, Trial } from '../../model/chaos.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
-import type { ChaosForm, Sweep, Trial } from './chaos.js';
+import type { Sweep } from './chaos.js';
 import { DIALS } from './dials.js';
 
 /** Failures that are kept. A sweep may find a million; nobody reads so many. */

@@ -1,5 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { decimal } from '../../i18n/numbers.js';
+import type { ChaosForm, Trial } from '../../model/chaos.js';
+import { invariantNamed } from '../../model/found-run.js';
 import type { Dials, Failure, RuleName, ShrinkProgress, ShrunkFailure, Style, SweepResult } from '../../model/index.js';
 import {
   checkField,
@@ -11,39 +13,13 @@ import {
   rulesField,
   runButtons,
 } from '../../ui/lab/fields.js';
-import { invariantNamed, pace } from '../../ui/lab/format.js';
-import { steps, type TakeCommand, takes } from '../../ui/lab/found.js';
+import { pace } from '../../ui/lab/format.js';
+import { emptyResults, steps, takes } from '../../ui/lab/found.js';
 import css from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import dialsCss from './dials.css?inline';
 import { dialsField, dialsText } from './dials.js';
-
-/** What the form says; numbers as they were typed. */
-export interface ChaosForm {
-  style: Style | 'all';
-  first: string;
-  count: string;
-  dials: Dials;
-  /** Coverage leads the trouble. */
-  guided: boolean;
-  without: readonly RuleName[];
-}
-
-/** A trial of a sweep, and what names it. */
-export interface Trial {
-  style: Style;
-  seed: number;
-}
-
-export type ChaosCommand =
-  | { do: 'form'; form: Partial<ChaosForm> }
-  | { do: 'start' }
-  | { do: 'cancel' }
-  | { do: 'choose'; trial: Trial }
-  | { do: 'shrink'; trial: Trial }
-  | { do: 'cancelShrink' }
-  | TakeCommand;
 
 export interface Sweep {
   status: 'running' | 'ended' | 'cancelled';
@@ -93,6 +69,7 @@ export class ChaosView extends PanelView {
 
   constructor(host: PanelHost) {
     super(host);
+    this.root.classList.add('lab');
     adopt(this.root, css);
     adopt(this.root, dialsCss);
     this.root.addEventListener('submit', (event) => {
@@ -107,12 +84,13 @@ export class ChaosView extends PanelView {
     this.#state = state;
     render(
       html`
-        <p class="quiet lab-intro">${this.t.chaos.intro}</p>
         ${this.#form(state)}
+        <div class="lab-results">
+        ${state.sweep || state.busy ? nothing : emptyResults(this.t.chaos.empty, this.t.chaos.intro)}
         ${state.problem === null ? nothing : html`<p class="lab-problem" role="alert">${this.t.lab.failed(this.t.error(state.problem))}</p>`}
         ${state.busy && state.sweep?.status !== 'running' ? html`<div class="lab-progress"><progress aria-label=${this.t.chaos.running}></progress></div>` : nothing}
         ${state.sweep ? this.#sweep(state.sweep, state) : nothing}
-        ${state.chosen ? this.#found(state.chosen, state) : nothing}
+        </div>
       `,
       this.root,
     );
@@ -184,7 +162,10 @@ export class ChaosView extends PanelView {
       }
       ${dials === null ? nothing : html`<p class="quiet">${words.dials.sweptWith(dials)}</p>`}
       ${sweep.guided ? html`<p class="quiet">${words.wasGuided}</p>` : nothing}
-      ${failed > 0 ? this.#table(sweep, state) : nothing}
+      <div class="lab-failures">
+        ${failed > 0 ? html`<div>${this.#table(sweep, state)}</div>` : nothing}
+        ${state.chosen ? this.#found(state.chosen, state) : nothing}
+      </div>
       ${isRunning ? nothing : this.#faults(sweep)}`;
   }
 

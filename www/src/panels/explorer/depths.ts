@@ -13,7 +13,7 @@ export interface Bar {
   height: number;
 }
 
-export const HEIGHT = 110;
+export const HEIGHT = 200;
 const TOP = 14;
 const FOOT = 16;
 /** Wider bars would look like walls. */

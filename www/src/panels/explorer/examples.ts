@@ -1,5 +1,5 @@
+import type { Bound, ExplorerForm } from '../../model/explorer.js';
 import type { RuleName } from '../../model/index.js';
-import type { Bound, ExplorerForm } from './explorer.js';
 
 /** Rules about time: in a search they are off unless they are switched on. */
 export const ABOUT_TIME: readonly RuleName[] = ['preVote', 'checkQuorum', 'voteStickiness'];

@@ -1,15 +1,16 @@
+import { COUNTS, type ExplorerCommand, type ExplorerForm, SIZES } from '../../model/explorer.js';
+import type { TakeCommand } from '../../model/found-run.js';
 import type { ExplorerConfig, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
 import { failureOf } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';
 import { wholeNumber } from '../../ui/lab/format.js';
-import type { TakeCommand } from '../../ui/lab/found.js';
-import type { LabHooks } from '../../ui/lab/job-panel.js';
+import type { JobHooks } from '../../ui/lab/job-panel.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
 import { Pace } from '../../util/pace.js';
 import { ABOUT_TIME, PLAIN } from './examples.js';
-import { COUNTS, type ExplorerCommand, type ExplorerForm, type ExplorerState, type Search, SIZES } from './explorer.js';
+import type { ExplorerState, Search } from './explorer.js';
 import { type ExplorerNotes, explorerNotes } from './explorer-notes.js';
 
 /** What is worth saying aloud. */
@@ -20,7 +21,7 @@ const NEVER_ON: RuleName = 'randomisedTimeout';
 
 /** Searches in the workshop, and keeps what came of it. It outlives the words and views that show it. */
 export class ExplorerLab implements Resumable {
-  hooks: LabHooks<ExplorerNews> | null = null;
+  hooks: JobHooks<ExplorerNews> | null = null;
   #form = PLAIN;
   /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;

@@ -1,7 +1,8 @@
 import * as is from '../../engine/arguments.js';
+import { COUNTS, type ExplorerForm, SIZES } from '../../model/explorer.js';
 import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../model/index.js';
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
-import { COUNTS, type ExplorerForm, type Search, SIZES } from './explorer.js';
+import type { Search } from './explorer.js';
 
 /** What survives of searches when the page is loaded again. */
 export interface ExplorerNotes {

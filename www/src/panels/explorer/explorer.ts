@@ -1,7 +1,9 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { decimal } from '../../i18n/numbers.js';
-import type { Bounds, Counterexample, Exploration, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
+import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../model/explorer.js';
+import type { Counterexample, Exploration, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
+import { isSafetyRule } from '../../model/rules.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { pictured } from '../../ui/figure/portrait.js';
@@ -16,52 +18,14 @@ import {
   runButtons,
 } from '../../ui/lab/fields.js';
 import { memory, pace } from '../../ui/lab/format.js';
-import { steps, type TakeCommand, takes } from '../../ui/lab/found.js';
+import { emptyResults, steps, takes } from '../../ui/lab/found.js';
 import labCss from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
-import type { PanelHost } from '../../ui/view.js';
-import { WideView } from '../../ui/wide-view.js';
+import { type PanelHost, PanelView } from '../../ui/view.js';
 import { chart, table } from './depths.js';
 import { EXAMPLES, exampleOf } from './examples.js';
 import css from './explorer.css?inline';
 import { SEARCHED } from './invariants.js';
-
-/** Bounds that count what happens. */
-export const COUNTS = [
-  'timeouts',
-  'proposals',
-  'crashes',
-  'drops',
-  'duplicates',
-  'heartbeats',
-  'reads',
-  'snapshots',
-  'changes',
-  'transfers',
-] as const satisfies readonly (keyof Bounds)[];
-/** Bounds of sizes; empty means none. */
-export const SIZES = ['depth', 'states', 'terms', 'entries', 'messages'] as const satisfies readonly (keyof Bounds)[];
-export type Bound = (typeof COUNTS)[number] | (typeof SIZES)[number];
-
-/** What the form says; numbers as they were typed. */
-export interface ExplorerForm {
-  servers: string;
-  spares: string;
-  begin: 'start' | 'led';
-  /** An invariant, or nothing: any of them. */
-  promise: string;
-  slowDisks: boolean;
-  symmetry: boolean;
-  dropStale: boolean;
-  bounds: Readonly<Record<Bound, string>>;
-  without: readonly RuleName[];
-}
-
-export type ExplorerCommand =
-  | { do: 'form'; form: Partial<ExplorerForm> }
-  | { do: 'start' }
-  | { do: 'cancel' }
-  | TakeCommand;
 
 export interface Search {
   progress: ExplorerProgress;
@@ -85,7 +49,9 @@ export interface ExplorerState {
 }
 
 /** All states of a small cluster, as they are found; and the shortest way to what is broken. */
-export class ExplorerView extends WideView {
+export class ExplorerView extends PanelView {
+  /** The width that was available to the chart when it was last drawn. */
+  #width = 0;
   #state: ExplorerState | null = null;
   #asTable = false;
   /** What was refused last; `undefined`: nothing has been drawn yet, and nobody waits for an answer. */
@@ -95,6 +61,7 @@ export class ExplorerView extends WideView {
 
   constructor(host: PanelHost) {
     super(host);
+    this.root.classList.add('lab');
     adopt(this.root, labCss);
     adopt(this.root, css);
     this.root.addEventListener('submit', (event) => {
@@ -105,7 +72,7 @@ export class ExplorerView extends WideView {
 
   update(state: ExplorerState): void {
     this.#state = state;
-    this.draw();
+    this.#draw();
     if (state.refusal && this.#refused !== undefined && state.refusal !== this.#refused)
       this.#focus(state.refusal.field);
     this.#refused = state.refusal;
@@ -121,20 +88,27 @@ export class ExplorerView extends WideView {
     }
   }
 
-  protected draw(): void {
+  #draw(): void {
     const state = this.#state;
     if (!state) return;
+    render(this.#template(state), this.root);
+    const width = this.root.querySelector('.search-facts')?.clientWidth ?? 0;
+    if (width === this.#width) return;
+    this.#width = width;
+    if (state.search) render(this.#template(state), this.root);
+  }
+
+  #template(state: ExplorerState): TemplateResult {
     const { t } = this;
-    render(
-      html`
-        <p class="quiet lab-intro">${t.explorer.intro}</p>
+    return html`
         ${this.#form(state)}
+        <div class="lab-results">
+        ${state.search || state.busy ? nothing : emptyResults(t.explorer.empty, t.explorer.intro)}
         ${state.problem === null ? nothing : html`<p class="lab-problem" role="alert">${t.lab.failed(t.error(state.problem))}</p>`}
         ${state.busy && state.search?.status !== 'running' ? html`<div class="lab-progress"><progress aria-label=${t.explorer.running}></progress></div>` : nothing}
         ${state.search ? this.#search(state.search) : nothing}
-      `,
-      this.root,
-    );
+        </div>
+      `;
   }
 
   #focus(field: string): void {
@@ -211,7 +185,9 @@ export class ExplorerView extends WideView {
     const found = result?.counterexample ?? null;
     return html`
       ${status === 'running' ? html`<div class="lab-progress"><progress aria-label=${words.running}></progress></div>` : this.#verdict(search)}
+      <div class="lab-failures">
       ${found ? this.#found(found) : nothing}
+      <div>
       <dl class="search-facts">
         ${fact(words.states, decimal(progress.states))}
         ${fact(words.depth, String(progress.depth))}
@@ -227,7 +203,9 @@ export class ExplorerView extends WideView {
         </span>
         <span class="group">${figureButtons(t, 'explorer', (command) => this.emit('figure', command))}</span>
       </div>
-      ${this.#asTable ? table(progress.perDepth, t) : chart(progress.perDepth, Math.max(200, this.width), t)}`;
+      ${this.#asTable ? table(progress.perDepth, t) : chart(progress.perDepth, Math.max(200, this.#width), t)}
+      </div>
+      </div>`;
   }
 
   #verdict(search: Search): TemplateResult {
@@ -263,13 +241,13 @@ export class ExplorerView extends WideView {
     this.#showAs(asTable);
     const { servers, without } = search;
     const words = this.t.explorer;
-    const instead = { id: 'search', title: words.figure(servers), rulesOff: without.length };
+    const instead = { id: 'search', title: words.figure(servers), rulesOff: without.filter(isSafetyRule).length };
     return picture && { ...picture, about: words.perDepth, instead };
   }
 
   #showAs(asTable: boolean): void {
     this.#asTable = asTable;
-    this.draw();
+    this.#draw();
   }
 }
 

@@ -8,16 +8,6 @@ import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './share.css?inline';
 
-/** What a user can ask for in the panel. */
-export type ShareCommand =
-  | { do: 'link' }
-  | { do: 'embed' }
-  | { do: 'recording' }
-  /** The recording is being dragged to where files are. */
-  | { do: 'drag'; data: DataTransfer }
-  | { do: 'export'; format: ExportFormat }
-  | { do: 'open'; files: readonly File[] };
-
 export interface ShareState {
   /** The link, once it is known. */
   link: string | null;

@@ -91,7 +91,7 @@ export function rulesField(
 
 /** Both are always there, so that the focus stays on the one that was pressed. */
 export function runButtons(t: PanelStrings, name: string, busy: boolean, cancel: () => void): TemplateResult {
-  return html`<div class="buttons">
+  return html`<div class="buttons lab-run">
     <button type="submit" class="primary" data-do="start-${name}" aria-disabled=${String(busy)}>${t.lab.start}</button>
     <button type="button" data-do="cancel-${name}" aria-disabled=${String(!busy)} @click=${cancel}>${t.lab.cancel}</button>
   </div>`;

@@ -1,7 +1,8 @@
 // Numbers and sentences of the laboratories.
 
 import { expect, test } from 'vitest';
-import { contradiction, invariantNamed, memory, pace, wholeNumber } from './format.js';
+import { contradiction, invariantNamed } from '../../model/found-run.js';
+import { memory, pace, wholeNumber } from './format.js';
 
 test.each([
   [0, '0 B'],

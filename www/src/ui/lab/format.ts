@@ -23,13 +23,3 @@ export function wholeNumber(text: string): number | null {
   const value = Number(digits);
   return /^\d+$/.test(digits) && Number.isSafeInteger(value) ? value : null;
 }
-
-/** An invariant that the checker names in its sentence: `Vote Once (I10) does not hold: …`. */
-export function invariantNamed(problem: string): string | null {
-  return /^(.+) \(I\d+\) does not hold: /.exec(problem)?.[1] ?? null;
-}
-
-/** What contradicts what, without the name of what is broken. */
-export function contradiction(problem: string): string {
-  return problem.replace(/^.+ \(I\d+\) does not hold: /, '');
-}

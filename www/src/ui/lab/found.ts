@@ -1,19 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
+import type { TakeCommand } from '../../model/found-run.js';
 import type { Scenario } from '../../model/index.js';
 import { type Step, stepsOf } from './actions.js';
-
-/** A run that was found, and whether it plays at once. */
-export interface Visit {
-  /** Show the end of its script instead of the start. */
-  atEnd?: boolean;
-  scenario: Scenario;
-  /** What is broken in it, by number; a playing run stops there. */
-  breaks: string | null;
-  play: boolean;
-  /** Why the present run is left, if not for one that was found. */
-  leftFor?: 'found' | 'preview' | 'anew';
-}
 
 /** More lines than these are read in the playground. */
 const MAX_LINES = 120;
@@ -45,11 +34,9 @@ function line({ timeMs, action }: Step, t: PanelStrings): TemplateResult {
   </div></li>`;
 }
 
-/** Takes a run that was found along. */
-export interface TakeCommand {
-  do: 'take';
-  as: 'link' | 'file';
-  scenario: Scenario;
+/** What the results column shows before the first run. */
+export function emptyResults(title: string, text: string): TemplateResult {
+  return html`<div class="lab-empty"><h3>${title}</h3><p>${text}</p></div>`;
 }
 
 /** What can be done with a run that was found. */

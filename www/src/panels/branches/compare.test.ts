@@ -1,10 +1,10 @@
 // Branches as the user keeps them, and what two of them have in common.
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { type BranchView, Cluster, RaftError } from '../engine.js';
-import { Comparer, commonSteps, lastSame } from '../panels/branches/compare.js';
-import { BranchBook, MAX_NAME } from './branches.js';
-import { keepingPlace } from './keep-position.js';
+import { type BranchView, Cluster, RaftError } from '../../engine.js';
+import { BranchBook, MAX_NAME } from '../../state/branches.js';
+import { keepingPlace } from '../../state/keep-position.js';
+import { Comparer, commonSteps, lastSame } from './compare.js';
 
 let cluster: Cluster;
 let book: BranchBook;

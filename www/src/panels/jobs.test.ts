@@ -1,14 +1,14 @@
 // Chaos and explorer without a page: forms, refusals in words, results, cancelling.
 
 import { afterEach, expect, test } from 'vitest';
-import { Cluster, RaftError } from '../../engine.js';
-import { loadStrings, withPanelWords } from '../../i18n/index.js';
-import type { RuleName } from '../../model/index.js';
-import { ChaosLab, configOf as sweepOf } from '../../panels/chaos/chaos-lab.js';
-import { ExplorerLab, configOf as searchOf } from '../../panels/explorer/explorer-lab.js';
-import type { Notes } from '../../state/panel-state.js';
-import { Pace } from '../../util/pace.js';
-import { refusalOf } from './refusal.js';
+import { Cluster, RaftError } from '../engine.js';
+import { loadStrings, withPanelWords } from '../i18n/index.js';
+import type { RuleName } from '../model/index.js';
+import type { Notes } from '../state/panel-state.js';
+import { refusalOf } from '../ui/lab/refusal.js';
+import { Pace } from '../util/pace.js';
+import { ChaosLab, configOf as sweepOf } from './chaos/chaos-lab.js';
+import { ExplorerLab, configOf as searchOf } from './explorer/explorer-lab.js';
 
 const zh = await withPanelWords(await loadStrings('zh'));
 
