@@ -9,26 +9,26 @@ use crate::base::limits::{MAX_CLIENT_RETRIES, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, M
 use crate::base::time::Time;
 use crate::model::action::ReadName;
 
-/// How clients talk to servers. By default at once: a client finds the leader without a detour and tries nothing twice.
+/// How clients talk to servers. By default requests take no time, go straight to the leader and are never retried.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(default))]
 pub struct ClientsConfig {
-    /// Shortest and longest time that a request or an answer travels between a client and a server. From 0 to 0 by default:
-    /// a client knows who leads. Otherwise it asks the server that it believes to lead, follows the hint of a server that
-    /// refuses, and turns to the next server after a silence.
+    /// Shortest and longest latency between a client and a server. With the default of 0 to 0, a client knows who the
+    /// leader is. Otherwise it asks the server that it believes to be leader, follows the hint in a refusal, and tries
+    /// the next server after a timeout.
     #[cfg_attr(feature = "ts", tsify(optional, type = "[number, number]"))]
     pub latency_ms: (Time, Time),
     /// How long a client waits for an answer, redirects included. At least 1 ms. Default 2,000.
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub timeout_ms: Time,
-    /// How often a client sends a request again, in the same session, that was lost, refused or not answered in time. At
-    /// most 1,000. Default 0: it is told that the outcome is unknown.
+    /// How often a client retries a lost, refused or timed-out request in the same session. At most 1,000. Default 0:
+    /// the outcome is reported as unknown.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub retries: u32,
-    /// How long it rests before that; twice as long each time, up to the timeout. Default 50.
+    /// The backoff before a retry. It doubles each time, up to the timeout. Default 50.
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub backoff_ms: Time,
 }
@@ -45,7 +45,7 @@ impl ClientsConfig {
         self.latency_ms.1.0 > 0
     }
 
-    /// How long a client rests after so many tries in vain. Never nothing, so that no two of them share a moment.
+    /// The backoff after this many failed tries. Never zero, so that time passes between tries.
     pub(crate) fn rest(&self, tries: u32) -> Time {
         let longer = self.backoff_ms.0.saturating_mul(1 << tries.min(20));
         Time(longer.min(self.timeout_ms.0).max(Time::TICK_US))
@@ -66,18 +66,18 @@ impl ClientsConfig {
     }
 }
 
-/// What clients ask for by themselves. Nothing by default.
+/// The load that built-in clients generate. None by default.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(default))]
 pub struct LoadConfig {
-    /// An open loop: so many operations are called per simulated second, answered or not. 0 to 100,000.
+    /// An open loop: operations called per simulated second, whether or not earlier ones have ended. 0 to 100,000.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub requests_per_second: f64,
-    /// A closed loop: so many clients call one operation after the other, the next one when the last has ended. At most
-    /// 1,000, and none in an open loop.
+    /// A closed loop: the number of clients, each of which calls its next operation when the last has ended. At most
+    /// 1,000, and 0 in an open loop.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub clients: u32,
@@ -85,28 +85,28 @@ pub struct LoadConfig {
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub think_ms: Time,
-    /// How often which operation is called. Default: puts alone.
+    /// The mix of operations. Default: only puts.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub operations: OperationMix,
-    /// Number of keys: 1 to 1,000. Default 8. A key that was appended to 256 times gives way to a new one.
+    /// Number of keys: 1 to 1,000. Default 8. After 256 appends a key is replaced by a new one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keys: Option<u32>,
-    /// What a server does before it answers a get. Session and local reads ask a server of the client's own, whoever leads.
+    /// How gets are served. Session and local reads go to a fixed server for each client, whoever is leader.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub read_mode: ReadName,
-    /// When it begins.
+    /// When the load starts.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub start_ms: Time,
-    /// When the last operation has been called. Default: never.
+    /// When the load stops calling operations. Default: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub end_ms: Option<Time>,
 }
 
-/// How often which operation is called, as weights: 0 to 1,000,000, at least one of them above 0.
+/// The relative weight of each operation: 0 to 1,000,000, at least one of them above 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -121,7 +121,7 @@ pub struct OperationMix {
     /// Adds a new value to the end.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub append: u32,
-    /// Sets a key to a new value if it has the one that a client of the load saw last.
+    /// Compares and sets a key, expecting the value that a client of the load saw last.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub cas: u32,
     /// Unsets a key.
@@ -136,7 +136,7 @@ impl Default for OperationMix {
 }
 
 impl OperationMix {
-    /// Nothing at all, to begin a mix with.
+    /// All weights zero, as a base for a mix.
     pub const NONE: Self = Self { get: 0, put: 0, append: 0, cas: 0, delete: 0 };
 
     pub(crate) const fn weights(self) -> [u32; 5] {
@@ -156,12 +156,12 @@ impl LoadConfig {
         Self { clients, operations, ..Self::default() }
     }
 
-    /// Whether there is any.
+    /// Whether there is any load.
     pub(crate) fn is_any(&self) -> bool {
         self.clients > 0 || self.requests_per_second > 0.0
     }
 
-    /// Whether it is nothing but an open loop of puts.
+    /// Whether it is only an open loop of puts.
     pub(crate) fn is_plain(&self) -> bool {
         self.clients == 0 && self.operations == OperationMix::default() && self.keys.is_none()
     }

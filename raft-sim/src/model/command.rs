@@ -1,4 +1,4 @@
-//! Commands as they stand in the log.
+//! The encoding of commands in the log.
 //!
 //! A command of a client is `client␟serial␟change`, one proposed by hand is the change alone. A change is
 //!
@@ -13,9 +13,9 @@
 
 use std::fmt::{self, Write};
 
-/// Between client, serial number and change.
+/// Separates client, serial number and change.
 const UNIT: char = '\u{1f}';
-/// Before every change that does not just set a key.
+/// Precedes every change other than a put.
 const RECORD: char = '\u{1e}';
 
 /// A command as the state machine reads it.
@@ -34,16 +34,16 @@ pub(crate) enum Change<'a> {
     Put { key: &'a str, value: &'a str },
     /// Adds to the end of a value.
     Append { key: &'a str, value: &'a str },
-    /// Sets a key if it has a value; `None`: if it is not set.
+    /// Sets a key if it has the expected value; `None` expects it to be unset.
     Cas { key: &'a str, expected: Option<&'a str>, value: &'a str },
     /// Unsets a key.
     Delete { key: &'a str },
-    /// Nothing; the text of the command.
+    /// Changes nothing. Holds the text of the command.
     Nothing(&'a str),
 }
 
 impl<'a> Command<'a> {
-    /// Reads a command; `None` if it is no text.
+    /// Parses a command; `None` if it is not UTF-8.
     pub(crate) fn parse(bytes: &'a [u8]) -> Option<Self> {
         let whole = core::str::from_utf8(bytes).ok()?;
         let in_session = split(whole, UNIT).and_then(|(client, rest)| {
@@ -53,7 +53,7 @@ impl<'a> Command<'a> {
         Some(in_session.unwrap_or_else(|| Self { session: None, change: Change::parse(whole) }))
     }
 
-    /// The command as it stands in the log.
+    /// Encodes the command for the log.
     pub(crate) fn encode(&self) -> String {
         let mut text = String::with_capacity(32);
         if let Some((client, serial)) = self.session {
@@ -73,9 +73,10 @@ impl<'a> Command<'a> {
     }
 }
 
-/// What stands before and after the first of a sign. Commands are short: looking at each byte is quicker than preparing a search.
-fn split(text: &str, sign: char) -> Option<(&str, &str)> {
-    let at = text.bytes().position(|byte| byte == sign as u8)?;
+/// Splits at the first occurrence of an ASCII character. Commands are short, so a byte scan is faster than setting up a
+/// search.
+fn split(text: &str, separator: char) -> Option<(&str, &str)> {
+    let at = text.bytes().position(|byte| byte == separator as u8)?;
     Some((&text[..at], &text[at + 1..]))
 }
 
@@ -164,7 +165,7 @@ mod tests {
         assert_eq!(command_text(b"\xff"), "\u{fffd}");
     }
 
-    /// Goal: what only looks like a command changes nothing, and no length makes the reader read past the end.
+    /// Goal: a malformed command changes nothing, and no length makes the parser read past the end.
     #[test]
     fn a_malformed_command_does_nothing() {
         for text in [

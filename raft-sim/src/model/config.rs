@@ -21,13 +21,13 @@ use crate::model::rules::{RuleName, RuleSet};
 pub struct ClusterConfig {
     /// Number of servers that vote from the start; they are numbered from 1. At least 1, and with the spares at most 25.
     pub servers: usize,
-    /// Number of servers besides: they run with an empty log, belong to no cluster until they are added to one, and are
-    /// numbered after the others.
+    /// Number of additional servers. They are numbered after the others, start with an empty log, and are outside the
+    /// cluster until they are added.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub spares: usize,
-    /// How the servers keep copies. Default: by Raft.
+    /// The replication design. Default: Raft.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "Design | Design['type']"))]
     #[cfg_attr(test, schemars(default, schema_with = "crate::model::design::schema"))]
@@ -35,7 +35,7 @@ pub struct ClusterConfig {
     /// Seed of everything random: 0 to 2^53 - 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seed: Option<u64>,
-    /// Rules that are switched; all others are on.
+    /// Rules to switch on or off. All others are on.
     #[serde(skip_serializing_if = "LiteMap::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "Partial<Record<RuleName, boolean>>"))]
     #[cfg_attr(test, schemars(default, with = "std::collections::BTreeMap<RuleName, bool>"))]
@@ -60,12 +60,12 @@ pub struct ClusterConfig {
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub clients: ClientsConfig,
-    /// What clients ask for by themselves.
+    /// The load that built-in clients generate.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub load: LoadConfig,
-    /// The checker does not look. Only for measuring what looking costs.
+    /// Disables the invariant checker. Only for measuring its cost.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
@@ -143,17 +143,17 @@ impl Default for NetworkConfig {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(default))]
 pub struct DiskConfig {
-    /// Time from a write to its being durable. Writes that come meanwhile share the next one.
+    /// Time to make a write durable. Writes that arrive during a sync share the next one.
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub latency_ms: Time,
-    /// Longest such time, if it varies: each sync draws its own, from `latencyMs` on.
+    /// The maximum latency, if it varies. Each sync draws its own, from `latencyMs` up to this.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub max_latency_ms: Option<Time>,
 }
 
 impl DiskConfig {
-    /// Shortest and longest time from a write to its being durable.
+    /// Shortest and longest time to make a write durable.
     pub(crate) fn range(&self) -> (Time, Time) {
         (self.latency_ms, self.max_latency_ms.unwrap_or(self.latency_ms))
     }

@@ -10,7 +10,7 @@ use crate::base::time::Time;
 /// How often an asynchronous primary copies, unless a document says otherwise.
 const COPY_EVERY: Time = Time(50_000);
 
-/// How servers keep copies. In JSON an object with the `type`, or the name alone where nothing else is needed.
+/// The replication design. In JSON it is an object with a `type`, or just the name if no other field is needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -23,8 +23,8 @@ pub enum Design {
     WriteAll,
     /// A primary, at first S1, answers at once and copies later.
     AsyncPrimary {
-        /// How long the first backup bears the silence of the primary before it takes over; the second one twice as long, and
-        /// so on. Default: never; an operator promotes a backup with the action `timeout`.
+        /// How long the first backup waits for a silent primary before it takes over. The second waits twice as long,
+        /// and so on. Default: no failover; an operator promotes a backup with the action `timeout`.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
         failover_ms: Option<Time>,
@@ -39,15 +39,15 @@ pub enum Design {
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]
         n: u64,
-        /// Number of them that a read hears, 1 to `n`. Default: more than half.
+        /// Number of them that must answer a read, 1 to `n`. Default: a majority.
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]
         r: u64,
-        /// Number of them that confirm a write, 1 to `n`. Default: more than half.
+        /// Number of them that must confirm a write, 1 to `n`. Default: a majority.
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]
         w: u64,
-        /// A read makes sure that `w` servers keep what it answers.
+        /// A read first makes `w` servers store the value that it returns.
         #[serde(skip_serializing_if = "core::ops::Not::not")]
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]
@@ -78,7 +78,7 @@ impl Design {
             Self::AsyncPrimary { copy_ms: Time(0), .. } => {
                 out_of_range("copyMs", "a round of copying begins some time after the last one".into())
             }
-            Self::AsyncPrimary { failover_ms: Some(patience), copy_ms } if patience <= copy_ms => out_of_range(
+            Self::AsyncPrimary { failover_ms: Some(timeout), copy_ms } if timeout <= copy_ms => out_of_range(
                 "failoverMs",
                 format!("a backup must bear a silence of more than {copy_ms}, the time between two rounds of copying"),
             ),
@@ -98,7 +98,7 @@ impl Design {
         }
     }
 
-    /// Reads a design for so many servers, which some defaults depend on.
+    /// Parses a design. Some defaults depend on the number of servers.
     pub(crate) fn read(value: &Value, servers: u64) -> Result<Self, SimError> {
         let named = Value::Object([("type".to_owned(), value.clone())].into_iter().collect());
         let mut object = Object::new(if value.is_string() { &named } else { value })?;
@@ -130,7 +130,7 @@ impl Design {
     }
 }
 
-/// A design as it stands in a document, before the number of servers is known.
+/// The raw JSON of a design, kept until the number of servers is known.
 pub(crate) struct Unread(Value);
 
 impl Unread {

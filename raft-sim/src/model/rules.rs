@@ -8,11 +8,12 @@ use crate::base::document::FromJson;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::suggest::did_you_mean;
 
-/// A habit of the servers around Raft. Without it Raft is still Raft, only slower or less available.
+/// A rule of the software around the Raft node. Without it the protocol is unchanged, but the service is slower or
+/// weaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WorldRule {
-    /// A snapshot shows the state of the moment in which it began, and the server goes on meanwhile (§7). Without it the
-    /// server does nothing else until it is taken.
+    /// A snapshot captures the state at its start while the server keeps running (§7). Without this rule the server
+    /// blocks until the snapshot is done.
     CopyOnWrite,
     /// Writes that wait for the disk share one sync (dissertation §10.2). Without it each has its own, one after the other.
     GroupCommit,
@@ -214,7 +215,7 @@ fn camel_case(kebab: &str) -> String {
 mod tests {
     use super::*;
 
-    /// Goal: rules of both kinds move alone, and every name is the one that JSON shows.
+    /// Goal: each rule switches independently, and its name matches its JSON form.
     #[test]
     fn each_switch_moves_alone() {
         assert_eq!(RuleName::ALL.len(), Rule::ALL.len() + WorldRule::ALL.len());

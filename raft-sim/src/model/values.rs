@@ -1,7 +1,7 @@
-//! What sentences are made of, as data: whoever shows them says them in the reader's language.
+//! The values of a sentence as data, so that the UI can render it in the user's language.
 //!
-//! Nearly all values are numbers, and a page has two hundred of them to tell apart. So their names and forms stand in static
-//! tables, and code only puts numbers next to each other.
+//! Nearly all values are numbers, and there are about two hundred fields. Their names and forms are therefore in static
+//! tables, and code only lists the numbers.
 
 use raft_core::{MessageKind, NodeId, ProgressState, Role};
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -21,9 +21,9 @@ pub enum Value {
     Number(u64),
     Time(Time),
     Flag(bool),
-    /// An identifier, never words for a reader.
+    /// An identifier, never display text.
     Name(&'static str),
-    /// Something that a reader has written.
+    /// Text that a user entered.
     Text(Box<str>),
     Servers(Vec<NodeId>),
     Values(Values),
@@ -42,14 +42,14 @@ pub(crate) enum Form {
     OptionalFlag,
     /// A bit for each server.
     Servers,
-    /// 0: none; else one more than the place in [`ROLES`].
+    /// 0 for none; otherwise one more than the index into [`ROLES`].
     Role,
-    /// The place in [`MessageKind::ALL`].
+    /// The index into [`MessageKind::ALL`].
     Kind,
-    /// The place in [`STATES`].
+    /// The index into [`STATES`].
     State,
     Time,
-    /// It is no number, and stands elsewhere.
+    /// Not a number; it is stored separately.
     Text,
 }
 
@@ -60,22 +60,22 @@ pub(crate) const ROLES: [&str; 4] = ["follower", "preCandidate", "candidate", "l
 pub(crate) const STATES: [&str; 3] = ["probe", "replicate", "snapshot"];
 
 impl Values {
-    /// Values that begin with an identifier of what they belong to.
+    /// Values that start with a `type` field.
     pub(crate) fn of(name: &'static str) -> Self {
         Self(vec![("type", Value::Name(name))])
     }
 
-    /// Values of a table.
+    /// Values from a field table.
     pub(crate) fn listed(fields: &'static Fields, numbers: &[u64]) -> Self {
         Self::default().and(fields, numbers)
     }
 
-    /// Values of a table, after an identifier of what they belong to.
+    /// Values from a field table, after a `type` field.
     pub(crate) fn named(name: &'static str, fields: &'static Fields, numbers: &[u64]) -> Self {
         Self::of(name).and(fields, numbers)
     }
 
-    // Out of line, as is the next: they are called from everywhere.
+    // Not inlined, like `with`, because it has many call sites.
     #[inline(never)]
     fn and(mut self, fields: &'static Fields, numbers: &[u64]) -> Self {
         let numbered = fields.iter().zip(numbers).filter(|((_, form), _)| *form != Form::Text);
@@ -115,17 +115,17 @@ impl Form {
     }
 }
 
-/// The number of something that may not be.
+/// Encodes an optional number.
 pub(crate) fn optional(number: Option<u64>) -> u64 {
     number.map_or(0, |number| number + 1)
 }
 
-/// The number of a set of servers, of which there are at most 25.
+/// Encodes a set of servers, of which there are at most 25.
 pub(crate) fn servers(ids: impl IntoIterator<Item = NodeId>) -> u64 {
     ids.into_iter().fold(0, |bits, id| bits | 1 << (id.0 & 63))
 }
 
-/// The number of a role that a server may have.
+/// Encodes an optional role.
 pub(crate) const fn role(role: Option<Role>) -> u64 {
     match role {
         None => 0,
@@ -136,7 +136,7 @@ pub(crate) const fn role(role: Option<Role>) -> u64 {
     }
 }
 
-/// The number of a way of sending.
+/// Encodes a follower's replication state.
 pub(crate) const fn state(state: ProgressState) -> u64 {
     match state {
         ProgressState::Probe => 0,

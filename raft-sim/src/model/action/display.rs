@@ -1,4 +1,4 @@
-//! What a person does, in sentences.
+//! Formats actions as text.
 
 use std::fmt;
 
@@ -128,7 +128,7 @@ impl fmt::Display for Membership {
     }
 }
 
-/// What a client does that compares and sets.
+/// Formats a compare-and-set.
 pub(crate) struct CompareAndSet<'a> {
     pub(crate) key: &'a str,
     pub(crate) expected: Option<&'a str>,
@@ -145,7 +145,7 @@ impl fmt::Display for CompareAndSet<'_> {
     }
 }
 
-/// A server, if one is named, after a word.
+/// Formats an optional server after a preposition.
 struct At<'a>(&'static str, &'a Option<u64>);
 
 impl fmt::Display for At<'_> {

@@ -12,27 +12,27 @@ use crate::base::error::SimError;
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(untagged, rename_all_fields = "camelCase")]
 pub enum Membership {
-    /// A server receives the log without a vote.
+    /// Adds a learner, which receives the log but does not vote.
     AddLearner {
-        /// Which one.
+        /// The server's id.
         add_learner: u64,
     },
     /// A server, which should be a learner that has caught up, becomes a voter.
     AddVoter {
-        /// Which one.
+        /// The server's id.
         add_voter: u64,
     },
     /// A voter becomes a learner.
     Demote {
-        /// Which one.
+        /// The server's id.
         demote: u64,
     },
     /// A server leaves.
     Remove {
-        /// Which one.
+        /// The server's id.
         remove: u64,
     },
-    /// These and no others, through joint consensus.
+    /// Replaces the whole configuration through joint consensus.
     Replace {
         /// The voters of C_new.
         voters: Vec<u64>,

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::base::document::{FromJson, Object, one_of};
 use crate::base::error::SimError;
 
-/// A message in flight: by its id, or by what it is.
+/// Selects a message in flight by its id or by a pattern.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -14,11 +14,11 @@ use crate::base::error::SimError;
 pub enum MessageSelector {
     /// The message with this id.
     Id(u64),
-    /// The oldest or newest message that fits.
+    /// The oldest or newest message that matches.
     Fits(MessagePattern),
 }
 
-/// What a message must be like; what is left out may be anything.
+/// A pattern for messages. An omitted field matches anything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -33,7 +33,7 @@ pub struct MessagePattern {
     /// Its receiver.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<u64>,
-    /// Which one, if several fit. The oldest by default.
+    /// Which message to take if several match. The oldest by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pick: Option<Pick>,
 }

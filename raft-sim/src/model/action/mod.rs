@@ -1,4 +1,4 @@
-//! Everything that a person can do to a cluster, as data.
+//! Everything that a user can do to a cluster, as data.
 
 pub(crate) mod display;
 mod membership;
@@ -32,11 +32,11 @@ pub enum Action {
     Drop { message: MessageSelector },
     /// Sends a second copy of a message, which arrives at the same time.
     Duplicate { message: MessageSelector },
-    /// Makes a message arrive later than planned; a held one that long from now.
+    /// Delays a message by `ms`. A held message arrives `ms` from now.
     Delay { message: MessageSelector, ms: Time },
-    /// Keeps a message until it is released or delivered.
+    /// Holds a message until it is released or delivered.
     Hold { message: MessageSelector },
-    /// Lets a held message travel on, to arrive now.
+    /// Releases a held message, which arrives now.
     Release { message: MessageSelector },
     /// Cuts the link between two servers, or only its direction from `a` to `b`.
     Cut {
@@ -47,7 +47,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Mends what [`Action::Cut`] or [`Action::Flap`] did.
+    /// Reconnects a link after [`Action::Cut`] or [`Action::Flap`].
     Mend {
         a: u64,
         b: u64,
@@ -56,11 +56,12 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Cuts every link between different groups. Servers in no group stand alone.
+    /// Cuts every link between different groups. Servers in no group are isolated.
     Partition { groups: Vec<Vec<u64>> },
-    /// Mends every link; none flaps or is held any more.
+    /// Reconnects every link, and stops all flapping and holding.
     Heal,
-    /// Keeps every message that would arrive over a link, or over its direction from `a` to `b`, until it is released.
+    /// Holds every message that would arrive over a link, or over its direction from `a` to `b`, until the link is
+    /// released.
     HoldLink {
         a: u64,
         b: u64,
@@ -69,7 +70,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Ends what [`Action::HoldLink`] began: the messages that were kept arrive now, in the order in which they would have.
+    /// Ends [`Action::HoldLink`]. The held messages arrive now, in their original order.
     ReleaseLink {
         a: u64,
         b: u64,
@@ -78,8 +79,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Lets a link, or its direction from `a` to `b`, work for a while and be cut for a while, again and again, until it is
-    /// cut or mended.
+    /// Makes a link, or its direction from `a` to `b`, alternate between up and down until it is cut or reconnected.
     Flap {
         a: u64,
         b: u64,
@@ -90,7 +90,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Stops a server. What its disk has not written yet is lost unless said otherwise.
+    /// Crashes a server. By default its unsynced writes are lost.
     Crash {
         server: u64,
         #[serde(skip_serializing_if = "is_yes")]
@@ -98,14 +98,13 @@ pub enum Action {
         #[cfg_attr(test, schemars(default = "yes"))]
         lose_unsynced: bool,
     },
-    /// Stops a server by a power loss in the middle of a write: of the entries on their way to the disk, this many are found
-    /// after the restart.
+    /// Crashes a server with a torn write: only this many of its unsynced entries survive the restart.
     Tear { server: u64, entries: u32 },
     /// Starts a crashed server from its disk.
     Restart { server: u64 },
-    /// Freezes a server: its clock stands still and messages wait at its door.
+    /// Pauses a server: its clock stops and incoming messages are queued.
     Pause { server: u64 },
-    /// Lets a paused server go on.
+    /// Resumes a paused server.
     Resume { server: u64 },
     /// Fires a server's election timer.
     Timeout { server: u64 },
@@ -129,8 +128,8 @@ pub enum Action {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
     },
-    /// A client sets a key if it has the expected value, or without one if it is not set (compare and set), at the leader it
-    /// finds or at the given server.
+    /// A client compares and sets a key, at the leader it finds or at the given server. Without `expected`, the key
+    /// must be unset.
     ClientCas {
         client: String,
         key: String,
@@ -155,7 +154,7 @@ pub enum Action {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
     },
-    /// A client that does not know what became of its last write sends it again, in the same session.
+    /// A client retries its last write, whose outcome it does not know, in the same session.
     ClientRetry {
         client: String,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -171,9 +170,9 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         mode: ReadName,
     },
-    /// A server's state machine becomes a snapshot, which replaces the log up to there.
+    /// Takes a snapshot of a server's state machine and compacts its log up to that point.
     Snapshot { server: u64 },
-    /// Changes who belongs to the cluster, at the leader that a client would find or at the given server.
+    /// Changes the membership, at the leader that a client would find or at the given server.
     ChangeMembership {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
@@ -188,11 +187,10 @@ pub enum Action {
     },
     /// Makes a server's clock run faster or slower; 1000 is normal.
     SetClockRate { server: u64, permille: u32 },
-    /// Sets a server's clock forward, or back if it is less than 0. Time does not run backwards for the server: a clock
-    /// that is set back stands still until it shows again what it showed before.
+    /// Sets a server's clock forward, or back if `ms` is negative. The server's time stays monotonic: a clock that is
+    /// set back stops until it reaches its earlier reading.
     JumpClock { server: u64, ms: i64 },
-    /// Sets how long messages travel, on one link (both ways, or from `a` to `b`) or on all. Messages overtake each other if
-    /// it is a range.
+    /// Sets the message latency on one link (both ways, or from `a` to `b`) or on all. A range can reorder messages.
     SetLatency {
         #[serde(skip_serializing_if = "Option::is_none")]
         a: Option<u64>,
@@ -229,7 +227,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Sets how long a server's disk takes from a write to its being durable: always `ms`, or from `ms` to `max_ms`.
+    /// Sets how long a server's disk takes to make a write durable: always `ms`, or from `ms` to `max_ms`.
     SetDiskLatency {
         server: u64,
         ms: Time,
@@ -237,31 +235,31 @@ pub enum Action {
         #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
         max_ms: Option<Time>,
     },
-    /// Lets a server's disk say that writes are durable when they are not: a power loss takes them. When it stops lying,
-    /// what it has said becomes true. No protocol survives that on a quorum.
+    /// Makes a server's disk report writes as durable although a power loss would lose them. Switching this off makes
+    /// them durable. No protocol survives such disks on a quorum.
     SetDiskLies { server: u64, on: bool },
     /// Sets how long a server takes to apply an entry; answers and reads wait for it.
     SetApplyLatency { server: u64, ms: Time },
-    /// Switches a rule on every server.
+    /// Switches a rule on or off on every server.
     SetRule { rule: RuleName, on: bool },
-    /// Writes a remark into the event list.
+    /// Adds a note to the event list.
     Note { text: String },
 }
 
-/// What a server does before it answers a read.
+/// How a server serves a read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum ReadName {
-    /// A round of heartbeats shows that the leader still leads.
+    /// The leader confirms its leadership with a round of heartbeats.
     #[default]
     ReadIndex,
     /// The leader trusts its lease, if it has one.
     Lease,
-    /// Nothing: it answers from its own state, which may be old.
+    /// The server answers at once from its own state, which may be stale.
     Local,
-    /// It waits until it has applied what the client has seen before, here or elsewhere.
+    /// The server waits until it has applied everything that the client has seen on any server.
     Session,
 }
 
@@ -270,7 +268,7 @@ const fn is_yes(value: &bool) -> bool {
     *value
 }
 
-/// What [`Action::Crash`] loses unless said otherwise, for the schema.
+/// The default of `lose_unsynced` in [`Action::Crash`], for the schema.
 #[cfg(test)]
 const fn yes() -> bool {
     true
@@ -295,12 +293,12 @@ impl FromJson for ReadName {
     }
 }
 
-/// What an action brought about.
+/// The result of an action.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ActOutcome {
-    /// The event of the action; what follows comes after it.
+    /// The action's own event. Its effects come after it.
     pub event: EventId,
-    /// The message that it was about or that it made.
+    /// The message that it affected or created.
     pub message: Option<u32>,
     /// The log index of a proposed command or configuration.
     pub index: Option<u64>,
