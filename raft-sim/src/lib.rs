@@ -69,11 +69,11 @@ pub use world::raft::{FoundViolation, World};
 pub use world::script_runner::{Cursor, Expected};
 pub use world::simulation::{Course, Landmark};
 
-/// How a cluster behaves when nothing stands in its way: what safety does not promise, but users expect.
+/// The health monitor: checks behaviour that users expect but safety does not guarantee.
 ///
-/// Some safeguards of Raft protect no data; they keep the cluster available, or cheap. A monitor watches the events of a
-/// run and names the habit that was broken. The habits hold where their assumptions do (see each of them); under arbitrary
-/// faults they need not.
+/// Some rules of Raft protect no data but keep the cluster available or efficient. The monitor watches the events of a
+/// run and reports violated health properties. Each property holds under its stated assumptions, not under arbitrary
+/// faults.
 pub mod conduct {
     pub use crate::check::health::Habit;
     pub use crate::world::raft::health_monitor::{Conduct, Lapse};

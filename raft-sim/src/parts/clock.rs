@@ -19,12 +19,12 @@ pub(crate) struct Clock {
     since: Time,
     shown_us: i64,
     // Ticks delivered to the node: the highest reading so far.
-    told: u64,
+    delivered: u64,
 }
 
 impl Clock {
     pub(crate) const fn new(now: Time) -> Self {
-        Self { rate_permille: NORMAL, is_stopped: false, since: now, shown_us: 0, told: 0 }
+        Self { rate_permille: NORMAL, is_stopped: false, since: now, shown_us: 0, delivered: 0 }
     }
 
     pub(crate) const fn rate_permille(&self) -> u32 {
@@ -49,16 +49,16 @@ impl Clock {
 
     /// How far the clock must advance after a jump back before the node gets ticks again.
     pub(crate) fn behind(&self, now: Time) -> Time {
-        let told_us = self.told.saturating_mul(Time::TICK_US) as i64;
-        Time(u64::try_from(told_us.saturating_sub(self.shown_at(now))).unwrap_or_default())
+        let delivered_us = self.delivered.saturating_mul(Time::TICK_US) as i64;
+        Time(u64::try_from(delivered_us.saturating_sub(self.shown_at(now))).unwrap_or_default())
     }
 
     /// Ticks that have passed since this was last asked.
     pub(crate) fn take_ticks(&mut self, now: Time) -> Ticks {
         let ticks = u64::try_from(self.shown_at(now)).unwrap_or_default() / Time::TICK_US;
-        let news = ticks.saturating_sub(self.told);
-        self.told = self.told.max(ticks);
-        Ticks(news)
+        let elapsed = ticks.saturating_sub(self.delivered);
+        self.delivered = self.delivered.max(ticks);
+        Ticks(elapsed)
     }
 
     /// The first moment at which the node is due `ticks` more ticks.
@@ -66,7 +66,7 @@ impl Clock {
         if self.is_stopped {
             return None;
         }
-        let target_us = self.told.checked_add(ticks.0)?.checked_mul(Time::TICK_US)?;
+        let target_us = self.delivered.checked_add(ticks.0)?.checked_mul(Time::TICK_US)?;
         let left_us = u64::try_from(i64::try_from(target_us).ok()?.saturating_sub(self.shown_us)).unwrap_or_default();
         if self.rate_permille == NORMAL {
             return Some(self.since.after(Time(left_us)));
@@ -135,7 +135,7 @@ mod tests {
 
     /// Goal: a clock can be set back to before its beginning.
     #[test]
-    fn a_clock_may_show_less_than_nothing() {
+    fn a_clock_reading_may_be_negative() {
         let mut clock = Clock::new(Time(0));
         clock.jump(Time(2_000), -10);
         assert_eq!(clock.take_ticks(Time(9_999)), Ticks(0));

@@ -10,7 +10,7 @@ use raft_core::{
 
 use crate::base::hash::hash_if_unusual;
 use crate::base::time::Time;
-use crate::model::event::{EventId, Silence};
+use crate::model::event::{EventId, Unresponsive};
 use crate::parts::clock::Clock;
 use crate::parts::disk::Disk;
 use crate::parts::state_machine::Machine;
@@ -23,16 +23,16 @@ pub struct Server {
     pub(crate) node: Option<Node>,
     pub(crate) is_paused: bool,
     /// The snapshot that it is taking.
-    pub(crate) taking: Option<Taking>,
+    pub(crate) pending_snapshot: Option<PendingSnapshot>,
     /// The last write that became durable while it was paused or busy.
-    pub(crate) unheard_write: Option<WriteNumber>,
+    pub(crate) unnotified_write: Option<WriteNumber>,
     pub(crate) disk: Disk,
     pub(crate) clock: Clock,
     pub(crate) machine: Machine,
     pub(crate) applying: Applying,
-    /// How often it was started.
-    pub(crate) life: u32,
-    /// When its node wants to be told that time has passed.
+    /// How often it has started.
+    pub(crate) incarnation: u32,
+    /// When its node next needs a tick.
     pub(crate) timer_at: Option<Time>,
 }
 
@@ -41,9 +41,9 @@ pub struct Server {
 pub enum Status {
     /// It runs.
     Up,
-    /// It is stopped; only its disk remains.
+    /// It has crashed; only its disk remains.
     Crashed,
-    /// It is frozen.
+    /// It is paused.
     Paused,
 }
 
@@ -62,26 +62,25 @@ impl Server {
             revision,
             node: None,
             is_paused: false,
-            taking: None,
-            unheard_write: None,
+            pending_snapshot: None,
+            unnotified_write: None,
             disk: Disk::new(Persisted::bootstrap(configuration.clone()), disk_latency),
             clock: Clock::new(Time(0)),
             machine: Machine::default(),
             applying: Applying::default(),
-            life: 0,
+            incarnation: 0,
             timer_at: None,
         };
         server.start(Time(0), options, rules, seed);
         server
     }
 
-    /// Starts the node from what the disk holds. The state machine starts from the snapshot; the log
-    /// brings back the rest.
-    /// A disk that a modified Raft has damaged starts nothing: see [`Server::boot`].
+    /// Starts the node from its disk. The state machine starts from the snapshot, and the log restores the rest. If a
+    /// disabled rule has corrupted the disk, the server stays down: see [`Server::boot`].
     pub(crate) fn start(&mut self, now: Time, options: Options, rules: Rules, seed: u64) {
         let Ok(node) = self.boot(options, rules, seed) else { return };
         let rate = self.clock.rate_permille();
-        self.life += 1;
+        self.incarnation += 1;
         self.clock = Clock::new(now);
         self.clock.set_rate(now, rate);
         let snapshot = self.disk.durable.snapshot.as_ref();
@@ -93,7 +92,7 @@ impl Server {
 
     /// The node that a start would give, or why there is none.
     pub(crate) fn boot(&self, options: Options, rules: Rules, seed: u64) -> Result<Node, SetupError> {
-        let node = Node::new(setup(self.id, options, rules, seed, self.life), self.disk.durable.clone())?;
+        let node = Node::new(setup(self.id, options, rules, seed, self.incarnation), self.disk.durable.clone())?;
         Ok(node.with_revision(self.revision))
     }
 
@@ -114,37 +113,37 @@ impl Server {
         server
     }
 
-    /// Notes when the node next wants to be told that time has passed.
+    /// Computes when the node next needs a tick.
     pub(crate) fn plan_timer(&mut self) {
         let node = self.node.as_ref().filter(|_| !self.is_busy());
         self.timer_at = node.and_then(|node| self.clock.when(node.ticks_until_deadline()));
     }
 
-    /// Whether it does nothing but take a snapshot.
+    /// Whether it is blocked by taking a snapshot.
     fn is_busy(&self) -> bool {
-        self.taking.as_ref().is_some_and(|taking| taking.is_blocking)
+        self.pending_snapshot.as_ref().is_some_and(|pending_snapshot| pending_snapshot.is_blocking)
     }
 
-    /// Whether it listens to the network, its disk and its clock.
-    pub(crate) fn is_attentive(&self) -> bool {
+    /// Whether it is processing network, disk and clock input.
+    pub(crate) fn is_responsive(&self) -> bool {
         !self.is_paused && !self.is_busy()
     }
 
-    /// The node, told of the time, if the server would answer now; else why not.
-    pub(crate) fn awake(&mut self, now: Time) -> Result<&mut Node, Silence> {
+    /// The node, advanced to `now`, or the reason why the server does not respond.
+    pub(crate) fn awake(&mut self, now: Time) -> Result<&mut Node, Unresponsive> {
         if self.is_paused {
-            return Err(Silence::Paused);
+            return Err(Unresponsive::Paused);
         }
         if self.is_busy() {
-            return Err(Silence::TakingSnapshot);
+            return Err(Unresponsive::TakingSnapshot);
         }
         self.catch_up(now);
-        self.node.as_mut().ok_or(Silence::Crashed)
+        self.node.as_mut().ok_or(Unresponsive::Crashed)
     }
 
-    /// Tells the node how much time has passed. One that stands still or is busy hears of it later.
+    /// Advances the node's time. A paused or busy server catches up later.
     pub(crate) fn catch_up(&mut self, now: Time) {
-        if !self.is_attentive() {
+        if !self.is_responsive() {
             return;
         }
         let ticks = self.clock.take_ticks(now);
@@ -172,22 +171,22 @@ impl Server {
         &self.disk.durable
     }
 
-    /// The last entry of its log that its disk holds: what is still on the disk but replaced in the log does not count.
+    /// The last log entry that is durable. Entries that are still on disk but replaced in the log do not count.
     pub fn durable_index(&self) -> LogIndex {
         self.disk.settled_index()
     }
 
-    /// How often its disk was written to in no time.
+    /// Number of writes that took no time.
     pub(crate) const fn instant_syncs(&self) -> u32 {
         self.disk.instant()
     }
 
-    /// What would be left of that after a power loss: less, if the disk lies.
+    /// What would survive a power loss. It is less than the durable state if the disk lies.
     pub(crate) fn held(&self) -> &Persisted {
         self.disk.held()
     }
 
-    /// Shortest and longest time that its disk takes from a write to its being durable.
+    /// Shortest and longest time that its disk takes to make a write durable.
     pub const fn disk_latency(&self) -> (Time, Time) {
         self.disk.latency()
     }
@@ -231,12 +230,12 @@ impl Server {
         self.clock.rate_permille()
     }
 
-    /// How much time its clock must show to pass before the node hears of any, because it was set back.
+    /// How far its clock must advance after a jump back before the node gets ticks again.
     pub fn clock_behind(&self, now: Time) -> Time {
         self.clock.behind(now)
     }
 
-    /// When the timer that a reader watches runs out, and how long it was set for, in simulated time. `None` while the
+    /// When its election or heartbeat timer expires, and the timer's full length, in simulated time. `None` while the
     /// server is crashed or paused.
     pub fn timer(&self) -> Option<(Time, Time)> {
         let (raft_core::Timer::Election { left, total } | raft_core::Timer::Heartbeat { left, total }) =
@@ -245,9 +244,9 @@ impl Server {
         Some((self.clock.when(left)?, Time(total.0 * Time::TICK_US * 1_000 / rate)))
     }
 
-    /// The last entry that the snapshot covers which it is taking.
+    /// The last index of the snapshot in progress.
     pub fn snapshot_begun(&self) -> Option<raft_core::LogIndex> {
-        self.taking.as_ref().map(Taking::index)
+        self.pending_snapshot.as_ref().map(PendingSnapshot::index)
     }
 
     /// The keys and values of its state machine, in order.
@@ -266,17 +265,18 @@ impl Hash for Server {
             id,
             node,
             is_paused,
-            taking,
-            unheard_write,
+            pending_snapshot,
+            unnotified_write,
             disk,
             clock,
             machine,
             applying,
-            life,
+            incarnation,
             timer_at,
             revision: _,
         } = self;
-        (id, node, is_paused, taking, unheard_write, disk, clock, machine, life, timer_at).hash(state);
+        (id, node, is_paused, pending_snapshot, unnotified_write, disk, clock, machine, incarnation, timer_at)
+            .hash(state);
         hash_if_unusual(applying, state);
     }
 }
@@ -287,7 +287,7 @@ pub(crate) struct Applying {
     /// How long one takes.
     pub(crate) latency: Time,
     pub(crate) queue: VecDeque<Committed>,
-    /// The event that the queue follows from.
+    /// The event that caused the queued entries.
     pub(crate) cause: Option<EventId>,
     /// The first one would be applied if the server were not paused or busy.
     pub(crate) is_overdue: bool,
@@ -309,7 +309,7 @@ impl Applying {
         self.queue.front().is_some_and(|committed| committed.index == index)
     }
 
-    /// Forgets what waits: the program is gone.
+    /// Discards the queue after a crash.
     pub(crate) fn clear(&mut self) {
         self.queue.clear();
         self.is_overdue = false;
@@ -318,10 +318,10 @@ impl Applying {
 
 /// A snapshot that is being taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Taking {
+pub(crate) struct PendingSnapshot {
     /// The last entry that it covers.
     pub(crate) index: LogIndex,
-    /// The state of the moment in which it began.
+    /// The state at its start.
     pub(crate) machine: Machine,
     /// The event of its beginning.
     pub(crate) begun: EventId,
@@ -333,7 +333,7 @@ pub(crate) struct Taking {
     pub(crate) is_manual: bool,
 }
 
-impl Hash for Taking {
+impl Hash for PendingSnapshot {
     fn hash<H: Hasher>(&self, state: &mut H) {
         // `is_manual` follows from the event `begun`.
         let Self { index, machine, begun, is_blocking, is_overdue, is_manual: _ } = self;
@@ -341,13 +341,13 @@ impl Hash for Taking {
     }
 }
 
-impl Taking {
+impl PendingSnapshot {
     pub(crate) const fn index(&self) -> LogIndex {
         self.index
     }
 }
 
-/// The setup of a server's node. Each life of a server draws its timeouts from a seed of its own.
-fn setup(id: NodeId, options: Options, rules: Rules, seed: u64, life: u32) -> NodeSetup {
-    NodeSetup { id, options, rules, seed: seed ^ (u64::from(life) << 40) }
+/// The setup of a server's node. Each incarnation draws its timeouts from its own seed.
+fn setup(id: NodeId, options: Options, rules: Rules, seed: u64, incarnation: u32) -> NodeSetup {
+    NodeSetup { id, options, rules, seed: seed ^ (u64::from(incarnation) << 40) }
 }

@@ -54,14 +54,14 @@ impl Machine {
         let EntryKind::Command(command) = &entry.kind else { return None };
         let Command { session, change } = Command::parse(command.as_bytes())?;
         let Some((client, serial)) = session else {
-            return Some(Applied { session, answer: self.carry_out(change), is_new: true });
+            return Some(Applied { session, answer: self.execute(change), is_new: true });
         };
         let last = self.sessions.get(client).copied();
         if let Some(last) = last.filter(|last| has_sessions && serial <= last.serial) {
             let answer = if serial == last.serial { last.answer } else { Answer::Forgotten };
             return Some(Applied { session, answer, is_new: false });
         }
-        let answer = self.carry_out(change);
+        let answer = self.execute(change);
         let sessions = Arc::make_mut(&mut self.sessions);
         match sessions.get_mut(client) {
             Some(last) if serial < last.serial => {}
@@ -71,7 +71,7 @@ impl Machine {
         Some(Applied { session, answer, is_new: true })
     }
 
-    fn carry_out(&mut self, change: Change<'_>) -> Answer {
+    fn execute(&mut self, change: Change<'_>) -> Answer {
         match change {
             Change::Put { key, value } => self.set(key, value),
             Change::Append { key, value } => {

@@ -126,7 +126,7 @@ pub(crate) trait Transport<M: Addressed + Clone> {
     /// A message reaches the end of its link. A held link keeps it, but only once.
     fn arrive(&mut self, slot: Slot) {
         let network = self.context().network;
-        if network.get(slot).is_some_and(|message| message.is_at_door) || !network.keeps(slot) {
+        if network.get(slot).is_some_and(|message| message.is_at_door) || !network.hold_if_link_held(slot) {
             self.deliver(slot);
         }
     }
@@ -169,7 +169,7 @@ pub(crate) trait Transport<M: Addressed + Clone> {
     fn release(&mut self, slot: Slot) {
         let Context { now, network, .. } = self.context();
         let was_held =
-            network.get(slot).is_some_and(|one| network.has_kept(one.message.from(), one.message.to(), one.id));
+            network.get(slot).is_some_and(|one| network.has_held(one.message.from(), one.message.to(), one.id));
         self.reschedule(slot, Some(now));
         if let Some(message) = self.context().network.get_mut(slot) {
             message.is_at_door = was_held;
@@ -241,7 +241,7 @@ pub(crate) trait Transport<M: Addressed + Clone> {
                 let arrives_at = if message.is_at_door { Some(now) } else { message.arrives_at };
                 let (from, to) = (copy.from(), copy.to());
                 let copy_id = self.duplicate(copy, sent_event, arrives_at);
-                self.context().network.keep_beside(from, to, id, copy_id);
+                self.context().network.hold_duplicate(from, to, id, copy_id);
                 return Some(copy_id);
             }
             Action::Delay { ms, .. } => {

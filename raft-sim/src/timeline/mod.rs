@@ -36,7 +36,7 @@ pub use replay::Replay;
 use trace::Trace;
 
 /// Number of recently visited worlds to cache: enough to visit the start and end of two branches and return.
-const MAX_LEFT: usize = 8;
+const MAX_RECENT: usize = 8;
 
 /// A run with all its branches, and a current moment.
 pub struct Timeline<W: Course = World> {
@@ -47,7 +47,7 @@ pub struct Timeline<W: Course = World> {
     current: BranchId,
     world: W,
     /// Recently visited worlds, the latest first. Users often return to them.
-    left: Vec<(BranchId, W)>,
+    recent: Vec<(BranchId, W)>,
     /// The moment that is shown: at or after the last step, before the next.
     shown: Time,
     scratch: Vec<Event<W::Kind>>,
@@ -118,7 +118,7 @@ impl<W: Course> Timeline<W> {
             branches,
             current: BranchId(0),
             world,
-            left: Vec::new(),
+            recent: Vec::new(),
             shown: Time(0),
             scratch: Vec::new(),
         })
@@ -294,14 +294,15 @@ impl<W: Course> Timeline<W> {
         if step > branch.head_step {
             return Err(branch.lacks(step));
         }
-        let left = self.left.iter().filter(|(on, world)| *on == id && world.steps() <= step).map(|(_, world)| world);
-        let nearest = left.fold(branch.checkpoints.before(step), |a, b| if b.steps() > a.steps() { b } else { a });
+        let recent =
+            self.recent.iter().filter(|(on, world)| *on == id && world.steps() <= step).map(|(_, world)| world);
+        let nearest = recent.fold(branch.checkpoints.before(step), |a, b| if b.steps() > a.steps() { b } else { a });
         if id != self.current || !(nearest.steps()..=step).contains(&self.world.steps()) {
             let start = nearest.clone();
             let (on, world) = (mem::replace(&mut self.current, id), mem::replace(&mut self.world, start));
-            self.left.retain(|(other, known)| (*other, known.steps()) != (on, world.steps()));
-            self.left.truncate(MAX_LEFT - 1);
-            self.left.insert(0, (on, world));
+            self.recent.retain(|(other, known)| (*other, known.steps()) != (on, world.steps()));
+            self.recent.truncate(MAX_RECENT - 1);
+            self.recent.insert(0, (on, world));
         }
         while self.world.steps() < step && self.step() {}
         self.shown = self.world.now();

@@ -1,4 +1,4 @@
-//! Reading a long document a slice at a time, for whoever has other things to do meanwhile.
+//! Incremental parsing of long documents, so that the caller can do other work between slices.
 
 use std::borrow::Cow;
 
@@ -12,21 +12,21 @@ use crate::base::limits::{MAX_RECORDING_BYTES, MAX_SCENARIO_BYTES};
 use crate::scenario::Scenario;
 use crate::timeline::Recording;
 
-/// So much is skimmed in about the time that it takes to read an item.
+/// The number of bytes that can be skimmed in about the time it takes to parse one item.
 const BYTES_PER_ITEM: usize = 512;
 
 /// A list with thousands of items.
 #[derive(Clone, Copy)]
 pub(crate) enum List {
     Script,
-    /// Of the branch with this number.
+    /// The actions of the branch with this number.
     Actions(usize),
 }
 
 /// An item of a list, if it is JSON.
 pub(crate) type Item = Result<Value, SimError>;
 
-/// A scenario or a recording that is being read: first all but its long lists, then those item by item.
+/// A scenario or recording that is being parsed: first everything but its long lists, then those item by item.
 pub struct Reading<D> {
     text: String,
     skim: Skim<List>,
@@ -37,7 +37,7 @@ pub struct Reading<D> {
 }
 
 impl Reading<Scenario> {
-    /// The beginning of a scenario. It is [validated](Scenario::validate) when a run of it begins.
+    /// Starts parsing a scenario. It is [validated](Scenario::validate) when a run of it begins.
     pub fn scenario(text: String) -> Result<Self, SimError> {
         check_size(&text, MAX_SCENARIO_BYTES)?;
         let text = match strip_jsonc(&text) {
@@ -56,7 +56,7 @@ impl Reading<Scenario> {
 }
 
 impl Reading<Recording> {
-    /// The beginning of a recording.
+    /// Starts parsing a recording.
     pub fn recording(text: String) -> Result<Self, SimError> {
         check_size(&text, MAX_RECORDING_BYTES)?;
         Ok(Self {
@@ -75,12 +75,12 @@ impl Reading<Recording> {
 }
 
 impl<D> Reading<D> {
-    /// Reads about so many items, and returns the document with the last of them. Errors name the JSON path.
+    /// Parses about `items` items, and returns the document once it is complete. Errors name the JSON path.
     pub fn advance(&mut self, items: usize) -> Result<Option<D>, SimError> {
         if !self.skim.advance(&self.text, items.saturating_mul(BYTES_PER_ITEM), self.list_at) {
             return Ok(None);
         }
-        // Line and column of a mistake are those of the whole text.
+        // Report an error's line and column in the whole text.
         let value = |part: &str| json_value(part).map_err(|error| json_value(&self.text).err().unwrap_or(error));
         let document = match &mut self.document {
             Some(document) => document,

@@ -11,15 +11,15 @@ use crate::world::simulation::Course;
 pub struct Replay<W: Course = World> {
     recording: Recording,
     timeline: Timeline<W>,
-    place: Place,
+    position: Position,
 }
 
 /// How far a replay is.
 #[derive(Default)]
-struct Place {
+struct Position {
     branch: usize,
     /// Whether the branch has been forked from its parent.
-    has_left: bool,
+    has_forked: bool,
     /// How many of its actions are done.
     actions: usize,
 }
@@ -46,18 +46,18 @@ impl<W: Course> Replay<W> {
             return Err(SimError::new(ErrorCode::OutOfRange, message).at("branches"));
         }
         let timeline = Timeline::begin(recording.scenario.clone()).map_err(|error| error.at("scenario"))?;
-        Ok(Self { recording, timeline, place: Place::default() })
+        Ok(Self { recording, timeline, position: Position::default() })
     }
 
     /// Executes at most `steps` steps. Returns whether the replay is complete.
     pub fn advance(&mut self, mut steps: usize) -> Result<bool, SimError> {
-        let Self { recording, timeline, place } = self;
-        while let Some(recorded) = recording.branches.get(place.branch) {
-            let is_over = timeline.repeat_branch(recorded, place, &mut steps);
-            if !is_over.map_err(|error| error.at(format!("branches[{}]", place.branch)))? {
+        let Self { recording, timeline, position } = self;
+        while let Some(recorded) = recording.branches.get(position.branch) {
+            let is_over = timeline.replay_branch(recorded, position, &mut steps);
+            if !is_over.map_err(|error| error.at(format!("branches[{}]", position.branch)))? {
                 return Ok(false);
             }
-            *place = Place { branch: place.branch + 1, ..Place::default() };
+            *position = Position { branch: position.branch + 1, ..Position::default() };
         }
         Ok(true)
     }
@@ -79,32 +79,32 @@ impl<W: Course> Timeline<W> {
     }
 
     /// Replays at most `left` steps of a branch. Returns whether the branch is complete.
-    fn repeat_branch(
+    fn replay_branch(
         &mut self,
         recorded: &RecordedBranch,
-        place: &mut Place,
+        position: &mut Position,
         left: &mut usize,
     ) -> Result<bool, SimError> {
-        if !place.has_left {
-            self.leave_parent(place.branch, recorded)?;
-            place.has_left = true;
+        if !position.has_forked {
+            self.fork_from_parent(position.branch, recorded)?;
+            position.has_forked = true;
         }
-        while let Some(next) = recorded.actions.get(place.actions) {
-            let at = |error: SimError| error.at(format!("actions[{}]", place.actions));
+        while let Some(next) = recorded.actions.get(position.actions) {
+            let at = |error: SimError| error.at(format!("actions[{}]", position.actions));
             // An action is itself a step of the branch, and only the branch's steps were checked against the limit.
             if next.step < self.world.steps() || next.step >= recorded.head_step {
                 let message = format!("actions stand in the order of their steps, up to {}", recorded.head_step);
                 return Err(at(SimError::new(ErrorCode::InvalidScenario, message).at("step")));
             }
-            if !self.repeat_steps(next.step, left).map_err(at)? || *left == 0 {
+            if !self.replay_steps(next.step, left).map_err(at)? || *left == 0 {
                 return Ok(false);
             }
             *left -= 1;
             self.shown = self.shown.max(next.time_ms);
             self.act(&next.action).map_err(at)?;
-            place.actions += 1;
+            position.actions += 1;
         }
-        if !self.repeat_steps(recorded.head_step, left).map_err(|error| error.at("headStep"))? {
+        if !self.replay_steps(recorded.head_step, left).map_err(|error| error.at("headStep"))? {
             return Ok(false);
         }
         self.show(recorded.end_ms);
@@ -112,7 +112,7 @@ impl<W: Course> Timeline<W> {
         Ok(true)
     }
 
-    fn leave_parent(&mut self, number: usize, recorded: &RecordedBranch) -> Result<(), SimError> {
+    fn fork_from_parent(&mut self, number: usize, recorded: &RecordedBranch) -> Result<(), SimError> {
         match recorded.parent {
             None if number == 0 => Ok(()),
             Some(parent) if parent < number => {
@@ -129,7 +129,7 @@ impl<W: Course> Timeline<W> {
     }
 
     /// Executes at most `left` steps towards `step`. Returns whether it was reached.
-    fn repeat_steps(&mut self, step: u32, left: &mut usize) -> Result<bool, SimError> {
+    fn replay_steps(&mut self, step: u32, left: &mut usize) -> Result<bool, SimError> {
         while self.world.steps() < step {
             if *left == 0 {
                 return Ok(false);

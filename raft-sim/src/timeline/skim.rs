@@ -52,7 +52,9 @@ impl<L: Copy> Skim<L> {
                 (b'\\', true) => self.at += 1,
                 (b'"', true) => (self.string.end, self.is_in_string) = (self.at, false),
                 (b'"', false) => (self.string.start, self.is_in_string) = (self.at + 1, true),
-                (sign @ (b'{' | b'[' | b':' | b',' | b']' | b'}'), false) => self.meet(sign, text, list_at),
+                (delimiter @ (b'{' | b'[' | b':' | b',' | b']' | b'}'), false) => {
+                    self.on_delimiter(delimiter, text, list_at);
+                }
                 _ => {}
             }
             self.at += 1;
@@ -63,20 +65,20 @@ impl<L: Copy> Skim<L> {
         end == text.len()
     }
 
-    fn meet(&mut self, sign: u8, text: &str, list_at: fn(&Path<'_>) -> Option<L>) {
+    fn on_delimiter(&mut self, delimiter: u8, text: &str, list_at: fn(&Path<'_>) -> Option<L>) {
         match self.list {
-            Some((list, depth)) if depth == self.depth && matches!(sign, b',' | b']' | b'}') => {
-                self.end_item(list, text, sign != b',');
+            Some((list, depth)) if depth == self.depth && matches!(delimiter, b',' | b']' | b'}') => {
+                self.end_item(list, text, delimiter != b',');
             }
-            None if sign == b'[' && self.depth <= DEPTH => {
+            None if delimiter == b'[' && self.depth <= DEPTH => {
                 let path = self.path.clone().map(|(name, number)| (&text[name], number));
                 self.list = list_at(&path[..self.depth]).map(|list| (list, self.depth + 1));
                 self.copy(text, self.at + 1);
             }
             _ => {}
         }
-        self.depth += usize::from(matches!(sign, b'{' | b'['));
-        match (sign, self.path.get_mut(self.depth.wrapping_sub(1))) {
+        self.depth += usize::from(matches!(delimiter, b'{' | b'['));
+        match (delimiter, self.path.get_mut(self.depth.wrapping_sub(1))) {
             (b'{' | b'[', Some(place)) => *place = (0..0, 0),
             (b':', Some((name, _))) => name.clone_from(&self.string),
             (b',', Some((_, number))) => *number += 1,

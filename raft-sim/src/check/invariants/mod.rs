@@ -115,7 +115,7 @@ impl Checker {
     }
 
     /// Checks a server after it ran. `changed_from` is the lowest log index that it wrote since its last check.
-    pub(crate) fn look(&mut self, at: &Server, changed_from: Option<LogIndex>, all: &[Server]) {
+    pub(crate) fn check_server(&mut self, at: &Server, changed_from: Option<LogIndex>, all: &[Server]) {
         let Some(node) = at.node() else { return };
         let (id, position) = (at.id(), position(at.id()));
         if self.shadows[position].configurations.is_empty() {

@@ -7,7 +7,7 @@ use super::{Checker, Invariant, position};
 
 impl Checker {
     /// Records a node's event.
-    pub(crate) fn happened(&mut self, id: NodeId, event: &Event) {
+    pub(crate) fn on_event(&mut self, id: NodeId, event: &Event) {
         match *event {
             Event::AppendAccepted { match_index, .. } => {
                 if let Some(received) = self.received.as_mut().filter(|received| received.to == id) {

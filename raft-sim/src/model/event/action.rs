@@ -1,4 +1,4 @@
-//! What the reader or the script did.
+//! The event for an action of the user or the script.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::model::action::Action;
 
-/// Something that the reader or the script did. Packed it is the JSON of the action, which can be read again anyway.
+/// An action of the user or the script. It is packed as the action's JSON.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Deed(Box<Action>);
 
@@ -30,7 +30,7 @@ impl fmt::Display for Deed {
     }
 }
 
-/// The words say everything: traces have the hashes that they had when there were only words.
+/// Only the text is hashed, so that stored traces keep their hashes.
 impl Hash for Deed {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.0.to_string().hash(state);
@@ -46,7 +46,7 @@ impl Serialize for Deed {
 impl<'de> Deserialize<'de> for Deed {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let json = <&str>::deserialize(deserializer)?;
-        // An action that no document may hold, which only a Rust program can make, is remembered as a note of what it was.
+        // A Rust program can build an action that no document may hold. It is kept as a note with its JSON.
         let action = Action::parse(json).unwrap_or_else(|_| Action::Note { text: json.into() });
         Ok(Self(Box::new(action)))
     }

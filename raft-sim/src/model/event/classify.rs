@@ -4,16 +4,16 @@ use raft_core::{CommitBlock, Event as NodeEvent, FollowerReason, IgnoreReason, R
 
 use super::{Envelope, Event, EventKind};
 
-/// How much an event matters to a reader.
+/// How important an event is to a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// Only when one looks closely.
+    /// Low-level detail, such as a message being sent.
     Detail,
-    /// Part of the story.
+    /// An ordinary event.
     Normal,
-    /// A turn of the story.
+    /// A significant change, such as an election or a crash.
     Important,
-    /// Something that must not be.
+    /// A violated invariant or expectation.
     Violation,
 }
 
@@ -172,7 +172,7 @@ impl Event {
         }
     }
 
-    /// The term and the log index it is about, as far as it is.
+    /// The term and the log index that it concerns, if any.
     pub const fn term_and_index(&self) -> (Option<u64>, Option<u64>) {
         match &self.kind {
             EventKind::Node(event) => match event {

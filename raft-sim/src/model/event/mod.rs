@@ -1,4 +1,4 @@
-//! Everything that happened, as one stream of data. Pictures, explanations, exports and breakpoints all read it.
+//! The event stream of a run. Views, explanations, exports and breakpoints all read it.
 
 mod action;
 mod classify;
@@ -12,7 +12,7 @@ use crate::base::time::Time;
 pub use action::Deed;
 pub use classify::Level;
 pub use refusal::Refusal;
-pub(crate) use refusal::Silence;
+pub(crate) use refusal::Unresponsive;
 
 /// The number of an event in its run, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -49,12 +49,12 @@ impl<K> Event<K> {
         Self { time, step, cause, server: server.map_or(0, |server| server.0 as u8), kind }
     }
 
-    /// The event that it follows from; none for what the reader or chance did.
+    /// The event that caused it; `None` for actions and random events.
     pub fn cause(&self) -> Option<EventId> {
         (self.cause != NO_CAUSE).then_some(EventId(self.cause))
     }
 
-    /// Where.
+    /// The server at which it happened, if any.
     pub fn server(&self) -> Option<NodeId> {
         (self.server != 0).then_some(NodeId(self.server.into()))
     }
@@ -84,7 +84,7 @@ pub enum EventKind {
     WriteDurable(u64),
     /// Entries up to an index were applied to the state machine.
     Applied(LogIndex),
-    /// The reader or the script did something.
+    /// The user or the script performed an action.
     Acted(Deed),
     /// A server stopped; the number of writes that were lost.
     Crashed(u32),
@@ -96,13 +96,13 @@ pub enum EventKind {
     Returned(OperationId, Outcome),
     /// An expectation of the script was decided; its number and whether it held.
     Expected(u32, bool),
-    /// The checker found a contradiction; the number of the violation.
+    /// The checker found a violation; its number.
     Violated(u32),
-    /// Something was asked of a server, or of whoever leads, and refused; the reason.
+    /// A request to a server, or to the current leader, was refused for this reason.
     Refused(Refusal),
     /// A server began to take a snapshot of its state up to an index.
     SnapshotBegun(LogIndex),
-    /// The state machine took over a snapshot of the leader, up to an index.
+    /// The state machine was restored from the leader's snapshot, up to an index.
     Restored(LogIndex),
     /// A client's request reached a server.
     Asked(OperationId),
@@ -110,9 +110,9 @@ pub enum EventKind {
     Redirected(OperationId, NodeId),
     /// A client sends its request again.
     Resent(OperationId),
-    /// After a power loss the disk holds the beginning of a write that was torn; its last entry.
+    /// A power loss tore a write; the last entry that survived.
     Torn(LogIndex),
-    /// A power loss took this many writes that the disk had called durable.
+    /// A power loss lost this many writes that the disk had reported as durable.
     Forgotten(u32),
     /// The flapping link to a server does not work any more.
     LinkBroke(NodeId),
@@ -120,7 +120,7 @@ pub enum EventKind {
     LinkRecovered(NodeId),
 }
 
-/// What is worth remembering of a message.
+/// A summary of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Envelope {
     /// The message.
@@ -168,7 +168,7 @@ pub enum Outcome {
 }
 
 impl Envelope {
-    /// What is worth remembering of `message`.
+    /// The summary of `message`.
     pub fn of(id: MessageId, message: &Message) -> Self {
         use raft_core::{AppendOutcome, SnapshotOutcome};
         let (index, entries, success) = match &message.rpc {

@@ -43,7 +43,7 @@ impl Packed for EventKind {
 fn push_envelope(bytes: &mut Vec<u8>, envelope: &Envelope) {
     let Envelope { message, kind, from, to, term, index, entries, success } = *envelope;
     let success = success.map_or(0, |success| 1 + u64::from(success));
-    // There are at most 25 servers; the kinds may become as many as they like.
+    // Server ids need five bits. The kind comes last, so more kinds can be added.
     push(bytes, from.0 | to.0 << 5 | success << 10 | (kind as u64) << 12);
     push(bytes, message.0.into());
     push(bytes, term.0);

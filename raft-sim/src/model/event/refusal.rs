@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::values::{Value, Values};
 
-/// Why something was refused: in words, and as data.
+/// Why something was refused, as text and as data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refusal {
     text: Box<str>,
-    /// The place in [`KINDS`].
+    /// The index into [`KINDS`].
     kind: u8,
-    /// What [`KINDS`] names.
+    /// The values of the fields that [`KINDS`] lists.
     numbers: Box<[u64]>,
 }
 
@@ -50,9 +50,9 @@ const KINDS: &[(&str, &[&str])] = &[
     ("lostEntries", &["node", "matchIndex"]),
 ];
 
-/// Why a server is silent.
+/// Why a server does not respond.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Silence {
+pub(crate) enum Unresponsive {
     Crashed,
     Paused,
     TakingSnapshot,
@@ -65,18 +65,18 @@ impl Refusal {
         Self { text: text.to_string().into(), kind: at as u8, numbers: numbers.into() }
     }
 
-    /// Nobody is there who could take it.
+    /// No running server is leader.
     pub(crate) fn no_leader() -> Self {
         Self::new("noLeader", &[], &"no running server leads; try again after an election")
     }
 
-    /// A leader gave up a read since it leads no longer.
+    /// A leader aborted a read because it lost its leadership.
     pub(crate) fn leadership_lost() -> Self {
         let text = "it no longer leads, so nobody knows whether its state is up to date";
         Self::new("leadershipLost", &[], &text)
     }
 
-    /// Whoever was asked about a read leads no longer.
+    /// The leader that was asked about a read is no longer leader.
     pub(crate) fn leader_changed() -> Self {
         Self::new("leaderChanged", &[], &"the leader that it asked about the read is gone")
     }
@@ -104,19 +104,19 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// The words say everything: traces have the hashes that they had when there were only words.
+/// Only the text is hashed, so that stored traces keep their hashes.
 impl Hash for Refusal {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.text.hash(state);
     }
 }
 
-impl From<Silence> for Refusal {
-    fn from(silence: Silence) -> Self {
-        match silence {
-            Silence::Crashed => Self::new("crashed", &[], &"it is crashed"),
-            Silence::Paused => Self::new("paused", &[], &"it is paused"),
-            Silence::TakingSnapshot => Self::new("takingSnapshot", &[], &"it does nothing but take a snapshot"),
+impl From<Unresponsive> for Refusal {
+    fn from(unresponsive: Unresponsive) -> Self {
+        match unresponsive {
+            Unresponsive::Crashed => Self::new("crashed", &[], &"it is crashed"),
+            Unresponsive::Paused => Self::new("paused", &[], &"it is paused"),
+            Unresponsive::TakingSnapshot => Self::new("takingSnapshot", &[], &"it does nothing but take a snapshot"),
         }
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn ask(
 pub(crate) fn retry(world: &mut impl Service, id: OperationId, at: Option<NodeId>) -> Option<LogIndex> {
     let clients = world.clients_mut();
     clients.pending.retain(|pending| pending.operation != id);
-    clients.resting.retain(|pending| pending.operation != id);
+    clients.backing_off.retain(|pending| pending.operation != id);
     clients.update(id, |operation| operation.returned = None);
     requests::start(world, id, at, true)
 }
@@ -36,7 +36,7 @@ pub(crate) fn retry(world: &mut impl Service, id: OperationId, at: Option<NodeId
 pub(super) fn call(world: &mut impl Service, session: u32, key: Arc<str>, kind: OperationKind) -> OperationId {
     let id = world.clients().next_operation();
     let trigger = *world.trigger();
-    let called = world.tell(None, trigger, Note::Called(id));
+    let called = world.record_client_event(None, trigger, Note::Called(id));
     *world.trigger() = Some(called);
     let called_at = world.time();
     let clients = world.clients_mut();
@@ -62,19 +62,20 @@ pub(super) fn call(world: &mut impl Service, session: u32, key: Arc<str>, kind: 
 }
 
 /// Handles the reply to a client's request.
-pub(super) fn hear(world: &mut impl Service, id: OperationId, reply: Reply) {
+pub(super) fn on_reply(world: &mut impl Service, id: OperationId, reply: Reply) {
     let has_sessions = world.has_sessions();
     let clients = world.clients_mut();
     match reply {
         Reply::Written { index, answer: answer @ (Answer::Done | Answer::Mismatch) } => {
             clients.saw(id, index);
-            tell_match(world, id, answer == Answer::Done);
+            record_match(world, id, answer == Answer::Done);
             end(world, id, Outcome::Ok);
         }
         // With sessions, an earlier attempt got the same answer, unless the state machine has forgotten it.
         Reply::Written { answer, .. } => {
-            let is_open = clients.pending.iter().find(|pending| pending.operation == id).is_some_and(|p| p.is_open);
-            let is_certain = !is_open || has_sessions && answer == Answer::TooLong;
+            let may_have_executed =
+                clients.pending.iter().find(|pending| pending.operation == id).is_some_and(|p| p.may_have_executed);
+            let is_certain = !may_have_executed || has_sessions && answer == Answer::TooLong;
             end(world, id, if is_certain { Outcome::Fail } else { Outcome::Unknown });
         }
         Reply::Value { value, seen } => {
@@ -90,9 +91,9 @@ pub(super) fn hear(world: &mut impl Service, id: OperationId, reply: Reply) {
             clients.saw(id, seen);
             end(world, id, Outcome::Ok);
         }
-        Reply::Overwritten => requests::ask_again(world, id, None, false),
-        Reply::Refused { leader } => requests::ask_again(world, id, leader, false),
-        Reply::Lost => requests::ask_again(world, id, None, true),
+        Reply::Overwritten => requests::try_again(world, id, None, false),
+        Reply::Refused { leader } => requests::try_again(world, id, leader, false),
+        Reply::Lost => requests::try_again(world, id, None, true),
     }
 }
 
@@ -105,17 +106,17 @@ pub(super) fn end(world: &mut impl Service, id: OperationId, outcome: Outcome) {
     }
     let is_read = clients.operation(id).is_some_and(|operation| !operation.is_write());
     let outcome = if is_read && outcome == Outcome::Unknown { Outcome::Fail } else { outcome };
-    let event = world.tell(None, trigger, Note::Returned(id, outcome));
+    let event = world.record_client_event(None, trigger, Note::Returned(id, outcome));
     world.clients_mut().update(id, |operation| {
         operation.returned = Some((now, outcome));
         operation.ended = event;
     });
     world.has_ended(id, outcome, event);
-    load::go_on(world, id, outcome);
+    load::on_operation_end(world, id, outcome);
 }
 
 /// Records whether a compare-and-set matched.
-fn tell_match(world: &mut impl Service, id: OperationId, has_matched: bool) {
+fn record_match(world: &mut impl Service, id: OperationId, has_matched: bool) {
     let is_cas = |operation: &Operation| matches!(operation.kind, OperationKind::Cas { .. });
     // Most writes are not compare-and-sets, and updating an operation copies it.
     if world.clients().operation(id).is_some_and(is_cas) {

@@ -26,9 +26,9 @@ pub(crate) struct Clients {
     /// The operations that await a reply, ordered by deadline.
     pub(super) pending: Vec<Pending>,
     /// The operations that are backing off before another attempt.
-    pub(super) resting: Vec<Pending>,
+    pub(super) backing_off: Vec<Pending>,
     /// Requests queued at a paused or busy server.
-    pub(super) at_door: Vec<(NodeId, OperationId, u32, EventId)>,
+    pub(super) queued: Vec<(NodeId, OperationId, u32, EventId)>,
     pub(super) next_request: u32,
     pub(super) sessions: Vec<Session>,
     /// The random stream for client latency; `None` if there is no latency.
@@ -46,8 +46,8 @@ impl Clients {
         Self {
             operations: SharedVec::new(),
             pending: Vec::new(),
-            resting: Vec::new(),
-            at_door: Vec::new(),
+            backing_off: Vec::new(),
+            queued: Vec::new(),
             next_request: 0,
             sessions: Vec::new(),
             travel: config.clients.is_distant().then(|| Stream::new(seed, 11)),
@@ -88,7 +88,7 @@ impl Clients {
 
     /// The call event of the oldest operation in progress.
     pub(crate) fn oldest_call(&self) -> Option<EventId> {
-        let under_way = self.pending.iter().chain(&self.resting).map(|pending| pending.operation).min()?;
+        let under_way = self.pending.iter().chain(&self.backing_off).map(|pending| pending.operation).min()?;
         self.operation(under_way).map(|operation| operation.called)
     }
 
@@ -100,7 +100,7 @@ impl Clients {
         match *due {
             Due::Load(_) | Due::Call(_) | Due::Request(..) => true,
             Due::Reply(operation, request, _) => is_among(&self.pending, operation, request),
-            Due::AskAgain(operation, request) => is_among(&self.resting, operation, request),
+            Due::TryAgain(operation, request) => is_among(&self.backing_off, operation, request),
         }
     }
 
@@ -204,7 +204,7 @@ impl Hash for Clients {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.operations, &self.pending, &self.sessions).hash(state);
         if !self.sessions.is_empty() {
-            (self.next_request, &self.resting, &self.at_door, &self.travel, &self.workload).hash(state);
+            (self.next_request, &self.backing_off, &self.queued, &self.travel, &self.workload).hash(state);
         }
     }
 }

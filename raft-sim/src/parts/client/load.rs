@@ -63,7 +63,7 @@ pub(super) fn work(world: &mut impl Service, worker: u32) {
 }
 
 /// Handles the end of an operation. A client of the load records the result and becomes free.
-pub(super) fn go_on(world: &mut impl Service, id: OperationId, outcome: Outcome) {
+pub(super) fn on_operation_end(world: &mut impl Service, id: OperationId, outcome: Outcome) {
     let now = world.time();
     let clients = world.clients_mut();
     let Some(workload) = &mut clients.workload else { return };

@@ -16,13 +16,13 @@ pub(crate) fn act(world: &mut impl Service, action: &Action) -> Option<(Operatio
         let operation = world.clients().unanswered_write(client).ok()?;
         return Some((operation, calls::retry(world, operation, server)));
     }
-    let (client, key, kind) = wish(action)?;
+    let (client, key, kind) = operation_of(action)?;
     let operation = world.clients().next_operation();
     Some((operation, calls::ask(world, client, key, kind, server)))
 }
 
 /// The client, key and operation of an action.
-fn wish(action: &Action) -> Option<(&str, &str, OperationKind)> {
+fn operation_of(action: &Action) -> Option<(&str, &str, OperationKind)> {
     Some(match action {
         Action::ClientWrite { client, key, value, .. } => {
             (client, key, OperationKind::Put { value: value.as_str().into() })

@@ -10,12 +10,12 @@ use super::service::{Due, Note, Service};
 use super::{Pending, Reply, Wait};
 use crate::model::event::{EventId, OperationId, Outcome};
 
-/// A client sends its operation. `is_open`: an earlier copy may have been taken.
+/// A client sends its operation. `may_have_executed`: an earlier copy may have been taken.
 pub(super) fn start(
     world: &mut impl Service,
     operation: OperationId,
     named: Option<NodeId>,
-    is_open: bool,
+    may_have_executed: bool,
 ) -> Option<LogIndex> {
     let pending = Pending {
         operation,
@@ -26,7 +26,7 @@ pub(super) fn start(
         deadline: world.time().after(world.settings().clients.timeout_ms),
         retries: 0,
         hops: 0,
-        is_open,
+        may_have_executed,
         sent: world.trigger().unwrap_or_default(),
     };
     send(world, pending)
@@ -43,7 +43,7 @@ fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
     if clients.travel.is_none() {
         clients.await_answer(pending);
         let Some(server) = named.or_else(|| world.server_for_clients()) else {
-            calls::hear(world, operation, Reply::Refused { leader: None });
+            calls::on_reply(world, operation, Reply::Refused { leader: None });
             return None;
         };
         return world.take_request(server, operation, request);
@@ -66,22 +66,22 @@ fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
 pub(super) fn arrive(world: &mut impl Service, server: NodeId, operation: OperationId, request: u32, sent: EventId) {
     let is_up = world.is_up(server);
     if is_up && !world.is_listening(server) {
-        // The request is queued until the server resumes: see `open_door`.
-        world.clients_mut().at_door.push((server, operation, request, sent));
+        // The request is queued until the server resumes: see `deliver_queued`.
+        world.clients_mut().queued.push((server, operation, request, sent));
         return;
     }
-    let cause = if is_up { world.tell(Some(server), Some(sent), Note::Asked(operation)) } else { sent };
+    let cause = if is_up { world.record_client_event(Some(server), Some(sent), Note::Asked(operation)) } else { sent };
     *world.trigger() = Some(cause);
     world.take_request(server, operation, request);
 }
 
 /// Delivers the requests that were queued at a server.
-pub(crate) fn open_door(world: &mut impl Service, server: NodeId) {
+pub(crate) fn deliver_queued(world: &mut impl Service, server: NodeId) {
     let now = world.time();
-    let at_door = core::mem::take(&mut world.clients_mut().at_door);
-    let (come, stay): (Vec<_>, Vec<_>) = at_door.into_iter().partition(|(at, ..)| *at == server);
-    world.clients_mut().at_door = stay;
-    for (server, operation, request, sent) in come {
+    let queued = core::mem::take(&mut world.clients_mut().queued);
+    let (ready, remaining): (Vec<_>, Vec<_>) = queued.into_iter().partition(|(at, ..)| *at == server);
+    world.clients_mut().queued = remaining;
+    for (server, operation, request, sent) in ready {
         world.plan(now, Due::Request(server, operation, request, sent));
     }
 }
@@ -89,14 +89,14 @@ pub(crate) fn open_door(world: &mut impl Service, server: NodeId) {
 /// Drops the connections to a crashed server. Its clients cannot know the outcome of their requests.
 pub(crate) fn disconnect(world: &mut impl Service, server: NodeId) {
     let clients = world.clients_mut();
-    let is_at_door = |pending: &Pending, at_door: &[(NodeId, OperationId, u32, EventId)]| {
-        at_door.iter().any(|(at, _, request, _)| *at == server && *request == pending.request)
+    let is_queued = |pending: &Pending, queued: &[(NodeId, OperationId, u32, EventId)]| {
+        queued.iter().any(|(at, _, request, _)| *at == server && *request == pending.request)
     };
     let orphans = clients.pending.iter().filter(|pending| {
-        pending.server == Some(server) && pending.wait.is_at_server() || is_at_door(pending, &clients.at_door)
+        pending.server == Some(server) && pending.wait.is_at_server() || is_queued(pending, &clients.queued)
     });
     let orphans: Vec<_> = orphans.map(|pending| (pending.operation, pending.request)).collect();
-    clients.at_door.retain(|(at, ..)| *at != server);
+    clients.queued.retain(|(at, ..)| *at != server);
     for (operation, request) in orphans {
         reply(world, operation, request, Reply::Lost);
     }
@@ -110,7 +110,7 @@ pub(crate) fn reply(world: &mut impl Service, operation: OperationId, request: u
     let is_distant = clients.travel.is_some();
     let Some(pending) = clients.waiting(operation, request) else { return };
     if !is_distant {
-        return calls::hear(world, operation, reply);
+        return calls::on_reply(world, operation, reply);
     }
     let cause = trigger.unwrap_or(pending.sent);
     pending.wait = Wait::Reply(reply);
@@ -125,24 +125,24 @@ pub(super) fn reply_arrives(world: &mut impl Service, operation: OperationId, re
     if let Wait::Reply(reply) = &pending.wait {
         let reply = reply.clone();
         *world.trigger() = Some(cause);
-        calls::hear(world, operation, reply);
+        calls::on_reply(world, operation, reply);
     }
 }
 
 /// A client times out.
 pub(crate) fn give_up(world: &mut impl Service, operation: OperationId) {
     world.clients_mut().tally.timeouts += 1;
-    ask_again(world, operation, None, true);
+    try_again(world, operation, None, true);
 }
 
 /// Handles a failed attempt: the client follows the hint, tries the next server, retries, or ends the operation.
 /// `may_be_taken` means that, as far as the client knows, a server may have accepted the request.
-pub(super) fn ask_again(world: &mut impl Service, operation: OperationId, hint: Option<NodeId>, may_be_taken: bool) {
+pub(super) fn try_again(world: &mut impl Service, operation: OperationId, hint: Option<NodeId>, may_be_taken: bool) {
     let (now, servers, trigger) = (world.time(), world.server_count(), *world.trigger());
     let clients = world.clients_mut();
     let Some(at) = clients.pending.iter().position(|pending| pending.operation == operation) else { return };
     let mut pending = clients.pending.remove(at);
-    pending.is_open |= may_be_taken;
+    pending.may_have_executed |= may_be_taken;
     let is_free = clients.travel.is_some() && pending.named.is_none();
     if let Some(leader) = hint.filter(|hint| is_free && Some(*hint) != pending.server)
         && u64::from(pending.hops) < servers
@@ -154,33 +154,33 @@ pub(super) fn ask_again(world: &mut impl Service, operation: OperationId, hint: 
     }
     if is_free {
         let next = pending.server.map_or(1, |server| server.0 % servers + 1);
-        believe(world, operation, NodeId(next));
+        set_believed_leader(world, operation, NodeId(next));
     }
     let config = &world.settings().clients;
     let (rest, retries) = (config.rest(pending.retries), config.retries);
-    let goes_on = is_free && !may_be_taken && now.after(rest) < pending.deadline;
-    if !goes_on && pending.retries == retries {
-        let outcome = if pending.is_open { Outcome::Unknown } else { Outcome::Fail };
+    let keeps_searching = is_free && !may_be_taken && now.after(rest) < pending.deadline;
+    if !keeps_searching && pending.retries == retries {
+        let outcome = if pending.may_have_executed { Outcome::Unknown } else { Outcome::Fail };
         return calls::end(world, operation, outcome);
     }
-    pending.retries += u32::from(!goes_on);
+    pending.retries += u32::from(!keeps_searching);
     pending.hops = 0;
-    pending.wait = Wait::Rest { is_retry: !goes_on };
+    pending.wait = Wait::Backoff { is_retry: !keeps_searching };
     pending.sent = trigger.unwrap_or(pending.sent);
-    world.plan(now.after(rest), Due::AskAgain(operation, pending.request));
-    world.clients_mut().resting.push(pending);
+    world.plan(now.after(rest), Due::TryAgain(operation, pending.request));
+    world.clients_mut().backing_off.push(pending);
 }
 
 /// A client's backoff ends and it tries again.
-pub(super) fn end_rest(world: &mut impl Service, operation: OperationId, request: u32) {
+pub(super) fn end_backoff(world: &mut impl Service, operation: OperationId, request: u32) {
     let deadline = world.time().after(world.settings().clients.timeout_ms);
     let clients = world.clients_mut();
-    let Some(at) = clients.resting.iter().position(|pending| pending.is(operation, request)) else { return };
-    let mut pending = clients.resting.remove(at);
-    if pending.wait == (Wait::Rest { is_retry: true }) {
+    let Some(at) = clients.backing_off.iter().position(|pending| pending.is(operation, request)) else { return };
+    let mut pending = clients.backing_off.remove(at);
+    if pending.wait == (Wait::Backoff { is_retry: true }) {
         pending.deadline = deadline;
         clients.tally.retries += 1;
-        pending.sent = world.tell(None, Some(pending.sent), Note::Resent(operation));
+        pending.sent = world.record_client_event(None, Some(pending.sent), Note::Resent(operation));
         *world.trigger() = Some(pending.sent);
     } else {
         *world.trigger() = Some(pending.sent);
@@ -192,13 +192,13 @@ pub(super) fn end_rest(world: &mut impl Service, operation: OperationId, request
 
 fn redirect(world: &mut impl Service, pending: &mut Pending, server: NodeId) {
     world.clients_mut().tally.redirects += 1;
-    believe(world, pending.operation, server);
+    set_believed_leader(world, pending.operation, server);
     let cause = world.trigger().unwrap_or(pending.sent);
-    pending.sent = world.tell(None, Some(cause), Note::Redirected(pending.operation, server));
+    pending.sent = world.record_client_event(None, Some(cause), Note::Redirected(pending.operation, server));
     *world.trigger() = Some(pending.sent);
 }
 
-fn believe(world: &mut impl Service, operation: OperationId, leader: NodeId) {
+fn set_believed_leader(world: &mut impl Service, operation: OperationId, leader: NodeId) {
     if let Some(session) = world.clients_mut().session_of(operation) {
         session.leader = Some(leader);
     }
@@ -212,6 +212,6 @@ fn believed_leader(world: &mut impl Service, operation: OperationId) -> NodeId {
         return known;
     }
     let guess = NodeId(clients.travel.as_mut().map_or(1, |stream| stream.between(1, last)));
-    believe(world, operation, guess);
+    set_believed_leader(world, operation, guess);
     guess
 }

@@ -20,8 +20,8 @@ pub(crate) trait Service {
     /// The event that caused the current step.
     fn trigger(&mut self) -> &mut Option<EventId>;
     /// Appends to the event stream; returns the id of the new event.
-    fn tell(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId;
-    /// Schedules a call of [`happen`].
+    fn record_client_event(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId;
+    /// Schedules a call of [`handle`].
     fn plan(&mut self, time: Time, due: Due);
 
     /// How many servers there are, with ids from 1.
@@ -71,17 +71,17 @@ pub(crate) enum Due {
     /// An answer reaches its client; with its cause.
     Reply(OperationId, u32, EventId),
     /// A client's backoff ends.
-    AskAgain(OperationId, u32),
+    TryAgain(OperationId, u32),
 }
 
 /// Runs a scheduled event.
-pub(crate) fn happen(world: &mut impl Service, due: Due) {
+pub(crate) fn handle(world: &mut impl Service, due: Due) {
     match due {
         Due::Load(number) => load::next(world, number),
         Due::Call(worker) => load::work(world, worker),
         Due::Request(server, operation, request, sent) => requests::arrive(world, server, operation, request, sent),
         Due::Reply(operation, request, cause) => requests::reply_arrives(world, operation, request, cause),
-        Due::AskAgain(operation, request) => requests::end_rest(world, operation, request),
+        Due::TryAgain(operation, request) => requests::end_backoff(world, operation, request),
     }
 }
 
@@ -93,7 +93,7 @@ impl Hash for Due {
             Self::Load(number) => (3_u8, number).hash(state),
             Self::Request(server, operation, request, _) => (7_u8, server, operation, request).hash(state),
             Self::Reply(operation, request, _) => (8_u8, operation, request).hash(state),
-            Self::AskAgain(operation, request) => (9_u8, operation, request).hash(state),
+            Self::TryAgain(operation, request) => (9_u8, operation, request).hash(state),
             Self::Call(worker) => (10_u8, worker).hash(state),
         }
     }

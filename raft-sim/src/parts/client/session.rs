@@ -40,7 +40,7 @@ pub(crate) struct Pending {
     /// Number of redirects since the last backoff.
     pub(crate) hops: u32,
     /// Whether an earlier copy may have been carried out, or may be yet.
-    pub(crate) is_open: bool,
+    pub(crate) may_have_executed: bool,
     /// The event with which it was sent.
     pub(crate) sent: EventId,
 }
@@ -59,7 +59,7 @@ pub(crate) enum Wait {
     /// The reply is in flight.
     Reply(Reply),
     /// It is backing off. With `is_retry`, the next attempt is a retry with a new deadline.
-    Rest { is_retry: bool },
+    Backoff { is_retry: bool },
 }
 
 /// A reply to a client.

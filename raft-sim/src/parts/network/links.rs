@@ -151,13 +151,13 @@ impl<M: Addressed> Network<M> {
 
     /// Clears all link faults except latency, loss and duplication. Returns the released messages.
     fn heal(&mut self) -> Vec<Slot> {
-        let mut kept = Vec::new();
+        let mut held_ids = Vec::new();
         for link in self.links_mut() {
             link.is_cut = false;
             link.flap = None;
-            kept.extend(link.held.take().unwrap_or_default());
+            held_ids.extend(link.held.take().unwrap_or_default());
         }
-        self.waiting(&kept)
+        self.waiting(&held_ids)
     }
 
     /// Makes a link hold the messages that would arrive over it.
@@ -169,13 +169,13 @@ impl<M: Addressed> Network<M> {
 
     /// Stops holding a link. Returns the released messages.
     fn release_link(&mut self, a: u64, b: u64, one_way: bool) -> Vec<Slot> {
-        let mut kept = Vec::new();
-        self.set_links(Some(a), Some(b), one_way, |link| kept.extend(link.held.take().unwrap_or_default()));
-        self.waiting(&kept)
+        let mut held_ids = Vec::new();
+        self.set_links(Some(a), Some(b), one_way, |link| held_ids.extend(link.held.take().unwrap_or_default()));
+        self.waiting(&held_ids)
     }
 
     /// Holds an arriving message if its link is held. Returns whether it did.
-    pub(crate) fn keeps(&mut self, slot: Slot) -> bool {
+    pub(crate) fn hold_if_link_held(&mut self, slot: Slot) -> bool {
         let Some((id, from, to)) = self.get(slot).map(|one| (one.id, one.message.from(), one.message.to())) else {
             return false;
         };
@@ -188,12 +188,12 @@ impl<M: Addressed> Network<M> {
     }
 
     /// Whether a link has held this message, even if it was released by hand since.
-    pub(crate) fn has_kept(&self, from: NodeId, to: NodeId, id: MessageId) -> bool {
+    pub(crate) fn has_held(&self, from: NodeId, to: NodeId, id: MessageId) -> bool {
         self.link(from, to).held.as_ref().is_some_and(|held| held.contains(&id))
     }
 
     /// Holds the duplicate of a held message too, so that both are released together.
-    pub(crate) fn keep_beside(&mut self, from: NodeId, to: NodeId, original: MessageId, copy: MessageId) {
+    pub(crate) fn hold_duplicate(&mut self, from: NodeId, to: NodeId, original: MessageId, copy: MessageId) {
         let Some(held) = &mut self.link_mut(from, to).held else { return };
         if let Some(at) = held.iter().position(|id| *id == original) {
             held.insert(at + 1, copy);
@@ -220,15 +220,15 @@ impl<M: Addressed> Network<M> {
     }
 
     /// The held messages that are still waiting. An action may have rescheduled some in the meantime.
-    fn waiting(&self, kept: &[MessageId]) -> Vec<Slot> {
-        if kept.is_empty() {
+    fn waiting(&self, held_ids: &[MessageId]) -> Vec<Slot> {
+        if held_ids.is_empty() {
             return Vec::new();
         }
         let waits = self.slots().filter(|(_, message)| message.arrives_at.is_none() && !message.is_at_door);
         let mut slots: Vec<_> = waits.map(|(slot, message)| (message.id, slot)).collect();
         slots.sort_unstable_by_key(|(id, _)| *id);
         let slot = |id: &MessageId| slots.binary_search_by_key(id, |(id, _)| *id).ok().map(|at| slots[at].1);
-        kept.iter().filter_map(slot).collect()
+        held_ids.iter().filter_map(slot).collect()
     }
 }
 

@@ -18,7 +18,7 @@ pub struct Coverage(BTreeSet<u64>);
 
 impl Coverage {
     /// Records the current situation.
-    pub(super) fn look(&mut self, world: &World) {
+    pub(super) fn record(&mut self, world: &World) {
         self.0.insert(situation(world));
     }
 
@@ -51,17 +51,17 @@ fn situation(world: &World) -> u64 {
         commit: world.nodes().map(Node::commit_index).max().unwrap_or_default(),
         node: world.nodes().max_by_key(|node| (node.log().last_term(), node.log().last_index())),
     };
-    let mut servers: Vec<_> = world.servers().iter().map(|server| standing(server, &best)).collect();
+    let mut servers: Vec<_> = world.servers().iter().map(|server| relative_state(server, &best)).collect();
     servers.sort_unstable();
-    let mut on_its_way: Vec<_> =
+    let mut in_flight: Vec<_> =
         world.messages().iter().filter_map(|it| rare(it.message.kind(), it.message.term < best.term)).collect();
-    on_its_way.sort_unstable();
-    on_its_way.dedup();
-    PortableHasher::hash_of(&(servers, on_its_way))
+    in_flight.sort_unstable();
+    in_flight.dedup();
+    PortableHasher::hash_of(&(servers, in_flight))
 }
 
 /// A hash of one server's state relative to the others.
-fn standing(server: &Server, best: &Best<'_>) -> u64 {
+fn relative_state(server: &Server, best: &Best<'_>) -> u64 {
     let Some(node) = server.node() else { return PortableHasher::hash_of(&0_u8) };
     let log = node.log();
     let tail = match best.node.map(Node::log) {

@@ -57,16 +57,16 @@ impl Drill {
 
     /// Runs the test and returns the violations.
     pub fn run(self, seed: u64, rules: Rules) -> Vec<Lapse> {
-        let mut stage = Stage::new(self, seed, rules);
+        let mut harness = Harness::new(self, seed, rules);
         match self {
-            Self::ColdStart => stage.wait(2_500),
-            Self::LostFollower => stage.lose_follower(),
-            Self::CutOffLeader => stage.cut_off_leader(),
-            Self::Divergence => stage.diverge(),
-            Self::Handover => stage.hand_over(),
-            Self::SlowFollower => stage.slow_follower(),
+            Self::ColdStart => harness.wait(2_500),
+            Self::LostFollower => harness.lose_follower(),
+            Self::CutOffLeader => harness.cut_off_leader(),
+            Self::Divergence => harness.diverge(),
+            Self::Handover => harness.hand_over(),
+            Self::SlowFollower => harness.slow_follower(),
         }
-        stage.conduct.lapses().to_vec()
+        harness.conduct.lapses().to_vec()
     }
 
     fn cluster(self, seed: u64, stream: &mut Stream) -> ClusterConfig {
@@ -87,7 +87,7 @@ impl Drill {
 }
 
 /// A cluster under observation.
-struct Stage {
+struct Harness {
     world: World,
     conduct: Conduct,
     stream: Stream,
@@ -95,7 +95,7 @@ struct Stage {
     scratch: Vec<Event>,
 }
 
-impl Stage {
+impl Harness {
     fn new(drill: Drill, seed: u64, rules: Rules) -> Self {
         let mut stream = Stream::new(seed, CONCERN + 1);
         let cluster = rules.off().fold(drill.cluster(seed, &mut stream), ClusterConfig::without);

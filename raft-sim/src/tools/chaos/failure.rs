@@ -1,6 +1,6 @@
 //! A failed trial as data: the cluster, the actions and the property that failed.
 
-use super::recorded_run::{Course, Source};
+use super::recorded_run::{RecordedRun, Source};
 use super::recovery::Recovery;
 use super::{Sabotage, Unhealthy};
 use crate::base::time::Time;
@@ -65,30 +65,30 @@ impl Case {
     /// Does these actions; what went wrong then, if anything. Actions that are refused are left out.
     pub(crate) fn fails(&self, actions: &[(Time, Action)]) -> Option<Failure> {
         let world = World::new(&Scenario::of_cluster(self.cluster.clone())).ok()?;
-        let mut course = Course::new(world, self.habits.clone());
+        let mut run = RecordedRun::new(world, self.habits.clone());
         if let Some(sabotage) = self.sabotage {
-            course.plant(sabotage);
+            run.inject_bug(sabotage);
         }
-        let mut result = course.endure(&mut Listed(actions), self.end);
-        let mut fault_actions = course.actions().len();
+        let mut result = run.endure(&mut Listed(actions), self.end);
+        let mut fault_actions = run.actions().len();
         let mut recovers = false;
         if result.is_ok() && self.recovers {
             recovers = true;
-            fault_actions = course.actions().len();
-            result = course.recover(&self.recovery);
+            fault_actions = run.actions().len();
+            result = run.recover(&self.recovery);
         }
-        let result = result.and_then(|()| course.judge());
+        let result = result.and_then(|()| run.check_consistency());
         let case = Self { recovers, ..self.clone() };
-        result.err().map(|problem| Failure::new(case, &course, fault_actions, problem))
+        result.err().map(|problem| Failure::new(case, &run, fault_actions, problem))
     }
 }
 
 impl Failure {
-    pub(crate) fn new(case: Case, course: &Course, fault_actions: usize, problem: Unhealthy) -> Self {
-        let all_actions = course.actions().to_vec();
+    pub(crate) fn new(case: Case, run: &RecordedRun, fault_actions: usize, problem: Unhealthy) -> Self {
+        let all_actions = run.actions().to_vec();
         let actions = all_actions[..fault_actions].to_vec();
-        let lost_by_chance = course.lost_by_chance().to_vec();
-        Self { case, actions, problem, all_actions, lost_by_chance, time: course.world().now() }
+        let lost_by_chance = run.lost_by_chance().to_vec();
+        Self { case, actions, problem, all_actions, lost_by_chance, time: run.world().now() }
     }
 
     /// What went wrong.

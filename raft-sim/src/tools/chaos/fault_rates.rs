@@ -86,12 +86,12 @@ impl Dials {
         FaultKind::ALL.iter().copied().filter(|kind| Self::most(*kind).is_some())
     }
 
-    fn makes(&self, kind: FaultKind) -> bool {
+    fn generates(&self, kind: FaultKind) -> bool {
         self.get(kind).is_some_and(|rate| rate > 0)
     }
 
     /// Adjusts an action that the seed drew, and returns whether it is still allowed.
-    fn leaves(&self, action: &mut Action, world: &World) -> bool {
+    fn allows(&self, action: &mut Action, world: &World) -> bool {
         self.soften(action);
         let kind = match action {
             Action::Drop { .. } | Action::SetLoss { .. } => Some(FaultKind::Drop),
@@ -128,32 +128,32 @@ impl FromJson for Dials {
 
 /// The generator for one kind of fault with an explicit rate.
 #[derive(Clone, Debug)]
-pub(super) struct Dialed {
-    harm: &'static [Fault],
-    mend: &'static [Fault],
+pub(super) struct RatedFault {
+    faults: &'static [Fault],
+    repairs: &'static [Fault],
     /// Shortest and longest time between two of them, in microseconds.
     gap_us: (u64, u64),
     stream: Stream,
     pub(super) next_time: Time,
-    mends: bool,
+    is_repair_next: bool,
 }
 
-impl Dialed {
+impl RatedFault {
     fn new(kind: FaultKind, rate: u32, seed: u64) -> Option<Self> {
-        let (harm, mend) = faults(kind);
-        if rate == 0 || harm.is_empty() {
+        let (faults, repairs) = faults_and_repairs(kind);
+        if rate == 0 || faults.is_empty() {
             return None;
         }
-        let times = u64::from(rate) * if mend.is_empty() { 1 } else { 2 };
+        let times = u64::from(rate) * if repairs.is_empty() { 1 } else { 2 };
         let mut stream = Stream::new(seed, CONCERN + kind as u64);
         let gap_us = (1, (2 * MINUTE_US / times).max(1));
         let next_time = Time(stream.between(gap_us.0, gap_us.1));
-        Some(Self { harm, mend, gap_us, stream, next_time, mends: false })
+        Some(Self { faults, repairs, gap_us, stream, next_time, is_repair_next: false })
     }
 }
 
 /// The faults of a kind, and their repairs.
-const fn faults(kind: FaultKind) -> (&'static [Fault], &'static [Fault]) {
+const fn faults_and_repairs(kind: FaultKind) -> (&'static [Fault], &'static [Fault]) {
     match kind {
         // The network does these by itself.
         FaultKind::Drop | FaultKind::Duplicate | FaultKind::Reorder => (&[], &[]),
@@ -177,29 +177,29 @@ impl Chaos {
     pub fn with_dials(mut self, dials: &Dials) -> Self {
         dials.prepare(&mut self.mix, &mut self.cluster);
         let seed = self.cluster.seed.unwrap_or_default();
-        self.dialed = dials.0.iter().filter_map(|(&kind, &rate)| Dialed::new(kind, rate, seed)).collect();
+        self.rated = dials.0.iter().filter_map(|(&kind, &rate)| RatedFault::new(kind, rate, seed)).collect();
         self.dials = dials.clone();
         self
     }
 
     /// The generator that is due before the seed's next fault, if any.
-    pub(super) fn due_dial(&self) -> Option<usize> {
-        let first = (0..self.dialed.len()).min_by_key(|&at| self.dialed[at].next_time)?;
-        (self.dialed[first].next_time < self.next_time).then_some(first)
+    pub(super) fn due_rated(&self) -> Option<usize> {
+        let first = (0..self.rated.len()).min_by_key(|&at| self.rated[at].next_time)?;
+        (self.rated[first].next_time < self.next_time).then_some(first)
     }
 
     /// The next actions of a generator.
-    pub(super) fn strike_dialed(&mut self, at: usize, world: &World) -> Vec<Action> {
-        std::mem::swap(&mut self.stream, &mut self.dialed[at].stream);
-        let Dialed { harm, mend, gap_us, mends, .. } = self.dialed[at];
-        let choices = if mends { mend } else { harm };
+    pub(super) fn next_rated(&mut self, at: usize, world: &World) -> Vec<Action> {
+        std::mem::swap(&mut self.stream, &mut self.rated[at].stream);
+        let RatedFault { faults, repairs, gap_us, is_repair_next, .. } = self.rated[at];
+        let choices = if is_repair_next { repairs } else { faults };
         let fault = choices[self.below(choices.len())];
         let mut actions = self.actions(fault, world);
         let gap = Time(self.stream.between(gap_us.0, gap_us.1));
-        let dialed = &mut self.dialed[at];
-        dialed.next_time = dialed.next_time.after(gap);
-        dialed.mends = !mends && !mend.is_empty();
-        std::mem::swap(&mut self.stream, &mut self.dialed[at].stream);
+        let rated = &mut self.rated[at];
+        rated.next_time = rated.next_time.after(gap);
+        rated.is_repair_next = !is_repair_next && !repairs.is_empty();
+        std::mem::swap(&mut self.stream, &mut self.rated[at].stream);
         for action in &mut actions {
             self.dials.soften(action);
             spare_liars(action, world);
@@ -208,9 +208,9 @@ impl Chaos {
     }
 
     /// Removes the actions whose kind has an explicit rate.
-    pub(super) fn sift(&self, mut actions: Vec<Action>, world: &World) -> Vec<Action> {
+    pub(super) fn without_rated_kinds(&self, mut actions: Vec<Action>, world: &World) -> Vec<Action> {
         if !self.dials.is_empty() {
-            actions.retain_mut(|action| self.dials.leaves(action, world));
+            actions.retain_mut(|action| self.dials.allows(action, world));
         }
         actions
     }
@@ -226,14 +226,14 @@ impl Dials {
             cluster.network.duplicate_permille = permille;
         }
         // The health properties need not hold under more faults than the style allows.
-        mix.is_calm &= !Self::kinds().any(|kind| self.makes(kind));
+        mix.is_calm &= !Self::kinds().any(|kind| self.generates(kind));
         // Leases rely on clocks, so disable them under clock faults.
-        if [FaultKind::ClockRate, FaultKind::ClockJump, FaultKind::Pause].into_iter().any(|kind| self.makes(kind)) {
+        if [FaultKind::ClockRate, FaultKind::ClockJump, FaultKind::Pause].into_iter().any(|kind| self.generates(kind)) {
             cluster.options.lease_drift_permille = None;
             mix.clock_rates = mix::CLOCK_RATES.to_vec();
         }
         // Membership changes and lying disks need a spare.
-        if self.makes(FaultKind::Membership) || self.makes(FaultKind::LostFsync) {
+        if self.generates(FaultKind::Membership) || self.generates(FaultKind::LostFsync) {
             cluster.spares = cluster.spares.max(1);
         }
     }

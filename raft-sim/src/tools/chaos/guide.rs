@@ -18,12 +18,12 @@ const CANDIDATES: u64 = 4;
 const MAX_STEPS: usize = 40;
 
 /// A candidate fault and its outcome.
-struct Prospect {
+struct Candidate {
     /// The generator's state after it.
     chaos: Chaos,
     actions: Vec<Action>,
     situations: Coverage,
-    news: usize,
+    new_situations: usize,
 }
 
 impl Chaos {
@@ -35,12 +35,12 @@ impl Chaos {
         self
     }
 
-    pub(super) fn strike_guided(&mut self, mut seen: Coverage, world: &World) -> Vec<Action> {
+    pub(super) fn next_guided(&mut self, mut seen: Coverage, world: &World) -> Vec<Action> {
         let candidates = if self.stream.happens(CHOSEN_PERMILLE) { CANDIDATES } else { 1 };
-        let prospects = (0..candidates).map(|turn| self.prospect(turn, &seen, world));
+        let outcomes = (0..candidates).map(|attempt| self.candidate(attempt, &seen, world));
         // On a tie, the first one wins.
-        let best = prospects.reduce(|best, other| if other.news > best.news { other } else { best });
-        let Some(Prospect { chaos, actions, situations, .. }) = best else { return Vec::new() };
+        let best = outcomes.reduce(|best, other| if other.new_situations > best.new_situations { other } else { best });
+        let Some(Candidate { chaos, actions, situations, .. }) = best else { return Vec::new() };
         seen.extend(&situations);
         *self = chaos;
         self.seen = Some(seen);
@@ -48,16 +48,16 @@ impl Chaos {
     }
 
     /// Draws a candidate and simulates it.
-    fn prospect(&self, turn: u64, seen: &Coverage, world: &World) -> Prospect {
+    fn candidate(&self, attempt: u64, seen: &Coverage, world: &World) -> Candidate {
         let mut chaos = self.clone();
-        if turn > 0 {
+        if attempt > 0 {
             let seed = chaos.stream.between(0, MAX_SEED);
-            chaos.stream = Stream::new(seed, mix::CONCERN + 4 + turn);
+            chaos.stream = Stream::new(seed, mix::CONCERN + 4 + attempt);
         }
         let actions = chaos.strike(world);
         let situations = look_ahead(world.clone(), &actions, (self.next_time(), chaos.next_time()));
-        let news = situations.beyond(seen);
-        Prospect { chaos, actions, situations, news }
+        let new_situations = situations.beyond(seen);
+        Candidate { chaos, actions, situations, new_situations }
     }
 }
 
@@ -68,14 +68,14 @@ fn look_ahead(mut world: World, actions: &[Action], (now, next): (Time, Time)) -
         // An action that does not apply is refused, as it will be in the real run.
         drop(world.act(action, now, &mut events));
     }
-    situations.look(&world);
+    situations.record(&world);
     for _ in 0..MAX_STEPS {
         if !world.has_step_before(next) {
             break;
         }
         events.clear();
         world.step(&mut events);
-        situations.look(&world);
+        situations.record(&world);
     }
     situations
 }

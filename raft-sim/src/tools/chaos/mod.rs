@@ -1,8 +1,7 @@
-//! Chaos: faults drawn at random, each seed with a mix of its own, and the trial that a cluster stands under them.
+//! Chaos testing: random faults, with a different mix for each seed, and the trials that run them.
 //!
-//! [`Chaos`] looks at a world and says what is done to it next; it draws from its own random streams, so the same seed
-//! makes the same trouble whatever the cluster's own chance does. [`Trial`] carries it out: a phase of faults, then
-//! everything is healed and the cluster must make progress.
+//! [`Chaos`] inspects a world and generates the next actions. It has its own random streams, so its draws do not depend
+//! on the cluster's. [`Trial`] runs a phase of faults, then heals everything and requires the cluster to make progress.
 
 mod assumptions;
 mod campaign;
@@ -39,8 +38,8 @@ pub use directed_tests::Drill;
 pub(crate) use failure::Case;
 pub use failure::Failure;
 pub use fault::Fault;
-use fault_rates::Dialed;
 pub use fault_rates::Dials;
+use fault_rates::RatedFault;
 use inject::leads;
 pub use mix::FaultMix;
 use recovery::Recovery;
@@ -61,7 +60,7 @@ use crate::model::rules::{RuleName, WorldRule};
 use crate::parts::server::Status;
 use crate::world::raft::World;
 
-/// A source of trouble.
+/// A fault generator.
 #[derive(Clone, Debug)]
 pub struct Chaos {
     mix: FaultMix,
@@ -71,17 +70,17 @@ pub struct Chaos {
     clients: Stream,
     next_time: Time,
     commands: u32,
-    /// Harm that waits for its moment, and how long.
+    /// The targeted fault that is waiting for its trigger, and its deadline.
     trap: Option<(Trap, Time)>,
     recovery: Recovery,
     dials: Dials,
-    dialed: Vec<Dialed>,
-    /// The situations that the run has come through, if they lead it.
+    rated: Vec<RatedFault>,
+    /// The situations reached so far, if coverage guides the run.
     seen: Option<Coverage>,
 }
 
 impl Chaos {
-    /// The trouble that `seed` makes in a style.
+    /// The fault generator for a style and a seed.
     pub fn new(style: Style, seed: u64) -> Self {
         let mut stream = Stream::new(seed, mix::CONCERN);
         let (mut mix, cluster) = style.draw(seed, &mut stream);
@@ -99,12 +98,12 @@ impl Chaos {
             trap: None,
             recovery,
             dials: Dials::default(),
-            dialed: Vec::new(),
+            rated: Vec::new(),
             seen: None,
         }
     }
 
-    /// The same trouble for a cluster with some rules switched off.
+    /// The same chaos for a cluster with some rules switched off.
     #[must_use]
     pub fn without(mut self, rules: &[RuleName]) -> Self {
         self.cluster.rules.extend(rules.iter().map(|&rule| (rule, false)));
@@ -121,7 +120,7 @@ impl Chaos {
         &self.mix
     }
 
-    /// The habits that the cluster must keep under this trouble. What was drawn to be off is not asked for.
+    /// The health properties that must hold under this chaos. Those whose rule was drawn to be off are omitted.
     pub(crate) fn habits(&self) -> Vec<Habit> {
         let rules = self.cluster.rules();
         let asked = |habit: &Habit| match habit {
@@ -138,7 +137,8 @@ impl Chaos {
         &self.recovery
     }
 
-    /// The same trouble, after which some servers stay away for long while the others must work, and then come back.
+    /// The same chaos, followed by a long period in which some servers are unreachable while the others must work. They
+    /// then return.
     #[must_use]
     pub fn with_permanent_outsiders(mut self) -> Self {
         let mut stream = Stream::new(self.cluster.seed.unwrap_or_default(), mix::CONCERN + 3);
@@ -146,37 +146,37 @@ impl Chaos {
         self
     }
 
-    /// When something is done next.
+    /// The time of the next fault.
     pub fn next_time(&self) -> Time {
-        self.due_dial().map_or(self.next_time, |at| self.dialed[at].next_time)
+        self.due_rated().map_or(self.next_time, |at| self.rated[at].next_time)
     }
 
-    /// What is done then: nothing, if the fault that was drawn makes no sense in this world, or one action, or a few that
-    /// belong together. Some may be refused; that is no harm.
+    /// The actions of the next fault: one, a few that belong together, or none if the fault does not apply to this
+    /// world. The world may refuse some, which is harmless.
     pub fn strike(&mut self, world: &World) -> Vec<Action> {
         if let Some(seen) = self.seen.take() {
-            return self.strike_guided(seen, world);
+            return self.next_guided(seen, world);
         }
-        if let Some(at) = self.due_dial() {
-            return self.strike_dialed(at, world);
+        if let Some(at) = self.due_rated() {
+            return self.next_rated(at, world);
         }
-        let actions = self.strike_drawn(world);
-        self.sift(actions, world)
+        let actions = self.next_drawn(world);
+        self.without_rated_kinds(actions, world)
     }
 
-    /// What the seed has drawn.
-    fn strike_drawn(&mut self, world: &World) -> Vec<Action> {
+    /// The next actions drawn from the seed.
+    fn next_drawn(&mut self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
         if self.trap.is_none() {
             let fault = self.mix.draw_fault(&mut self.stream);
             actions = self.actions(fault, world);
         }
         if let Some((trap, deadline)) = self.trap {
-            if let Some(prey) = trap.prey(world).filter(|_| actions.is_empty()) {
+            if let Some(target) = trap.target(world).filter(|_| actions.is_empty()) {
                 self.trap = None;
-                actions = self.spring(trap, &prey, world);
+                actions = self.inject_targeted(trap, &target, world);
             } else if self.next_time < deadline {
-                self.next_time = self.next_time.after(targeted_faults::LOOK_EVERY);
+                self.next_time = self.next_time.after(targeted_faults::POLL_INTERVAL);
                 return actions;
             }
             self.trap = None;
@@ -188,7 +188,7 @@ impl Chaos {
         actions
     }
 
-    /// What makes a world whole again: every server runs at its normal pace, every link works, and nothing is held back.
+    /// The actions that heal a world: every server runs at normal speed, every link works, and no message is held.
     pub fn healing(world: &World) -> Vec<Action> {
         let (min_ms, max_ms) = (Time::of_ticks(1), Time::of_ticks(5));
         let mut actions = vec![
@@ -205,7 +205,7 @@ impl Chaos {
             }
             actions.push(Action::SetClockRate { server, permille: 1_000 });
             actions.push(Action::SetDiskLatency { server, ms: Time(0), max_ms: None });
-            // What follows is done where there is something to undo, so that other runs are as they were.
+            // Add these actions only if there is something to undo, so that other runs are unchanged.
             let behind = at.clock_behind(world.now());
             let mut behind_ms = behind.0.div_ceil(Time::TICK_US) as i64;
             while behind_ms > 0 && at.status() != Status::Crashed {

@@ -58,7 +58,7 @@ impl Chaos {
                 Some(crashes.chain(everybody.map(|server| Action::Restart { server })).collect())
             }
             Fault::Trap(trap) => {
-                self.trap = Some((trap, self.next_time.after(super::targeted_faults::PATIENCE)));
+                self.trap = Some((trap, self.next_time.after(super::targeted_faults::TRIGGER_TIMEOUT)));
                 // Most targeted faults need a write to trigger them.
                 Some(vec![self.write(world, None)])
             }

@@ -29,7 +29,7 @@ pub(crate) trait Source {
 /// Actions run before anything else that is due at the same moment, as the lines of a script do. A script with the same
 /// actions and times therefore gives an identical run.
 #[derive(Clone)]
-pub(crate) struct Course {
+pub(crate) struct RecordedRun {
     world: World,
     actions: Vec<(Time, Action)>,
     /// The entries that were applied, from index 1 on. Servers forget them when they take snapshots.
@@ -45,7 +45,7 @@ pub(crate) struct Course {
     scratch: Vec<Event>,
 }
 
-impl Course {
+impl RecordedRun {
     pub(crate) fn new(world: World, habits: Vec<Habit>) -> Self {
         Self {
             conduct: Conduct::of_habits(&world, habits),
@@ -61,8 +61,8 @@ impl Course {
     }
 
     /// Injects a bug.
-    pub(crate) fn plant(&mut self, sabotage: Sabotage) {
-        self.world.plant(sabotage);
+    pub(crate) fn inject_bug(&mut self, sabotage: Sabotage) {
+        self.world.inject_bug(sabotage);
     }
 
     pub(crate) const fn world(&self) -> &World {
@@ -117,7 +117,7 @@ impl Course {
         while let Some(time) = source.next_time().filter(|&time| time <= end) {
             self.run_before(time)?;
             if let Some(coverage) = &mut self.coverage {
-                coverage.look(&self.world);
+                coverage.record(&self.world);
             }
             for action in source.strike(&self.world) {
                 self.act(&action, time)?;
@@ -132,7 +132,7 @@ impl Course {
         debug_assert!(time >= self.world.now(), "the past is over");
         // The effects of the previous action may be overdue.
         self.run_before(time)?;
-        let Some(action) = assumptions::fair(self.renamed(action), &self.world) else { return Ok(()) };
+        let Some(action) = assumptions::fair(self.with_pattern(action), &self.world) else { return Ok(()) };
         self.scratch.clear();
         if self.world.act(&action, time, &mut self.scratch).is_err() {
             return Ok(());
@@ -142,7 +142,7 @@ impl Course {
             self.tally.count_action(&action, &self.world);
         }
         self.actions.push((time, action));
-        self.look()?;
+        self.observe_step()?;
         restarted.map_or(Ok(()), |server| self.check_restart(server))
     }
 
@@ -184,11 +184,11 @@ impl Course {
         if self.world.steps() > MAX_STEPS {
             return Err(Unhealthy::Confused(format!("the run has not ended after {MAX_STEPS} steps")));
         }
-        self.look()
+        self.observe_step()
     }
 
     /// Records and checks the latest events.
-    fn look(&mut self) -> Result<(), Unhealthy> {
+    fn observe_step(&mut self) -> Result<(), Unhealthy> {
         self.tally.count_events(&self.scratch);
         self.remember();
         self.conduct.observe(&self.world, &self.scratch);
@@ -207,8 +207,8 @@ impl Course {
             let EventKind::Applied(last) = event.kind else { continue };
             let node = event.server().and_then(|id| self.world.nodes().find(|node| node.id() == id));
             let next = LogIndex(self.applied.len() as u64 + 1);
-            let news = node.into_iter().flat_map(|node| node.log().iter_from(next));
-            for (index, entry) in news.take_while(|(index, _)| *index <= last) {
+            let new_entries = node.into_iter().flat_map(|node| node.log().iter_from(next));
+            for (index, entry) in new_entries.take_while(|(index, _)| *index <= last) {
                 if index.0 as usize == self.applied.len() + 1 {
                     self.applied.push(entry.clone());
                 }
@@ -229,7 +229,7 @@ impl Course {
 
     /// The same action with its message selected by pattern instead of by id, where possible. Ids shift whenever an
     /// earlier message is added or removed.
-    fn renamed(&self, action: &Action) -> Action {
+    fn with_pattern(&self, action: &Action) -> Action {
         let mut action = action.clone();
         if let Action::Deliver { message }
         | Action::Drop { message }

@@ -1,9 +1,9 @@
-//! The way back: what is healed in which order, and what must come true on the way.
+//! The recovery phase: the order of healing, and the liveness properties that must hold.
 
 use raft_core::{Configuration, Node, NodeId, QuorumRule, Rpc, Rule, Term};
 
 use super::clients::KEYS;
-use super::recorded_run::Course;
+use super::recorded_run::RecordedRun;
 use super::{Chaos, Unhealthy};
 use crate::base::random::Stream;
 use crate::base::time::Time;
@@ -18,31 +18,32 @@ use crate::world::raft::World;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "four independent draws")]
 pub(crate) struct Recovery {
-    /// At first some servers stay away: each as its number says, as long as the rest is a majority.
+    /// Some servers stay unreachable at first, each in the way that its number selects, as long as the rest form a
+    /// majority.
     outsiders: Option<[u64; 7]>,
     /// All servers stop and start again at the same moment, on a network that is equally fast everywhere.
     is_blackout: bool,
-    /// For how many of the longest election timeouts the leader is watched, before and after the outsiders come back.
+    /// How long the leader is observed before and after the outsiders return, in maximum election timeouts.
     watch: u64,
-    /// Whether the rules are on that keep a leader in office; they may have been drawn to be off.
+    /// Whether the rules that keep a leader stable are on. The seed may have switched them off.
     keeps_leader: bool,
     /// Whether leaders begin with a no-op.
     has_no_op: bool,
-    /// Whether a leader that hears nobody steps down; else whoever hears it would follow it for ever.
+    /// Whether check-quorum is on. Without it, servers would follow a leader that cannot receive forever.
     checks_quorum: bool,
 }
 
-/// How a server stays away.
+/// How a server is unreachable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Absence {
     CutOff,
-    Deaf,
-    Mute,
-    Frozen,
+    CannotReceive,
+    CannotSend,
+    Paused,
 }
 
 impl Recovery {
-    /// The way back that a seed draws.
+    /// Draws the recovery for a seed.
     pub(crate) fn draw(stream: &mut Stream, rules: RuleSet) -> Self {
         let mut absences = [0; 7];
         for absence in &mut absences {
@@ -60,7 +61,7 @@ impl Recovery {
         Self { outsiders: None, is_blackout: false, watch: 2, keeps_leader, has_no_op, checks_quorum }
     }
 
-    /// The same with outsiders in any case, who stay away for long.
+    /// The same recovery, but always with outsiders, which stay unreachable for a long time.
     pub(crate) fn with_permanent_outsiders(mut self, stream: &mut Stream) -> Self {
         let mut absences = [0; 7];
         for absence in &mut absences {
@@ -72,9 +73,9 @@ impl Recovery {
     }
 }
 
-impl Course {
-    /// Heals everything, perhaps a majority first. The cluster must then elect a leader and keep it, take a write, agree,
-    /// and have kept every promise.
+impl RecordedRun {
+    /// Heals everything, possibly a majority first. The cluster must then elect a stable leader, accept a write,
+    /// converge, and hold every acknowledged write.
     pub(crate) fn recover(&mut self, recovery: &Recovery) -> Result<(), Unhealthy> {
         self.begin_recovery();
         let time = self.fresh_moment();
@@ -88,14 +89,14 @@ impl Course {
         let outsiders = recovery.outsiders.map(|absences| self.outsiders(&absences, recovery.checks_quorum));
         let outsiders = outsiders.unwrap_or_default();
         if !outsiders.is_empty() {
-            self.live_without(&outsiders, recovery, time)?;
+            self.run_without(&outsiders, recovery, time)?;
         }
         let is_led = Condition::Leader { server: None, term: None };
         self.expect(|world| is_led.holds(world), Unhealthy::NoLeader)?;
         self.write_until_acknowledged()?;
         let is_agreed = |world: &World| world.leader().is_some() && Condition::Converged.holds(world);
-        let deadline = self.world().now().after(self.patience());
-        // Without a no-op, a leader that has won since then learns only from another write what is committed (§5.4.2).
+        let deadline = self.world().now().after(self.timeout());
+        // Without a no-op, a newly elected leader learns what is committed only through another write (§5.4.2).
         if !recovery.has_no_op && !self.run_until(deadline, is_agreed)? {
             self.write_until_acknowledged()?;
         }
@@ -107,7 +108,7 @@ impl Course {
         self.read_all()?;
         let is_answered = |world: &World| world.operations().iter().all(|operation| operation.returned.is_some());
         self.expect(is_answered, Unhealthy::Unresolved)?;
-        self.check_promises()?;
+        self.check_write_outcomes()?;
         self.world().audit().map_err(Unhealthy::Confused)
     }
 
@@ -121,8 +122,8 @@ impl Course {
         ids.into_iter().try_for_each(|server| self.act(&Action::Restart { server }, time))
     }
 
-    /// Who stays away: as many as are drawn, as long as what remains is a majority by every configuration that anybody
-    /// goes by, and somebody in it can win.
+    /// Selects the unreachable servers. The rest must be a majority in every active configuration and contain a server
+    /// that can win an election.
     fn outsiders(&self, absences: &[u64; 7], checks_quorum: bool) -> Vec<(u64, Absence)> {
         let world = self.world();
         let configurations: Vec<&Configuration> =
@@ -130,10 +131,10 @@ impl Course {
         let mut away: Vec<(u64, Absence)> = Vec::new();
         for (at, absence) in world.servers().iter().zip(absences.iter().cycle()) {
             let absence = match absence {
-                1 if checks_quorum => Absence::Deaf,
+                1 if checks_quorum => Absence::CannotReceive,
                 0 | 1 => Absence::CutOff,
-                2 => Absence::Mute,
-                3 => Absence::Frozen,
+                2 => Absence::CannotSend,
+                3 => Absence::Paused,
                 _ => continue,
             };
             let id = at.id();
@@ -147,24 +148,26 @@ impl Course {
         if world.nodes().any(can_lead) { away } else { Vec::new() }
     }
 
-    /// A majority works, while others are away: it must find a leader and keep it, also when the others come back.
-    fn live_without(&mut self, outsiders: &[(u64, Absence)], recovery: &Recovery, time: Time) -> Result<(), Unhealthy> {
+    /// While the outsiders are unreachable, the majority must elect a leader. It must stay leader, also when they
+    /// return.
+    fn run_without(&mut self, outsiders: &[(u64, Absence)], recovery: &Recovery, time: Time) -> Result<(), Unhealthy> {
         let everybody: Vec<_> = self.world().servers().iter().map(|at| at.id().0).collect();
         for &(id, absence) in outsiders {
             for &other in everybody.iter().filter(|other| **other != id) {
-                if matches!(absence, Absence::CutOff | Absence::Deaf) {
+                if matches!(absence, Absence::CutOff | Absence::CannotReceive) {
                     self.act(&Action::Cut { a: other, b: id, one_way: true }, time)?;
                 }
-                if matches!(absence, Absence::CutOff | Absence::Mute) {
+                if matches!(absence, Absence::CutOff | Absence::CannotSend) {
                     self.act(&Action::Cut { a: id, b: other, one_way: true }, time)?;
                 }
             }
-            if absence == Absence::Frozen {
+            if absence == Absence::Paused {
                 self.act(&Action::Pause { server: id }, time)?;
             }
         }
         let is_inside = |id: u64| outsiders.iter().all(|(outsider, _)| *outsider != id);
-        // Who was removed and does not know it may campaign in ever later terms; nobody listens (dissertation §4.2.3).
+        // A removed server that does not know it may campaign in ever higher terms, and is ignored (dissertation
+        // §4.2.3).
         let leader_inside = |world: &World| {
             let inside = || world.nodes().filter(|node| is_inside(node.id().0));
             let leader = inside().filter(|node| node.role().is_leader()).max_by_key(|node| node.current_term())?;
@@ -174,11 +177,11 @@ impl Course {
                 .then(|| (leader.id(), leader.current_term()))
         };
         self.expect(|world| leader_inside(world).is_some(), Unhealthy::NoLeader)?;
-        // Until everybody inside has heard of the leader and what was said before it is gone.
+        // Wait until the whole majority has heard from the leader and older messages are gone.
         let timeout = Time::of_ticks(self.world().config().options().election_timeout_max.0);
-        let wait = |course: &mut Self, timeouts: u64| {
-            let end = course.world().now().after(Time(timeout.0 * timeouts)).after(Time(1));
-            course.run_before(end).map(|()| end)
+        let wait = |run: &mut Self, timeouts: u64| {
+            let end = run.world().now().after(Time(timeout.0 * timeouts)).after(Time(1));
+            run.run_before(end).map(|()| end)
         };
         wait(self, 3)?;
         let Some((leader, term)) = leader_inside(self.world()) else { return Err(Unhealthy::NoLeader) };
@@ -191,7 +194,7 @@ impl Course {
         }
         let is_steady = is_steady && !self.knows_higher(term);
         self.act(&Action::Heal, time)?;
-        for &(server, _) in outsiders.iter().filter(|(_, absence)| *absence == Absence::Frozen) {
+        for &(server, _) in outsiders.iter().filter(|(_, absence)| *absence == Absence::Paused) {
             self.act(&Action::Resume { server }, time)?;
         }
         wait(self, recovery.watch)?;
@@ -205,7 +208,7 @@ impl Course {
         Ok(())
     }
 
-    /// Whether the leader's configuration is its last one for now, and it belongs to it.
+    /// Whether the leader's configuration is committed, is not joint, and has the leader as a voter.
     fn is_settled(&self, leader: NodeId) -> bool {
         self.world().nodes().find(|node| node.id() == leader).is_some_and(|node| {
             let configuration = node.configuration();
@@ -214,44 +217,44 @@ impl Course {
         })
     }
 
-    /// Whether anybody knows a later term, or a message may bring one. What is said before an election counts for nothing.
+    /// Whether any server or message in flight has a later term. Pre-vote requests do not count.
     fn knows_higher(&self, term: Term) -> bool {
         let world = self.world();
         let on_disk = |at: &Server| at.durable().hard_state.current_term;
         let brings = |rpc: &Rpc| !matches!(rpc, Rpc::RequestVote(request) if request.pre_vote);
         world.servers().iter().any(|at| at.node().map_or(on_disk(at), Node::current_term) > term)
             || world.messages().iter().any(|m| {
-                // Whoever is asked to take over asks nobody's leave.
+                // The receiver of a TimeoutNow campaigns without a pre-vote.
                 (m.message.term > term && brings(&m.message.rpc)) || m.message.rpc == Rpc::TimeoutNow
             })
     }
 
-    /// Something must come true within ten of the longest election timeouts.
+    /// Requires a predicate to become true within ten maximum election timeouts.
     fn expect(&mut self, is_true: impl Fn(&World) -> bool, otherwise: Unhealthy) -> Result<(), Unhealthy> {
-        let deadline = self.world().now().after(self.patience());
+        let deadline = self.world().now().after(self.timeout());
         self.run_until(deadline, is_true)?.then_some(()).ok_or(otherwise)
     }
 
-    fn patience(&self) -> Time {
+    fn timeout(&self) -> Time {
         Time::of_ticks(self.world().config().options().election_timeout_max.0 * 10)
     }
 
-    /// A client that tries again, as clients do, because the server that took its write may have been deposed meanwhile.
+    /// Retries a write until it is acknowledged, because the server that accepted it may have been deposed.
     fn write_until_acknowledged(&mut self) -> Result<(), Unhealthy> {
-        let patience = self.patience();
+        let timeout = self.timeout();
         let first = self.world().operations().len();
         let is_acknowledged = |world: &World| {
             let mut own = world.operations().range(first..world.operations().len());
             own.any(|done| matches!(done.returned, Some((_, Outcome::Ok))))
         };
         let mut time = self.fresh_moment();
-        let deadline = time.after(patience);
+        let deadline = time.after(timeout);
         while time < deadline {
             let (client, key) = ("after".into(), "after".into());
             let value = self.world().operations().len().to_string();
             self.act(&Action::ClientWrite { client, key, value, server: None }, time)?;
-            // The world's own time stands still while nothing is due, so the client needs a watch.
-            time = time.after(Time(patience.0 / 20));
+            // The world's time stops while nothing is due, so keep a separate clock.
+            time = time.after(Time(timeout.0 / 20));
             if self.run_until(time, is_acknowledged)? {
                 return Ok(());
             }
@@ -259,7 +262,7 @@ impl Course {
         Err(Unhealthy::NoProgress)
     }
 
-    /// A client looks at what is left, for the judges.
+    /// Reads every key, so that the consistency checkers see the final state.
     fn read_all(&mut self) -> Result<(), Unhealthy> {
         let time = self.fresh_moment();
         KEYS.into_iter().try_for_each(|key| {
@@ -268,7 +271,7 @@ impl Course {
         })
     }
 
-    fn check_promises(&self) -> Result<(), Unhealthy> {
+    fn check_write_outcomes(&self) -> Result<(), Unhealthy> {
         let Some(latest) = self.world().furthest().map(Node::configuration) else { return Ok(()) };
         for node in self.world().nodes().filter(|node| latest.is_member(node.id())) {
             let commands = self.commands(node);
@@ -290,7 +293,7 @@ impl Course {
     }
 }
 
-/// Whether a server is a voter, as far as it knows, and enough of those who stay have no more than it has.
+/// Whether a server considers itself a voter, and its log is up to date for a majority of the reachable servers.
 fn can_win(world: &World, node: &Node, stays: impl Fn(NodeId) -> bool) -> bool {
     let (last_term, last_index) = (node.log().last_term(), node.log().last_index());
     let has_no_more = |peer: NodeId| {

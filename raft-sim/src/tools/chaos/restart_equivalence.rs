@@ -10,18 +10,18 @@ const WAITS: [u64; 4] = [0, 7, 60, 400];
 const SILENT_INPUTS: usize = 12;
 
 /// A node and its disk.
-struct Twin {
+struct Replica {
     node: Node,
     disk: Persisted,
     outputs: Vec<Ready>,
 }
 
-impl Twin {
+impl Replica {
     fn start(setup: NodeSetup, disk: Persisted) -> Option<Self> {
         Some(Self { node: Node::new(setup, disk.clone()).ok()?, disk, outputs: Vec::new() })
     }
 
-    fn hear(&mut self, wait: Ticks, message: Option<&Message>) {
+    fn step(&mut self, wait: Ticks, message: Option<&Message>) {
         self.node.advance(wait);
         message.cloned().into_iter().for_each(|message| self.node.step(message));
         self.outputs.clear();
@@ -49,11 +49,11 @@ pub(super) fn differ(setup: NodeSetup, disk: &Persisted, messages: &[&Message]) 
 }
 
 fn compare(setup: NodeSetup, one: Persisted, other: Persisted, messages: &[&Message]) -> Option<Violation> {
-    let (mut one, mut other) = (Twin::start(setup, one)?, Twin::start(setup, other)?);
+    let (mut one, mut other) = (Replica::start(setup, one)?, Replica::start(setup, other)?);
     let inputs = messages.iter().copied().map(Some).chain([None; SILENT_INPUTS]);
     for (at, (message, wait)) in inputs.zip(WAITS.into_iter().cycle()).enumerate() {
-        one.hear(Ticks(wait), message);
-        other.hear(Ticks(wait), message);
+        one.step(Ticks(wait), message);
+        other.step(Ticks(wait), message);
         if one.outputs != other.outputs || one.node != other.node || one.disk != other.disk {
             return Some(Violation {
                 invariant: Invariant::RestartEquivalence,
@@ -92,7 +92,7 @@ mod tests {
 
     /// Goal (I36): nodes from equal disks stay equal; nodes from disks that differ in the vote alone are told apart.
     #[test]
-    fn i36_twins_from_different_disks_are_told_apart() {
+    fn i36_nodes_from_different_disks_differ() {
         let disk = Persisted::bootstrap(Configuration::of_voters([1, 2, 3].map(NodeId)));
         let setup = NodeSetup::new(NodeId(1));
         assert_eq!(differ(setup, &disk, &[]), None);

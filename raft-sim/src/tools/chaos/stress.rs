@@ -11,7 +11,7 @@ use raft_core::{Node, NodeId, Progress, ProgressState};
 use super::Unhealthy;
 use super::clients::KEYS;
 use super::mix::{CONCERN, Draw};
-use super::recorded_run::Course;
+use super::recorded_run::RecordedRun;
 use super::recovery::Recovery;
 use crate::base::random::Stream;
 use crate::base::time::Time;
@@ -90,7 +90,7 @@ impl Stress {
             Ok(world) => world,
             Err(error) => return Err(StressFailure { problem: error.to_string(), scenario: Box::new(scenario) }),
         };
-        let mut run = Run { course: Course::new(world, Vec::new()), stream, now: Time(0), requests: 0 };
+        let mut run = Run { recorded: RecordedRun::new(world, Vec::new()), stream, now: Time(0), requests: 0 };
         let result = match self {
             Self::SlowElection => run.slow_election(),
             Self::HangingDisk => run.hanging_disk(),
@@ -106,8 +106,8 @@ impl Stress {
         };
         scenario.id = format!("{}-{seed}", self.name());
         scenario.title = Text { en: format!("{}, seed {seed}", self.name()), zh: None };
-        scenario.script = run.course.actions().iter().map(|(time, action)| line(*time, action.clone())).collect();
-        scenario.script.push(line(run.course.fresh_moment(), Action::Note { text: problem.clone() }));
+        scenario.script = run.recorded.actions().iter().map(|(time, action)| line(*time, action.clone())).collect();
+        scenario.script.push(line(run.recorded.fresh_moment(), Action::Note { text: problem.clone() }));
         Err(StressFailure { problem, scenario: Box::new(scenario) })
     }
 
@@ -166,7 +166,7 @@ fn demand(is_met: bool, otherwise: &str) -> Result<(), Problem> {
 
 /// One campaign under way.
 struct Run {
-    course: Course,
+    recorded: RecordedRun,
     stream: Stream,
     /// When the next action happens.
     now: Time,
@@ -273,18 +273,18 @@ impl Run {
 /// What the campaigns are made of.
 impl Run {
     const fn world(&self) -> &World {
-        self.course.world()
+        self.recorded.world()
     }
 
     fn act(&mut self, action: &Action) -> Result<(), Problem> {
-        Ok(self.course.act(action, self.now)?)
+        Ok(self.recorded.act(action, self.now)?)
     }
 
     /// Runs for at most `span` until a condition holds; returns whether it does.
     fn run_until(&mut self, span: u64, holds: impl Fn(&World) -> bool) -> Result<bool, Problem> {
         let deadline = self.now.after(Time::of_ticks(span));
-        let held = self.course.run_until(deadline, holds)?;
-        self.now = if held { self.now.max(self.course.fresh_moment()) } else { deadline };
+        let held = self.recorded.run_until(deadline, holds)?;
+        self.now = if held { self.now.max(self.recorded.fresh_moment()) } else { deadline };
         Ok(held)
     }
 
@@ -326,8 +326,8 @@ impl Run {
 
     fn recover(&mut self) -> Result<(), Problem> {
         let recovery = Recovery::all_at_once(self.world().rules());
-        self.course.recover(&recovery)?;
-        Ok(self.course.judge()?)
+        self.recorded.recover(&recovery)?;
+        Ok(self.recorded.check_consistency()?)
     }
 }
 

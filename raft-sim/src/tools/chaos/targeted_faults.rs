@@ -9,9 +9,9 @@ use crate::parts::server::{Server, Status};
 use crate::world::raft::World;
 
 /// Time between two checks of the trigger.
-pub(super) const LOOK_EVERY: Time = Time(1_000);
+pub(super) const POLL_INTERVAL: Time = Time(1_000);
 /// How long a targeted fault waits for its trigger.
-pub(super) const PATIENCE: Time = Time(150_000);
+pub(super) const TRIGGER_TIMEOUT: Time = Time(150_000);
 
 /// The trigger of a targeted fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,7 +43,7 @@ pub enum Trap {
 }
 
 /// The target of a fault.
-pub(super) struct Prey {
+pub(super) struct Target {
     server: u64,
     /// A message from it, with its number and its receiver.
     message: Option<(u64, u64)>,
@@ -67,7 +67,7 @@ impl Trap {
     ];
 
     /// The target, if the trigger condition holds.
-    pub(super) fn prey(self, world: &World) -> Option<Prey> {
+    pub(super) fn target(self, world: &World) -> Option<Target> {
         let leaders = || {
             world
                 .servers()
@@ -76,7 +76,7 @@ impl Trap {
                 .filter_map(Server::node)
                 .filter(|node| node.role().is_leader())
         };
-        let at = |node: &Node| Prey { server: node.id().0, message: None };
+        let at = |node: &Node| Target { server: node.id().0, message: None };
         match self {
             Self::Committed => {
                 let best_other = |leader: &Node| {
@@ -109,7 +109,7 @@ impl Trap {
             }
             Self::Reading => {
                 let waits = |at: &&Server| at.status() == Status::Up && world.waiting_reads(at.id()) > 0;
-                world.servers().iter().find(waits).map(|at| Prey { server: at.id().0, message: None })
+                world.servers().iter().find(waits).map(|at| Target { server: at.id().0, message: None })
             }
             Self::Voted
             | Self::Snapshotting
@@ -142,7 +142,7 @@ impl Trap {
                     }
                     _ => false,
                 })?;
-                Some(Prey { server: wanted.message.from.0, message: Some((wanted.id.0.into(), wanted.message.to.0)) })
+                Some(Target { server: wanted.message.from.0, message: Some((wanted.id.0.into(), wanted.message.to.0)) })
             }
         }
     }
@@ -150,20 +150,20 @@ impl Trap {
 
 impl Chaos {
     /// The actions of a targeted fault whose trigger has fired.
-    pub(super) fn spring(&mut self, trap: Trap, prey: &Prey, world: &World) -> Vec<Action> {
-        let server = prey.server;
+    pub(super) fn inject_targeted(&mut self, trap: Trap, target: &Target, world: &World) -> Vec<Action> {
+        let server = target.server;
         let others: Vec<_> = world.servers().iter().map(|at| at.id().0).filter(|&id| id != server).collect();
-        let friend = others.get(self.below(others.len().max(1))).copied();
+        let partner = others.get(self.below(others.len().max(1))).copied();
         let alone = Action::Partition { groups: vec![others.clone()] };
         let crash = Action::Crash { server, lose_unsynced: true };
-        let rest = others.iter().copied().filter(|&id| Some(id) != friend).collect();
-        let with_friend = Action::Partition { groups: vec![std::iter::once(server).chain(friend).collect(), rest] };
-        let campaign = friend.map(|server| Action::Timeout { server });
-        let mut actions = match (self.below(8), prey.message) {
+        let rest = others.iter().copied().filter(|&id| Some(id) != partner).collect();
+        let with_partner = Action::Partition { groups: vec![std::iter::once(server).chain(partner).collect(), rest] };
+        let campaign = partner.map(|server| Action::Timeout { server });
+        let mut actions = match (self.below(8), target.message) {
             (0, _) => vec![crash],
             (1, _) => vec![crash, Action::Restart { server }],
             (2, _) => vec![alone.clone()],
-            (3, _) => vec![with_friend],
+            (3, _) => vec![with_partner],
             (4 | 5, Some((id, _))) => {
                 let message = MessageSelector::Id(id);
                 match self.below(4) {
@@ -176,9 +176,9 @@ impl Chaos {
                     _ => vec![Action::Duplicate { message: message.clone() }, Action::Hold { message }],
                 }
             }
-            (4, None) if self.freezes() => vec![Action::Pause { server }],
+            (4, None) if self.pauses_servers() => vec![Action::Pause { server }],
             (6, _) => vec![alone.clone()].into_iter().chain(campaign).collect(),
-            _ => vec![with_friend].into_iter().chain(campaign).collect(),
+            _ => vec![with_partner].into_iter().chain(campaign).collect(),
         };
         match trap {
             // Write at another server before reading from the partitioned one.
@@ -189,7 +189,7 @@ impl Chaos {
                 actions.push(read);
             }
             Trap::Acknowledged => {
-                let Some((id, leader)) = prey.message else { return actions };
+                let Some((id, leader)) = target.message else { return actions };
                 actions = vec![Action::Hold { message: MessageSelector::Id(id) }];
                 // Partition these two from the others.
                 if self.stream.happens(500) {
@@ -200,7 +200,7 @@ impl Chaos {
                 }
             }
             Trap::Revived => {
-                let Some((id, receiver)) = prey.message else { return actions };
+                let Some((id, receiver)) = target.message else { return actions };
                 let leads = |node: &Node| node.id().0 == receiver && node.role().is_leader();
                 actions = if world.nodes().any(leads) {
                     let message = MessageSelector::Id(id);
@@ -223,7 +223,7 @@ impl Chaos {
     }
 
     /// Whether this mix pauses servers, which would break any lease.
-    fn freezes(&self) -> bool {
+    fn pauses_servers(&self) -> bool {
         self.mix.weights.iter().any(|(fault, _)| *fault == Fault::Pause)
     }
 }

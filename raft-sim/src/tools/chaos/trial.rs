@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use raft_core::Rules;
 
-use super::recorded_run::{Course, Source};
+use super::recorded_run::{RecordedRun, Source};
 use super::{Case, Chaos, Coverage, Failure, FaultKind, Sabotage, Style, Unhealthy};
 use crate::base::time::Time;
 use crate::check::health::Habit;
@@ -16,7 +16,7 @@ use crate::world::raft::World;
 
 /// A cluster under trial.
 pub struct Trial {
-    course: Course,
+    run: RecordedRun,
     chaos: Chaos,
     habits: Vec<Habit>,
     sabotage: Option<Sabotage>,
@@ -44,21 +44,21 @@ impl Trial {
         let chaos = chaos.without(rules);
         let world =
             World::new(&Scenario::of_cluster(chaos.cluster().clone())).expect("every mix draws a valid cluster");
-        Self { course: Course::new(world, habits.clone()), chaos, habits, sabotage: None }
+        Self { run: RecordedRun::new(world, habits.clone()), chaos, habits, sabotage: None }
     }
 
     /// The trial for this chaos, with a bug injected into the code around the nodes.
     #[doc(hidden)]
     pub fn sabotaged(chaos: Chaos, sabotage: Sabotage) -> Self {
         let mut trial = Self::of(chaos, &[]);
-        trial.course.plant(sabotage);
+        trial.run.inject_bug(sabotage);
         trial.sabotage = Some(sabotage);
         trial
     }
 
     /// The cluster as it stands.
     pub const fn world(&self) -> &World {
-        self.course.world()
+        self.run.world()
     }
 
     /// The fault generator.
@@ -69,42 +69,42 @@ impl Trial {
     /// The accepted actions and their times. Each ran before anything else that was due at its moment, so the same list
     /// gives the same run.
     pub fn actions(&self) -> &[(Time, Action)] {
-        self.course.actions()
+        self.run.actions()
     }
 
     /// Number of faults caused by actions rather than by chance.
     pub const fn harms(&self) -> u32 {
-        self.course.tally().harms
+        self.run.tally().harms
     }
 
     /// Starts recording coverage.
     pub fn cover(&mut self) {
-        self.course.cover();
+        self.run.cover();
     }
 
     /// The situations reached since [`Self::cover`].
     pub const fn coverage(&self) -> Option<&Coverage> {
-        self.course.coverage()
+        self.run.coverage()
     }
 
     /// Whether a consistency checker ran out of budget.
     pub const fn is_undecided(&self) -> bool {
-        self.course.is_undecided()
+        self.run.is_undecided()
     }
 
     /// How often a leader stayed stable while other servers were unreachable.
     pub const fn stays(&self) -> u32 {
-        self.course.tally().stays
+        self.run.tally().stays
     }
 
     /// How often each kind of fault occurred before all was healed.
     pub const fn faults(&self) -> &BTreeMap<FaultKind, u32> {
-        &self.course.tally().faults
+        &self.run.tally().faults
     }
 
     /// How often a server became a leader.
     pub const fn elections(&self) -> u32 {
-        self.course.tally().elections
+        self.run.tally().elections
     }
 
     /// The trial so far as a scenario: every action a line.
@@ -135,25 +135,25 @@ impl Trial {
             (self.chaos.cluster().clone(), self.chaos.recovery().clone(), self.habits.clone());
         let mut case = Case { cluster, end, recovers: false, recovery, habits, sabotage: self.sabotage };
         if let Err(problem) = self.endure() {
-            return Some(Failure::new(case, &self.course, self.actions().len(), problem));
+            return Some(Failure::new(case, &self.run, self.actions().len(), problem));
         }
         case.recovers = true;
         let fault_actions = self.actions().len();
         let problem = self.recover().err()?;
-        Some(Failure::new(case, &self.course, fault_actions, problem))
+        Some(Failure::new(case, &self.run, fault_actions, problem))
     }
 
     /// The phase of faults. Ends at the first violation.
     pub fn endure(&mut self) -> Result<(), Unhealthy> {
         let end = Time::of_ticks(self.chaos.mix().span_ms);
-        self.course.endure(&mut self.chaos, end)
+        self.run.endure(&mut self.chaos, end)
     }
 
     /// Heals everything. The cluster must then elect a leader, accept a write, converge and hold every acknowledged
     /// write, and the client history must be consistent.
     pub fn recover(&mut self) -> Result<(), Unhealthy> {
-        self.course.recover(self.chaos.recovery())?;
-        self.course.judge()
+        self.run.recover(self.chaos.recovery())?;
+        self.run.check_consistency()
     }
 }
 

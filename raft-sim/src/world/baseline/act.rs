@@ -91,7 +91,7 @@ impl ContrastWorld {
             Action::Pause { server } => self.server_mut(NodeId(*server)).is_paused = true,
             Action::Resume { server } => {
                 self.server_mut(NodeId(*server)).is_paused = false;
-                requests::open_door(self, NodeId(*server));
+                requests::deliver_queued(self, NodeId(*server));
                 if !self.config.network.manual {
                     for slot in self.network.waiting_at(NodeId(*server)) {
                         self.reschedule(slot, Some(now));

@@ -31,7 +31,7 @@ impl Service for ContrastWorld {
         &mut self.trigger
     }
 
-    fn tell(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId {
+    fn record_client_event(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId {
         let kind = match what {
             Note::Called(id) => ContrastKind::Called(id),
             Note::Asked(id) => ContrastKind::Asked(id),

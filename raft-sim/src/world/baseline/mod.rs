@@ -170,7 +170,7 @@ impl ContrastWorld {
                 self.arrive(slot);
             }
             Next::Agenda => match self.agenda.pop_first() {
-                Some((_, Due::Client(due))) => client::happen(self, due),
+                Some((_, Due::Client(due))) => client::handle(self, due),
                 Some((_, Due::Flap(from, to, _))) => self.flap(from, to),
                 None => {}
             },

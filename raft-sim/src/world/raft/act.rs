@@ -7,7 +7,7 @@ use super::snapshots::knows_cluster;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::time::Time;
 use crate::model::action::{ActOutcome, Action};
-use crate::model::event::{Deed, Event, EventKind, Refusal, Silence};
+use crate::model::event::{Deed, Event, EventKind, Refusal, Unresponsive};
 use crate::model::rules::RuleName;
 use crate::parts::client::manual::{self, check_length};
 use crate::parts::client::requests;
@@ -115,7 +115,7 @@ impl World {
         };
         let refusal = match action {
             Action::Propose { command, .. } => node.propose(command.as_str().into()).err().map(Into::into),
-            Action::Snapshot { .. } if server.snapshot_begun().is_some() => Some(Silence::TakingSnapshot.into()),
+            Action::Snapshot { .. } if server.snapshot_begun().is_some() => Some(Unresponsive::TakingSnapshot.into()),
             Action::Snapshot { .. } => node.compact(node.last_applied(), Vec::new()).err().map(Into::into),
             Action::ChangeMembership { change, .. } => node.propose_membership(&change.into()).err().map(Into::into),
             Action::TransferLeadership { target, .. } => {
@@ -202,7 +202,7 @@ impl World {
                 self.servers.iter_mut().for_each(Server::plan_timer);
                 // The new rules may let a leader commit more entries.
                 let is_active_leader = |server: &&Server| {
-                    server.is_attentive() && server.node().is_some_and(|node| node.role().is_leader())
+                    server.is_responsive() && server.node().is_some_and(|node| node.role().is_leader())
                 };
                 let leaders: Vec<_> = self.servers.iter().filter(is_active_leader).map(Server::id).collect();
                 for id in leaders {
@@ -219,9 +219,9 @@ impl World {
         let server = self.server_mut(id);
         server.node = None;
         server.is_paused = false;
-        server.taking = None;
+        server.pending_snapshot = None;
         server.applying.clear();
-        server.unheard_write = None;
+        server.unnotified_write = None;
         server.machine = crate::parts::state_machine::Machine::default();
         server.timer_at = None;
         self.checker.crashed(id);
@@ -233,7 +233,7 @@ impl World {
     }
 
     fn restart(&mut self, id: NodeId) {
-        self.spoil_disk(id);
+        self.inject_disk(id);
         let (now, options, rules, seed) = (self.now, self.options, self.rules.raft, self.seed);
         self.server_mut(id).start(now, options, rules, seed);
         self.event(Some(id), self.trigger, EventKind::Restarted);
@@ -250,7 +250,7 @@ impl World {
         server.catch_up(now);
         server.clock.set_stopped(now, is_paused);
         server.is_paused = is_paused;
-        if self.server(id).is_attentive() {
+        if self.server(id).is_responsive() {
             self.wake(id);
         } else {
             self.settle(id);
@@ -265,7 +265,7 @@ impl World {
         let now = self.now;
         let server = self.server_mut(id);
         server.catch_up(now);
-        if let (Some(number), Some(node)) = (server.unheard_write.take(), &mut server.node) {
+        if let (Some(number), Some(node)) = (server.unnotified_write.take(), &mut server.node) {
             node.on_persisted(number);
         }
         if let Some(node) = &mut self.server_mut(id).node {
@@ -274,7 +274,7 @@ impl World {
         }
         self.settle(id);
         self.end_overdue_apply(id);
-        requests::open_door(self, id);
+        requests::deliver_queued(self, id);
         if self.config.network.manual {
             return;
         }
@@ -307,7 +307,7 @@ impl World {
         if server.is_paused {
             return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
         }
-        if !server.is_attentive() {
+        if !server.is_responsive() {
             let message = format!("S{id} does nothing but take a snapshot; wait until it is taken");
             return Err(SimError::new(ErrorCode::Refused, message));
         }

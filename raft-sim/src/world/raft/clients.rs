@@ -40,7 +40,7 @@ impl World {
         let now = self.now;
         let server = self.server_mut(id);
         let refusal = match server.awake(now) {
-            Err(silence) => silence.into(),
+            Err(unresponsive) => unresponsive.into(),
             Ok(node) => match request(node) {
                 Ok(answer) => return Some((id, answer)),
                 Err(error) => error.into(),
@@ -77,17 +77,17 @@ impl World {
             OperationKind::Get { mode: ReadName::ReadIndex, .. } | OperationKind::Sync => ReadMode::ReadIndex,
             OperationKind::Get { mode: ReadName::Lease, .. } => ReadMode::Lease,
             OperationKind::Get { mode: ReadName::Local | ReadName::Session, .. } => {
-                self.take_own_read(id, operation, request);
+                self.take_local_read(id, operation, request);
                 return None;
             }
             _ => return self.take_write(id, operation, request),
         };
-        if self.spoil_read(id, operation, request, mode) {
+        if self.inject_read(id, operation, request, mode) {
             return None;
         }
         let read = ReadId(u64::from(request) << 32 | u64::from(operation.0));
         if self.ask(Some(id), |node| node.read_index(read, mode)).is_none() {
-            self.turn_away(id, operation, request);
+            self.reply_refused(id, operation, request);
             return None;
         }
         self.clients.wait_for(id, operation, request, Wait::Node);
@@ -98,7 +98,7 @@ impl World {
     fn take_write(&mut self, id: NodeId, operation: OperationId, request: u32) -> Option<LogIndex> {
         let command = self.clients.operation(operation)?.command()?;
         let Some((_, index)) = self.ask(Some(id), |node| node.propose(command.as_bytes().into())) else {
-            self.turn_away(id, operation, request);
+            self.reply_refused(id, operation, request);
             return None;
         };
         let term = self.server(id).node.as_ref().map(Node::current_term).unwrap_or_default();
@@ -109,19 +109,19 @@ impl World {
     }
 
     /// A read that a server answers from its own state: at once, or once it has applied what the client has seen.
-    fn take_own_read(&mut self, id: NodeId, operation: OperationId, request: u32) {
+    fn take_local_read(&mut self, id: NodeId, operation: OperationId, request: u32) {
         let Some(asked) = self.clients.operation(operation) else { return };
         let is_in_session = matches!(asked.kind, OperationKind::Get { mode: ReadName::Session, .. });
         let seen = self.clients.seen_by(asked);
         if self.ask(Some(id), |_| Ok::<_, Refusal>(())).is_none() {
-            return self.turn_away(id, operation, request);
+            return self.reply_refused(id, operation, request);
         }
         let waits = is_in_session && self.rules.has(WorldRule::SessionGuarantee);
         self.clients.wait_for(id, operation, request, Wait::Applied { index: if waits { seen } else { LogIndex(0) } });
         self.answer_clients(id, &[]);
     }
 
-    fn turn_away(&mut self, id: NodeId, operation: OperationId, request: u32) {
+    fn reply_refused(&mut self, id: NodeId, operation: OperationId, request: u32) {
         let leader = self.server(id).node().and_then(Node::leader);
         requests::reply(self, operation, request, Reply::Refused { leader });
     }
@@ -137,7 +137,7 @@ impl World {
             .iter()
             .filter(|pending| pending.server == Some(id))
             .filter_map(|pending| {
-                let told = match pending.wait {
+                let result = match pending.wait {
                     Wait::Applied { index } if index <= last_applied => None,
                     Wait::Entry { index, term } if index <= last_applied || self.answers_early() => {
                         let answer = answers.binary_search_by_key(&index, |(index, _)| *index);
@@ -148,15 +148,15 @@ impl World {
                             Some(_) => Reply::Overwritten,
                             None => Reply::Lost,
                         };
-                        Some((term, self.spoil_reply(index, reply)))
+                        Some((term, self.inject_reply(index, reply)))
                     }
                     _ => return None,
                 };
-                Some((pending.operation, pending.request, told))
+                Some((pending.operation, pending.request, result))
             })
             .collect();
-        for (operation, request, told) in decided {
-            let Some((term, reply)) = told else {
+        for (operation, request, result) in decided {
+            let Some((term, reply)) = result else {
                 self.answer_read(id, operation, request);
                 continue;
             };
@@ -196,7 +196,7 @@ impl World {
                     ReadAbort::LeaderChanged => Refusal::leader_changed(),
                 };
                 self.refuse(Some(server), why);
-                self.turn_away(server, operation, request);
+                self.reply_refused(server, operation, request);
             }
         }
     }

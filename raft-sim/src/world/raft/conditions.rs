@@ -81,7 +81,7 @@ impl Condition {
                 node.log().iter_from(LogIndex(1)).any(|(at, entry)| {
                     index.is_none_or(|index| at == LogIndex(index))
                         && term.is_none_or(|term| entry.term == Term(term))
-                        && command.as_ref().is_none_or(|command| says(&entry.kind, command))
+                        && command.as_ref().is_none_or(|command| is_command(&entry.kind, command))
                 })
             }),
             Self::Durable { server, index } => {
@@ -151,7 +151,7 @@ pub(crate) fn is_within(count: usize, at_least: Option<u64>, at_most: Option<u64
 }
 
 /// Whether an entry is this command.
-fn says(kind: &EntryKind, command: &str) -> bool {
+fn is_command(kind: &EntryKind, command: &str) -> bool {
     matches!(kind, EntryKind::Command(payload) if command_text(payload.as_bytes()) == command)
 }
 

@@ -14,7 +14,7 @@ impl Breaks {
     pub fn is_broken(self, world: &World) -> bool {
         match self {
             Self::Invariant(invariant) => world.violations().iter().any(|found| found.violation.invariant == invariant),
-            Self::Liveness(property) => !has_come_true(property, world),
+            Self::Liveness(property) => !holds_at_end(property, world),
             Self::Habit(habit) => world.lapses().iter().any(|lapse| lapse.habit == habit),
             Self::Level(level) => world.history().satisfies(level) == Some(false),
             // These expectations are checked together with all others.
@@ -26,7 +26,7 @@ impl Breaks {
 }
 
 /// Whether a liveness property holds at the end of a run.
-fn has_come_true(property: Liveness, world: &World) -> bool {
+fn holds_at_end(property: Liveness, world: &World) -> bool {
     let mut writes = world.operations().iter().filter(|operation| operation.is_write());
     let known = world.furthest().map(Node::configuration);
     let is_member = |node: &Node| known.is_some_and(|known| known.is_member(node.id()));

@@ -38,7 +38,7 @@ impl World {
         if !self.config.unchecked {
             self.checker.applies(id, committed);
         }
-        self.spoil_committed(id, committed);
+        self.inject_committed(id, committed);
         let has_sessions = self.rules.has(WorldRule::ClientSessions);
         let server = &mut self.servers[id.0 as usize - 1];
         // Only results other than `Done` are kept, so this rarely allocates.
@@ -64,14 +64,14 @@ impl World {
         let server = self.server(id);
         let Some(first) = server.applying.queue.front().map(|committed| committed.index) else { return };
         let time = self.now.after(server.applying.latency);
-        self.schedule(time, Due::Applied(id, server.life, first));
+        self.schedule(time, Due::Applied(id, server.incarnation, first));
     }
 
     /// Applies the next queued entry.
     pub(super) fn end_apply(&mut self, id: NodeId) {
         let now = self.now;
         let server = self.server_mut(id);
-        if !server.is_attentive() {
+        if !server.is_responsive() {
             server.applying.is_overdue = true;
             return;
         }

@@ -37,7 +37,7 @@ pub struct Conduct {
     disturbed: Time,
     leaderless: Option<Time>,
     /// When each server was last seen paused.
-    frozen: LiteMap<NodeId, Time>,
+    paused: LiteMap<NodeId, Time>,
     /// When each server last received a TimeoutNow.
     asked: LiteMap<NodeId, Time>,
     leaderships: LiteMap<NodeId, Leadership>,
@@ -81,7 +81,7 @@ impl Conduct {
             habits,
             disturbed: world.now(),
             leaderless: Some(world.now()),
-            frozen: LiteMap::new(),
+            paused: LiteMap::new(),
             asked: LiteMap::new(),
             leaderships: LiteMap::new(),
             followed: LiteMap::new(),
@@ -105,7 +105,7 @@ impl Conduct {
         if !self.habits.contains(&Habit::LeaderAppears) {
             return;
         }
-        self.note_frozen(world);
+        self.note_paused(world);
         self.check_leader_appears(world);
         for node in world.nodes().filter(|node| node.role().is_leader()) {
             self.check_quorum(world, node);
@@ -141,7 +141,7 @@ impl Conduct {
                 }
             }
             EventKind::Node(NodeEvent::BecameCandidate { .. }) => self.check_election(world, id, event.time),
-            EventKind::Node(NodeEvent::BecameLeader { term }) => self.took_office(world, id, *term, event.time),
+            EventKind::Node(NodeEvent::BecameLeader { term }) => self.on_elected(world, id, *term, event.time),
             EventKind::Node(NodeEvent::BecameFollower { .. }) => {
                 self.leaderships.remove(&id);
             }
@@ -160,7 +160,7 @@ impl Conduct {
                 }
             }
             EventKind::Node(NodeEvent::NextIndexMovedBack { follower, .. }) => {
-                self.went_back(world, id, *follower, event.time);
+                self.on_backtrack(world, id, *follower, event.time);
             }
             EventKind::Sent(sent) if sent.kind == MessageKind::AppendEntries && sent.entries > 0 => {
                 let limit = world.config().options().max_inflight_messages;
@@ -190,7 +190,7 @@ impl Conduct {
         }
     }
 
-    fn took_office(&mut self, world: &World, id: NodeId, term: Term, time: Time) {
+    fn on_elected(&mut self, world: &World, id: NodeId, term: Term, time: Time) {
         let log = world.nodes().find(|node| node.id() == id).map(Node::log);
         let inherited = log.and_then(|log| log.iter_from(LogIndex(1)).rev().find(|(_, entry)| entry.term < term));
         let inherited = inherited.map_or(LogIndex(0), |(index, _)| index);
@@ -200,9 +200,9 @@ impl Conduct {
     }
 
     /// Time does not pass for a paused server.
-    fn note_frozen(&mut self, world: &World) {
+    fn note_paused(&mut self, world: &World) {
         for server in world.servers().iter().filter(|server| server.status() == Status::Paused) {
-            self.frozen.insert(server.id(), world.now());
+            self.paused.insert(server.id(), world.now());
             if let Some(leadership) = self.leaderships.get_mut(&server.id()) {
                 leadership.since = world.now();
                 leadership.answered.clear();
@@ -211,13 +211,13 @@ impl Conduct {
     }
 
     fn check_leader_appears(&mut self, world: &World) {
-        if world.leader().is_some() || !is_whole(world) {
+        if world.leader().is_some() || !is_connected(world) {
             self.leaderless = None;
             return;
         }
         let since = *self.leaderless.get_or_insert(world.now());
-        let patience = Time::of_ticks(10 * world.config().options().election_timeout_max.0);
-        if world.now() > since.max(self.disturbed).after(patience) {
+        let timeout = Time::of_ticks(10 * world.config().options().election_timeout_max.0);
+        if world.now() > since.max(self.disturbed).after(timeout) {
             self.lapse(Habit::LeaderAppears, world.now(), format!("nobody has led since {since}"));
         }
     }
@@ -228,8 +228,8 @@ impl Conduct {
         let lease = Time::of_ticks(world.config().options().election_timeout_min.0);
         let (_, slowest) = world.config().network.latency_ms;
         // A resumed server may find queued replies that are as old as its pause.
-        let patience = Time::of_ticks(world.config().options().election_timeout_max.0);
-        if self.frozen.get(&id).is_some_and(|thawed| thawed.after(patience) > time) {
+        let timeout = Time::of_ticks(world.config().options().election_timeout_max.0);
+        if self.paused.get(&id).is_some_and(|resumed| resumed.after(timeout) > time) {
             return;
         }
         if self.asked.get(&id) == Some(&time) {
@@ -314,8 +314,8 @@ impl Conduct {
         let quorum =
             Time(node.configuration().reached(QuorumRule::Majority, |voter| answered(voter).0).min(world.now().0));
         let ticks = world.config().options().election_timeout_min.0 + 1;
-        let patience = Time(ticks * Time::TICK_US * 1_000 / u64::from(server.clock_rate_permille()));
-        if world.now() > quorum.after(patience) {
+        let timeout = Time(ticks * Time::TICK_US * 1_000 / u64::from(server.clock_rate_permille()));
+        if world.now() > quorum.after(timeout) {
             let fact = format!("S{} leads, but no quorum has answered since {quorum}", node.id());
             self.lapse(Habit::QuorumChecked, world.now(), fact);
         }
@@ -323,7 +323,7 @@ impl Conduct {
 
     fn check_inheritance(&mut self, world: &World, node: &Node) {
         let Some(leadership) = self.leaderships.get(&node.id()) else { return };
-        if node.commit_index() >= leadership.inherited || !is_whole(world) {
+        if node.commit_index() >= leadership.inherited || !is_connected(world) {
             return;
         }
         let round_trip = Time(2 * world.config().network.latency_ms.1.0);
@@ -334,15 +334,15 @@ impl Conduct {
         let options = world.config().options();
         let window = options.max_append_entries.saturating_mul(options.max_inflight_messages).max(1) as u64;
         let rounds = 4 + leadership.inherited.0 / window;
-        let patience = Time(rounds * (round_trip.0 + 2 * disk.0)).after(heartbeats);
-        if world.now() > leadership.since.max(self.disturbed).after(patience) {
+        let timeout = Time(rounds * (round_trip.0 + 2 * disk.0)).after(heartbeats);
+        if world.now() > leadership.since.max(self.disturbed).after(timeout) {
             let (id, inherited, commit) = (node.id(), leadership.inherited, node.commit_index());
             let fact = format!("S{id} inherited entries up to {inherited}, but has committed only {commit}");
             self.lapse(Habit::InheritanceCommitted, world.now(), fact);
         }
     }
 
-    fn went_back(&mut self, world: &World, id: NodeId, follower: NodeId, time: Time) {
+    fn on_backtrack(&mut self, world: &World, id: NodeId, follower: NodeId, time: Time) {
         let Some(leadership) = self.leaderships.get_mut(&id) else { return };
         leadership.windows.remove(&follower);
         let node = |wanted: NodeId| world.nodes().find(|node| node.id() == wanted);
@@ -351,7 +351,7 @@ impl Conduct {
             return;
         }
         let repair = leadership.repairs.entry(follower);
-        let (steps, allowed) = repair.or_insert_with(|| (0, terms_alone(theirs, mine) + FREE_STEPS));
+        let (steps, allowed) = repair.or_insert_with(|| (0, divergent_terms(theirs, mine) + FREE_STEPS));
         *steps += 1;
         if steps > allowed {
             let fact =
@@ -369,7 +369,7 @@ impl Conduct {
 }
 
 /// Whether a majority of the voters runs and no link is cut.
-fn is_whole(world: &World) -> bool {
+fn is_connected(world: &World) -> bool {
     let runs = |id: NodeId| world.server_with_id(id.0).is_ok_and(|server| server.status() == Status::Up);
     is_quorum(world, runs) && !world.links().any(|link| link.is_cut)
 }
@@ -379,7 +379,7 @@ fn is_quorum(world: &World, agrees: impl Fn(NodeId) -> bool) -> bool {
 }
 
 /// The number of distinct terms in the suffix of a follower's log that diverges from the leader's.
-fn terms_alone(follower: &Node, leader: &Node) -> usize {
+fn divergent_terms(follower: &Node, leader: &Node) -> usize {
     let (theirs, mine) = (follower.log(), leader.log());
     let alone =
         theirs.iter_from(LogIndex(1)).rev().take_while(|(index, entry)| mine.term_at(*index) != Some(entry.term));

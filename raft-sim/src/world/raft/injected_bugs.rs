@@ -70,7 +70,7 @@ sabotages! {
 
 /// The state of an injected bug.
 #[derive(Clone, Debug)]
-pub(super) struct Spoils {
+pub(super) struct InjectedBug {
     pub(super) sabotage: Sabotage,
     /// For each server the state before the last entry that was applied.
     before: Vec<Machine>,
@@ -82,7 +82,7 @@ pub(super) struct Spoils {
 
 impl World {
     /// Injects a bug.
-    pub(crate) fn plant(&mut self, sabotage: Sabotage) {
+    pub(crate) fn inject_bug(&mut self, sabotage: Sabotage) {
         let count = self.servers.len();
         if sabotage == Sabotage::ExcessDrift && self.options.lease_drift_permille.is_some() {
             let now = self.now;
@@ -91,7 +91,7 @@ impl World {
                 server.plan_timer();
             }
         }
-        self.spoils = Some(Box::new(Spoils {
+        self.injected_bug = Some(Box::new(InjectedBug {
             sabotage,
             before: vec![Machine::default(); count],
             truncated: vec![None; count],
@@ -99,14 +99,14 @@ impl World {
         }));
     }
 
-    fn suffers(&self, sabotage: Sabotage) -> bool {
-        self.spoils.as_ref().is_some_and(|spoils| spoils.sabotage == sabotage)
+    fn has_bug(&self, sabotage: Sabotage) -> bool {
+        self.injected_bug.as_ref().is_some_and(|injected_bug| injected_bug.sabotage == sabotage)
     }
 
     /// Whether a node is told at once that a write is durable.
-    pub(super) fn spoils_durability(&self, write: &Write) -> bool {
+    pub(super) fn reports_durable_early(&self, write: &Write) -> bool {
         let is_vote = write.append.is_none() && write.snapshot.is_none();
-        self.suffers(Sabotage::EarlyDurable) || (self.suffers(Sabotage::EarlyVote) && is_vote)
+        self.has_bug(Sabotage::EarlyDurable) || (self.has_bug(Sabotage::EarlyVote) && is_vote)
     }
 
     /// Remembers what a write truncates.
@@ -114,21 +114,23 @@ impl World {
         let at = id.0 as usize - 1;
         let log = &self.servers[at].disk.durable.log;
         let first = write.append.as_ref().map(|append| append.first_index).filter(|first| *first <= log.last_index());
-        if let (Some(first), Some(spoils)) = (first, &mut self.spoils) {
-            spoils.truncated[at] = Some((first, log.iter_from(first).map(|(_, entry)| entry.clone()).collect()));
+        if let (Some(first), Some(injected_bug)) = (first, &mut self.injected_bug) {
+            injected_bug.truncated[at] = Some((first, log.iter_from(first).map(|(_, entry)| entry.clone()).collect()));
         }
     }
 
     /// What a restarted server finds on its disk.
-    pub(super) fn spoil_disk(&mut self, id: NodeId) {
+    pub(super) fn inject_disk(&mut self, id: NodeId) {
         let at = id.0 as usize - 1;
-        if self.suffers(Sabotage::ForgottenVote) {
+        if self.has_bug(Sabotage::ForgottenVote) {
             self.servers[at].disk.durable.hard_state.voted_for = None;
         }
-        if !self.suffers(Sabotage::ForgottenTruncation) {
+        if !self.has_bug(Sabotage::ForgottenTruncation) {
             return;
         }
-        let Some((first, entries)) = self.spoils.as_mut().and_then(|spoils| spoils.truncated[at].take()) else {
+        let Some((first, entries)) =
+            self.injected_bug.as_mut().and_then(|injected_bug| injected_bug.truncated[at].take())
+        else {
             return;
         };
         let durable: &mut Persisted = &mut self.servers[at].disk.durable;
@@ -143,11 +145,11 @@ impl World {
     }
 
     /// What the state machine is given of committed entries.
-    pub(super) fn spoil_committed(&mut self, id: NodeId, committed: &mut Vec<Committed>) {
+    pub(super) fn inject_committed(&mut self, id: NodeId, committed: &mut Vec<Committed>) {
         let machine = self.servers[id.0 as usize - 1].machine.clone();
-        let Some(spoils) = &mut self.spoils else { return };
-        spoils.before[id.0 as usize - 1] = machine;
-        match spoils.sabotage {
+        let Some(injected_bug) = &mut self.injected_bug else { return };
+        injected_bug.before[id.0 as usize - 1] = machine;
+        match injected_bug.sabotage {
             Sabotage::SkippedEntry if committed.len() > 1 => drop(committed.pop()),
             Sabotage::ReversedEntries => committed.reverse(),
             _ => {}
@@ -155,27 +157,31 @@ impl World {
     }
 
     /// What a snapshot holds of a state.
-    pub(super) fn spoil_snapshot(&self, id: NodeId, machine: Machine) -> Machine {
-        match &self.spoils {
-            Some(spoils) if spoils.sabotage == Sabotage::SnapshotBehind => spoils.before[id.0 as usize - 1].clone(),
-            Some(spoils) if spoils.sabotage == Sabotage::SnapshotWithoutSessions => machine.without_sessions(),
+    pub(super) fn inject_snapshot(&self, id: NodeId, machine: Machine) -> Machine {
+        match &self.injected_bug {
+            Some(injected_bug) if injected_bug.sabotage == Sabotage::SnapshotBehind => {
+                injected_bug.before[id.0 as usize - 1].clone()
+            }
+            Some(injected_bug) if injected_bug.sabotage == Sabotage::SnapshotWithoutSessions => {
+                machine.without_sessions()
+            }
             _ => machine,
         }
     }
 
     /// Whether a snapshot is restored into the state machine.
     pub(super) fn restores(&self) -> bool {
-        !self.suffers(Sabotage::RestoreIgnored)
+        !self.has_bug(Sabotage::RestoreIgnored)
     }
 
     /// Whether a write is answered before its entry is applied.
     pub(super) fn answers_early(&self) -> bool {
-        self.suffers(Sabotage::AnswerAtAppend)
+        self.has_bug(Sabotage::AnswerAtAppend)
     }
 
     /// What a client is told of its write.
-    pub(super) fn spoil_reply(&self, index: LogIndex, reply: Reply) -> Reply {
-        if self.suffers(Sabotage::AnswerByIndex) || self.suffers(Sabotage::AnswerAtAppend) {
+    pub(super) fn inject_reply(&self, index: LogIndex, reply: Reply) -> Reply {
+        if self.has_bug(Sabotage::AnswerByIndex) || self.has_bug(Sabotage::AnswerAtAppend) {
             return Reply::Written { index, answer: Answer::Done };
         }
         reply
@@ -184,22 +190,22 @@ impl World {
     /// Records that a leader started a leadership transfer.
     pub(super) fn note_transfer(&mut self, id: NodeId) {
         let until = self.now.after(Time::of_ticks(self.options.election_timeout_min.0));
-        if let Some(spoils) = &mut self.spoils {
-            spoils.trusts_until[id.0 as usize - 1] = until;
+        if let Some(injected_bug) = &mut self.injected_bug {
+            injected_bug.trusts_until[id.0 as usize - 1] = until;
         }
     }
 
     /// Answers a read at once although it should wait. Returns whether it did.
-    pub(super) fn spoil_read(&mut self, id: NodeId, operation: OperationId, request: u32, mode: ReadMode) -> bool {
-        let Some(spoils) = &self.spoils else { return false };
-        let is_trusted = mode == ReadMode::Lease && self.now < spoils.trusts_until[id.0 as usize - 1];
-        let answers = match spoils.sabotage {
+    pub(super) fn inject_read(&mut self, id: NodeId, operation: OperationId, request: u32, mode: ReadMode) -> bool {
+        let Some(injected_bug) = &self.injected_bug else { return false };
+        let is_trusted = mode == ReadMode::Lease && self.now < injected_bug.trusts_until[id.0 as usize - 1];
+        let answers = match injected_bug.sabotage {
             Sabotage::LocalRead => true,
             Sabotage::LeaseKept => is_trusted,
             _ => false,
         };
         let server = self.server(id);
-        let Some(read_index) = server.node().filter(|_| answers && server.is_attentive()).map(Node::last_applied)
+        let Some(read_index) = server.node().filter(|_| answers && server.is_responsive()).map(Node::last_applied)
         else {
             return false;
         };
@@ -210,10 +216,10 @@ impl World {
     }
 
     /// Alters a message before a node receives it.
-    pub(super) fn spoil_message(&self, message: &mut Message) {
-        let Some(spoils) = &self.spoils else { return };
+    pub(super) fn inject_message(&self, message: &mut Message) {
+        let Some(injected_bug) = &self.injected_bug else { return };
         let term = self.server(message.to).node().map_or(message.term, Node::current_term);
-        match (spoils.sabotage, &mut message.rpc) {
+        match (injected_bug.sabotage, &mut message.rpc) {
             (Sabotage::RevivedAck, Rpc::AppendEntriesReply { .. })
             | (Sabotage::RevivedLeader, Rpc::AppendEntries(_)) => {
                 message.term = message.term.max(term);

@@ -68,18 +68,18 @@ pub struct World {
     script: Cursor,
     checker: Checker,
     violations: SharedVec<FoundViolation>,
-    /// Watches for broken habits, if the scenario is about one.
+    /// The health monitor, if the scenario refers to a health property.
     conduct: Option<Box<Conduct>>,
     /// Measures the run, if the scenario has a condition on a metric.
     metrics: Option<Box<Metrics>>,
-    /// A bug that was planted.
-    spoils: Option<Box<injected_bugs::Spoils>>,
+    /// The injected bug, if any.
+    injected_bug: Option<Box<injected_bugs::InjectedBug>>,
     /// When each server was last forced to start an election, if leases are on. Only explains violations; not hashed.
     forced_elections: Vec<(NodeId, Time)>,
     trace: PortableHasher,
-    /// The event that the present step follows from.
+    /// The event that caused the current step.
     trigger: Option<EventId>,
-    /// Memory for the output of nodes; boxed, for it is taken and put back in every step.
+    /// A reusable buffer for node output. Boxed, because it is taken and put back in every step.
     ready: Option<Box<Ready>>,
     out: Vec<Event>,
 }
@@ -87,7 +87,7 @@ pub struct World {
 /// A violation and the event at which it was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundViolation {
-    /// What contradicts what.
+    /// The violation.
     pub violation: Violation,
     /// The event that reports it.
     pub event: EventId,
@@ -97,7 +97,7 @@ pub struct FoundViolation {
     pub time: Time,
 }
 
-/// Something that will happen at a known time.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Due {
     Deliver(Slot, MessageId),
@@ -157,7 +157,7 @@ impl World {
             violations: SharedVec::new(),
             conduct: None,
             metrics: scenario.is_measured().then(|| Box::new(Metrics::new(Metrics::WINDOW))),
-            spoils: None,
+            injected_bug: None,
             forced_elections: Vec::new(),
             trace: PortableHasher::default(),
             trigger: None,
@@ -263,11 +263,11 @@ impl World {
             Due::Snapshot(server, _) => self.end_snapshot(server),
             Due::Applied(server, ..) => self.end_apply(server),
             Due::Flap(from, to, _) => self.flap(from, to),
-            Due::Client(due) => client::happen(self, due),
+            Due::Client(due) => client::handle(self, due),
         }
     }
 
-    /// Removes entries of the agenda that no longer mean anything, so that the first one always does.
+    /// Removes obsolete entries from the front of the agenda, so that the first one is always live.
     fn prune_agenda(&mut self) {
         while self.agenda.peek().is_some_and(|Reverse(first)| !self.is_live(first)) {
             self.agenda.pop();
@@ -281,13 +281,13 @@ impl World {
             }
             Due::Synced(server, epoch, _) => self.server(server).is_syncing(epoch),
             Due::Client(ref due) => self.clients.is_live(due),
-            Due::Snapshot(server, life) => {
+            Due::Snapshot(server, incarnation) => {
                 let server = self.server(server);
-                server.taking.is_some() && server.life == life
+                server.pending_snapshot.is_some() && server.incarnation == incarnation
             }
-            Due::Applied(server, life, index) => {
+            Due::Applied(server, incarnation, index) => {
                 let server = self.server(server);
-                server.life == life && server.applying.is_next(index)
+                server.incarnation == incarnation && server.applying.is_next(index)
             }
             Due::Flap(from, to, since) => self.network.link(from, to).flap.is_some_and(|flap| flap.since == since),
         }
@@ -301,7 +301,7 @@ impl World {
     /// Appends to the event stream; returns the id of the new event.
     fn event(&mut self, server: Option<NodeId>, cause: Option<EventId>, kind: EventKind) -> EventId {
         self.losses += u32::from(matches!(kind, EventKind::Lost(..)));
-        // Hashed where it lies, which spares a copy.
+        // Hashing it in place avoids a copy.
         self.out.push(Event::new(self.now, self.step, cause, server, kind));
         self.out.last().expect("an event was just pushed").hash(&mut self.trace);
         let id = EventId(self.next_event);
@@ -334,7 +334,7 @@ impl World {
     }
 }
 
-/// What can be seen of a world.
+/// Accessors.
 impl World {
     /// What the run started from.
     pub const fn config(&self) -> &Arc<ClusterConfig> {
@@ -422,22 +422,22 @@ impl World {
         History::of("run", self.operations().iter())
     }
 
-    /// How often clients had to go out of their way so far.
+    /// The clients' counts of redirects, retries, timeouts and shed operations so far.
     pub const fn client_tally(&self) -> &ClientTally {
         self.clients.tally()
     }
 
-    /// The last write of a client, if the client does not know what became of it.
+    /// A client's last write, if its outcome is unknown.
     pub(crate) fn unanswered_write(&self, client: &str) -> Result<OperationId, SimError> {
         self.clients.unanswered_write(client)
     }
 
-    /// The contradictions that the checker found, first one first.
+    /// The invariant violations so far, oldest first.
     pub const fn violations(&self) -> &SharedVec<FoundViolation> {
         &self.violations
     }
 
-    /// The habits that were broken, each the first time. Watched for only if the scenario is about habits.
+    /// The first violation of each health property. They are checked only if the scenario refers to one.
     pub fn lapses(&self) -> &[Lapse] {
         self.conduct.as_ref().map_or(&[], |conduct| conduct.lapses())
     }
@@ -447,7 +447,7 @@ impl World {
         self.metrics.as_deref()
     }
 
-    /// The script and how far it is.
+    /// The script and its progress.
     pub const fn script(&self) -> &Cursor {
         &self.script
     }
@@ -457,8 +457,8 @@ impl World {
         self.nodes().filter(|node| node.role().is_leader()).max_by_key(|node| node.current_term())
     }
 
-    /// Who belongs to the cluster, as far as an onlooker can tell: what the leader says, or else the server that knows most to
-    /// be committed.
+    /// The cluster's configuration as an observer sees it: the leader's, or else that of the server with the highest
+    /// commit index.
     pub fn configuration(&self) -> Option<&Configuration> {
         self.leader().or_else(|| self.furthest()).map(|node| &**node.configuration())
     }
@@ -469,15 +469,15 @@ impl World {
         waiting.filter(|pending| pending.server == Some(server) && pending.wait == Wait::Node).count()
     }
 
-    /// The entry that a majority of the voters, crashed ones included, know to be committed. Who votes is what the server
-    /// says that knows most to be committed.
+    /// The highest index that a majority of the voters, counting crashed ones in the total, know to be committed. The
+    /// voters are those of the server with the highest commit index.
     pub fn committed_by_majority(&self) -> LogIndex {
         let Some(configuration) = self.furthest().map(Node::configuration) else { return LogIndex(0) };
         let commit_of = |id: NodeId| self.servers.get(id.0 as usize - 1).and_then(Server::node).map(Node::commit_index);
         LogIndex(configuration.reached(QuorumRule::Majority, |id| commit_of(id).unwrap_or_default().0))
     }
 
-    /// The running member that knows most to be committed.
+    /// The running member with the highest commit index.
     pub(crate) fn furthest(&self) -> Option<&Node> {
         let members = self.nodes().filter(|node| !node.configuration().voters().is_empty());
         members.max_by_key(|node| (node.commit_index(), node.current_term()))
@@ -488,7 +488,7 @@ impl World {
         self.trace.finish()
     }
 
-    /// A hash of everything that can still make a difference; equal on every machine.
+    /// A hash of all state that can affect the future; equal on every machine.
     pub fn state_hash(&self) -> u64 {
         let mut hasher = PortableHasher::default();
         (self.now, self.step, self.next_event, self.network.next_id, self.rules).hash(&mut hasher);
@@ -504,11 +504,11 @@ impl World {
         agenda.sort_unstable();
         for (time, _, due) in agenda {
             match due {
-                // The slot is only where it lies.
+                // The slot is only a storage position.
                 Due::Deliver(_, id) => (time, 0_u8, id).hash(&mut hasher),
                 Due::Synced(server, epoch, upto) => (time, 1_u8, server, epoch, upto).hash(&mut hasher),
-                Due::Snapshot(server, life) => (time, 4_u8, server, life).hash(&mut hasher),
-                Due::Applied(server, life, index) => (time, 5_u8, server, life, index).hash(&mut hasher),
+                Due::Snapshot(server, incarnation) => (time, 4_u8, server, incarnation).hash(&mut hasher),
+                Due::Applied(server, incarnation, index) => (time, 5_u8, server, incarnation, index).hash(&mut hasher),
                 Due::Flap(from, to, since) => (time, 6_u8, from, to, since.0).hash(&mut hasher),
                 Due::Client(due) => (time, due).hash(&mut hasher),
             }
@@ -519,7 +519,7 @@ impl World {
         hasher.finish()
     }
 
-    /// Compares what the checker remembers with what is there. Expensive; for tests.
+    /// Compares the checker's shadows with the servers. Expensive; for tests.
     pub fn audit(&self) -> Result<(), String> {
         self.checker.audit(&self.servers)
     }

@@ -31,7 +31,7 @@ impl Service for World {
         &mut self.trigger
     }
 
-    fn tell(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId {
+    fn record_client_event(&mut self, server: Option<NodeId>, cause: Option<EventId>, what: Note) -> EventId {
         let kind = match what {
             Note::Called(id) => EventKind::Called(id),
             Note::Asked(id) => EventKind::Asked(id),
@@ -55,7 +55,7 @@ impl Service for World {
     }
 
     fn is_listening(&self, server: NodeId) -> bool {
-        self.server(server).is_attentive()
+        self.server(server).is_responsive()
     }
 
     fn server_for_clients(&mut self) -> Option<NodeId> {

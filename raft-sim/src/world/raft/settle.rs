@@ -1,4 +1,4 @@
-//! What happens by itself: time, disks, and the consequences until every node is quiet.
+//! Drives the nodes: timers, disk syncs, and each node's output until it has none left.
 
 use raft_core::{Event as NodeEvent, IgnoreReason, LogIndex, MessageKind, NodeId, Ready};
 
@@ -16,7 +16,8 @@ impl World {
         self.settle(id);
     }
 
-    /// Lets what is due at this very moment happen before the server is told something else: it does not follow from that.
+    /// Fires the timers that are due now before the server gets other input, so that the input is not recorded as their
+    /// cause.
     pub(super) fn fire_due_timers(&mut self, id: NodeId) {
         let at = id.0 as usize - 1;
         if self.servers[at].timer_at().is_some_and(|time| time <= self.now) {
@@ -36,9 +37,9 @@ impl World {
         }
         let started = server.disk.sync_event.take();
         server.catch_up(now);
-        if !server.is_attentive() {
-            // The disk goes on without the server, which will hear of it later.
-            server.unheard_write = Some(upto);
+        if !server.is_responsive() {
+            // The sync completes anyway, and the server learns of it later.
+            server.unnotified_write = Some(upto);
         } else if let Some(node) = &mut server.node {
             node.on_persisted(upto);
         }
@@ -48,7 +49,7 @@ impl World {
         self.start_sync(id);
     }
 
-    /// Carries out everything that a node asks for, until it asks for nothing.
+    /// Processes a node's output until it has none left.
     pub(super) fn settle(&mut self, id: NodeId) {
         let at = id.0 as usize - 1;
         let mut ready = self.ready.take().unwrap_or_default();
@@ -72,24 +73,24 @@ impl World {
         self.log_version += u32::from(changed_from.is_some());
         self.servers[at].plan_timer();
         if !self.config.unchecked {
-            self.checker.look(&self.servers[at], changed_from, &self.servers);
+            self.checker.check_server(&self.servers[at], changed_from, &self.servers);
         }
         if compacts {
             self.compact_if_due(id, applied_before);
         }
     }
 
-    /// Carries out what a node asked for. Whether the node was told something in turn.
+    /// Processes one batch of a node's output. Returns whether the node received input in return.
     fn carry_out(&mut self, id: NodeId, ready: &mut Ready) -> bool {
         let mut cause = self.trigger;
-        let mut was_told = false;
+        let mut was_notified = false;
         for event in ready.events.drain(..) {
             if !self.config.unchecked {
-                self.checker.happened(id, &event);
+                self.checker.on_event(id, &event);
             }
             let begins = matches!(event, raft_core::Event::ElectionTimeout);
             let event = self.event(Some(id), self.trigger, self.explain(id, event));
-            // What a node says follows from the last thing that it did.
+            // The cause of a node's messages is its last event.
             cause = Some(event);
             if begins {
                 self.trigger = cause;
@@ -97,19 +98,19 @@ impl World {
         }
         if let Some(write) = ready.write.take() {
             let number = write.number;
-            let is_spoilt = self.spoils_durability(&write);
+            let is_reported_early = self.reports_durable_early(&write);
             self.note_truncation(id, &write);
             let server = self.server_mut(id);
             if server.disk.write(write, cause) {
                 if let Some(node) = &mut server.node {
                     node.on_persisted(number);
-                    was_told = true;
+                    was_notified = true;
                 }
             } else {
                 self.start_sync(id);
-                if let Some(node) = self.server_mut(id).node.as_mut().filter(|_| is_spoilt) {
+                if let Some(node) = self.server_mut(id).node.as_mut().filter(|_| is_reported_early) {
                     node.on_persisted(number);
-                    was_told = true;
+                    was_notified = true;
                 }
             }
         }
@@ -119,7 +120,7 @@ impl World {
             }
             self.send(message, cause);
         }
-        // They are servable by what was applied before; what comes now may be in the answer or not.
+        // These reads are servable from the state applied so far. They may or may not reflect the entries applied next.
         for read in ready.reads.drain(..) {
             self.end_read(id, read);
         }
@@ -136,11 +137,11 @@ impl World {
             }
             if let Some(node) = &mut server.node {
                 node.on_applied(index);
-                was_told = true;
+                was_notified = true;
             }
             self.answer_clients(id, &[]);
         }
-        self.apply_or_queue(id, cause, &mut ready.committed) || was_told
+        self.apply_or_queue(id, cause, &mut ready.committed) || was_notified
     }
 
     /// A node's event as an event of the run. Where a leader ignores a follower that has lost entries, it gives that reason.
@@ -158,7 +159,7 @@ impl World {
         EventKind::Node(event)
     }
 
-    /// Whether a node asks for nothing. Expensive; for debug builds.
+    /// Whether a node has no output. Expensive; for debug builds.
     fn is_quiet(&self, at: usize) -> bool {
         let mut ready = Ready::default();
         if let Some(mut node) = self.servers[at].node.clone() {

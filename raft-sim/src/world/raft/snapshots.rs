@@ -6,10 +6,10 @@ use super::{Due, World};
 use crate::base::time::Time;
 use crate::model::event::EventKind;
 use crate::model::rules::WorldRule;
-use crate::parts::server::Taking;
+use crate::parts::server::PendingSnapshot;
 
-/// Whether a server knows who belonged to the cluster at the last entry that it applied. A spare does not until it has
-/// applied the configuration with which it joined, and a snapshot without one would be of no use to anybody.
+/// Whether a server knows the configuration at its applied index. A spare does not until it has applied the
+/// configuration that added it, and a snapshot without a configuration is useless.
 pub(super) fn knows_cluster(node: &Node) -> bool {
     !node.log().configuration_at(node.last_applied()).voters().is_empty()
 }
@@ -29,12 +29,13 @@ impl World {
     pub(super) fn compact_if_due(&mut self, id: NodeId, applied_before: Option<LogIndex>) {
         let Some(every) = self.config.options.compact_every else { return };
         let server = self.server(id);
-        let Some(node) = server.node().filter(|_| server.taking.is_none()) else { return };
+        let Some(node) = server.node().filter(|_| server.pending_snapshot.is_none()) else { return };
         let (applied, log) = (node.last_applied(), node.log());
         let is_due = applied.0 >= log.last_included_index().0 + u64::from(every);
         if is_due && knows_cluster(node) && applied_before.is_some_and(|before| before < applied) {
             self.begin_snapshot(id, false);
-            // Even if it takes no time it is a step of its own, so that what was applied can be seen before it is gone.
+            // Even an instant snapshot is a separate step, so that applied entries can be observed before they are
+            // compacted.
             self.schedule_snapshot(id);
         }
     }
@@ -48,26 +49,29 @@ impl World {
         let begun = self.event(Some(id), self.trigger, EventKind::SnapshotBegun(index));
         let server = self.server_mut(id);
         let machine = server.machine.clone();
-        let machine = self.spoil_snapshot(id, machine);
+        let machine = self.inject_snapshot(id, machine);
         let server = self.server_mut(id);
-        server.taking = Some(Taking { index, machine, begun, is_blocking, is_overdue: false, is_manual });
+        server.pending_snapshot =
+            Some(PendingSnapshot { index, machine, begun, is_blocking, is_overdue: false, is_manual });
         server.plan_timer();
     }
 
     fn schedule_snapshot(&mut self, id: NodeId) {
-        let life = self.server(id).life;
-        self.schedule(self.now.after(self.config.options.snapshot_ms), Due::Snapshot(id, life));
+        let incarnation = self.server(id).incarnation;
+        self.schedule(self.now.after(self.config.options.snapshot_ms), Due::Snapshot(id, incarnation));
     }
 
     /// The snapshot is ready: it replaces the beginning of the log.
     pub(super) fn end_snapshot(&mut self, id: NodeId) {
         let server = self.server_mut(id);
         let is_paused = server.is_paused;
-        if let Some(taking) = server.taking.as_mut().filter(|_| is_paused) {
-            taking.is_overdue = true;
+        if let Some(pending_snapshot) = server.pending_snapshot.as_mut().filter(|_| is_paused) {
+            pending_snapshot.is_overdue = true;
             return;
         }
-        let Some(Taking { index, machine, begun, is_manual, .. }) = server.taking.take() else { return };
+        let Some(PendingSnapshot { index, machine, begun, is_manual, .. }) = server.pending_snapshot.take() else {
+            return;
+        };
         let refusal = server.node.as_mut().and_then(|node| node.compact(index, machine.to_bytes()).err());
         if let Some(node) = server.node.as_mut().filter(|_| is_manual) {
             node.discard_retained_entries();
@@ -81,7 +85,7 @@ impl World {
 
     /// Ends a snapshot that became ready while the server was paused.
     pub(super) fn end_overdue_snapshot(&mut self, id: NodeId) {
-        if self.server(id).taking.as_ref().is_some_and(|taking| taking.is_overdue) {
+        if self.server(id).pending_snapshot.as_ref().is_some_and(|pending_snapshot| pending_snapshot.is_overdue) {
             self.end_snapshot(id);
         }
     }

@@ -40,7 +40,7 @@ impl Transport<Message> for World {
     fn receiver_status(&self, id: NodeId) -> Status {
         match self.server(id) {
             server if server.node.is_none() => Status::Crashed,
-            server if server.is_attentive() => Status::Up,
+            server if server.is_responsive() => Status::Up,
             _ => Status::Paused,
         }
     }
@@ -52,7 +52,7 @@ impl Transport<Message> for World {
         if !self.config.unchecked {
             self.checker.delivered(&message, &self.servers[to.0 as usize - 1]);
         }
-        self.spoil_message(&mut message);
+        self.inject_message(&mut message);
         self.with_node(to, |node| node.step(message));
     }
 }

@@ -107,10 +107,10 @@ fn i30_entries_that_are_applied_twice_or_not() {
 fn i32_a_commit_beyond_what_was_verified() {
     let mut checker = super::checker();
     checker.receive_log(&follower(2, &[1, 1, 1], 3), LogIndex(2));
-    checker.look(&follower(2, &[1, 1, 1], 3), Some(LogIndex(1)), &[]);
+    checker.check_server(&follower(2, &[1, 1, 1], 3), Some(LogIndex(1)), &[]);
     assert_eq!(checker.found(), [Invariant::CommitVerified]);
     let mut checker = super::checker();
     checker.check_with_new_log(&follower(2, &[1, 1, 1], 2), &[]);
-    checker.look(&follower(2, &[1, 1, 1], 3), None, &[]);
+    checker.check_server(&follower(2, &[1, 1, 1], 3), None, &[]);
     assert_eq!(checker.found(), [Invariant::CommitVerified]);
 }

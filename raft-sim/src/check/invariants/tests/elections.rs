@@ -57,15 +57,15 @@ fn i20_transitions_that_skip_a_step() {
     let mut checker = super::checker();
     let campaign = [Event::BecamePreCandidate { term }, Event::BecameCandidate { term }, Event::BecameLeader { term }];
     for event in campaign {
-        checker.happened(NodeId(1), &event);
+        checker.on_event(NodeId(1), &event);
     }
     assert_eq!(checker.found(), []);
-    checker.happened(NodeId(2), &Event::BecameLeader { term });
+    checker.on_event(NodeId(2), &Event::BecameLeader { term });
     assert_eq!(checker.found(), [Invariant::StateTransitions]);
-    checker.happened(NodeId(1), &Event::BecameCandidate { term: Term(3) });
+    checker.on_event(NodeId(1), &Event::BecameCandidate { term: Term(3) });
     assert_eq!(checker.found(), [Invariant::StateTransitions]);
-    checker.happened(NodeId(3), &Event::BecameCandidate { term });
-    checker.happened(NodeId(3), &Event::BecameLeader { term: Term(3) });
+    checker.on_event(NodeId(3), &Event::BecameCandidate { term });
+    checker.on_event(NodeId(3), &Event::BecameLeader { term: Term(3) });
     assert_eq!(checker.found(), [Invariant::StateTransitions]);
 
     let mut checker = super::checker();

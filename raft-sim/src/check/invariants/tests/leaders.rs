@@ -18,7 +18,7 @@ fn i16_a_follower_is_counted_that_lacks_the_log() {
     for lacking in [follower(2, &[], 0), Fake::new(2, disk(2, &[2], "a")).server()] {
         let all = [leader().server(), lacking];
         let mut checker = super::checker();
-        checker.look(&all[0], Some(LogIndex(1)), &all);
+        checker.check_server(&all[0], Some(LogIndex(1)), &all);
         assert!(checker.found().contains(&Invariant::MatchSound));
         let mut checker = super::checker();
         checker.check_with_new_log(&all[0], &[]);
@@ -34,7 +34,7 @@ fn i17_a_match_index_that_shrinks() {
     let mut checker = super::checker();
     checker.check_with_new_log(&leader().server(), &[]);
     assert_eq!(checker.found(), []);
-    checker.look(&Fake::new(1, disk(1, &[1], "a")).lead().server(), None, &[]);
+    checker.check_server(&Fake::new(1, disk(1, &[1], "a")).lead().server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::MatchMonotone]);
 }
 

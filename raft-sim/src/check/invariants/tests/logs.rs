@@ -51,7 +51,7 @@ fn i33_a_snapshot_of_what_was_never_committed() {
     checker.check_with_new_log(&honest, &[]);
     checker.check_with_new_log(&whole, &[]);
     let short = compacted(3).server();
-    checker.look(&short, None, &[]);
+    checker.check_server(&short, None, &[]);
     assert_eq!(checker.audit(core::slice::from_ref(&short)), Ok(()));
     assert_eq!(checker.shadows[2].log.last_index(), LogIndex(3));
     checker.restarted(&short, [].iter(), &[]);
@@ -83,13 +83,13 @@ fn i33_a_snapshot_with_other_contents() {
     liar.drain();
     let mut checker = super::checker();
     checker.check_with_new_log(&whole, &[]);
-    checker.look(&liar.server(), None, &[]);
+    checker.check_server(&liar.server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::SnapshotFaithful]);
 
     let mut checker = super::checker();
     checker.history.starts_with(&Arc::new(Configuration::of_voters([NodeId(7)])));
     checker.check_with_new_log(&whole, &[]);
-    checker.look(&compacted(3).server(), None, &[]);
+    checker.check_server(&compacted(3).server(), None, &[]);
     assert_eq!(checker.found(), [Invariant::SnapshotFaithful]);
 }
 
@@ -99,7 +99,7 @@ fn i33_a_snapshot_with_other_contents() {
 fn i19_logs_that_change_by_themselves() {
     let mut checker = super::checker();
     checker.check_with_new_log(&follower(2, &[1], 1), &[]);
-    checker.look(&follower(2, &[1, 1], 1), Some(LogIndex(2)), &[]);
+    checker.check_server(&follower(2, &[1, 1], 1), Some(LogIndex(2)), &[]);
     assert_eq!(checker.found(), [Invariant::PermittedLogChanges]);
 
     let mut checker = super::checker();
@@ -110,7 +110,7 @@ fn i19_logs_that_change_by_themselves() {
     let mut checker = super::checker();
     checker.check_with_new_log(&follower(3, &[1, 1, 1], 2), &[]);
     checker.shadows[2].log.truncate_after(LogIndex(2));
-    checker.look(&follower(3, &[1, 1, 1], 3), Some(LogIndex(4)), &[]);
+    checker.check_server(&follower(3, &[1, 1, 1], 3), Some(LogIndex(4)), &[]);
     assert!(checker.found().contains(&Invariant::PermittedLogChanges));
 }
 
@@ -138,7 +138,7 @@ fn i23_a_configuration_that_is_not_that_of_the_log() {
     checker.check_with_new_log(&server, &[]);
     assert_eq!(checker.found(), []);
     checker.shadows[1].configurations.pop();
-    checker.look(&server, None, &[]);
+    checker.check_server(&server, None, &[]);
     assert_eq!(checker.found(), [Invariant::ConfigurationFromLog]);
 }
 
@@ -175,9 +175,9 @@ fn i26_removed_servers_that_lead_or_vote() {
     let leader = Fake::new(1, disk(1, &[1], "a")).lead().server();
     let mut checker = super::checker();
     checker.check_with_new_log(&leader, &[]);
-    checker.happened(NodeId(1), &Event::VoteCounted { voter: NodeId(3), granted: true, pre_vote: false });
+    checker.on_event(NodeId(1), &Event::VoteCounted { voter: NodeId(3), granted: true, pre_vote: false });
     assert_eq!(checker.found(), []);
-    checker.happened(NodeId(1), &Event::VoteCounted { voter: NodeId(9), granted: true, pre_vote: false });
+    checker.on_event(NodeId(1), &Event::VoteCounted { voter: NodeId(9), granted: true, pre_vote: false });
     assert_eq!(checker.found(), [Invariant::RemovedInert]);
     checker.shadows[0].configurations[0].1 = Arc::new(Configuration::of_voters([NodeId(2)]));
     checker.check_removed_leader(NodeId(1), leader.node().unwrap());

@@ -36,7 +36,7 @@ fn i31_a_follower_accepts_what_it_does_not_have() {
     let mut checker = super::checker();
     checker.check_with_new_log(&server, &[]);
     checker.receive_log(&server, LogIndex(2));
-    checker.look(&server, None, &[]);
+    checker.check_server(&server, None, &[]);
     assert_eq!(checker.found(), []);
     for (last, last_term, accepted) in [(2, 2, 2), (3, 1, 3), (1, 1, 2)] {
         let mut checker = super::checker();
@@ -45,8 +45,8 @@ fn i31_a_follower_accepts_what_it_does_not_have() {
         let received = checker.received.as_mut().unwrap();
         received.claim = super::Claim::Append { prev: LogIndex(0), last: LogIndex(last), last_term: Term(last_term) };
         received.accepted = None;
-        checker.happened(NodeId(2), &Event::AppendAccepted { leader: NodeId(1), match_index: LogIndex(accepted) });
-        checker.look(&server, None, &[]);
+        checker.on_event(NodeId(2), &Event::AppendAccepted { leader: NodeId(1), match_index: LogIndex(accepted) });
+        checker.check_server(&server, None, &[]);
         assert_eq!(checker.found(), [Invariant::AppendPrefix]);
     }
 }

@@ -119,7 +119,7 @@ impl Checker {
     fn check_with_new_log(&mut self, server: &Server, all: &[Server]) {
         let log = server.node().unwrap().log();
         self.receive_log(server, log.last_index());
-        self.look(server, Some(log.first_index()), all);
+        self.check_server(server, Some(log.first_index()), all);
     }
 
     /// Simulates a server receiving its whole log from its leader and accepting it up to an index.
