@@ -15,19 +15,13 @@ test('Figure 8 with the rule off: the checker shows a committed entry overwritte
   const element = await ready(page);
   const rule = element.locator('[data-do="tryRule"]');
   if (await rule.isChecked()) await rule.click();
-  await page.waitForFunction(() =>
-    document
-      .querySelector('raft-playground')
-      ?.cluster?.rules()
-      .some(({ on }) => !on),
-  );
   await expect.poll(() => element.locator('.modified').isVisible()).toBe(true);
 
   await playToTheEnd(element);
   await expect.poll(() => element.locator('.violation-card').isVisible()).toBe(true);
   const { violations } = await position(element);
   expect(violations).toBeGreaterThan(0);
-  expect(await element.locator('.violation-card').textContent()).toContain('violated');
+  expect(await element.locator('.violation-card').textContent()).toMatch(/Leader Completeness|State Machine Safety/);
   expect(problems).toEqual([]);
 });
 
@@ -169,7 +163,7 @@ test('an experiment that is chosen while the engine is still on its way is the o
 test('who comes by an address that is wrong is told why, and gets a cluster all the same', async () => {
   const { page, problems } = await site.visit('#scenario=figure-8&rule=maybe');
   await expect.poll(() => page.locator('raft-playground .notice').textContent()).toContain('rule must be on or off');
-  expect(await page.locator('raft-playground .ring [data-server]').count()).toBe(5);
+  await expect.poll(() => page.locator('raft-playground .ring [data-server]').count()).toBe(5);
   expect(problems).toEqual([]);
 });
 

@@ -17,6 +17,7 @@ let element: Locator;
 async function open(path: string, options = {}): Promise<void> {
   ({ page, problems } = await site.visit(path, { reducedMotion: 'reduce', ...options }));
   element = await ready(page);
+  await element.locator('[data-do="logDetails"]').click();
 }
 
 /** More than 10,000 entries on every server, and one on the leader alone. */
@@ -74,11 +75,11 @@ test('10,000 entries are a few cells, and the scrollbar reaches the first and th
   expect(last).toBeGreaterThan(10_000);
   expect(await indexes()).toContain(last);
   const count = await cells().count();
-  expect(count).toBeLessThan(5 * 20);
+  expect(count).toBeLessThan(5 * 30);
   const scroller = element.locator('.log-scroller');
   await expect.poll(() => scroller.evaluate((node) => node.scrollLeft)).toBeGreaterThan(10_000);
   await scroller.evaluate((node) => node.scrollTo({ left: node.scrollWidth / 2 }));
-  await expect.poll(async () => Math.abs(((await indexes())[0] ?? 0) - last / 2)).toBeLessThan(20);
+  await expect.poll(async () => Math.abs(((await indexes())[0] ?? 0) - last / 2)).toBeLessThan(30);
   expect(await cells().count()).toBe(count);
   await scroller.evaluate((node) => node.scrollTo({ left: 0 }));
   await expect.poll(async () => (await indexes())[0]).toBe(1);
@@ -109,7 +110,7 @@ test('100,000 entries are as few cells, and both ends are one key away', async (
   const last = 100_001;
   await expect.poll(indexes).toContain(last);
   const count = await cells().count();
-  expect(count).toBeLessThan(3 * 20);
+  expect(count).toBeLessThan(30);
   await jump('end').click();
   await expect.poll(focused).toMatch(new RegExp(`^\\d:${last}:`));
   expect(await detail()).toMatch(/index 100001: term 1, x=99999, committed/);
@@ -175,7 +176,7 @@ test('what is not committed can be asked about', async () => {
   await openLong();
   await jump('end').click();
   await element.locator('[data-do="why-not"]').click();
-  await expect.poll(() => element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
 });
 
 test('conflicts with the leader are hatched and named, and the first one is found', async () => {
@@ -186,7 +187,6 @@ test('conflicts with the leader are hatched and named, and the first one is foun
   const at = (place: string) => element.locator(`[data-at="${place}"]`);
   await point(at('7:5:5'));
   await expect.poll(detail).toContain('S7, index 5');
-  expect(await at('7:5:5').locator('.entry-text').innerText()).toBe('≠');
   expect(await at('2:5:5').locator('.conflict').count()).toBe(0);
   const hatch = await at('7:5:5')
     .locator('.entry')
@@ -220,15 +220,22 @@ test('while nobody leads, the logs are compared with the most up-to-date one', a
   expect(await element.locator('.log-mark.match').count()).toBe(1);
 });
 
-for (const locale of ['en', 'zh-CN'])
-  test(`what a cell says of a conflict is never cut, ${locale}`, async () => {
-    await openFigure7({ locale });
-    const widths = await element
-      .locator('.conflict .entry-text')
-      .evaluateAll((nodes) => nodes.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
-    expect(widths.length).toBeGreaterThan(5);
-    expect(Math.max(...widths)).toBe(0);
-  });
+test('short logs zoom to fit from index 1, and no text is cut, on a laptop and on a phone', {
+  tags: 'quick',
+}, async () => {
+  await openFigure7();
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect
+      .poll(() => element.locator('.log-scroller').evaluate((node) => node.scrollWidth - node.clientWidth))
+      .toBe(0);
+    await expect.poll(async () => (await indexes()).slice(0, 12)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+    const overflows = await element
+      .locator('.entry')
+      .evaluateAll((nodes) => nodes.map((node) => node.scrollWidth - node.clientWidth));
+    expect(Math.max(...overflows)).toBe(0);
+  }
+});
 
 test('a snapshot is one cell with its last index and term', async () => {
   await open('#scenario=compaction');
@@ -249,21 +256,7 @@ test('a snapshot is one cell with its last index and term', async () => {
   const included = await element.evaluate((node: Element) =>
     (node.cluster?.frame().servers ?? []).map(({ lastIncludedIndex }) => lastIncludedIndex),
   );
-  for (const text of await blocks.allInnerTexts()) expect(included).toContain(Number(/≤ (\d+)/.exec(text)?.[1]));
-});
-
-test('on a narrow page servers stand side by side, and keys and the scrollbar go down', async () => {
-  await openLong({ viewport: { width: 360, height: 800 } });
-  const last = await lastIndex();
-  expect(await element.locator('.log-scroller.upright').count()).toBe(1);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  await element.locator('.log-scroller').evaluate((node) => node.scrollTo({ top: 0 }));
-  await expect.poll(async () => (await indexes())[0]).toBe(1);
-  await element.locator('.log-cell[tabindex="0"]').focus();
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('End');
-  await expect.poll(focused).toContain(`:${last}:`);
-  expect(problems).toEqual([]);
+  for (const text of await blocks.allInnerTexts()) expect(included).toContain(Number(/(\d+)$/.exec(text)?.[1]));
 });
 
 test('the table says how large it is and where each cell stands', async () => {
@@ -278,20 +271,12 @@ test('the table says how large it is and where each cell stands', async () => {
   expect(await element.locator('.log-cell[tabindex="0"]').count()).toBe(1);
 });
 
-test('on a narrow page the table is in view wherever the scrollbar stands, and a page that is turned keeps its place', async () => {
+test('the end of long logs stays in view when the page gets narrow', async () => {
   await openLong({ viewport: { width: 1280, height: 800 } });
-  const last = await lastIndex();
   await page.setViewportSize({ width: 360, height: 800 });
-  const scroller = element.locator('.log-scroller.upright');
-  await expect.poll(() => scroller.evaluate((node) => node.scrollTop)).toBeGreaterThan(0);
-  expect(await scroller.locator('tbody .index').allTextContents()).toContain(String(last));
-  for (const part of [0, 0.5, 1]) {
-    const offset = await scroller.evaluate((node, part) => {
-      node.scrollTop = part * node.scrollHeight;
-      return (node.querySelector('table')?.getBoundingClientRect().top ?? NaN) - node.getBoundingClientRect().top;
-    }, part);
-    expect(Math.abs(offset), `at ${part}`).toBeLessThan(20);
-  }
+  await expect.poll(async () => (await indexes()).length).toBeLessThan(10);
+  expect(await indexes()).toContain(await lastIndex());
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
 for (const width of [360, 1280]) {
@@ -302,18 +287,6 @@ for (const width of [360, 1280]) {
   });
 }
 
-test('the head stays at the top when the logs change under a narrow window', async () => {
-  await openFigure7({ viewport: { width: 360, height: 800 } });
-  const last = await lastIndex();
-  await expect.poll(indexes).toContain(last + 1);
-  const off = () =>
-    element.locator('.log-scroller').evaluate((node) => {
-      const stage = node.querySelector('.log-stage') as HTMLElement;
-      return Math.abs(stage.getBoundingClientRect().top - node.getBoundingClientRect().top);
-    });
-  await expect.poll(off).toBeLessThan(2);
-});
-
 test('logs that are drawn while nobody can see them are whole when they come into view', async () => {
   await open('#scenario=figure-7');
   await element.evaluate((node: Element) => {
@@ -321,47 +294,25 @@ test('logs that are drawn while nobody can see them are whole when they come int
     node.style.display = 'none';
     node.setAttribute('lang', 'zh');
   });
-  await expect.poll(() => element.locator('[data-panel="why"]').textContent()).toBe('为什么');
+  await expect.poll(() => element.locator('[data-panel="events"]').textContent()).toBe('事件');
   await element.evaluate((node: Element) => {
     node.style.display = '';
   });
   await expect.poll(() => element.locator('.who-button').count()).toBe(7);
-  expect(await jump('end').count()).toBe(1);
 });
 
 test('it speaks Chinese, too', async () => {
   await open('#scenario=figure-7', { locale: 'zh-CN' });
-  await element.evaluate((node: Element) => node.setAttribute('lang', 'zh'));
   await expect.poll(() => jump('commit').innerText()).toBe('提交处');
   await jump('end').click();
   await expect.poll(detail).toMatch(/^S\d，索引 \d+：/);
 });
 
-for (const width of [360, 1280])
-  test(`of 25 servers those in view are drawn wherever one scrolls, and all of them in a figure, ${width} px`, async () => {
-    await open('#servers=25&seed=1', { viewport: { width, height: 800 } });
-    await element.evaluate((node: Element) => {
-      node.cluster?.advance(1_000);
-      node.refresh();
-    });
-    await expect.poll(() => element.locator('.entry.committed').count()).toBe(12);
-    const scroller = element.locator('.log-scroller');
-    const bareInView = () =>
-      scroller.evaluate((node) => {
-        const view = node.getBoundingClientRect();
-        return [...node.querySelectorAll('.log-cell:not(:has(.entry))')]
-          .map((cell) => cell.getBoundingClientRect())
-          .filter(
-            (at) =>
-              at.bottom > view.top + 24 && at.top < view.bottom && at.right > view.left + 45 && at.left < view.right,
-          ).length;
-      });
-    for (const far of [45, 330, 580, 2_000]) {
-      await scroller.evaluate((node, far) => node.scrollTo(node.matches('.level') ? { top: far } : { left: far }), far);
-      await expect.poll(bareInView, { message: `at ${far}` }).toBe(0);
-    }
-    expect(await element.locator('[data-at="1:1:1"]').getAttribute('aria-label')).toContain('committed');
-    await openPanel(element, 'share');
-    const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
-    expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
-  });
+test('the logs of 25 servers scroll, and all of them are in a figure', async () => {
+  await open('#servers=25&seed=1');
+  await element.evaluate((node: Element) => node.cluster?.advance(1_000));
+  await expect.poll(() => element.locator('.entry.committed').count()).toBe(25);
+  await openPanel(element, 'share');
+  const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
+  expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
+});

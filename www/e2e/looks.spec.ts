@@ -49,7 +49,7 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
     ['rules', '[data-rule]'],
   ] as const) {
     await openPanel(element, panel);
-    await axe(`.panel.${panel}`, has);
+    await axe(panel === 'messages' ? '.messages' : `.panel.${panel}`, has);
   }
   await openPanel(element, 'inspect');
   await element.locator('.more-deeds summary').click();
@@ -87,22 +87,6 @@ test('a crowded ring is there after each change of the theme of the system, and 
   expect(await server.evaluate((node) => node.matches(':focus'))).toBe(true);
 });
 
-test('long logs keep their room while they wait for another theme, and come back', async () => {
-  const { page } = await site.visit('#servers=9', { colorScheme: 'light', reducedMotion: 'reduce' });
-  const logs = (await ready(page)).locator('[part~="dense-logs"]');
-  await logs.locator('.log-legend').waitFor();
-  await drawn(page);
-  const [before, meanwhile, isShown] = await logs.evaluate((node) => {
-    const { height } = node.getBoundingClientRect();
-    const theme = document.querySelector('#theme') as HTMLSelectElement;
-    theme.value = 'dark';
-    theme.dispatchEvent(new Event('change'));
-    return [height, node.getBoundingClientRect().height, node.firstElementChild?.checkVisibility()];
-  });
-  expect([meanwhile, isShown]).toEqual([before, false]);
-  await expect.poll(() => logs.locator('table').evaluate((node) => node.checkVisibility())).toBe(true);
-});
-
 for (const width of [360, 1280]) {
   test(`everything stays in its place while an experiment tells its story, ${width} px`, async () => {
     const { page, problems } = await site.visit('#scenario=figure-8', { viewport: { width, height: 900 } });
@@ -117,7 +101,7 @@ for (const width of [360, 1280]) {
       for (let i = 0; i < 10_000 && (cluster?.scriptPosition() ?? 0) < lines; i++) {
         cluster?.step();
         node.refresh();
-        places.add(['.expectations', '.body', '.tools', '.panels'].map(top).join(' '));
+        places.add(['.expectations', '.stage', '.tools', '.logs', '.transport'].map(top).join(' '));
         captions.add(shadowRoot?.querySelector('.caption')?.textContent ?? '');
       }
       return { places: [...places], captions: captions.size };

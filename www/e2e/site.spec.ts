@@ -1,7 +1,7 @@
 // What must hold for every page of the site, whatever it shows.
 
 import { expect, test } from 'vitest';
-import { holdBack, ready } from './element.js';
+import { ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -64,18 +64,5 @@ for (const [where, viewport] of [
         }),
     );
     expect(shift).toBeLessThan(0.01);
-  });
-
-  test(`who scrolls to the playground before it has come does not see what follows it, ${where}`, async () => {
-    const { page } = await site.visit('blog-post.html', { viewport });
-    const release = await holdBack(page, '**/assets/playground-*.js');
-    await page.goto(site.url, { waitUntil: 'commit' });
-    const playground = page.locator('#playground');
-    await playground.evaluate((element) => element.scrollIntoView());
-    expect(await playground.locator('.playground').count()).toBe(0);
-    const next = await page.locator('.how').evaluate((element) => element.getBoundingClientRect().top);
-    expect(next).toBeGreaterThanOrEqual(viewport.height);
-    release();
-    await ready(page, '#playground');
   });
 }

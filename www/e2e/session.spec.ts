@@ -1,8 +1,9 @@
 // What survives a reload: the session of a tab, apart from those of other tabs, and only where the page wants it.
 
+import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { drawn, openPanel, position, ready } from './element.js';
+import { drawn, openLayout, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { changeStored, keeps, stored } from './kept.js';
 import { withoutRule } from './labs.js';
@@ -68,16 +69,18 @@ test('a reload changes nothing: run, branches, names, moment, selection, tab, sp
   await element.locator('.breakpoint-form select').first().selectOption('becomeLeader');
   await element.locator('.breakpoint-form [type="submit"]').click();
   await element.locator('.breakpoint [type="checkbox"]').uncheck();
-  await element.locator('[data-server="3"]').first().click();
+  await openLayout(element, 'sandbox');
+  await element.locator('[data-who="3"]').click();
   await openPanel(element, 'breakpoints');
   const speed = () => element.locator('.transport .speed input').inputValue();
   await element.locator('.transport .speed input').focus();
   await page.keyboard.press('ArrowRight');
   const before = { ...(await position(element)), speed: await speed() };
   await reload();
-  await expect.poll(() => element.locator('.notice').textContent()).toContain('as you left it');
+  await expect.poll(() => element.locator('.notice').textContent()).toContain('was restored');
   expect({ ...(await position(element)), speed: await speed() }).toEqual(before);
   expect(await element.locator('[data-panel="breakpoints"]').getAttribute('aria-selected')).toBe('true');
+  await element.locator('.breakpoint').waitFor();
   expect(await element.locator('.breakpoint [type="checkbox"]').isChecked()).toBe(false);
   await openPanel(element, 'branches');
   await expect.poll(() => element.locator('.panel.branches').textContent()).toContain('two crashes');
@@ -201,7 +204,7 @@ test('who goes back from a run in which something was done can return to it', as
   const other = await position(element);
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toEqual(mine);
-  expect(await element.locator('.visit').textContent()).toContain('The other one is kept');
+  expect(await element.locator('.visit').textContent()).toContain('The other run is kept');
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toEqual(other);
   expect(problems).toEqual([]);
@@ -242,7 +245,7 @@ test('a run survives that lies under servers of another design while the page is
     expect(await position(element)).toEqual(mine);
   }
   await page.locator('#experiments').selectOption('scenario=split-brain');
-  expect(await element.isVisible()).toBe(true);
+  await element.waitFor();
   expect(await position(element)).toEqual(mine);
   expect(problems).toEqual([]);
 });
@@ -251,11 +254,11 @@ test('when a part of the page does not come, what was kept waits until it does',
   await open();
   await advance(element, 200);
   const before = await position(element);
-  await page.route(/assets\/reopening-/, (route) => route.abort());
+  await page.route(/assets\/session-restore-/, (route) => route.abort());
   await page.reload();
   await element.locator('.fatal [data-do="fresh"]').waitFor();
   expect(await text('.fatal')).toContain('a part of this page could not be loaded');
-  await page.unroute(/assets\/reopening-/);
+  await page.unroute(/assets\/session-restore-/);
   await Promise.all([page.waitForEvent('load'), element.locator('.fatal [data-do="fresh"]').click()]);
   await ready(page);
   expect(await position(element)).toEqual(before);
@@ -276,29 +279,20 @@ test.runIf(browserName === 'chromium')('where a browser drops its storage, the r
   expect(problems).toEqual([]);
 });
 
-test('the form of a selected link is there with the first picture after a reload, and moves nothing', async () => {
+test('the form of a selected link is shown again after a reload', async () => {
   await open();
   await element.locator('[data-link="1 2"]').focus();
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('l');
   await element.locator('.link-form').waitFor();
-  await keeps(page);
-  await page.addInitScript(() =>
-    addEventListener('ready', ({ target }) =>
-      requestAnimationFrame(() => {
-        const form = (target as Element).shadowRoot?.querySelector('.link-form');
-        Object.assign(globalThis, { hadForm: form !== null });
-      }),
-    ),
-  );
   await reload();
-  await expect.poll(() => page.evaluate(() => Reflect.get(globalThis, 'hadForm'))).toBe(true);
+  await element.locator('.link-form').waitFor();
   expect(problems).toEqual([]);
 });
 
 test('another language goes on with the same session', async () => {
   await open();
   await page.locator('#language').selectOption('zh');
-  await expect.poll(() => element.locator('[data-panel="share"]').textContent()).toBe('分享');
+  await expect.poll(() => element.locator('[data-do="share"]').textContent()).toBe('分享');
   await advance(element, 200);
   const before = await position(element);
   await reload();
@@ -524,6 +518,23 @@ test('whatever is damaged in a session is lost alone, and one of an earlier vers
   }
   await reloadWith({ runs: null });
   expect(await position(element)).toMatchObject({ step: 0 });
+  expect(problems).toEqual([]);
+});
+
+test('a session that 172bb09 stored opens with its runs, branches and draft', { tags: 'quick' }, async () => {
+  const fixture = new URL('../fixtures/172bb09/session.json', import.meta.url);
+  const { session, traceHashes } = JSON.parse(readFileSync(fixture, 'utf8'));
+  const traceHash = () => element.evaluate((node: Element) => node.cluster?.traceHash());
+  await open('#sandbox');
+  await reloadWith(session);
+  expect(await traceHash()).toBe(traceHashes[1]);
+  // The author's tab was open, with a recorded crash of S2 as its draft.
+  await expect.poll(() => text('.panel.author')).toMatch(/crash.*S2|S2.*crash/is);
+  await element.locator('[data-do="come-back"]').click();
+  expect(await traceHash()).toBe(traceHashes[0]);
+  await expect
+    .poll(() => element.locator('[data-do="branch"] option').allTextContents())
+    .toEqual(['main', 'one crash']);
   expect(problems).toEqual([]);
 });
 
