@@ -1,247 +1,106 @@
-// The built site in headless Chromium: what a frame costs with much to show, how soon a button answers, what the first load weighs.
+// The built site in headless Chromium: the first load, the frame rate with 300 messages in flight, and how soon a click is answered.
 
+import { loadavg } from 'node:os';
+import { chromium } from 'playwright-core';
+import { ensureBrowser, findBrowser } from './lib/browsers.mjs';
 import { filesOf } from './lib/first-load.mjs';
-import {
-  arrive,
-  CROWD,
-  HEAD,
-  holding,
-  mainThreads,
-  measure,
-  ms,
-  opened,
-  quantile,
-  rowOf,
-  SETTLED_MS,
-  watched,
-} from './lib/page-timing.mjs';
+import { buildSite, serveSite } from './lib/site.mjs';
+import { main } from './lib/step.mjs';
 
-const LOADS = 7;
-const PLAYED_MS = 6_000;
-const FRAME_MS = 1000 / 60;
+const PLAYED_MS = 5_000;
 const CLICKS = 5;
-/** A loop that takes as long as what the page does at once, on a machine that does nothing else. */
-const LOOP_MS = 25;
-const LOOPS = 100;
 
-/** As many as anybody does by hand, and far more. */
-const ACTIONS = 10_000;
+/** Nine servers with so much latency that about 300 messages are in flight. */
+const BUSY = {
+  servers: 9,
+  seed: 1,
+  options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 },
+  network: { latencyMs: [370, 390] },
+};
 
-/** What is clicked while the crowd plays. */
-const BUTTONS = [
-  ['play, pause', '[data-do="play"]'],
-  ['step back', '[data-do="back"]'],
-  ['step', '[data-do="step"]'],
-  ['tab *Rules*', '[data-panel="rules"]'],
-  ['tab *Inspect*', '[data-panel="inspect"]'],
-  ['crash, restart', '.panel.inspect [data-act="crash"], .panel.inspect [data-act="restart"]'],
-  ['why is nothing happening?', '.ask-why'],
-];
+/** What is clicked while the busy cluster plays. */
+const BUTTONS = {
+  'play or pause': '[data-do="play"]',
+  write: '[data-do="write"]',
+  'Rules tab': '[data-panel="rules"]',
+  'Inspect tab': '[data-panel="inspect"]',
+};
 
-/** What a trace calls the work of the main thread. */
-const TASK = new Set(['RunTask', 'ThreadControllerImpl::RunTask', 'BlinkScheduler_PerformMicrotaskCheckpoint']);
+/** @param {number[]} values @param {number} q */
+const quantile = (values, q) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * q)].toFixed(1);
 
-measure(async (browser, url) => {
-  await firstLoad(browser, url);
-  await reopening(browser, url);
-  await openings(browser, url);
-  await empty(browser, url);
-  await alone(browser);
-  const { page, servers, messages, events } = await opened(browser, url, CROWD);
-  console.log(
-    `${servers} servers, ${messages} messages in flight, ${CROWD.entries} entries in each log, ${events} events so far\n`,
+/** @param {import('playwright-core').Page} page @param {string} url */
+async function firstLoad(page, url) {
+  await page.goto(`${url}#sandbox`, { waitUntil: 'networkidle' });
+  await page.waitForFunction(() => document.querySelector('raft-playground').cluster);
+  const files = await filesOf(page, url);
+  const packed = files.reduce((sum, file) => sum + file.packed, 0);
+  console.log(`First load of the Sandbox: ${files.length} files, ${(packed / 1000).toFixed(0)} kB gzipped.`);
+}
+
+/** @param {import('playwright-core').Page} page */
+async function frames(page) {
+  const { messages, gaps } = await page.evaluate(
+    async ([cluster, playedMs]) => {
+      const element = document.querySelector('raft-playground');
+      const ready = new Promise((resolve) => element.addEventListener('ready', resolve, { once: true }));
+      element.load({ version: 2, id: 'busy', title: { en: 'Busy' }, cluster, script: [] });
+      await ready;
+      element.cluster.timeout(1);
+      element.cluster.advance(5_000);
+      element.play();
+      const frame = () => new Promise(requestAnimationFrame);
+      for (let i = 0; i < 30; i++) await frame();
+      const times = [await frame()];
+      while (times.at(-1) - times[0] < playedMs) times.push(await frame());
+      return {
+        messages: element.cluster.frame().header.messages,
+        gaps: times.slice(1).map((time, i) => time - times[i]),
+      };
+    },
+    [BUSY, PLAYED_MS],
   );
-  await frames(browser, page);
-  await answers(page);
-});
-
-async function firstLoad(browser, url) {
-  const readyMs = [];
-  const held = [];
-  let files = [];
-  let shift = 0;
-  const shifted = new Set();
-  for (let i = 0; i < LOADS; i++) {
-    const page = await watched(browser);
-    held.push(await holding(browser, page, () => arrive(page, () => page.goto(`${url}#servers=5`))));
-    const noted = await page.evaluate(() => globalThis.noted);
-    readyMs.push(noted.readyMs);
-    shift = Math.max(shift, noted.shift);
-    for (const name of noted.shifted) shifted.add(name);
-    files = await filesOf(page, url);
-    await page.context().close();
-  }
-  const kB = (bytes) => ms(bytes / 1000);
-  const sum = (key) => files.reduce((total, one) => total + one[key], 0);
-  console.log('| first load | kB | kB gz |\n|---|---|---|');
-  for (const { path, bytes, packed } of files.toSorted((a, b) => b.packed - a.packed))
-    console.log(`| ${path} | ${kB(bytes)} | ${kB(packed)} |`);
-  console.log(`| together | ${kB(sum('bytes'))} | ${kB(sum('packed'))} |`);
-  console.log(`\nInteractive after ${Math.round(quantile(readyMs, 0.5))} ms (median of ${LOADS}, the worst`);
-  console.log(`${Math.round(Math.max(...readyMs))} ms); cumulative layout shift ${shift.toFixed(4)}.`);
-  if (shifted.size > 0) console.log(`Shifted: ${[...shifted].join(', ')}`);
-  console.log(HEAD);
-  console.log(rowOf('opening the page', held));
-}
-
-/** A run to which much was done is kept by the page, which repeats it when it is opened again. */
-async function reopening(browser, url) {
-  const page = await watched(browser);
-  await page.goto(`${url}#servers=3`);
-  await page.waitForFunction(() => globalThis.noted.readyMs > 0);
-  await page.evaluate((actions) => {
-    const element = document.querySelector('raft-playground');
-    element.pause();
-    const { cluster } = element;
-    cluster.runUntil({ type: 'leader' });
-    const { id } = cluster.frame().servers.find(({ role }) => role === 3);
-    for (let i = 0; i < actions; i++) {
-      cluster.propose(id, `x=${i}`);
-      if (i % 100 === 99) cluster.advance(60);
-    }
-    element.refresh();
-  }, ACTIONS);
-  const held = [];
-  for (let i = 0; i < LOADS; i++) {
-    await page.waitForTimeout(3_000);
-    held.push(await holding(browser, page, () => arrive(page, () => page.reload())));
-  }
-  await page.context().close();
-  console.log(rowOf(`opening a kept run of ${ACTIONS} actions again`, held));
-}
-
-/** Opens everything that is fetched when it is first asked for, while a cluster plays. */
-async function openings(browser, url) {
-  const held = new Map();
-  for (let i = 0; i < LOADS; i++) {
-    const page = await watched(browser);
-    await arrive(page, () => page.goto(`${url}#servers=5`));
-    const element = page.locator('raft-playground');
-    const names = await element.locator('[data-panel]').evaluateAll((tabs) => tabs.map(({ dataset }) => dataset.panel));
-    const open = async (name, target, press) => {
-      await target.scrollIntoViewIfNeeded();
-      const { x, y, width, height } = await target.boundingBox();
-      await page.waitForTimeout(200);
-      const opened = await holding(browser, page, async () => {
-        await press(x + width / 2, y + height / 2);
-        await page.waitForTimeout(1_000);
-      });
-      held.set(name, [...(held.get(name) ?? []), opened]);
-    };
-    const click = (x, y) => page.mouse.click(x, y);
-    for (const name of names) await open(`panel *${name}*`, element.locator(`[data-panel="${name}"]`), click);
-    await open('help', element.locator('[data-do="help"]'), click);
-    await page.keyboard.press('Escape');
-    const language = page.locator('#language');
-    await language.focus();
-    // As a reader does it: a driver that chooses an option runs scripts of its own in the page.
-    await open('another language', language, () => page.keyboard.press('ArrowDown'));
-    await page.context().close();
-  }
-  for (const [what, opened] of held) console.log(rowOf(`first opening: ${what}`, opened));
-}
-
-/** What a browser takes to open anything at all. */
-async function empty(browser, url) {
-  const held = [];
-  for (let i = 0; i < LOADS; i++) {
-    const page = await watched(browser);
-    await page.route('**/word', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>Raft' }));
-    const open = async () => {
-      await page.goto(`${url}word`);
-      await page.waitForTimeout(SETTLED_MS);
-    };
-    held.push(await holding(browser, page, open));
-    await page.context().close();
-  }
-  console.log(rowOf('for comparison: opening a page of one word', held));
-}
-
-/** What the machine adds by itself: a loop in an empty page, again and again. */
-async function alone(browser) {
-  const page = await watched(browser);
-  await page.goto('about:blank');
-  const held = [];
-  await page.evaluate((wantedMs) => {
-    const spin = (rounds) => {
-      const start = performance.now();
-      let spun = 1;
-      for (let round = 0; round < rounds; round++) spun = (spun * 31 + round) % 1_000_003;
-      globalThis.spun = spun;
-      return performance.now() - start;
-    };
-    // As fast as it ever is here.
-    const fastest = Math.min(...Array.from({ length: 200 }, () => spin(200_000)));
-    globalThis.loop = () => void spin((200_000 * wantedMs) / fastest);
-  }, LOOP_MS);
-  for (let i = 0; i < LOOPS; i++) {
-    const loop = async () => {
-      await page.evaluate(() => void setTimeout(globalThis.loop));
-      await page.waitForTimeout(100);
-    };
-    held.push(await holding(browser, page, loop));
-  }
-  await page.context().close();
-  console.log(`${rowOf(`for comparison: a loop of ${LOOP_MS} ms in an empty page`, held)}\n`);
-}
-
-/** Plays, and adds up from a trace of the browser what its main thread did for each frame. */
-async function frames(browser, page) {
-  await page.evaluate(() => document.querySelector('raft-playground').play());
-  await page.waitForTimeout(1_500);
-  await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline'] });
-  await page.waitForTimeout(PLAYED_MS);
-  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
-  await page.evaluate(() => document.querySelector('raft-playground').pause());
-
-  const isMain = mainThreads(traceEvents);
-  // The worker that paints has frames, too.
-  const fired = traceEvents.filter((event) => event.name === 'FireAnimationFrame' && isMain(event));
-  const thread = fired[0];
-  const own = traceEvents
-    .filter(({ ph, pid, tid }) => ph === 'X' && pid === thread.pid && tid === thread.tid)
-    .sort((a, b) => a.ts - b.ts);
-  const starts = fired.filter(({ pid, tid }) => pid === thread.pid && tid === thread.tid).map(({ ts }) => ts);
-  /** `dur` is the time that passed, `tdur` the time that the thread had a processor: other programs disturb it less. */
-  const perFrame = (names, time) => {
-    const costs = starts.slice(1).map(() => 0);
-    let end = 0;
-    for (const event of own) {
-      // What runs within another one is counted with that.
-      if (!names.has(event.name) || event.ts < end) continue;
-      end = event.ts + (event.dur ?? 0);
-      const frame = starts.findLastIndex((start) => start < end);
-      if (frame >= 0 && frame < costs.length) costs[frame] += (event[time] ?? 0) / 1000;
-    }
-    return costs;
-  };
-  const gaps = starts.slice(1).map((ts, i) => (ts - starts[i]) / 1000);
-  const late = gaps.filter((gap) => gap > 1.5 * FRAME_MS).length;
-  console.log('| per frame, ms | median | p95 | worst |\n|---|---|---|---|');
-  for (const [title, values] of [
-    ['main thread', perFrame(TASK, 'dur')],
-    ['main thread, CPU', perFrame(TASK, 'tdur')],
-    ['from frame to frame', gaps],
-  ])
-    console.log(
-      `| ${title} | ${ms(quantile(values, 0.5))} | ${ms(quantile(values, 0.95))} | ${ms(Math.max(...values))} |`,
-    );
+  const fps = (1000 * gaps.length) / gaps.reduce((a, b) => a + b);
   console.log(
-    `\n${starts.length} frames in ${PLAYED_MS / 1000} s; ${late} of them came more than half a frame late.\n`,
+    `9 servers, ${messages} messages in flight: ${fps.toFixed(0)} fps; 95% of frames within ${quantile(gaps, 0.95)} ms.`,
   );
 }
 
-async function answers(page) {
-  console.log('| from click to next paint, ms | median | worst |\n|---|---|---|');
-  for (const [title, target] of BUTTONS) {
-    const durations = [];
+/** From the click until the frame after it has been painted. @param {import('playwright-core').Page} page */
+async function clicks(page) {
+  console.log('\n| click | median ms | worst ms |\n|---|---|---|');
+  for (const [name, selector] of Object.entries(BUTTONS)) {
+    const times = [];
     for (let i = 0; i < CLICKS; i++) {
-      await page.evaluate(() => globalThis.noted.answers.splice(0));
-      await page.locator('raft-playground').locator(target).first().click();
-      await page.waitForTimeout(250);
-      // Answers within a frame are not even reported.
-      durations.push(await page.evaluate(() => Math.max(16, ...globalThis.noted.answers)));
+      await page.evaluate(() => {
+        document.querySelector('raft-playground').play();
+        globalThis.answered = new Promise((resolve) => {
+          const onClick = ({ timeStamp }) =>
+            requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - timeStamp)));
+          addEventListener('click', onClick, { once: true });
+        });
+      });
+      await page.locator(selector).click();
+      times.push(await page.evaluate(() => globalThis.answered));
     }
-    console.log(`| ${title} | ${quantile(durations, 0.5)} | ${Math.max(...durations)} |`);
+    console.log(`| ${name} | ${quantile(times, 0.5)} | ${quantile(times, 1)} |`);
   }
 }
+
+main(async () => {
+  await buildSite();
+  await ensureBrowser('chromium');
+  const site = await serveSite({ port: 0 });
+  const args = ['--no-sandbox', '--disable-gpu'];
+  const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args });
+  console.log(`\nChromium ${browser.version()}, headless, no GPU; load of the machine ${loadavg()[0].toFixed(1)}\n`);
+  try {
+    const page = await browser.newPage({ viewport: { width: 1366, height: 660 } });
+    await firstLoad(page, site.url);
+    await frames(page);
+    await clicks(page);
+  } finally {
+    await browser.close();
+    await site.close();
+  }
+});

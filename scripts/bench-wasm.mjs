@@ -4,7 +4,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { CROWD } from './lib/page-timing.mjs';
 import { generated } from './lib/paths.mjs';
 import { MODULES } from './lib/wasm.mjs';
 
@@ -79,8 +78,10 @@ function seeks(instance) {
   const steady = Simulation.create(loaded(200));
   console.log();
   seekIn('a run of 100,000 events', steady, toEvents(steady, 100_000));
-  const burst = Simulation.create(CROWD.cluster);
-  seekIn('a burst of 10,000 entries', burst, replicate(burst, CROWD.entries));
+  // With this latency, hundreds of messages are in flight.
+  const options = { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 };
+  const burst = Simulation.create({ servers: 9, seed: 1, options, network: { latencyMs: [370, 390] } });
+  seekIn('a burst of 10,000 entries', burst, replicate(burst, 10_000));
 }
 
 function seekIn(name, simulation, steps) {

@@ -15,7 +15,6 @@ const BENCHMARKS = [
   ['raft-sim, wasm under Node', process.execPath, [at('scripts/bench-wasm.mjs')]],
   ['Judge and explorer, native and wasm', process.execPath, [at('scripts/bench-workshop.mjs')]],
   ['The page', process.execPath, [at('scripts/bench-page.mjs')]],
-  ['The page under hard use', process.execPath, [at('scripts/bench-blocking.mjs')]],
   ['Sizes', process.execPath, [at('scripts/sizes.mjs')]],
 ];
 

@@ -12,8 +12,8 @@ import { main, step } from './lib/step.mjs';
 
 const OUT = join(root, 'docs');
 
-/** Simulated time, in milliseconds, at which Figure 8 shows two rival entries in the logs and messages under way. */
-const MOMENT_MS = 4_130;
+/** The scenario of the README's picture. */
+const STORY = '#scenario=stale-read&rule=off';
 
 /** Panels that a document of the same name tells of, and how each is brought to show something. */
 const PANELS = {
@@ -51,7 +51,7 @@ const PANELS = {
 const RULES_OFF = { chaos: ['truncateOnConflict'], explorer: ['majority', 'persistVote'] };
 
 main(async () => {
-  await setUp();
+  await setUp({ quick: true });
   await buildSite();
   await ensureBrowser('chromium');
   await step('pictures', async (note) => {
@@ -64,23 +64,22 @@ main(async () => {
     for (const colorScheme of /** @type {const} */ (['light', 'dark'])) {
       const page = await browser.newPage({
         colorScheme,
-        viewport: { width: 1280, height: 900 },
+        viewport: { width: 1366, height: 720 },
         deviceScaleFactor: 1.5,
       });
-      await page.goto(`${site.url}#scenario=figure-8`);
+      await page.goto(`${site.url}${STORY}`);
       await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
-      await page.evaluate((time) => {
-        const playground = document.querySelector('raft-playground');
-        playground.pause();
-        playground.cluster.advanceTo(time);
-        playground.refresh();
-      }, MOMENT_MS);
+      await page.evaluate(() => {
+        const { cluster } = document.querySelector('raft-playground');
+        cluster.runUntil({ type: 'violation' });
+        cluster.advance(110);
+      });
       await page.waitForTimeout(500);
       await page.screenshot({ path: join(OUT, `playground-${colorScheme}.png`) });
     }
     for (const [panel, prepare] of Object.entries(PANELS)) {
-      const page = await browser.newPage({ viewport: { width: 1280, height: 2000 }, deviceScaleFactor: 1.5 });
-      await page.goto(`${site.url}#servers=5&seed=11`);
+      const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
+      await page.goto(`${site.url}#servers=5&seed=11&lab/${panel}`);
       await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
       const playground = page.locator('raft-playground');
       await playground.evaluate((element, rules) => {
@@ -88,7 +87,6 @@ main(async () => {
         for (const rule of rules) element.cluster.act({ type: 'setRule', rule, on: false });
         element.refresh();
       }, RULES_OFF[panel] ?? []);
-      await playground.locator(`[data-panel="${panel}"]`).click();
       await prepare(playground);
       const found = playground.locator('.found').first();
       if (await found.count()) await found.scrollIntoViewIfNeeded();
@@ -97,6 +95,6 @@ main(async () => {
     await browser.close();
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
-    note(`the playground at ${MOMENT_MS} ms, and the panels ${Object.keys(PANELS).join(', ')}`);
+    note(`the Sandbox, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
   });
 });
