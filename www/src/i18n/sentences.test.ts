@@ -171,7 +171,7 @@ const camel = (name: string) => `${name[0]?.toLowerCase()}${name.slice(1)}`;
 const SAMPLES: Record<string, [value: unknown, said: string]> = {
   Servers: [[4, 15], 'S4, S15'],
   Vote: [7, 'S7'],
-  Post: ['preCandidate', 'pre-candidate'],
+  OptionalRole: ['preCandidate', 'pre-candidate'],
   Kind: ['AppendEntries', 'AppendEntries'],
   State: ['replicate', 'replicate'],
   Time: [12.5, '12.500 ms'],
