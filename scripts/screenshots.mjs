@@ -28,7 +28,7 @@ const PANELS = {
       cluster.advance(400);
       element.refresh();
     });
-    await playground.locator('[data-do="stop-recording"]').click();
+    await playground.locator('[data-do="bar-stop"]').click();
     await playground.locator('[data-do="save-scenario"]:enabled').waitFor();
   },
   chaos: async (playground) => {

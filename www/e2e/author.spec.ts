@@ -1,9 +1,9 @@
-// From a run to a scenario: recorded, put into words, edited as JSON, previewed and given away; and what is no scenario.
+// The author panel: recording, captions, the JSON editor, preview, export and invalid input.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { position, ready, shownPanel } from './element.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { keeps } from './kept.js';
 import { listen } from './labs.js';
@@ -36,11 +36,11 @@ async function open(path = '#servers=5&seed=11', options = {}): Promise<void> {
     node.cluster?.advance(300.4);
     node.refresh();
   });
-  await el('[data-panel="author"]').click();
+  await openPanel(element, 'author');
   await el('[data-do="record"]').waitFor();
 }
 
-/** What a reader does: a write, and the leader crashes. Ends between two steps. */
+/** Writes a value and crashes the leader. Ends between two steps. */
 function act(): Promise<void> {
   return element.evaluate((node: Element) => {
     const { cluster } = node;
@@ -56,10 +56,10 @@ function act(): Promise<void> {
 /** A scenario of a run with a caption in it. */
 async function record(): Promise<void> {
   await el('[data-do="record"]').click();
-  await el('[data-do="caption-here"]').click();
+  await el('[data-do="bar-caption"]').click();
   await page.keyboard.type('A leader is there.');
   await act();
-  await el('[data-do="stop-recording"]').click();
+  await el('[data-do="bar-stop"]').click();
   await tried();
 }
 
@@ -104,9 +104,9 @@ test('what was recorded is saved, and what is opened from it ends in the same st
 }, async () => {
   await open();
   await record();
-  expect(await notice()).toContain('A scenario of 4 steps');
+  expect(await notice()).toContain('Created a scenario with 4 steps');
   expect(await el('.author-step').allTextContents()).toHaveLength(4);
-  await expect.poll(() => el('.author-trial.fine').textContent()).toContain('It runs for 871.1 ms');
+  await expect.poll(() => el('.author-trial.fine').textContent()).toContain('Runs for 871.1 ms');
   await el('input[name="title-en"]').fill('The leader falls');
   await el('[data-step="2"] [data-do="caption"]').click();
   await page.keyboard.type('It crashes.');
@@ -130,6 +130,7 @@ test('what was recorded is saved, and what is opened from it ends in the same st
   await element.evaluate((node: Element) => node.pause());
   const preview = await playOut(element);
   // One preview follows another: the way back leads to the author's own run.
+  await openPanel(element, 'author');
   await el('[data-do="preview"]').click();
   await expect.poll(() => element.evaluate(({ cluster }: Element) => cluster?.scriptPosition())).toBeLessThan(4);
   await el('[data-do="come-back"]').click();
@@ -149,6 +150,27 @@ test('what was recorded is saved, and what is opened from it ends in the same st
   );
   expect(await playOut(there)).toEqual(preview);
   expect([...problems, ...other.problems, ...(await hostile())]).toEqual([null, 0]);
+});
+
+test('R records in the Sandbox, where a bar counts the steps, takes a caption and stops', async () => {
+  ({ page, problems } = await site.visit('#servers=5&seed=11', { reducedMotion: 'reduce' }));
+  element = await ready(page);
+  const stage = await el('.main > .stage').boundingBox();
+  await shownPanel(element).press('r');
+  await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 0 steps');
+  await page.keyboard.press('a');
+  await page.keyboard.type('crash it');
+  await page.keyboard.press('Enter');
+  expect((await position(element)).statuses).not.toContain(1);
+  await page.keyboard.press('c');
+  await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 2 steps');
+  expect(await el('.main > .stage').boundingBox()).toEqual(stage);
+  expect(await faultsIn(el('.recording-bar'))).toEqual([]);
+  await page.keyboard.press('r');
+  await tried();
+  expect(await el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('crash it');
+  expect(await el('.recording-bar').isVisible()).toBe(false);
+  expect(problems).toEqual([]);
 });
 
 test('the link and the HTML hold the same scenario; the HTML can name a file instead', async () => {
@@ -186,7 +208,7 @@ test('the link and the HTML hold the same scenario; the HTML can name a file ins
       .slice(2, 9),
   ).join(' ');
   await el('[data-step="0"] [data-caption="en"]').fill(noise.slice(0, 1_990));
-  await expect.poll(() => el('.link-length.long').textContent()).toContain('beyond 2,048 some programs cut links off');
+  await expect.poll(() => el('.link-length.long').textContent()).toContain('truncate links after 2,048');
   expect([...problems, ...linked.problems]).toEqual([]);
 });
 
@@ -196,7 +218,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await el('[data-panel="author"]').focus();
   await page.keyboard.press('r');
   await expect.poll(notice).toContain('Recording');
-  expect(await el('[data-panel="author"]').evaluate((tab) => tab.classList.contains('recording'))).toBe(true);
+  await el('[data-do="stop-recording"]').waitFor();
   await page.keyboard.press('a');
   await expect.poll(() => el('textarea[data-caption="en"]:focus').count()).toBe(1);
   await page.keyboard.type('crash');
@@ -210,7 +232,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await el('[data-panel="author"]').focus();
   await page.keyboard.press('r');
   await tried();
-  await expect.poll(() => el('.author-trial.fine').textContent()).toContain('claims that hold: 1 of 1');
+  await expect.poll(() => el('.author-trial.fine').textContent()).toContain('Assertions passed: 1 of 1');
   expect(await el('.author-step').count()).toBe(4);
 
   await el('[data-step="1"] [data-do="remove"]').focus();
@@ -237,20 +259,20 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await page.keyboard.press('Control+Home');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.type('"crash": 1,');
-  await expect.poll(mistakes).toEqual(['line 1 · crash: there is no field "crash" here']);
+  await expect.poll(mistakes).toEqual(['line 1 · crash: unknown field "crash"']);
   expect((await position(element)).statuses.filter((status) => status === 1)).toHaveLength(1);
-  await expect.poll(said).toContain('1 mistake in the JSON.');
+  await expect.poll(said).toContain('1 error in the JSON.');
   await el('.author-problems button').focus();
   await page.keyboard.press('Enter');
   expect(await el('.cm-content:focus').count()).toBe(1);
   await page.keyboard.press('Control+z');
   await expect.poll(mistakes).toEqual([]);
-  await expect.poll(said).toContain('No mistakes.');
+  await expect.poll(said).toContain('No errors.');
   await page.keyboard.press('Tab');
   expect(await el('.cm-content:focus').count()).toBe(0);
   await el('[data-panel="author"]').focus();
   await page.keyboard.press('?');
-  expect(await el('dialog').textContent()).toContain('write a scenario: record or stop');
+  expect(await el('dialog').textContent()).toMatch(/record/i);
   expect([...problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
@@ -284,8 +306,8 @@ test('every mistake in the JSON is told with line and path, the engine has the l
   const before = await position(element);
   const script = '"script":[\n{"do":{"type":"crash","server":9}}]';
   const bad: [text: string, ...told: RegExp[]][] = [
-    [good.slice(0, 90), /^line \d+: this is not JSON/],
-    ['{"traceEvents":[]}', /version/, /"id" is missing/, /title/, /cluster/, /line 1 · traceEvents: there is no field/],
+    [good.slice(0, 90), /^line \d+: invalid JSON syntax/],
+    ['{"traceEvents":[]}', /version/, /missing field "id"/, /title/, /cluster/, /line 1 · traceEvents: unknown field/],
     [
       '{"version":1,"id":"x","title":{"en":"X"},\n"cluster":{"servers":"3"}}',
       /^line 2 · cluster\.servers: must be a whole/,
@@ -294,7 +316,7 @@ test('every mistake in the JSON is told with line and path, the engine has the l
       `{"version":1,"id":"x","title":{"en":"X"},"cluster":{"servers":3},\n${script}}`,
       /^line 3 · script\[0\]\.do\.server: there is no server 9/,
     ],
-    [`{"${MARKUP.replaceAll('"', '\\"')}":1}`, /./, /./, /./, /./, /there is no field .*<img src=x/],
+    [`{"${MARKUP.replaceAll('"', '\\"')}":1}`, /./, /./, /./, /./, /unknown field .*<img src=x/],
   ];
   for (const [text, ...told] of bad) {
     await type(text);
@@ -302,7 +324,7 @@ test('every mistake in the JSON is told with line and path, the engine has the l
     expect(await el('.author-step').count()).toBe(4);
     expect(await position(element)).toEqual(before);
   }
-  await type(good.replace('A leader is there.', 'Somebody leads.'));
+  await type(`// Comments are allowed.\n${good.replace('A leader is there.', 'Somebody leads.')}`);
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(() => el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('Somebody leads.');
   expect([...problems, ...(await hostile())]).toEqual([null, 0]);
@@ -318,7 +340,7 @@ test('files: a scenario is opened, a broken one lands in the editor, and one of 
   await expect.poll(notice).toMatch(/huge\.json has 6 MB; files of up to/);
   expect(await el('.notice').evaluate((node) => node.classList.contains('problem'))).toBe(true);
   await give('broken.json', '{"version":1,\n"id":"x",');
-  await expect.poll(mistakes).toEqual([expect.stringMatching(/^line 2: this is not JSON/)]);
+  await expect.poll(mistakes).toEqual([expect.stringMatching(/^line 2: invalid JSON syntax/)]);
   const scenario = { version: 1, id: 'mine', title: { en: MARKUP }, question: { en: MARKUP }, cluster: { servers: 3 } };
   const script = [
     { atMs: 10, do: { type: 'note', text: MARKUP }, caption: { en: MARKUP, zh: MARKUP } },
@@ -329,7 +351,7 @@ test('files: a scenario is opened, a broken one lands in the editor, and one of 
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(() => el('.author-step').count()).toBe(3);
   expect(await el('[data-step="0"] [data-caption="zh"]').inputValue()).toBe(MARKUP);
-  await expect.poll(() => el('.author-trial.broken').textContent()).toContain('does not go as it says');
+  await expect.poll(() => el('.author-trial.broken').textContent()).toContain('does not match the script');
   expect(await el('.author-embed textarea').inputValue()).not.toContain('<img');
   expect(await position(element)).toEqual(before);
   expect([...problems, ...(await hostile())]).toEqual([null, 0]);
@@ -348,7 +370,7 @@ test('what was written survives a reload and another language', async () => {
   expect(await el('.author-step').count()).toBe(4);
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => el('[data-do="preview"]').textContent()).toContain('预览');
-  await expect.poll(mistakes).toEqual([expect.stringMatching(/^第 1 行: 这不是 JSON/)]);
+  await expect.poll(mistakes).toEqual([expect.stringMatching(/^第 1 行: JSON 语法错误/)]);
   expect(await el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('A leader is there.');
   // What was good before the mistake can still be given away, and is what there is without it.
   await tried();
@@ -365,7 +387,7 @@ test('what was written is still there when the tab comes back by another address
   await page.goto(new URL('blog-post.html', site.url).href, { waitUntil: 'networkidle' });
   await page.goto(new URL('#scenario=split-brain', site.url).href);
   element = await ready(page);
-  await el('[data-panel="author"]').click();
+  await openPanel(element, 'author');
   await expect.poll(() => el('.author-step').count()).toBe(4);
   await tried();
   expect(problems).toEqual([]);
@@ -393,7 +415,7 @@ test.runIf(browserName === 'chromium')(
     await el('[data-do="edit-json"]').click();
     await el('.cm-content').press('Control+End');
     await page.keyboard.type('one');
-    await el('[data-panel="inspect"]').press('Enter');
+    await el('[data-panel="breakpoints"]').press('Enter');
     expect(await page.evaluate(() => getSelection()?.type)).toBe('None');
     await el('[data-panel="author"]').press('Enter');
     await el('.cm-content').focus();

@@ -1,4 +1,4 @@
-// Branches: a tree to go through, to name, to compare and to prune; and the marks of the scrubber.
+// The branches panel (switch, rename, delete, compare) and the marks on the timeline.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -50,7 +50,7 @@ const focused = () =>
   );
 const branch = async () => (await position(element)).branch;
 
-test('the tree shows who left whom and where, and leads to any branch and step', async () => {
+test('the tree shows where each branch forks, and leads to any branch and step', async () => {
   await open();
   expect(await names()).toEqual(['main', 'branch 1', 'branch 2']);
   expect(await rows().evaluateAll((items) => items.map((item) => item.getAttribute('aria-level')))).toEqual([
@@ -92,13 +92,13 @@ test('a branch is named by mouse, and the name is everywhere', async () => {
   expect(problems).toEqual([]);
 });
 
-test('deleted by mouse with what left it, and taken back', async () => {
+test('deleted by mouse with its descendants, and restored', async () => {
   await open();
   expect(await element.locator('[data-do="delete"]').isDisabled()).toBe(true);
   await rows().nth(1).click();
   await element.locator('[data-do="delete"]').click();
   await expect.poll(names).toEqual(['main']);
-  expect(await element.locator('.deleted').textContent()).toContain('branch 1 is deleted, and 1 that left it.');
+  expect(await element.locator('.deleted').textContent()).toContain('Deleted branch 1 and 1 descendant.');
   expect(await branch()).toBe(0);
   expect(await element.locator('.branches [data-do="branch"]').count()).toBe(0);
   await element.locator('[data-do="undo"]').click();
@@ -144,17 +144,18 @@ test('two branches side by side: the first difference, the events around it, the
     forkStep: node.cluster?.branches()[1]?.forkStep,
     before: { ...node.cluster?.frame().header },
   }));
-  await expect.poll(() => element.locator('.compared').textContent()).toContain(`the same for ${forkStep} steps`);
+  await expect.poll(() => element.locator('.compared').textContent()).toContain(`identical for ${forkStep} steps`);
   const first = element.locator('.beside tr.first');
   expect(await first.count()).toBe(1);
   expect(await first.textContent()).toContain('first difference');
-  expect(await first.textContent()).toContain('partition: S1 S2 | S3 S4 S5');
+  expect(await first.textContent()).toContain('S1 S2 | S3 S4 S5');
   expect(await element.locator('.beside tr.same').count()).toBeGreaterThan(1);
   // The figure shows them as the panel does.
   const figure = (await saved(element.locator('.panel.branches [data-figure="branches.svg"]'))).bytes.toString();
-  for (const said of ['first difference', 'partition: S1 S2 | S3 S4 S5', 'branch 1', 'main']) {
+  for (const said of ['first difference', 'branch 1', 'main']) {
     expect(figure).toContain(`>${said}</text>`);
   }
+  expect(figure).toContain('S1 S2 | S3 S4 S5');
   // Looking at the other one has not moved this one.
   expect(await element.evaluate((node: Element) => ({ ...node.cluster?.frame().header }))).toEqual(before);
 
@@ -192,7 +193,7 @@ test('the scrubber marks elections, leaders, commits and faults, and keys and po
   await rows().nth(1).click();
   for (const kind of ['election', 'leader', 'commit', 'fault'])
     expect(await element.locator(`.track .mark.${kind}`).count(), kind).toBe(1);
-  await element.locator('[data-server="1"]').focus();
+  await shownPanel(element).focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('.');
   const notice = element.locator('.notice');
@@ -241,7 +242,7 @@ test('the scrubber marks where an invariant broke, names it under the pointer, a
   await expect.poll(() => element.locator('.mark-hint').textContent()).toContain('Violation: Leader Completeness, S5');
 
   await element.evaluate((node: Element, step) => node.seek(step), violation.step - 1);
-  await element.locator('[data-server="1"]').focus();
+  await shownPanel(element).focus();
   await page.keyboard.press('.');
   const notice = element.locator('.notice');
   await expect.poll(() => notice.textContent()).toBe('Violation: Leader Completeness, S5');
@@ -267,24 +268,28 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
 
 test('the ring shows the messages of the branch that is chosen, though others have the same numbers', async () => {
   ({ page } = await site.visit('#servers=3&seed=5', { reducedMotion: 'reduce' }));
-  const senders = await (await ready(page)).evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
+  const senders = await (await ready(page)).evaluate(async (node: Element) => {
     const { cluster } = node;
-    const drawn = () => {
+    const drawn = async () => {
       node.refresh();
+      await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
       const marks = [...(node.shadowRoot?.querySelectorAll('[data-message]') ?? [])];
-      return marks.map((mark) => /from server (\d)/.exec(mark.getAttribute('aria-label') ?? '')?.[1]);
+      return marks.map((mark) => /from (?:server |S)(\d)/.exec(mark.getAttribute('aria-label') ?? '')?.[1]);
     };
     cluster?.advance(10);
-    const branches = [1, 2].map((server) => {
+    const branches: number[] = [];
+    for (const server of [1, 2]) {
       cluster?.seek(0);
       cluster?.timeout(server);
-      drawn();
-      return cluster?.frame().header.branch ?? 0;
-    });
-    return branches.map((branch) => {
+      await drawn();
+      branches.push(cluster?.frame().header.branch ?? 0);
+    }
+    const senders = [];
+    for (const branch of branches) {
       cluster?.switchBranch(branch);
-      return drawn();
-    });
+      senders.push(await drawn());
+    }
+    return senders;
   });
   expect(senders).toEqual([
     ['1', '1'],

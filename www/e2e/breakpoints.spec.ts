@@ -60,12 +60,11 @@ test('a run at full speed stops at the very step, and acting there is not acting
   expect(last).toBe(step);
 
   expect(await rows().getAttribute('aria-current')).toBe('true');
-  expect(await element.locator('.stopped').textContent()).toContain('it leads term 1');
+  expect(await element.locator('.stopped').textContent()).toMatch(/lead.* term 1/);
   expect(await hits()).toEqual(['1 hit']);
-  await element.locator('[data-server="1"]').click();
-  await page.keyboard.press('c');
+  await shownPanel(element).press('c');
+  expect((await position(element)).statuses[0]).toBe(1);
   expect(await element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(1);
-  await openPanel(element, 'breakpoints');
   expect(await rows().getAttribute('aria-current')).toBeNull();
   expect(problems).toEqual([]);
 });
@@ -78,7 +77,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect.poll(() => rows().count()).toBe(1);
-  await element.locator('[data-server="1"]').focus();
+  await shownPanel(element).focus();
   await page.keyboard.press('n');
   await stopped();
   const { step } = await position(element);
@@ -90,7 +89,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   await rows().locator('input').focus();
   await page.keyboard.press('Space');
   await expect.poll(() => element.locator('.breakpoint.off').count()).toBe(1);
-  await element.locator('[data-server="1"]').focus();
+  await shownPanel(element).focus();
   await page.keyboard.press('n');
   await expect.poll(notice).toBe('No breakpoint is enabled.');
   expect((await position(element)).step).toBe(step);
@@ -102,7 +101,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
       document.querySelector('raft-playground')?.shadowRoot?.activeElement?.getAttribute('name'),
     ),
   ).toBe('kind');
-  expect(await element.locator('.panel.breakpoints .deleted').textContent()).toContain('Breakpoint 1 is deleted.');
+  expect(await element.locator('.panel.breakpoints .deleted').textContent()).toContain('Deleted breakpoint 1.');
   await page.keyboard.press('Control+z');
   await expect.poll(() => element.locator('.breakpoint.off').count()).toBe(1);
   expect(await hits()).toEqual(['2 hits']);
@@ -112,7 +111,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   expect(problems).toEqual([]);
 });
 
-test('a search that finds nothing says so, and the reader is back where they were', async () => {
+test('a search that finds nothing says so, and returns to where it started', async () => {
   await open();
   await field('kind').selectOption('crashed');
   await add();
@@ -135,7 +134,7 @@ test('a search that finds nothing says so, and the reader is back where they wer
   // What is done on the way is not taken back.
   await element.evaluate((node: Element) => node.seek(40));
   await element.locator('[data-do="run-to-next"]').click();
-  await element.locator('[data-act="crash"]').first().click();
+  await shownPanel(element).press('c');
   await expect.poll(notice).not.toContain('Running');
   expect((await position(element)).statuses).toContain(1);
   expect(await element.evaluate((node: Element) => node.playing)).toBe(false);
@@ -167,7 +166,6 @@ test('by hand: ten steps stop at the first hit, one step says that it hits, End 
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
   const { step } = await position(element);
-  const ring = element.locator('[data-server="1"]');
   const seek = (to: number) =>
     element.evaluate((node: Element, to) => {
       node.cluster?.seek(to);
@@ -181,7 +179,7 @@ test('by hand: ten steps stop at the first hit, one step says that it hits, End 
   await told;
 
   await seek(step - 4);
-  await ring.focus();
+  await shownPanel(element).focus();
   await page.keyboard.press('Shift+ArrowRight');
   expect((await position(element)).step).toBe(step);
   expect(await notice()).toBe(`Stopped at breakpoint 1, step ${step}.`);
@@ -224,7 +222,7 @@ test('conditions are combined: event, server, term, index, state, hits to let pa
   await field('skip').fill('1');
   await add();
   expect(await rows().locator('.what').textContent()).toBe(
-    'commitIndex moves on · term 1 · index ≥ 1 · while a majority has committed 1 · after 1 hit',
+    'commitIndex advances · term 1 · index ≥ 1 · while a majority has committed index 1 · after 1 hit',
   );
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
@@ -253,11 +251,20 @@ test('by message, to one of several, and counted anew', async () => {
   expect(await hits()).toEqual(['1 hit', '0 hits']);
   expect(await element.locator('.stopped').textContent()).toContain('RequestVoteReply');
   await element.locator('.stopped [data-do="why"]').click();
-  expect(await element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
+  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => element.locator('[data-slot="why"]').textContent()).toContain('RequestVoteReply');
   await openPanel(element, 'breakpoints');
   await element.locator('[data-do="clear-hits"]').click();
   expect(await hits()).toEqual(['0 hits', '0 hits']);
   expect(problems).toEqual([]);
+});
+
+test('the form offers no spare server', async () => {
+  await open({}, '#sandbox');
+  const { roles } = await position(element);
+  const offered = await field('server').locator('option').allTextContents();
+  expect(offered).toEqual(['any', 'S1', 'S2', 'S3', 'S4', 'S5']);
+  expect(roles.length).toBeGreaterThan(5);
 });
 
 test('an invariant: the run stops where the checker finds it broken', async () => {
@@ -294,7 +301,7 @@ test('an empty form is refused in words; breakpoints outlive a fresh start and a
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await expect.poll(() => rows().count()).toBe(1);
   await element.evaluate((node: Element) => node.setAttribute('lang', 'zh'));
-  await expect.poll(() => rows().locator('.what').textContent()).toBe('成为领导者');
+  await expect.poll(() => rows().locator('.what').textContent()).toBe('成为 Leader');
   await element.locator('[data-do="run-to-next"]').click();
   await expect.poll(notice).toMatch(/^停在断点 1，第 \d+ 步。$/);
   expect(problems).toEqual([]);

@@ -1,11 +1,11 @@
-// The panel of chaos: sweeps in the background, failures that shrink, open as scenarios, and give the reader's run back.
+// The chaos panel: sweeps in the worker, shrinking, and opening a failure in the Sandbox.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
 import { openPanel, playToTheEnd, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
-import { broken, listen, printTask, watchTasks, withoutRule } from './labs.js';
+import { broken, listen, withoutRule } from './labs.js';
 import { saved } from './saving.js';
 
 const site = useSite();
@@ -39,28 +39,26 @@ async function shrinkOne(): Promise<void> {
   await element.locator('[data-do="open-found"]').waitFor();
 }
 
-test('a failure is found without the rule that is off in the run, shrinks, opens, plays to what it breaks, and lets go', {
+test('a failure is found with a rule off, shrinks, plays to its violation in the Sandbox, and Back returns to the tab', {
   tags: 'quick',
 }, async () => {
   await open();
-  const longest = await watchTasks(page);
   const said = await listen(element);
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
     node.cluster?.runUntil({ type: 'leader' });
     node.refresh();
   });
   const before = await position(element);
-  expect(await element.locator('.panel.chaos .rules-off summary').textContent()).toContain('Truncate only on conflict');
+  expect(await field('off-truncateOnConflict').isChecked()).toBe(true);
   expect(asked.filter((url) => /raft_workshop|worker/.test(url))).toEqual([]);
 
   await field('style').selectOption('late-messages');
   await field('count').fill('3');
-  await longest();
   await start();
   await verdict().waitFor();
   expect(asked.filter((url) => /raft_workshop/.test(url))).toHaveLength(1);
   expect(page.workers()).toHaveLength(1);
-  expect(await verdict().textContent()).toMatch(/3 trials, all done\.\s+3 failures/);
+  expect(await verdict().textContent()).toMatch(/3 trials completed\.\s+3 failures/);
   const row = element.locator('tr[data-seed="0"]');
   expect(await row.textContent()).toContain('Permitted Log Changes (I19)');
 
@@ -69,17 +67,17 @@ test('a failure is found without the rule that is off in the run, shrinks, opens
   await element.locator('.found [data-do="open-found"]').waitFor();
   const focused = await element.evaluate((node) => node.shadowRoot?.activeElement?.textContent);
   expect(focused).toBe('3 actions left');
-  expect(await element.locator('.found').textContent()).toContain('3 of 10 actions are enough');
+  expect(await element.locator('.found').textContent()).toContain('Shrunk from 10 to 3 actions');
   expect(await element.locator('.found .steps li').allTextContents()).toEqual([
     expect.stringMatching(/126\.1 ms\s+duplicate the oldest RequestVote from S1 to S3/),
     expect.stringMatching(/client c1 deletes k2/),
     expect.stringMatching(/client c1 writes k2 = 5/),
   ]);
-  printTask('sweep and shrink', await longest());
 
   await element.locator('[data-do="open-found"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
-  expect(await element.locator('.visit').textContent()).toContain('Your own is kept');
+  expect(await element.locator('.playground').getAttribute('data-layout')).toBe('sandbox');
+  expect(await element.locator('.visit').textContent()).toContain('kept');
   await playToTheEnd(element);
   expect(await broken(element)).toContain('I19');
   await expect.poll(() => element.locator('.violations').textContent()).toContain('Permitted Log Changes');
@@ -88,12 +86,12 @@ test('a failure is found without the rule that is off in the run, shrinks, opens
   expect(await position(element)).toEqual(before);
   expect(await element.locator('.visit').isVisible()).toBe(false);
   expect(await element.locator('.found [data-do="open-found"]').isVisible()).toBe(true);
-  await expect.poll(said).toMatch(/First failure: seed 0, Permitted Log Changes.*Sweep over: 3 trials, 3 failures/s);
+  await expect.poll(said).toMatch(/First failure: seed 0, Permitted Log Changes.*Finished: 3 trials, 3 failures/s);
   await expect.poll(said).toContain('Shrunk to 3 actions');
   expect(problems).toEqual([]);
 });
 
-test('by keyboard, dials say how often faults occur; a sweep keeps its own, and they can be given back to the seed', async () => {
+test('fault rates are set and reset by keyboard, and a sweep keeps those it ran with', async () => {
   await open();
   const dial = (kind: string) => element.locator(`.panel.chaos [name="dial-${kind}"]`);
   const dials = element.locator('.panel.chaos .dials');
@@ -105,27 +103,27 @@ test('by keyboard, dials say how often faults occur; a sweep keeps its own, and 
   await dial('partition').focus();
   await page.keyboard.press('End');
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
-  expect(await dials.locator('summary').textContent()).toContain('crashes: never; partitions: 300 a minute');
+  expect(await dials.locator('summary').textContent()).toContain('Crashes: never; Partitions: 300 per minute');
 
   await field('count').fill('6');
   await page.keyboard.press('Enter');
   await verdict().waitFor();
-  const swept = element.locator('.panel.chaos').getByText('With crashes: never; partitions: 300 a minute.');
+  const swept = element.locator('.panel.chaos').getByText('Fixed rates: Crashes: never; Partitions: 300 per minute.');
   expect(await swept.count()).toBe(1);
   await element.locator('.faults-done summary').click();
   const faultsDone = await element.locator('.faults-done').textContent();
-  expect(faultsDone).toContain('partitions: ');
-  expect(faultsDone).not.toContain('crashes: ');
+  expect(faultsDone).toContain('Partitions: ');
+  expect(faultsDone).not.toContain('Crashes: ');
 
   await element.locator('[data-do="reset-dials"]').focus();
   await page.keyboard.press('Enter');
-  expect(await dials.locator('summary').textContent()).toContain('all drawn by the seed');
-  expect(await dial('partition').getAttribute('aria-valuetext')).toBe('by the seed');
+  expect(await dials.locator('summary').textContent()).toContain('all random');
+  expect(await dial('partition').getAttribute('aria-valuetext')).toBe('random');
   expect(await swept.count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
-test('opening one failure after the other leads back step by step, and starting over keeps the way', async () => {
+test('Back returns through each opened failure, also after starting over', async () => {
   await open();
   await shrinkOne();
   const openIt = element.locator('[data-do="open-found"]');
@@ -137,6 +135,7 @@ test('opening one failure after the other leads back step by step, and starting 
     node.refresh();
   });
   const visited = await position(element);
+  await openPanel(element, 'chaos');
   await openIt.click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await element.locator('[data-do="come-back"]').click();
@@ -151,18 +150,15 @@ test('opening one failure after the other leads back step by step, and starting 
 
 test('by keyboard: Enter in a field starts, the button cancels, and what was found stays', async () => {
   await open();
-  const longest = await watchTasks(page);
   const said = await listen(element);
   await field('count').focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('1000000');
-  await longest();
   await page.keyboard.press('Enter');
   await expect.poll(() => element.locator('.panel.chaos tbody tr').count()).toBeGreaterThan(2);
   const bar = element.locator('.panel.chaos progress');
   expect(await bar.getAttribute('max')).toBe('1000000');
-  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toMatch(/a second/);
-  printTask('a long sweep', await longest());
+  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toMatch(/per second/);
   const cancel = element.locator('[data-do="cancel-chaos"]');
   await cancel.focus();
   await page.keyboard.press('Enter');
@@ -178,7 +174,7 @@ test('by keyboard: Enter in a field starts, the button cancels, and what was fou
   expect(problems).toEqual([]);
 });
 
-test('what is wrong in the form is said at its field, which takes the focus, and nothing starts', async () => {
+test('an invalid field shows its error and takes the focus, and nothing starts', async () => {
   await open();
   await field('first').fill('one');
   await start();
@@ -198,7 +194,7 @@ test('what is wrong in the form is said at its field, which takes the focus, and
   expect(problems).toEqual([]);
 });
 
-test('a failure can be taken along as a link and as a file', async () => {
+test('a failure can be exported as a link and as a file', async () => {
   await open({ permissions: ['clipboard-read', 'clipboard-write'] });
   await shrinkOne();
   await element.locator('[data-do="link-found"]').click();
@@ -218,12 +214,13 @@ test('a failure can be taken along as a link and as a file', async () => {
   expect(problems).toEqual([]);
 });
 
-test('a sweep goes on when the language changes, and so does the way back', async () => {
+test('a running sweep and the way back survive a change of language', async () => {
   await open();
   await shrinkOne();
   const before = await position(element);
   await element.locator('[data-do="open-found"]').click();
   await element.locator('[data-do="come-back"]').waitFor();
+  await openPanel(element, 'chaos');
   await field('count').fill('1000000');
   await start();
   await element.locator('.panel.chaos progress').waitFor();
@@ -255,6 +252,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await element.locator('[data-do="open-found"]').waitFor();
   await element.locator('[data-do="open-found"]').click();
   await element.locator('[data-do="come-back"]').waitFor();
+  await openPanel(element, 'chaos');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   expect(await faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);

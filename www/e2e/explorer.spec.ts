@@ -1,11 +1,11 @@
-// The panel of the explorer: all states of a small cluster, and the shortest way to what is broken, played.
+// The explorer panel: exhaustive search of a small cluster, and playing its shortest counterexample.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
 import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
-import { broken, listen, printTask, watchTasks, withoutRule } from './labs.js';
+import { broken, listen, withoutRule } from './labs.js';
 import { saved } from './saving.js';
 
 const site = useSite();
@@ -29,27 +29,24 @@ const fact = (name: string) =>
     .locator('dd')
     .textContent();
 
-test('the shortest way to two leaders is found, told step by step, and played', { tags: 'quick' }, async () => {
+test('the shortest run to two leaders is found, listed, and played in the Sandbox', { tags: 'quick' }, async () => {
   await open();
-  // The second one breaks another promise at the first step, which is not what is looked for.
+  // The second one violates another invariant at the first step, which is not what is looked for.
   for (const rule of ['majority', 'persistVote'] as const) await withoutRule(element, rule);
-  const longest = await watchTasks(page);
   const said = await listen(element);
   const before = await position(element);
   expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('Require a majority');
   await field('servers').fill('4');
   await field('proposals').fill('0');
   await field('promise').selectOption('I1');
-  await longest();
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('Broken after 6 steps: Election Safety (I1)');
+  expect(await verdict().textContent()).toContain('Violated after 6 steps: Election Safety (I1)');
   const steps = await element.locator('.found .steps li').allTextContents();
   expect(steps).toHaveLength(6);
   expect(steps[0]).toMatch(/fire the election timer of S\d/);
   expect(steps.join()).toMatch(/deliver the oldest RequestVoteReply from S\d to S\d/);
-  printTask('a search', await longest());
-  await expect.poll(said).toContain('Broken after 6 steps: Election Safety (I1)');
+  await expect.poll(said).toContain('Violated after 6 steps: Election Safety (I1)');
 
   await element.locator('[data-do="play-found"]').focus();
   await page.keyboard.press('Enter');
@@ -59,6 +56,7 @@ test('the shortest way to two leaders is found, told step by step, and played', 
   expect(await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing)).toBe(false);
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toEqual(before);
+  expect(await verdict().isVisible()).toBe(true);
   expect(problems).toEqual([]);
 });
 
@@ -66,13 +64,13 @@ test('a small configuration is exhausted, with the numbers of the native search,
   await open();
   await field('servers').fill('4');
   await field('proposals').fill('0');
-  await element.locator('.panel.explorer summary', { hasText: 'How far it goes' }).click();
+  await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
   await field('terms').fill('1');
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('Every state within these bounds was visited, 1,659 of them');
-  expect(await fact('states')).toBe('1,659');
-  expect(await fact('memory')).toMatch(/^\d+ kB$/);
+  expect(await verdict().textContent()).toContain('No violation in any of the 1,659 states');
+  expect(await fact('States')).toBe('1,659');
+  expect(await fact('Memory')).toMatch(/^\d+ kB$/);
   const bars = await element.locator('.depths rect').count();
   expect(bars).toBeGreaterThan(5);
   await element.locator('[data-do="depths-table"]').click();
@@ -85,20 +83,17 @@ test('a small configuration is exhausted, with the numbers of the native search,
 
 test('a search tells how far it is, reaches its limit, or is cancelled', async () => {
   await open();
-  const longest = await watchTasks(page);
   await field('timeouts').fill('4');
   await field('proposals').fill('3');
   await field('crashes').fill('3');
-  await element.locator('.panel.explorer summary', { hasText: 'How far it goes' }).click();
+  await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
   await field('states').fill('50000000');
-  await longest();
   await start();
-  await expect.poll(() => fact('states a second')).toMatch(/^[\d,]+$/);
+  await expect.poll(() => fact('States per second')).toMatch(/^[\d,]+$/);
   const count = async () =>
     Number((await element.locator('.search-facts dd').first().textContent())?.replaceAll(',', ''));
   const first = await count();
   await expect.poll(count).toBeGreaterThan(first);
-  printTask('a long search', await longest());
   await element.locator('[data-do="cancel-explorer"]').click();
   await verdict().waitFor();
   expect(await verdict().textContent()).toMatch(/Cancelled after [\d,]+ states/);
@@ -106,22 +101,22 @@ test('a search tells how far it is, reaches its limit, or is cancelled', async (
 
   await field('states').fill('5000');
   await start();
-  await expect.poll(() => verdict().textContent()).toContain('The limit of states was reached');
+  await expect.poll(() => verdict().textContent()).toContain('Reached the state limit');
   await field('states').fill('1000000');
   await field('depth').fill('3');
   await start();
-  await expect.poll(() => verdict().textContent()).toContain('The limit of 3 steps was reached');
+  await expect.poll(() => verdict().textContent()).toContain('Reached the depth limit of 3');
   expect(problems).toEqual([]);
 });
 
 test('an example fills in the form, and finds what it is about', async () => {
   await open();
-  await field('example').selectOption({ label: 'without: Election restriction' });
+  await field('example').selectOption({ label: 'Rule off: Election restriction' });
   await expect.poll(() => field('promise').inputValue()).toBe('I4');
   expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('Election restriction');
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('Broken after 8 steps: Leader Completeness (I4)');
+  expect(await verdict().textContent()).toContain('Violated after 8 steps: Leader Completeness (I4)');
   await field('drops').fill('1');
   expect(await field('example').inputValue()).toBe('');
   expect(problems).toEqual([]);
@@ -135,9 +130,9 @@ test('what a search cannot do is said at the field', async () => {
   expect(await element.locator('.panel.explorer .problem').textContent()).toMatch(/^1 to 5 servers can be explored/);
   await field('servers').fill('3');
   // The field is folded away, and opens.
-  await element.locator('.panel.explorer summary', { hasText: 'How far it goes' }).click();
+  await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
   await field('terms').fill('300');
-  await element.locator('.panel.explorer summary', { hasText: 'How far it goes' }).click();
+  await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
   await start();
   await expect.poll(() => element.locator('.panel.explorer .problem').isVisible()).toBe(true);
   expect(await field('terms').getAttribute('aria-invalid')).toBe('true');
@@ -168,18 +163,25 @@ test('the states at each depth are saved as a figure of the search, once there a
   await open();
   await openPanel(element, 'share');
   await element.locator('.share-sheet [data-figure="explorer.svg"]').click();
-  await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to see yet');
+  await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to export yet');
   await openPanel(element, 'explorer');
   await start();
   await verdict().waitFor();
   await element.locator('[data-do="depths-table"]').click();
   const { name, bytes } = await saved(element.locator('.panel.explorer [data-figure="explorer.svg"]'));
-  expect(name).toBe('search.modified-raft.explorer.svg');
+  // The rules that a search has off by default are not safety rules.
+  expect(name).toBe('search.explorer.svg');
   const svg = bytes.toString();
-  expect(svg).toContain('<title>Search with 3 servers · States at each depth · Modified Raft: 3 rules off</title>');
-  expect(svg.match(/<path/g)?.length).toBeGreaterThan(Number(await fact('depth')));
+  expect(svg).toContain('<title>Search with 3 servers · States at each depth</title>');
+  expect(svg.match(/<path/g)?.length).toBeGreaterThan(Number(await fact('Depth')));
   expect(await element.locator('[data-do="depths-table"]').getAttribute('aria-pressed')).toBe('true');
   const { bytes: png } = await saved(element.locator('.panel.explorer [data-figure="explorer.png"]'));
   expect(png.subarray(1, 4).toString()).toBe('PNG');
+  await field('example').selectOption('0');
+  await start();
+  await element.locator('.found').waitFor();
+  const modified = await saved(element.locator('.panel.explorer [data-figure="explorer.svg"]'));
+  expect(modified.name).toBe('search.modified-raft.explorer.svg');
+  expect(modified.bytes.toString()).toContain('Modified Raft');
   expect(problems).toEqual([]);
 });

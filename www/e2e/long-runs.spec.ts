@@ -139,7 +139,7 @@ test('a key in the editor does not take back a change to a long draft that is st
   await el('[data-panel="author"]').click();
   await el('[data-do="record"]').click();
   await expect.poll(() => el('.author-live').textContent()).toContain('400');
-  await el('[data-do="stop-recording"]').click();
+  await el('[data-do="bar-stop"]').click();
   await el('[data-do="edit-json"]').click();
   await el('.cm-content').waitFor();
   await hurryClock();

@@ -482,7 +482,7 @@ test('a run that is too long to be kept says so once, and all else survives', as
     node.refresh();
   });
   const notice = () => text('.notice');
-  await expect.poll(notice).toContain('too long to survive a reload');
+  await expect.poll(notice).toContain('too long to restore after a reload');
   const since = await page.evaluate(() => Date.now());
   await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(async () => (await stored(page)).some(({ at }) => at >= since)).toBe(true);
@@ -493,7 +493,7 @@ test('a run that is too long to be kept says so once, and all else survives', as
   await page.keyboard.press('ArrowRight');
   const speed = await element.locator('.transport .speed input').inputValue();
   await reload();
-  await expect.poll(notice).toContain('begins anew');
+  await expect.poll(notice).toContain('has restarted');
   expect(await position(element)).toMatchObject({ step: 0, headStep: 0 });
   expect(await element.locator('.panel.chaos [name="count"]').inputValue()).toBe('42');
   expect(await element.locator('.transport .speed input').inputValue()).toBe(speed);

@@ -1,4 +1,4 @@
-// Taking a run along and opening one: links, files out, files in by button and by drop, and what is no run at all.
+// The Share dialog: links, exports, opening files by button and by drop, and invalid files.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -43,7 +43,7 @@ async function drop(name: string, text: string, size = 0): Promise<void> {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(file);
       const carried = size ? { files: [file], types: ['Files'], dropEffect: 'none' } : dataTransfer;
-      const target = node.shadowRoot?.querySelector('.ring-view');
+      const target = node.shadowRoot?.querySelector('.stage');
       for (const type of ['dragenter', 'dragover', 'drop']) {
         const event = new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer });
         if (size) Object.defineProperty(event, 'dataTransfer', { value: carried });
@@ -60,8 +60,7 @@ test('the copied link says its length and opens the run at its moment with what 
   tags: 'quick',
 }, async () => {
   await open(undefined, { permissions: ['clipboard-read', 'clipboard-write'] });
-  await element.locator('[data-server="4"]').first().click();
-  await openPanel(element, 'share');
+  await element.locator('.share-sheet').press('4');
   await expect.poll(() => element.locator('.share-sheet input').first().inputValue()).toContain('&select=S4');
   const length = (await element.locator('.share-sheet input').first().inputValue()).length;
   expect(await element.locator('.link-length').textContent()).toContain(`${length.toLocaleString('en')} characters`);
@@ -75,7 +74,7 @@ test('the copied link says its length and opens the run at its moment with what 
   const other = await site.visit(link, { reducedMotion: 'reduce' });
   const there = await ready(other.page);
   expect(await position(there)).toMatchObject({ step: 40, hash });
-  await expect.poll(() => there.locator('.inspector h3').first().textContent()).toContain('Server 4');
+  await expect.poll(() => shownPanel(there).locator('h3').first().textContent()).toMatch(/(S|Server )4/);
   expect([...problems, ...other.problems]).toEqual([]);
 });
 
@@ -86,7 +85,7 @@ test('a run that is too long for a link is offered as a file', async () => {
     for (let i = 0; i < 2_000; i++) node.cluster?.act({ type: 'note', text: `${Math.sin(i)} ${Math.cos(i)}` });
     node.refresh();
   });
-  await expect.poll(() => element.locator('.link-length').textContent()).toContain('cut links off');
+  await expect.poll(() => element.locator('.link-length').textContent()).toContain('truncate links');
   const { name, text } = await take('[data-do="save-instead"]');
   expect(name).toMatch(/\.recording\.json$/);
   expect(JSON.parse(text).branches[0].actions.length).toBeGreaterThan(2_000);
@@ -106,7 +105,7 @@ test('every format is saved under a name of its own', async () => {
   };
   const names = new Set<string>();
   for (const [format, starts] of Object.entries(begin)) {
-    const { name, text } = await take(`.panel.share [data-export="${format}"]`);
+    const { name, text } = await take(`.share-sheet [data-export="${format}"]`);
     expect(text).toMatch(starts);
     expect(name).toMatch(/^split-brain\./);
     expect(name, 'speedscope rejects this name').not.toMatch(/\.chrome\.json$/);
@@ -117,11 +116,10 @@ test('every format is saved under a name of its own', async () => {
   expect(problems).toEqual([]);
 });
 
-test('without a rule the panel and the names of files say that it is modified Raft', async () => {
+test('without a safety rule the dialog and the names of files say that it is modified Raft', async () => {
   await open();
   await element.evaluate((node: Element) => {
-    const rule = node.cluster?.rules().find(({ kind }) => kind === 'raft');
-    if (rule) node.cluster?.setRule(rule.name, false);
+    node.cluster?.setRule('electionRestriction', false);
     node.refresh();
   });
   await expect.poll(() => element.locator('.share-sheet .modified-mark').textContent()).toContain('Modified Raft');
@@ -133,22 +131,22 @@ test('what happened without a rule stays modified Raft once the rule is on again
   await open();
   const before = await element.evaluate((node: Element) => {
     const { step = 0 } = node.cluster?.frame().header ?? {};
-    for (const on of [false, true]) node.cluster?.setRule('preVote', on);
+    for (const on of [false, true]) node.cluster?.setRule('electionRestriction', on);
     node.cluster?.advance(100);
     node.refresh();
     return step;
   });
   const mark = element.locator('.scenario .modified');
-  expect(await mark.getAttribute('title')).toContain('Off, if only for a while');
+  await expect.poll(() => mark.textContent()).toContain('Modified Raft');
   for (const kind of ['[data-do="save-recording"]', '[data-export="mermaid"]', '[data-figure="ring.svg"]'])
-    expect((await take(`.panel.share ${kind}`)).name).toContain('.modified-raft.');
+    expect((await take(`.share-sheet ${kind}`)).name).toContain('.modified-raft.');
   await element.evaluate((node: Element, step) => {
     node.cluster?.seek(step);
     node.refresh();
   }, before);
-  expect(await mark.count()).toBe(0);
+  await expect.poll(() => mark.count()).toBe(0);
   for (const kind of ['[data-export="mermaid"]', '[data-figure="ring.svg"]']) {
-    const { name, text } = await take(`.panel.share ${kind}`);
+    const { name, text } = await take(`.share-sheet ${kind}`);
     expect(name + text).not.toMatch(/modified.raft/i);
   }
 });
@@ -176,9 +174,10 @@ test('a recording that is dropped is shown, and the run before is one click away
   });
   const before = await position(element);
   await drop(name, text);
-  await expect.poll(() => notice().textContent()).toBe(`${name} is open.`);
+  await expect.poll(() => notice().textContent()).toBe(`Opened ${name}.`);
   expect(await position(element)).toMatchObject({ hash: saved.hash, step: saved.step });
   expect(await element.locator('.visit').textContent()).toContain('from a file');
+  await element.locator('[data-do="closeShare"]').click();
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toMatchObject({ hash: before.hash, step: before.step });
   expect(problems).toEqual([]);
@@ -196,7 +195,7 @@ test('a scenario is opened by the button', async () => {
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(scenario)),
   });
-  await expect.poll(() => notice().textContent()).toBe('mine.json is open.');
+  await expect.poll(() => notice().textContent()).toBe('Opened mine.json.');
   expect((await position(element)).roles).toHaveLength(3);
   expect(problems).toEqual([]);
 });
@@ -206,10 +205,10 @@ test('a trace is run again; where it differs from what happens is told in words'
   const { name, text } = await take('.share-sheet [data-export="trace-json"]');
   const { step, hash } = await position(element);
   await drop(name, text);
-  await expect.poll(() => notice().textContent()).toMatch(/run again: all [\d,]+ events happened/);
+  await expect.poll(() => notice().textContent()).toMatch(/all [\d,]+ events match/);
   expect(await position(element)).toMatchObject({ step, hash });
   await drop(name, text.replace('"name":"becomeLeader"', '"name":"becomeFollower"'));
-  await expect.poll(() => notice().textContent()).toMatch(/from event \d+ on something else happens/);
+  await expect.poll(() => notice().textContent()).toMatch(/diverges at event \d+/);
   expect(problems).toEqual([]);
 });
 
@@ -218,8 +217,8 @@ test('what is no run gives a readable message, and the page keeps its state', as
   const { text } = await take('[data-do="save-recording"]');
   const before = await position(element);
   const bad: [name: string, text: string, says: RegExp, size?: number][] = [
-    ['cut.json', text.slice(0, text.length / 2), /cut\.json is not JSON, or was cut off/],
-    ['foreign.json', '{"traceEvents":[]}', /neither a recording, nor a scenario, nor a trace/],
+    ['cut.json', text.slice(0, text.length / 2), /cut\.json is not JSON, or is truncated/],
+    ['foreign.json', '{"traceEvents":[]}', /not a recording, scenario or trace/],
     ['empty.json', ' ', /empty\.json is empty/],
     ['huge.json', '{}', /huge\.json has 65 MB; files of up to 64 MB/, 64_000_001],
     [
@@ -246,7 +245,7 @@ test('what is no run, dropped before there is one, is told, and the page opens',
   const release = await holdBack(page, '**/*.wasm');
   await page.goto(site.url);
   element = page.locator('raft-playground');
-  await element.locator('.ring-view').waitFor({ state: 'attached' });
+  await element.locator('.stage').waitFor({ state: 'attached' });
   await drop('cut.json', '{"version":');
   await expect.poll(() => notice().textContent()).toMatch(/cut\.json|Loading/);
   release();
@@ -304,7 +303,7 @@ test('the embed code shows the same run in another page', async () => {
 test('the panel has no accessibility fault that axe can find, and fits into 360 px', async () => {
   await open('#servers=5&seed=11', { viewport: { width: 360, height: 800 } });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  expect(await faultsIn(element.locator('.share-sheet'))).toEqual([]);
   expect(problems).toEqual([]);
 });
 
@@ -312,14 +311,13 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
   await open('#scenario=split-brain');
   await element.evaluate((node: Element) => {
     node.cluster?.runScript();
-    const rule = node.cluster?.rules().find(({ kind, on }) => kind === 'raft' && on);
-    if (rule) node.cluster?.setRule(rule.name, false);
+    node.cluster?.setRule('electionRestriction', false);
     node.refresh();
   });
   for (const of of ['ring', 'timeline', 'logs', 'diagram', 'history', 'metrics', 'branches']) {
-    const svg = await take(`.panel.share [data-figure="${of}.svg"]`);
+    const svg = await take(`.share-sheet [data-figure="${of}.svg"]`);
     // The tab of what is drawn was open for a moment; now it is the one with the button again, which has the focus.
-    await element.locator(`.panel.share [data-figure="${of}.svg"]`).waitFor();
+    await element.locator(`.share-sheet [data-figure="${of}.svg"]`).waitFor();
     const focused = await element.evaluate((node) => (node.shadowRoot?.activeElement as HTMLElement)?.dataset.figure);
     expect(focused).toBe(`${of}.svg`);
     expect(svg.name).toMatch(new RegExp(`^split-brain\\.modified-raft\\.${of}\\.svg$`));
@@ -348,7 +346,7 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
     expect(await image.evaluate(() => document.documentElement.tagName)).toBe('svg');
     expect(await image.locator('parsererror').count()).toBe(0);
     await image.close();
-    const { bytes: png } = await saved(element.locator(`.panel.share [data-figure="${of}.png"]`));
+    const { bytes: png } = await saved(element.locator(`.share-sheet [data-figure="${of}.png"]`));
     expect(png.subarray(1, 4).toString()).toBe('PNG');
     expect(png.readUInt32BE(16)).toBe(Math.ceil(2 * Number(/ width="([\d.]+)"/.exec(svg.text)?.[1])));
   }
@@ -358,6 +356,6 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
 test('where no client has asked for anything, that is said at once', async () => {
   await open();
   await element.locator('.share-sheet [data-figure="history.svg"]').click();
-  await expect.poll(() => notice().textContent(), { timeout: 5_000 }).toContain('There is nothing to see yet of');
+  await expect.poll(() => notice().textContent(), { timeout: 5_000 }).toContain('nothing to export yet');
   expect(problems).toEqual([]);
 });

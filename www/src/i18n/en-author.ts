@@ -8,58 +8,58 @@ const plural = (count: number, one: string): string => `${n(count)} ${one}${coun
 const kinds: Record<string, string> = {
   integer: 'a whole number',
   number: 'a number',
-  string: 'a text',
+  string: 'a string',
   object: 'an object { … }',
-  array: 'a list [ … ]',
+  array: 'an array [ … ]',
   boolean: 'true or false',
 };
 const kind = (name: string): string => kinds[name] ?? name;
 
-/** The words of the panel in which a run becomes a scenario; they come with it. */
+/** Strings of the author panel, loaded with it. */
 export const author = {
-  intro: 'Make a scenario of a run, for your article or your lecture.',
+  intro: 'Turn a run into a scenario for an article or a lecture.',
   how: [
     [
       'Record.',
-      'Play, crash, cut, write: whatever you do becomes a step. Go back and do it differently, and the step follows.',
+      'Crash servers, partition the network and write values in the Sandbox. Each action becomes a step. If you go back and act differently, the steps follow.',
     ],
-    ['Say what to notice.', 'Stop at a moment and add a caption, in English and 中文.'],
-    ['Give it away.', 'As a JSON file, a link, or HTML for your page. Whoever opens it runs it for real.'],
+    ['Add captions.', 'Pause at any moment and explain it, in English and Chinese.'],
+    ['Export.', 'Save a JSON file, copy a link, or embed it in your page. Readers get a live simulation.'],
   ] as [string, string][],
   record: 'Record',
-  recordHint: 'From the start of this run: what you have done so far belongs to it',
-  recordAnew: 'Record anew',
-  recordAnewHint: 'Make a new scenario of the run that is shown; Undo brings this one back',
+  recordHint: 'Record in the Sandbox. Earlier actions in this run are included.',
+  recordAnew: 'Record again',
+  recordAnewHint: 'Start a new scenario from the current run. Undo restores this draft.',
   stop: 'Stop',
-  stopHint: 'Make a scenario of what was recorded',
-  use: 'Use this run as it is',
-  useHint: 'Make a scenario of everything done so far',
-  openJson: 'Open JSON …',
+  stopHint: 'Stop recording and edit the scenario',
+  use: 'Use the current run',
+  useHint: 'Create a scenario from your actions so far',
+  openJson: 'Open JSON…',
   recording: 'Recording',
-  recorded: (steps: number): string => `${plural(steps, 'step')} so far`,
+  recorded: (steps: number): string => plural(steps, 'step'),
   caption: (timeMs: number): string => `Caption at ${ms(timeMs)}`,
-  captionHint: 'Say what the reader should notice at the moment that is shown',
+  captionHint: 'Add a caption at the current moment',
   undo: 'Undo',
-  about: 'What it is about',
+  about: 'Description',
   title: 'Title',
   titleZh: '标题',
-  question: 'The question that it answers',
+  question: 'Question it answers',
   questionZh: '它回答的问题',
   firstTitle: { en: 'My experiment', zh: '我的实验' },
   steps: 'Steps',
-  noSteps: 'Nothing was done by hand so far. Act on the cluster, or add a caption at a moment of the run.',
-  ofScript: (lines: number): string => `The script of this experiment has ${plural(lines, 'line')}; they stay.`,
+  noSteps: 'No steps yet. Act on the cluster in the Sandbox, or add a caption.',
+  ofScript: (lines: number): string => `The scenario's existing script (${plural(lines, 'step')}) is kept.`,
   tooLong: (most: number): string =>
-    `More was done by hand in this run than a script holds (${plural(most, 'step')}). It can be shared as a recording.`,
+    `This run has more actions than a script can hold (${n(most)}). Share it as a recording instead.`,
   earlier: (count: number): string => `${plural(count, 'earlier step')}`,
-  ends: 'It ends here.',
+  ends: 'End of the scenario',
   waits: (what: string): string => `wait until ${what}`,
-  claims: (what: string): string => `must be true: ${what}`,
-  claimsOff: (what: string): string => `without the rule, must be true: ${what}`,
-  meanwhile: (what: string): string => `must be true all the while: ${what}`,
+  claims: (what: string): string => `assert: ${what}`,
+  claimsOff: (what: string): string => `assert with the rule off: ${what}`,
+  meanwhile: (what: string): string => `assert while waiting: ${what}`,
   after: (timeMs: number): string => `after ${ms(timeMs)}`,
   at: (timeMs: number): string => ms(timeMs),
-  /** `null`: shown as it is written. */
+  /** `null`: the condition is shown as JSON. */
   condition: (condition: Condition): string | null => inWords(condition),
   addCaption: 'Caption',
   addCaptionTo: (step: number): string => `Add a caption to step ${step}`,
@@ -67,67 +67,66 @@ export const author = {
   captionOfZh: (step: number): string => `Caption of step ${step}, in Chinese`,
   captionField: 'What should the reader notice?',
   captionFieldZh: '读者应当注意什么？',
-  moveUp: (step: number): string => `Do step ${step} earlier, in place of the one before`,
-  moveDown: (step: number): string => `Do step ${step} later, in place of the next one`,
+  moveUp: (step: number): string => `Swap step ${step} with the previous step`,
+  moveDown: (step: number): string => `Swap step ${step} with the next step`,
   remove: (step: number): string => `Remove step ${step}`,
-  claim: 'Claim',
-  claimTitle: (timeMs: number): string => `What is true at ${ms(timeMs)}, and must be whenever it is run`,
-  claimNone: 'Nothing that could be claimed is true here.',
-  addClaim: 'Add the claim',
+  claim: 'Assertion',
+  claimTitle: (timeMs: number): string => `Condition that must hold at ${ms(timeMs)} in every replay`,
+  claimNone: 'Pause the run to add an assertion.',
+  addClaim: 'Add assertion',
   preview: 'Preview',
-  previewHint: 'Run the scenario from its start; your own run is kept',
-  rehearsing: 'Running it …',
+  previewHint: 'Play the scenario in the Sandbox. Your own run is kept.',
+  rehearsing: 'Checking the scenario…',
   runs: (timeMs: number, claims: { held: number; all: number }): string =>
-    `It runs for ${ms(timeMs)}${claims.all === 0 ? '' : `; claims that hold: ${claims.held} of ${n(claims.all)}`}.`,
-  endless: 'Its script is very long: whether all of it comes true was not tried.',
-  goesWrong: 'It does not go as it says:',
+    `Runs for ${ms(timeMs)}.${claims.all === 0 ? '' : ` Assertions passed: ${claims.held} of ${n(claims.all)}.`}`,
+  endless: 'The script is too long to check to its end.',
+  goesWrong: 'The run does not match the script:',
   trouble: ({ text }: RunFailure): string => text,
   otherwise:
-    'Run again, it ends otherwise than what you saw: things happened within the same microsecond. Look at the preview.',
-  refused: 'It cannot be run yet:',
-  give: 'Give it away',
+    'The replay ends differently from your run, because several events share one microsecond. Check the preview.',
+  refused: 'The scenario cannot run:',
+  give: 'Export',
   save: 'Save JSON',
   copyLink: 'Copy link',
   linkLength: (length: number): string => `The link has ${n(length)} characters.`,
   linkLong: (length: number, limit: number): string =>
-    `The link has ${n(length)} characters; beyond ${n(limit)} some programs cut links off. The file is safer.`,
+    `The link has ${n(length)} characters. Some apps truncate links after ${n(limit)}, so the file is safer.`,
   linkTooLong: (length: number, max: number): string =>
-    `A link would have ${n(length)} characters and can have ${n(max)}: give the file away.`,
-  embed: 'HTML for your page',
-  embedIn: 'The scenario',
-  embedInLink: 'in the HTML',
-  embedInFile: 'in a file beside the page',
-  embedFileHint: (name: string): string => `Save the JSON as ${name} in the folder of your page.`,
+    `The link would have ${n(length)} characters, and the limit is ${n(max)}. Save the file instead.`,
+  embed: 'Embed in a page',
+  embedIn: 'Scenario',
+  embedInLink: 'Inline',
+  embedInFile: 'Separate file',
+  embedFileHint: (name: string): string => `Save the JSON as ${name} next to your page.`,
   embedAs: 'Controls',
-  embedFull: 'all',
-  embedMini: 'for a column of text',
+  embedFull: 'Full',
+  embedMini: 'Compact',
   embedField: 'HTML to embed this scenario',
   copyEmbed: 'Copy HTML',
-  edit: 'Edit the JSON',
-  editHide: 'Close the editor',
-  editor: 'The scenario as JSON',
-  editHint: 'F8 goes to the next mistake.',
-  loadingEditor: 'Loading the editor …',
-  fine: 'No mistakes.',
-  mistakes: (count: number): string =>
-    `${plural(count, 'mistake')}. The steps above are those of the last text without any.`,
-  mistakesLabel: 'Mistakes',
+  edit: 'Edit JSON',
+  editHide: 'Close editor',
+  editor: 'Scenario JSON',
+  editHint: 'F8 goes to the next error.',
+  loadingEditor: 'Loading the editor…',
+  fine: 'No errors.',
+  mistakes: (count: number): string => `${plural(count, 'error')}. The steps show the last valid version.`,
+  mistakesLabel: 'Errors',
   place: (line: number, path: string): string =>
     [line === 0 ? '' : `line ${line}`, path].filter((part) => part !== '').join(' · '),
   wrong: (wrong: Wrong): string | null => wrongInWords(wrong),
-  saysRecording: 'Recording. Whatever you do becomes a step.',
-  saysStopped: (steps: number): string => `A scenario of ${plural(steps, 'step')}.`,
-  saysMistakes: (count: number): string => (count === 0 ? 'No mistakes.' : `${plural(count, 'mistake')} in the JSON.`),
-  captionAdded: (timeMs: number): string => `Caption at ${ms(timeMs)}.`,
-  claimAdded: 'Claim added.',
-  removed: (step: number): string => `Step ${step} is removed. Undo brings it back.`,
-  moved: (from: number, to: number): string => `Step ${from} is now step ${to}. Undo brings it back.`,
+  saysRecording: 'Recording. Each action becomes a step.',
+  saysStopped: (steps: number): string => `Created a scenario with ${plural(steps, 'step')}.`,
+  saysMistakes: (count: number): string => (count === 0 ? 'No errors.' : `${plural(count, 'error')} in the JSON.`),
+  captionAdded: (timeMs: number): string => `Caption added at ${ms(timeMs)}.`,
+  claimAdded: 'Assertion added.',
+  removed: (step: number): string => `Removed step ${step}. Undo restores it.`,
+  moved: (from: number, to: number): string => `Moved step ${from} to position ${to}.`,
   undone: 'Undone.',
-  nothingToUndo: 'There is nothing to undo.',
-  /** Of the editor itself. */
+  nothingToUndo: 'Nothing to undo.',
+  /** CodeMirror's own strings. */
   phrases: {
-    Diagnostics: 'Mistakes',
-    'No diagnostics': 'No mistakes',
+    Diagnostics: 'Errors',
+    'No diagnostics': 'No errors',
     close: 'close',
     'Selection deleted': 'Selection deleted',
     'Control character': 'Control character',
@@ -140,11 +139,11 @@ function inWords(condition: Condition): string | null {
   switch (condition.type) {
     case 'leader': {
       const { server, term } = condition;
-      return `${server === undefined ? 'somebody' : `S${server}`} leads${term === undefined ? '' : ` in term ${term}`}`;
+      return `${server === undefined ? 'a server' : `S${server}`} is leader${term === undefined ? '' : ` in term ${term}`}`;
     }
     case 'committed': {
       const { server, index, term } = condition;
-      return `entry ${index}${term === undefined ? '' : ` of term ${term}`} is committed${server === undefined ? '' : ` at S${server}`}`;
+      return `entry ${index}${term === undefined ? '' : ` of term ${term}`} is committed${server === undefined ? '' : ` on S${server}`}`;
     }
     case 'state': {
       const { server, key, value } = condition;
@@ -159,7 +158,7 @@ function inWords(condition: Condition): string | null {
     case 'converged':
       return 'all servers agree';
     case 'violation':
-      return condition.invariant === undefined ? 'a safety property is broken' : `${condition.invariant} is broken`;
+      return condition.invariant === undefined ? 'a safety property is violated' : `${condition.invariant} is violated`;
     case 'roles': {
       const { role, atLeast, atMost } = condition;
       if (atLeast === undefined || atMost !== undefined) return null;
@@ -167,9 +166,10 @@ function inWords(condition: Condition): string | null {
     }
     case 'not': {
       if (condition.condition.type === 'violation' && condition.condition.invariant === undefined) {
-        return 'no safety property is broken';
+        return 'no safety property is violated';
       }
-      if (condition.condition.type === 'leader' && condition.condition.server === undefined) return 'nobody leads';
+      if (condition.condition.type === 'leader' && condition.condition.server === undefined)
+        return 'there is no leader';
       const inner = inWords(condition.condition);
       return inner && `not: ${inner}`;
     }
@@ -187,13 +187,13 @@ function inWords(condition: Condition): string | null {
 function wrongInWords(wrong: Wrong): string | null {
   switch (wrong.kind) {
     case 'json':
-      return 'this is not JSON: something is missing or too much here';
+      return 'invalid JSON syntax';
     case 'tooLarge':
-      return `the text has ${n(Math.ceil(wrong.bytes / 1e6))} MB, and a scenario at most ${n(Math.floor(wrong.max / 1e6))}`;
+      return `the text has ${n(Math.ceil(wrong.bytes / 1e6))} MB, and the limit is ${n(Math.floor(wrong.max / 1e6))} MB`;
     case 'unknown':
-      return `there is no field ${JSON.stringify(wrong.field)} here`;
+      return `unknown field ${JSON.stringify(wrong.field)}`;
     case 'missing':
-      return `the field ${JSON.stringify(wrong.field)} is missing`;
+      return `missing field ${JSON.stringify(wrong.field)}`;
     case 'type':
       return `must be ${wrong.wanted
         .filter((one) => one !== 'null')
@@ -208,7 +208,7 @@ function wrongInWords(wrong: Wrong): string | null {
     case 'items':
       return `must have ${plural(wrong.limit, 'item')}`;
     case 'shape':
-      return 'has none of the shapes that it may have';
+      return 'does not match any allowed form';
     case 'engine':
       return null;
   }

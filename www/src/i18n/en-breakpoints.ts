@@ -6,22 +6,22 @@ const KINDS: Record<EventKindName, string> = {
   becomeCandidate: 'becomes candidate',
   becomePreCandidate: 'becomes pre-candidate',
   becomeFollower: 'becomes follower',
-  electionTimeout: 'election timer runs out',
-  electionTimeoutDrawn: 'election timeout is drawn',
-  voteGranted: 'vote is given',
-  voteDenied: 'vote is refused',
+  electionTimeout: 'election timer expires',
+  electionTimeoutDrawn: 'election timeout is chosen',
+  voteGranted: 'vote is granted',
+  voteDenied: 'vote is denied',
   voteCounted: 'vote is counted',
-  transferStarted: 'leadership transfer begins',
-  transferRequested: 'transfer target is asked to campaign',
-  transferAborted: 'leadership transfer is given up',
-  commitAdvanced: 'commitIndex moves on',
+  transferStarted: 'leadership transfer starts',
+  transferRequested: 'transfer target is told to start an election',
+  transferAborted: 'leadership transfer is aborted',
+  commitAdvanced: 'commitIndex advances',
   commitBlocked: 'commit is blocked',
   entriesAppended: 'entries are appended',
   entriesTruncated: 'entries are truncated',
   appendAccepted: 'AppendEntries is accepted',
   appendRejected: 'AppendEntries is rejected',
-  nextIndexMovedBack: 'nextIndex moves back',
-  progressChanged: 'progress of a follower changes',
+  nextIndexMovedBack: 'nextIndex decreases',
+  progressChanged: 'replication state of a follower changes',
   applied: 'entries are applied',
   sent: 'message is sent',
   delivered: 'message arrives',
@@ -31,32 +31,32 @@ const KINDS: Record<EventKindName, string> = {
   crashed: 'server crashes',
   restarted: 'server restarts',
   torn: 'torn write is found',
-  forgotten: 'disk forgets writes',
+  forgotten: 'disk loses writes',
   linkBroke: 'flapping link breaks',
   linkRecovered: 'flapping link recovers',
-  acted: 'reader or script acts',
-  writeStarted: 'write to disk begins',
-  writeDurable: 'write is durable',
-  called: 'client calls',
+  acted: 'user or script acts',
+  writeStarted: 'disk write starts',
+  writeDurable: 'disk write is durable',
+  called: 'client starts an operation',
   asked: 'request reaches a server',
-  redirected: 'client turns to another server',
-  resent: 'client asks again',
-  returned: 'client is answered',
+  redirected: 'client is redirected',
+  resent: 'client retries',
+  returned: 'client gets a reply',
   readWaiting: 'read waits',
   readsConfirmed: 'reads are confirmed',
-  refused: 'something is refused',
+  refused: 'request is rejected',
   configurationChanged: 'configuration changes',
   caughtUp: 'learner has caught up',
-  snapshotBegun: 'snapshot begins',
-  snapshotReceived: 'piece of a snapshot arrives',
+  snapshotBegun: 'snapshot starts',
+  snapshotReceived: 'snapshot chunk arrives',
   snapshotInstalled: 'snapshot is installed',
-  restored: 'state machine takes over a snapshot',
+  restored: 'state machine is restored from a snapshot',
   logCompacted: 'log is compacted',
-  violated: 'safety property is broken',
-  expected: 'claim is decided',
+  violated: 'safety property is violated',
+  expected: 'assertion is evaluated',
 };
 
-/** The words of the panel of breakpoints. */
+/** Strings of the breakpoints panel. */
 export const breakpoints = {
   group: {
     elections: 'Elections',
@@ -66,7 +66,7 @@ export const breakpoints = {
     disk: 'Disk',
     clients: 'Clients',
     membership: 'Membership and snapshots',
-    judgement: 'Judgement',
+    judgement: 'Checks',
   } as Record<EventGroup, string>,
   kind: (kind: string): string => (Object.hasOwn(KINDS, kind) ? KINDS[kind as EventKindName] : kind),
   formLabel: 'New breakpoint',
@@ -76,7 +76,7 @@ export const breakpoints = {
   anyServer: 'any',
   term: 'Term',
   index: 'Index',
-  equal: 'is',
+  equal: 'equals',
   atLeast: 'at least',
   message: 'Message',
   anyMessage: 'any',
@@ -85,34 +85,34 @@ export const breakpoints = {
   only: 'Only while',
   always: 'always',
   states: {
-    leads: 'a server leads',
-    noLeader: 'nobody leads',
-    twoLeaders: 'two servers lead',
-    down: 'a server is down',
-    behind: 'a server lacks entries',
-    committed: 'a majority has committed',
+    leads: 'a given server is leader',
+    noLeader: 'there is no leader',
+    twoLeaders: 'there are two leaders',
+    down: 'a given server is down',
+    behind: 'a given server is behind',
+    committed: 'a majority has committed an index',
   },
-  stateServer: 'Which server',
+  stateServer: 'Server to check',
   stateIndex: 'Up to index',
-  skip: 'Hits to let pass',
+  skip: 'Hits to skip',
   more: 'More conditions',
-  moreHint: 'All that is filled in must be true together.',
+  moreHint: 'All the conditions that you set must hold.',
   add: 'Add',
-  needsOne: 'Name at least one thing to stop at.',
+  needsOne: 'Choose at least one condition.',
   listLabel: 'Breakpoints',
-  none: 'No breakpoints yet. A run that plays, or takes several steps at once, stops right after the step that hits one.',
+  none: 'No breakpoints yet. Add one to pause the run right after a matching event, such as a server becoming leader.',
   number: (id: number): string => `Breakpoint ${id}`,
   hits: (count: number): string => (count === 1 ? '1 hit' : `${count} hits`),
   here: 'stopped here',
   runTo: 'Run to',
   runToHint: (id: number): string => `Run to the next hit of breakpoint ${id}`,
   runToNext: 'Run to next',
-  runToNextHint: 'Play as fast as it goes to the next hit of any enabled breakpoint (N)',
+  runToNextHint: 'Run at full speed to the next enabled breakpoint (N)',
   remove: (id: number): string => `Delete breakpoint ${id}`,
-  removed: (id: number): string => `Breakpoint ${id} is deleted.`,
-  clearHits: 'Count anew',
+  removed: (id: number): string => `Deleted breakpoint ${id}.`,
+  clearHits: 'Reset hit counts',
   why: 'Why?',
-  /** What it stops at, in one line. */
+  /** A breakpoint's condition in one line. */
   when: ({ kind, server, term, index, message, invariant, while: state, skip }: BreakWhen): string =>
     [
       kind === undefined ? '' : breakpoints.kind(kind),
@@ -132,21 +132,21 @@ function bound(value: Bound): string {
   return typeof value === 'number' ? String(value) : `≥ ${value.atLeast}`;
 }
 
-/** States that the form offers; those that a script asks for are shown as they are. */
+/** Covers the states that the form offers. Others, which a script can set, are shown as JSON. */
 function stateInEnglish(state: Condition): string {
   switch (state.type) {
     case 'role':
       return `S${state.server} is ${state.role}`;
     case 'roles':
-      return 'two servers lead';
+      return 'there are two leaders';
     case 'not':
-      return state.condition.type === 'leader' ? 'nobody leads' : JSON.stringify(state);
+      return state.condition.type === 'leader' ? 'there is no leader' : JSON.stringify(state);
     case 'status':
       return `S${state.server} is ${state.status === 'crashed' ? 'down' : state.status}`;
     case 'behind':
-      return `S${state.server} lacks entries`;
+      return `S${state.server} is behind`;
     case 'committed':
-      return `a majority has committed ${state.index}`;
+      return `a majority has committed index ${state.index}`;
     default:
       return JSON.stringify(state);
   }

@@ -31,7 +31,7 @@ test.each([
   ],
   ['unknownScenario', 'figure-8 has no variant "x"; it has: a, b', 'figure-8 没有变体 "x"；现有：a、b'],
   ['unknownScenario', 'figure-8 has no variant "x"; it has: none', 'figure-8 没有变体 "x"，也没有别的变体'],
-  ['loadFailed', 'run.json could not be loaded: 404', '无法加载 run.json：服务器答复 404'],
+  ['loadFailed', 'run.json could not be loaded: 404', '无法加载 run.json：服务器返回 404'],
   [
     'panic',
     'the engine of this cluster has failed, which is a bug in raft-playground (RuntimeError: unreachable)',

@@ -1,10 +1,10 @@
 import { type Phrase, part } from './phrases.js';
 
-/** 引擎读文档（场景、录像、轨迹）时和动作不可行时说的话。 */
+/** Chinese for the engine's errors about documents (scenarios, recordings, traces) and rejected actions. */
 
 const listed = (names = ''): string => names.replaceAll(', ', '、');
 
-/** 某处需要什么。 */
+/** The kind of value that a field needs. */
 const NEEDED: readonly Phrase[] = [
   [/^a whole number from (\S+) to (\S+)$/, (low, high) => `${low} 到 ${high} 的整数`],
   [/^a number of milliseconds from (\S+) to (\S+)$/, (low, high) => `${low} 到 ${high} 的毫秒数`],
@@ -22,20 +22,20 @@ const NEEDED: readonly Phrase[] = [
   [/^"(.+)"$/, (text) => `"${text}"`],
 ];
 
-/** JSON 从哪里开始不对。浏览器和引擎各有各的说法。 */
+/** Where a JSON syntax error is. Browsers and the engine word this differently. */
 const SYNTAX: readonly Phrase[] = [
   [/line (\d+) column (\d+)/, (line, column) => `第 ${line} 行第 ${column} 列有错`],
   [/at position (\d+)/, (at) => `第 ${at} 个字符处有错`],
   [/end of (?:JSON|data|the JSON|file|input)|EOF/i, () => '它在中途结束'],
 ];
 
-/** 为什么取不到一个文件。 */
+/** Why a download failed. */
 const LOADING: readonly Phrase[] = [
-  [/^(\d{3})$/, (status) => `服务器答复 ${status}`],
+  [/^(\d{3})$/, (status) => `服务器返回 ${status}`],
   [/fetch|network|load failed/i, () => '网络不通，或地址不对'],
 ];
 
-/** 别的设计为什么做不到。 */
+/** Why a design other than Raft does not support something. */
 const LACKING: readonly Phrase[] = [
   [
     /^its messages have other kinds than those of Raft; name them by sender and receiver$/,
@@ -47,23 +47,23 @@ const LACKING: readonly Phrase[] = [
   [/^it knows no sessions that could catch up$/, () => '它没有可以追上进度的会话'],
   [/^it has no log$/, () => '它没有日志'],
   [/^it has no log to be replaced by a snapshot$/, () => '它没有可以用快照替换的日志'],
-  [/^its servers are always the same$/, () => '它的服务器始终不变'],
+  [/^its servers are always the same$/, () => '它的节点始终不变'],
   [
     /^nobody hands over; an operator promotes a backup \(timeout\)$/,
-    () => '没有谁会移交；由运维人员提升一台备份（timeout）',
+    () => '不支持主动移交；由运维人员提升一个备份节点（timeout）',
   ],
   [/^its clocks are exact$/, () => '它的时钟总是准的'],
   [/^its disks write at once$/, () => '它的磁盘立刻写完'],
   [/^rules are those of Raft$/, () => '规则是 Raft 的规则'],
-  [/^its servers keep a value at once$/, () => '它的服务器立刻保存值'],
+  [/^its servers keep a value at once$/, () => '它的节点立刻保存值'],
   [/^this is measured of Raft alone$/, () => '只有 Raft 才测量这一项'],
   [
     /^it has no terms, no log and no configuration, and the checker of Raft does not look at it$/,
-    () => '它没有任期、日志和配置，Raft 的检查器也不看它',
+    () => '它没有任期、日志和配置，Raft 的检查器不适用',
   ],
   [
     /^it knows no leases and no sessions; read in its own way \(readIndex\) or from a server's own copy \(local\)$/,
-    () => '它没有租约和会话；请按它自己的方式读取（readIndex），或读某台服务器自己的副本（local）',
+    () => '它没有租约和会话；请按它自己的方式读取（readIndex），或读某个节点自己的副本（local）',
   ],
 ];
 
@@ -93,26 +93,26 @@ export const DOCUMENTS: readonly Phrase[] = [
   [/^(.+) is no rule; the rules are (.+)$/, (name, known) => `没有规则 ${name}；现有：${listed(known)}`],
   [
     /^(".*") is no name of what can break here; there are (.+)$/,
-    (name, known) => `${name} 不是这里会被破坏的东西；现有：${listed(known)}`,
+    (name, known) => `${name} 不是可检查的性质；现有：${listed(known)}`,
   ],
   [
     /^exactly one change is needed: (.+), or voters with learners$/,
     (known) => `须恰好有一项变更：${listed(known)}，或 voters 与 learners`,
   ],
   [/^conditions nest at most (\d+) deep$/, (most) => `条件最多嵌套 ${most} 层`],
-  [/^(\S+) is not measured for each server$/, (name) => `${name} 不按服务器测量`],
-  [/^(\S+) needs a server$/, (name) => `${name} 需要指明服务器`],
+  [/^(\S+) is not measured for each server$/, (name) => `${name} 不按节点测量`],
+  [/^(\S+) needs a server$/, (name) => `${name} 需要指明节点`],
 
-  [/^a cluster has 1 to (\d+) servers, not (\d+)$/, (most, got) => `集群有 1 到 ${most} 台服务器，而不是 ${got}`],
+  [/^a cluster has 1 to (\d+) servers, not (\d+)$/, (most, got) => `集群有 1 到 ${most} 个节点，而不是 ${got}`],
   [
     /^(\d+) servers and (\d+) spares are more than (\d+)$/,
-    (servers, spares, most) => `${servers} 台服务器加 ${spares} 台备用，超过了 ${most}`,
+    (servers, spares, most) => `${servers} 个节点加 ${spares} 个备用节点，超过了 ${most}`,
   ],
   [/^a snapshot is taken after at least one entry$/, () => '至少有一个条目之后才能生成快照'],
   [/^a seed is at most (\d+)$/, (most) => `种子最大为 ${most}`],
-  [/^(\d+) out of a thousand is more than all$/, (got) => `千分之 ${got} 超过了全部`],
+  [/^(\d+) out of a thousand is more than all$/, (got) => `千分比 ${got} 超出范围`],
   [/^the shortest latency is longer than the longest$/, () => '最短延迟大于最长延迟'],
-  [/^a client waits at least 1 ms$/, () => '客户端至少等待 1 毫秒'],
+  [/^a client waits at least 1 ms$/, () => '客户端至少等待 1 ms'],
   [/^a client tries again at most (\d+) times$/, (most) => `客户端最多重试 ${most} 次`],
   [/^a load is 0 to (\d+) requests per second$/, (most) => `负载为每秒 0 到 ${most} 个请求`],
   [/^a load has at most (\d+) clients$/, (most) => `负载最多有 ${most} 个客户端`],
@@ -127,7 +127,7 @@ export const DOCUMENTS: readonly Phrase[] = [
   [/^a clock rate is (\d+) to (\d+), not (\d+)$/, (low, high, got) => `时钟速率为 ${low} 到 ${high}，而不是 ${got}`],
   [
     /^a clock jumps by (-\d+) to (\d+) ms, not (-?\d+)$/,
-    (low, high, got) => `时钟跳变 ${low} 到 ${high} 毫秒，而不是 ${got}`,
+    (low, high, got) => `时钟跳变 ${low} 到 ${high} ms，而不是 ${got}`,
   ],
   [
     /^a flapping link works and is cut for at least (.+) at a time$/,
@@ -158,7 +158,7 @@ export const DOCUMENTS: readonly Phrase[] = [
   ],
   [
     /^nothing is left to happen after step (\d+) of (\d+)$/,
-    (step, steps) => `共 ${steps} 步，第 ${step} 步之后就没有可发生的了`,
+    (step, steps) => `共 ${steps} 步，第 ${step} 步之后已没有可执行的事件`,
   ],
 
   [
@@ -188,18 +188,18 @@ export const DOCUMENTS: readonly Phrase[] = [
     (name, why) => `这在设计 ${name} 中永远不成立：${part(LACKING, why)}`,
   ],
   [/^the design (\S+) has no such setting; it is one of Raft$/, (name) => `设计 ${name} 没有这项设置；它属于 Raft`],
-  [/^rules and what breaks without them are those of Raft$/, () => '规则以及关掉后破坏的东西都属于 Raft'],
+  [/^rules and what breaks without them are those of Raft$/, () => '规则及其保证的性质只适用于 Raft'],
   [
     /^(?:these servers follow Raft, which|this world is of Raft; the design \S+) has (?:a world|one) of its own$/,
-    () => 'Raft 和别的设计各有自己的世界',
+    () => 'Raft 与其他设计使用不同的模拟器',
   ],
-  [/^a round of copying begins some time after the last one$/, () => '每轮复制与上一轮须隔开一段时间'],
+  [/^a round of copying begins some time after the last one$/, () => '复制间隔须大于零'],
   [
     /^a backup must bear a silence of more than (.+), the time between two rounds of copying$/,
-    (time) => `备份须能忍受超过 ${time} 的沉默，即两轮复制之间的时间`,
+    (time) => `备份节点的超时时间须大于复制间隔 ${time}`,
   ],
-  [/^(\d+) servers cannot keep (\d+) copies$/, (servers, copies) => `${servers} 台服务器存不下 ${copies} 份副本`],
-  [/^at least one server keeps copies$/, () => '至少有一台服务器保存副本'],
+  [/^(\d+) servers cannot keep (\d+) copies$/, (servers, copies) => `${servers} 个节点存不下 ${copies} 份副本`],
+  [/^at least one server keeps copies$/, () => '至少有一个节点保存副本'],
   [
     /^a quorum has 1 to (\d+) of the \d+ copies, not (\d+)$/,
     (most, got) => `法定人数为 ${most} 份副本中的 1 到 ${most} 份，而不是 ${got}`,

@@ -6,25 +6,25 @@ export interface Embedding {
   controls: 'full' | 'mini';
 }
 
-/** What an author can ask for. */
+/** The commands of the author panel. */
 export type AuthorCommand =
   /** Begin to record; end it. */
   | { do: 'record' }
   | { do: 'stop' }
-  /** Whichever of both makes sense. */
+  /** Start or stop recording. */
   | { do: 'toggle' }
-  /** Make a scenario of the run as it is. */
+  /** Turn the current run into a draft. */
   | { do: 'use' }
   | { do: 'open'; files: readonly File[] }
-  /** Say something about the moment that is shown. */
+  /** Add a caption or assertion at the current moment. */
   | { do: 'captionHere' }
   | { do: 'claimHere'; claim: Condition }
   | { do: 'title'; title: Words }
   | { do: 'question'; question: Words }
-  /** `null` takes the caption away. */
+  /** `null` removes the caption. */
   | { do: 'caption'; at: number; caption: Words | null }
   | { do: 'remove'; at: number }
-  /** Change places with the step before or after it. */
+  /** Swap with the previous or next step. */
   | { do: 'move'; at: number; by: -1 | 1 }
   | { do: 'undo' }
   | { do: 'preview' }

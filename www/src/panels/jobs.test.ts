@@ -7,24 +7,24 @@ import type { RuleName } from '../model/index.js';
 import type { Notes } from '../state/panel-state.js';
 import { refusalOf } from '../ui/lab/refusal.js';
 import { Pace } from '../util/pace.js';
-import { ChaosLab, configOf as sweepOf } from './chaos/chaos-lab.js';
-import { ExplorerLab, configOf as searchOf } from './explorer/explorer-lab.js';
+import { ChaosJob, configOf as sweepOf } from './chaos/chaos-job.js';
+import { ExplorerJob, configOf as searchOf } from './explorer/explorer-job.js';
 
 const zh = await withPanelWords(await loadStrings('zh'));
 
 const RULES: RuleName[] = ['majority', 'persistVote', 'preVote', 'randomisedTimeout'];
 
-const labs: (ChaosLab | ExplorerLab)[] = [];
+const labs: (ChaosJob | ExplorerJob)[] = [];
 afterEach(() => {
   for (const lab of labs.splice(0)) lab.dispose();
 });
 
 /** What a laboratory is at, as a browser gives it back. */
-const kept = (lab: ChaosLab | ExplorerLab): Notes => JSON.parse(JSON.stringify(lab.notes()));
+const kept = (lab: ChaosJob | ExplorerJob): Notes => JSON.parse(JSON.stringify(lab.notes()));
 
 /** A laboratory whose news are kept, and a way to wait until it does nothing. */
 function chaos() {
-  const lab = new ChaosLab();
+  const lab = new ChaosJob();
   labs.push(lab);
   const news: string[] = [];
   lab.hooks = { onChange: () => {}, onNews: ({ kind }) => kind !== 'progress' && news.push(kind) };
@@ -35,12 +35,12 @@ function chaos() {
     news,
     state,
     idle,
-    do: (command: Parameters<ChaosLab['handle']>[0]) => lab.handle(command, ['majority']),
+    do: (command: Parameters<ChaosJob['handle']>[0]) => lab.handle(command, ['majority']),
   };
 }
 
 function explorer() {
-  const lab = new ExplorerLab();
+  const lab = new ExplorerJob();
   labs.push(lab);
   const news: string[] = [];
   lab.hooks = { onChange: () => {}, onNews: ({ kind }) => kind !== 'progress' && news.push(kind) };
@@ -207,7 +207,7 @@ test('what is asked of the workshop is what the forms say', () => {
   const form = { style: 'all', first: '10', count: '5', dials: { crash: 0 }, guided: true } as const;
   const { style, dials, guided } = form;
   expect(sweepOf(form, ['majority'])).toEqual({ seeds: [10, 15], style, without: ['majority'], dials, guided });
-  const { form: search } = new ExplorerLab().state(RULES, []);
+  const { form: search } = new ExplorerJob().state(RULES, []);
   const bounds = { ...search.bounds, changes: '1', depth: '12' };
   expect(searchOf({ ...search, spares: '1', begin: 'led', bounds, without: ['majority', 'preVote'] })).toMatchObject({
     servers: 3,
@@ -218,7 +218,7 @@ test('what is asked of the workshop is what the forms say', () => {
   });
 });
 
-test('a failure is shrunk with the dials of its sweep, even if they are turned afterwards', async () => {
+test('a failure is shrunk with the dials of its sweep, even if they are withRate afterwards', async () => {
   const it = chaos();
   it.do({ do: 'form', form: { count: '8', dials: { crash: 0, partition: 300 } } });
   it.do({ do: 'start' });

@@ -11,7 +11,7 @@ export const LONG_LINK = 2_048;
 /** Longer links are refused when they are opened. */
 export const MAX_LINK = MAX_HASH;
 
-/** What a link says of a run that is not Raft as published. Whoever opens it sees that anyway; this is for who only reads it. */
+/** Marks the link of a modified run, for people who read the link without opening it. */
 const MODIFIED = 'modified-raft';
 
 /** The address of a run at its present moment, with what is selected. */
@@ -24,25 +24,25 @@ export async function addressOf(
   return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0);
 }
 
-/** The address at which somebody else finds what is in a link. */
+/** The full URL for a link's hash. */
 export function addressWith(link: string, isModified: boolean): string {
   const url = pageOfLinks();
   url.hash = isModified ? `${link}&${MODIFIED}` : link;
   return url.href;
 }
 
-/** This page, if it is the playground's own. The pages of embedders do not open links: the playground beside the element does. */
+/** The page that opens links: this one if it is the site, or else the site next to the element's script. */
 function pageOfLinks(): URL {
   const here = new URL(location.href);
   if (import.meta.env.DEV) return here;
-  // In the built site this part lies one folder below the element. A variable, or the build would take it for a file of its own.
+  // In the build, this chunk is one folder below the element. The variable keeps Vite from treating the URL as an asset.
   const part = import.meta.url;
   const home = new URL('../index.html', part);
   const names = [home.pathname, new URL('.', home).pathname];
   return here.origin === home.origin && names.includes(here.pathname) ? here : home;
 }
 
-/** Puts a link on the clipboard. What is to be said of it; a reason why not is thrown. */
+/** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. */
 export async function copyAddress(address: string, t: PanelStrings): Promise<string> {
   if (address.length > MAX_LINK) throw new Error(t.share.linkTooLong(address.length, MAX_LINK));
   await copy(address, t);

@@ -9,38 +9,38 @@ interface Fork {
   forkStep: number;
 }
 
-/** A run, as far as it is read here. */
+/** The parts of a run that the author needs. */
 export interface Saved {
   scenario: Scenario;
-  branches: (Fork & { actions: Deed[] })[];
+  branches: (Fork & { actions: RecordedAction[] })[];
   current: number;
 }
 
-export type Deed = RecordedAction;
+export type { RecordedAction };
 
-/** What the author says about a moment of a run. */
+/** A caption or assertion at a moment of a run. */
 export interface Mark {
   branch: number;
   step: number;
   timeMs: number;
   caption?: Words;
   expect?: Condition;
-  /** The same in a run without the rule that the experiment is about. */
+  /** An assertion for the variant with the scenario's rule off. */
   expectOff?: Condition;
 }
 
-/** A run that is recorded: what the engine knows of it, and what the author has said meanwhile. */
+/** A recording: the saved run and the author's marks. */
 export interface Take {
   saved: Packed;
   marks: readonly Mark[];
-  /** What follows from there was taken back, if anything was. */
+  /** Everything after this moment has been undone by the user. */
   end?: Moment | null;
 }
 
-/** Whether more was done by hand on one of the branches that lead here than a script can tell. */
+/** Whether the current branch or an ancestor has more actions than a script can hold. */
 export function isTooLong(cluster: Cluster): boolean {
   const branches = cluster.branches();
-  return wayTo(branches, cluster.frame().header.branch).some(({ branch, upTo }) => {
+  return ancestry(branches, cluster.frame().header.branch).some(({ branch, upTo }) => {
     const [beyond] = cluster.actions(branch, MAX_LINES, 1);
     return beyond !== undefined && beyond.step < upTo;
   });
@@ -56,34 +56,34 @@ export function read(cluster: Cluster, known?: Saved): Saved {
   return { scenario: cluster.experiment, branches, current: cluster.frame().header.branch };
 }
 
-/** What was done by hand on the way to the end of the branch that is shown, in order. */
-export function deedsOf({ branches, current }: Saved): Deed[] {
-  return wayTo(branches, current).flatMap(({ branch, upTo }) =>
+/** The user's actions on the current branch and its ancestors, in order. */
+export function actionsOf({ branches, current }: Saved): RecordedAction[] {
+  return ancestry(branches, current).flatMap(({ branch, upTo }) =>
     (branches[branch]?.actions ?? []).filter(({ step }) => step < upTo),
   );
 }
 
-/** What was said about that way. What was said about a course that was left is not part of it. */
+/** The marks on the current branch and its ancestors, up to each fork. */
 export function marksOf({ branches, current }: Saved, marks: readonly Mark[]): Mark[] {
-  const way = wayTo(branches, current);
+  const way = ancestry(branches, current);
   return marks.filter((mark) => way.some(({ branch, upTo }) => branch === mark.branch && mark.step <= upTo));
 }
 
-/** In the order in which it happened on the way: whoever says something about a moment has not acted in it yet. */
-export function inOrder(deeds: readonly Deed[], marks: readonly Mark[]): (Deed | Mark)[] {
-  return [...marks, ...deeds].sort(
+/** Merges actions and marks by step. At the same step, marks come first. */
+export function inOrder(actions: readonly RecordedAction[], marks: readonly Mark[]): (RecordedAction | Mark)[] {
+  return [...marks, ...actions].sort(
     (a, b) => a.step - b.step || Number('do' in a) - Number('do' in b) || a.timeMs - b.timeMs,
   );
 }
 
-/** When something happened. What was said about a moment that was left, to act earlier, was said before that. */
-export function timeOf(one: Deed | Mark, deeds: readonly Deed[]): number {
-  const later = 'do' in one ? [] : deeds.filter(({ step }) => step === one.step);
+/** The time of an action or mark. A mark is never later than an action of the same step. */
+export function timeOf(one: RecordedAction | Mark, actions: readonly RecordedAction[]): number {
+  const later = 'do' in one ? [] : actions.filter(({ step }) => step === one.step);
   return Math.min(one.timeMs, ...later.map(({ timeMs }) => timeMs));
 }
 
-/** The branches that lead there, the first one first, and the step at which each was left. */
-function wayTo(branches: readonly Fork[], current: number): { branch: number; upTo: number }[] {
+/** A branch and its ancestors, root first, each with the step at which the path leaves it. */
+function ancestry(branches: readonly Fork[], current: number): { branch: number; upTo: number }[] {
   const way: { branch: number; upTo: number }[] = [];
   let upTo = Number.POSITIVE_INFINITY;
   for (let at: number | null = current; at !== null; ) {

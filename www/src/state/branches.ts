@@ -5,7 +5,7 @@ import { part } from './failure.js';
 /** Longest name of a branch. */
 export const MAX_NAME = 60;
 
-/** What the user has done to the branches of one run. */
+/** The user's renames and deletions in one run. */
 interface Notes {
   names: Map<number, string>;
   /** Ids that were deleted together, the latest deletion last. */
@@ -19,20 +19,18 @@ export interface BranchNotes {
 }
 
 /**
- * The branches of a run as the user keeps them: under names of their own, and without those that were deleted.
- *
- * The engine forgets no branch, so that a deletion can be taken back for as long as the run is there. What is saved or shared
- * has the names and lacks what was deleted.
+ * The branches of a run with the user's names and deletions. The engine never deletes a branch, so a deletion can be undone
+ * while the run exists. Saved and shared runs carry the names and omit deleted branches.
  */
 export class BranchBook {
-  /** Runs that are left for another one are come back to. */
+  /** Per run, because the user can return to an earlier one. */
   readonly #notes = new WeakMap<Cluster, Notes>();
 
-  /** All branches that are there, with their names. */
+  /** The branches that are not deleted, with their names. */
   list(cluster: Cluster): BranchView[] {
     const notes = this.#of(cluster);
     const all = cluster.branches();
-    // Undo, or a script, may go to a branch that was deleted: then it is there again, and so is what it left.
+    // Undo or a script can switch to a deleted branch. That restores it and its ancestors.
     for (let at = all.find((branch) => branch.current); at; at = all[at.parent ?? -1]) {
       const { id } = at;
       notes.deletions = notes.deletions.filter((ids) => !ids.includes(id));
@@ -53,7 +51,7 @@ export class BranchBook {
     if (clean !== '') this.#of(cluster).names.set(branch.id, clean);
   }
 
-  /** Deletes a branch and all that left it. One that is looked at is left for the moment at which it began. */
+  /** Deletes a branch and its descendants. If one of them is current, switches to the fork point. */
   remove(cluster: Cluster, id: number): void {
     const { parent, forkStep } = this.#find(cluster, id);
     if (parent === null) throw new RaftError('invalidArgument', 'the first branch cannot be deleted');
@@ -63,7 +61,7 @@ export class BranchBook {
     this.#of(cluster).deletions.push(ids);
   }
 
-  /** What the latest deletion took: the branch that was meant and how many left it. */
+  /** The branch that was deleted last, and its number of descendants. */
   lastDeleted(cluster: Cluster): { name: string; others: number } | null {
     const { names, deletions } = this.#of(cluster);
     const ids = deletions.at(-1);
@@ -71,7 +69,7 @@ export class BranchBook {
     return ids && first ? { name: names.get(first.id) ?? first.name, others: ids.length - 1 } : null;
   }
 
-  /** Takes the latest deletion back. */
+  /** Undoes the last deletion. */
   restore(cluster: Cluster): void {
     this.#of(cluster).deletions.pop();
   }
@@ -92,13 +90,13 @@ export class BranchBook {
     });
   }
 
-  /** What the user has done to the branches of a run, for `recall`. */
+  /** The renames and deletions of a run, for `recall`. */
   notes(cluster: Cluster): BranchNotes {
     const { names, deletions } = this.#of(cluster);
     return { names: [...names], deletions: [...deletions] };
   }
 
-  /** Knows again what was done to the branches of a run that was saved as a whole. */
+  /** Restores the renames and deletions of a run that was stored with all its branches. */
   recall(cluster: Cluster, { names, deletions }: BranchNotes): void {
     this.#notes.set(cluster, { names: new Map(names), deletions: [...deletions] });
   }
@@ -126,7 +124,7 @@ export class BranchBook {
   }
 }
 
-/** A branch and all that left it or one of them, itself first. Branches come after those that they left. */
+/** A branch and its descendants. Relies on parents being listed before their children. */
 function family(branches: readonly BranchView[], id: number): number[] {
   const ids = [id];
   for (const branch of branches) if (branch.parent !== null && ids.includes(branch.parent)) ids.push(branch.id);

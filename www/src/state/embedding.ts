@@ -1,9 +1,6 @@
-/**
- * The element and its script, as HTML for another page. `src` is a link (`#v1:…`) or the address of a file; whatever it says,
- * it stays within its attribute.
- */
+/** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedOf(src: string, controls: 'full' | 'mini'): string {
-  // In the built site this part lies one folder below the element. A variable, or the build would take it for a file of its own.
+  // In the build, this chunk is one folder below the element. The variable keeps Vite from treating the URL as an asset.
   const here = import.meta.url;
   const script = new URL('../raft-playground.js', here).href;
   const shown = controls === 'full' ? 'controls' : `controls="${controls}"`;

@@ -4,12 +4,12 @@ import type { Scenario, ScriptStep } from '../model/index.js';
 import { scenarioJson, scenarioNames } from './scenarios.js';
 
 /**
- * What is said in a built-in scenario, in two languages, is most of a link to a run of it, and whoever opens the link has it.
- * So the link names the scenario (`#v1:…&words=figure-8`) and carries the run without its words. It is a run of its own all
- * the same: when a later version says other things, or does not have the scenario any more, it is still this run.
+ * The text of a built-in scenario would be most of a link, and the recipient already has it. So the link omits the text and
+ * names the scenario (`#v1:…&words=figure-8`). The run stays complete, and opens even if a later release changes or removes
+ * the scenario.
  */
 const MARK = 'words';
-const UNSAID = { en: '…' };
+const PLACEHOLDER = { en: '…' };
 
 interface Recording {
   scenario: Scenario;
@@ -17,16 +17,16 @@ interface Recording {
 
 /** The link to a run as it was recorded. */
 export async function linkToRun(recording: Packed): Promise<string> {
-  // Of a long run the words are the least part.
+  // In a long run the text is a negligible part.
   if (typeof recording !== 'string') return encodeLink(recording);
   const { scenario, ...run } = JSON.parse(recording) as Recording;
   const original = await builtIn(scenario.id);
-  if (!original || !saysTheSame(scenario, original)) return encodeLink(recording);
-  const link = await encodeLink(JSON.stringify({ ...run, scenario: withoutWords(scenario) }));
+  if (!original || !hasSameText(scenario, original)) return encodeLink(recording);
+  const link = await encodeLink(JSON.stringify({ ...run, scenario: withoutText(scenario) }));
   return `${link}&${MARK}=${scenario.id}`;
 }
 
-/** The recording in a link, with the words that it goes without. */
+/** The recording in a link, with the omitted text restored. */
 export async function recordingIn(link: string): Promise<string> {
   const recording = await decodeLink(link);
   const [, ...rest] = link.split('&');
@@ -34,9 +34,9 @@ export async function recordingIn(link: string): Promise<string> {
   if (!original) return recording;
   try {
     const { scenario, ...run } = JSON.parse(recording) as Recording;
-    return JSON.stringify({ ...run, scenario: withWords(scenario, original) });
+    return JSON.stringify({ ...run, scenario: withText(scenario, original) });
   } catch {
-    // A damaged link. Whoever opens the run says what is wrong with it.
+    // The link is damaged. The engine reports the error when it opens the run.
     return recording;
   }
 }
@@ -46,8 +46,8 @@ async function builtIn(id: string | null): Promise<Scenario | null> {
   return JSON.parse(await scenarioJson(id)) as Scenario;
 }
 
-/** Whether everything that a link goes without can be had from the original, each at its place. */
-function saysTheSame(scenario: Scenario, original: Scenario): boolean {
+/** Whether all the omitted text can be restored from the built-in scenario. */
+function hasSameText(scenario: Scenario, original: Scenario): boolean {
   const said = ({ title, question, variants, script = [] }: Scenario) => [
     title,
     question,
@@ -57,15 +57,15 @@ function saysTheSame(scenario: Scenario, original: Scenario): boolean {
   return isSame(said(scenario), said(original));
 }
 
-function withoutWords({ question: _, variants: __, ...scenario }: Scenario): Scenario {
+function withoutText({ question: _, variants: __, ...scenario }: Scenario): Scenario {
   const script = scenario.script?.map(({ caption, ...line }): ScriptStep => {
-    // A line that only says something is no line when it says nothing.
-    return line.do || line.expect || line.expectOff || !caption ? line : { ...line, caption: UNSAID };
+    // A line with only a caption needs a placeholder to stay valid.
+    return line.do || line.expect || line.expectOff || !caption ? line : { ...line, caption: PLACEHOLDER };
   });
   return { ...scenario, title: { en: scenario.id }, ...(script && { script }) };
 }
 
-function withWords(scenario: Scenario, { title, question, variants, script: lines = [] }: Scenario): Scenario {
+function withText(scenario: Scenario, { title, question, variants, script: lines = [] }: Scenario): Scenario {
   const steps = scenario.script ?? [];
   if (steps.length !== lines.length) return scenario;
   const script = steps.map((step, at): ScriptStep => {

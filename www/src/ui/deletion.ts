@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../i18n/index.js';
 
-/** Says what was deleted last, and offers to bring it back. Its styles are in `deletion.css`. */
+/** Names the last deletion and offers Undo. Its styles are in `deletion.css`. */
 export function deletion(
   text: string,
   { undo, undoHint }: PanelStrings['branches'],
@@ -11,7 +11,7 @@ export function deletion(
     <button type="button" class="small" data-do="undo" title=${undoHint} @click=${restore}>${undo}</button></p>`;
 }
 
-/** Whether a key press asks to take back what was done last. */
+/** Whether a key press is Ctrl+Z or ⌘Z. */
 export function isUndo(event: KeyboardEvent): boolean {
   return (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'z';
 }

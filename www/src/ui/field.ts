@@ -1,10 +1,10 @@
-/** A browser lays out all that is in a field, a thousand characters in a millisecond or so. */
+/** Browsers lay out the whole value of a field, at about 1 ms per thousand characters. */
 const MOST_CHARACTERS = 8_000;
 const BEGINNING = 200;
 
 /**
- * What a field shows of a text that is there to be copied. A very long one is left to the button beside it: its beginning is seen,
- * but cannot be selected and taken for the whole. Without a clipboard, there is only the field.
+ * The content of a copy field. A very long text is shown as a truncated placeholder, which cannot be selected by mistake,
+ * and is copied by the button. Without a clipboard the field always holds the whole text.
  */
 export function fieldFor(
   text: string | null,

@@ -4,7 +4,7 @@ interface LengthWords {
   linkTooLong: (length: number, max: number) => string;
 }
 
-/** What is to be known of the length of a link: from `long` on some programs cut it off, above `max` nothing opens it. */
+/** Describes the length of a link. Some apps truncate links above `long`, and links above `max` cannot be opened. */
 export function lengthOf(link: string | null, long: number, max: number, words: LengthWords) {
   const length = link?.length ?? 0;
   const isTooLong = length > max;

@@ -6,31 +6,31 @@ import type { Problem, RunFailure } from '../../model/scenario-problem.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './author.css?inline';
-import { type Gift, give } from './give.js';
+import { type Exports, exportSection } from './export-section.js';
 import { linesOf, type Row, stepList, textOf } from './steps.js';
 
 export interface AuthorState {
-  /** The moment of the run that is shown. */
+  /** The current simulated time. */
   nowMs: number;
   isRecording: boolean;
-  /** What the run that is shown consists of, as long as it is no scenario yet. */
+  /** The steps of the current run, while there is no draft or a recording is running. */
   recorded: { rows: Row[]; scriptLines: number };
   draft: Draft | null;
-  /** What is true at the moment that is shown. */
+  /** Conditions that hold now and can become assertions. */
   claims: readonly Condition[];
   canUndo: boolean;
 }
 
-/** A scenario that is being written. */
+/** The scenario being edited. */
 export interface Draft {
   scenario: Scenario;
   rows: Row[];
   trial: Trial;
-  gift: Gift;
+  exports: Exports;
   editor: { isOpen: boolean; isLoading: boolean; problems: readonly Problem[] };
 }
 
-/** What came of running it. */
+/** The result of the draft's dry run. */
 export type Trial =
   | { is: 'running' }
   | { is: 'refused'; problem: Problem }
@@ -42,13 +42,13 @@ export type Trial =
       isOtherwise: boolean;
     };
 
-/** Makes a scenario of a run: recorded, put into words, previewed and given away. */
+/** The Author tab: recording, editing, preview and export. */
 export class AuthorView extends PanelView {
-  /** Where the editor is, once it has been opened. */
+  /** The container of the JSON editor. */
   readonly code = document.createElement('div');
   readonly #words: AuthorWords;
   #state: AuthorState | null = null;
-  /** A step whose caption is to be written next. */
+  /** The step whose caption field gets the focus at the next render. */
   #writing: number | null = null;
   /** Whether the user has just opened the editor. */
   #isOpening = false;
@@ -85,7 +85,7 @@ export class AuthorView extends PanelView {
     }
   }
 
-  /** Puts the focus into the caption of a step as soon as it is there. */
+  /** Focuses the caption of a step as soon as it is rendered. */
   write(at: number): void {
     this.#writing = at;
   }
@@ -163,7 +163,7 @@ export class AuthorView extends PanelView {
 
   #draft(draft: Draft): TemplateResult {
     const words = this.#words;
-    const { scenario, rows, gift } = draft;
+    const { scenario, rows, exports } = draft;
     return html`
       ${this.#trial(draft.trial)}
       <div class="author-columns">
@@ -182,7 +182,7 @@ export class AuthorView extends PanelView {
         ${rows.length === 0 ? html`<p class="quiet">${words.noSteps}</p>` : stepList(rows, this.#host)}
       </section>
       </div>
-      <div>${give(gift, this.#host)} ${this.#editor(draft)}</div>
+      <div>${exportSection(exports, this.#host)} ${this.#editor(draft)}</div>
       </div>`;
   }
 
@@ -192,7 +192,7 @@ export class AuthorView extends PanelView {
       case 'running':
         return html`<p class="author-trial quiet">${words.rehearsing}</p>`;
       case 'refused':
-        return html`<p class="author-trial broken">${words.refused} ${this.#told(trial.problem)}</p>`;
+        return html`<p class="author-trial broken">${words.refused} ${this.#describe(trial.problem)}</p>`;
       case 'done': {
         const { endMs, claims, problems, isOtherwise } = trial;
         const isFine = problems.length === 0 && !isOtherwise && endMs !== null;
@@ -235,14 +235,14 @@ export class AuthorView extends PanelView {
             problems.length === 0
               ? nothing
               : html`<ol class="author-problems" aria-label=${words.mistakesLabel}>
-                  ${problems.map((problem) => html`<li><button type="button" class="plain" data-at=${problem.from} @click=${() => this.#goTo(problem)}>${this.#told(problem)}</button></li>`)}
+                  ${problems.map((problem) => html`<li><button type="button" class="plain" data-at=${problem.from} @click=${() => this.#goTo(problem)}>${this.#describe(problem)}</button></li>`)}
                 </ol>`
           }
         </div>
       </section>`;
   }
 
-  #told({ line, path, wrong }: Problem): TemplateResult {
+  #describe({ line, path, wrong }: Problem): TemplateResult {
     const words = this.#words;
     const own = words.wrong(wrong) ?? (wrong.kind === 'engine' ? this.t.lab.refused(wrong.message) : null);
     return html`<b>${words.place(line, path)}</b>: <span lang=${own === null ? 'en' : nothing}>${own ?? (wrong.kind === 'engine' ? wrong.message : '')}</span>`;
@@ -256,7 +256,7 @@ export class AuthorView extends PanelView {
     const isUndo =
       event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
     const target = event.target as HTMLElement;
-    // While a run is recorded, what was done to it is taken back.
+    // During a recording, Ctrl+Z undoes actions on the run instead.
     if (!isUndo || this.#state?.isRecording || target.closest('input, textarea, .author-code')) return;
     event.preventDefault();
     this.#command({ do: 'undo' });
@@ -275,7 +275,7 @@ export class AuthorView extends PanelView {
     };
   }
 
-  /** The focus goes on to the next step, or to what adds one. */
+  /** Removes a step and focuses the next one, or the Caption button. */
   readonly #remove = (at: number): void => {
     this.#command({ do: 'remove', at });
     const rows = linesOf(this.#state?.draft?.rows ?? []);

@@ -1,7 +1,7 @@
 import { type Cluster, ROLE, STATUS } from '../../engine.js';
 import type { Condition } from '../../model/index.js';
 
-/** What is true now and worth claiming. */
+/** Conditions that hold now and make useful assertions. */
 export function claimsNow(cluster: Cluster): Condition[] {
   const { servers } = cluster.frame();
   const up = servers.filter(({ status }) => status !== STATUS.crashed);
@@ -21,7 +21,7 @@ export function claimsNow(cluster: Cluster): Condition[] {
   return claims.filter((claim) => isTrue(cluster, claim));
 }
 
-/** The engine knows; no step is taken for it. */
+/** Evaluates a condition without taking a step. */
 export function isTrue(cluster: Cluster, claim: Condition): boolean {
   return cluster.runUntil(claim, { maxSteps: 0 }).held;
 }

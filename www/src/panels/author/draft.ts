@@ -1,21 +1,21 @@
 import type { Condition, Scenario, ScriptStep, Words } from '../../model/index.js';
 
-/** The engine reads no longer scenarios, in bytes. */
+/** The engine's size limit for a scenario, in bytes. */
 export const MAX_SCENARIO = 4 << 20;
 
-/** When each line of a script was done in a run of it, in simulated milliseconds; `null`: it was not, or nobody knows yet. */
+/** The simulated time at which each script line ran, in ms. `null`: it did not run, or the time is not known yet. */
 export type Times = readonly (number | null)[];
 
-/** What an author says about a moment. */
-export type Said = { caption: Words } | { expect: Condition } | { expectOff: Condition };
+/** A caption or an assertion. */
+export type Annotation = { caption: Words } | { expect: Condition } | { expectOff: Condition };
 
-/** A scenario whose author has named nothing yet. */
+/** Gives a title and an id to a scenario that was recorded from a free cluster. */
 export function named(scenario: Scenario, title: Words): Scenario {
   return scenario.id === 'free' ? { ...scenario, id: idOf(title.en), title } : scenario;
 }
 
 export function titled(scenario: Scenario, title: Words): Scenario {
-  // A name that somebody has thought of stays.
+  // An id that was not derived from the title is kept.
   const id = scenario.id === idOf(scenario.title.en) ? idOf(title.en) : scenario.id;
   return { ...scenario, id, title };
 }
@@ -24,7 +24,7 @@ export function asking({ version, id, title, question: _, ...rest }: Scenario, q
   return { version, id, title, ...(isBlank(question) ? {} : { question }), ...rest };
 }
 
-/** `null` takes the caption away, and the line with it if it says nothing else. */
+/** Sets a caption. `null` removes it, and also the line if nothing else is left. */
 export function captioned(scenario: Scenario, at: number, caption: Words | null, times: Times): Scenario {
   const { caption: _, ...line } = scenario.script[at] ?? {};
   if (caption) return changed(scenario, at, { ...line, caption });
@@ -32,7 +32,7 @@ export function captioned(scenario: Scenario, at: number, caption: Words | null,
   return says ? changed(scenario, at, line) : without(scenario, at, times);
 }
 
-/** A line that follows one that is taken away waits as long as it did. */
+/** Removes a line. The next line inherits its delay, so it runs at the same time as before. */
 export function without(scenario: Scenario, at: number, times: Times): Scenario {
   const script = [...scenario.script];
   script.splice(at, 1);
@@ -45,7 +45,7 @@ export function without(scenario: Scenario, at: number, times: Times): Scenario 
   return { ...scenario, script };
 }
 
-/** A line changes places with the one before it or after it: each happens when the other did. */
+/** Swaps a line with its neighbour. The times stay in place. */
 export function moved(scenario: Scenario, at: number, by: -1 | 1): Scenario {
   const { script } = scenario;
   const [line, other] = [script[at], script[at + by]];
@@ -53,23 +53,23 @@ export function moved(scenario: Scenario, at: number, by: -1 | 1): Scenario {
   return { ...scenario, script: script.with(at, inPlaceOf(line, other)).with(at + by, inPlaceOf(other, line)) };
 }
 
-/** A line that only waits has nothing to say at another time. */
+/** A line that only waits cannot be moved. */
 export function canMove({ script }: Scenario, at: number, by: -1 | 1): boolean {
   return [script[at], script[at + by]].every((line) => line !== undefined && !isMoment(line));
 }
 
-/** What `other` says, at the time of `line`. */
+/** The content of `other` with the timing of `line`. */
 function inPlaceOf({ atMs, afterMs, when, withinMs }: ScriptStep, other: ScriptStep): ScriptStep {
   const { atMs: _at, afterMs: _after, when: _when, withinMs: _within, ...what } = other;
   const time = Object.entries({ atMs, afterMs, when, withinMs }).filter(([, value]) => value !== undefined);
   return { ...Object.fromEntries(time), ...what };
 }
 
-/** Puts a line where a run of the scenario is at a moment; what follows happens when it did. */
+/** Inserts a line at a simulated time without changing the times of later lines. */
 export function inserted(
   scenario: Scenario,
   atMs: number,
-  what: Said,
+  what: Annotation,
   times: Times,
 ): { scenario: Scenario; at: number } {
   const script = isMoment(scenario.script.at(-1)) ? withoutEnd(scenario.script, atMs) : scenario.script;
@@ -86,22 +86,22 @@ export function inserted(
   return { scenario: { ...scenario, script: [...script.slice(0, at), ...lines, ...script.slice(at + 1)] }, at };
 }
 
-/** A line that only says how long the run goes on. */
+/** Whether a line has only a time. */
 function isMoment(line: ScriptStep | undefined): boolean {
   return line !== undefined && Object.keys(line).every((key) => key === 'atMs');
 }
 
-/** A moment at which nothing is said matters only to a line that waits from there on, and at the end, which it puts off. */
+/** A line with only a time is redundant unless the next line waits relative to it, or it ends the script. */
 function isIdle({ atMs = 0 }: ScriptStep, next: ScriptStep | undefined): boolean {
   return next !== undefined && next.afterMs === undefined && next.atMs !== undefined && next.atMs >= atMs;
 }
 
-/** What is said at the end or after it says how long the run goes on. */
+/** Drops the final time-only line if a new line at `atMs` makes it redundant. */
 function withoutEnd(script: ScriptStep[], atMs: number): ScriptStep[] {
   return (script.at(-1)?.atMs ?? 0) <= atMs ? script.slice(0, -1) : script;
 }
 
-/** As it is given away: who wrote in one language only is read in the other as well, and what is empty is left out. */
+/** The scenario for export: empty texts are dropped, and a missing English text is filled from the Chinese one. */
 export function finished(scenario: Scenario): Scenario {
   const { version, id, title, question, script = [], ...rest } = scenario;
   const lines = script.flatMap(({ caption, ...line }, i) => {

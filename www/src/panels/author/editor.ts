@@ -8,14 +8,14 @@ import { tags } from '@lezer/highlight';
 
 export interface EditorWords {
   label: string;
-  /** What the editor itself says, by its English words. */
+  /** Translations of CodeMirror's own strings. */
   phrases: Record<string, string>;
 }
 
-/** Tells what the page has put in from what somebody has typed. */
+/** Marks changes that the panel made, as opposed to typing. */
 const fromPage = Annotation.define<boolean>();
 
-/** Longer texts are plain: the editor would parse ahead in them for a tenth of a second at a time. */
+/** Longer texts are not highlighted, because parsing them blocks the page. */
 const MAX_COLOURED = 60_000;
 const PLAIN: Extension = [];
 const language = new Compartment();
@@ -24,7 +24,7 @@ const colourIfShort = EditorState.transactionExtender.of(({ startState, newDoc }
   languageOf(newDoc) === language.get(startState) ? null : { effects: language.reconfigure(languageOf(newDoc)) },
 );
 
-/** A text field for JSON. It knows nothing about what the text says: mistakes are found elsewhere and shown here. */
+/** The JSON editor. It displays errors but does not validate. */
 export class JsonEditor {
   readonly #view: EditorView;
 
@@ -72,7 +72,7 @@ export class JsonEditor {
     this.#view.dispatch({ changes, annotations: fromPage.of(true) });
   }
 
-  /** Underlines mistakes of the present text. */
+  /** Underlines errors in the current text. */
   mark(mistakes: readonly { from: number; to: number; message: string }[]): void {
     const { length } = this.#view.state.doc;
     const diagnostics = mistakes.map(
@@ -102,7 +102,7 @@ export class JsonEditor {
   }
 }
 
-/** What a browser inserts by itself it may dress with a style attribute, which a strict policy forbids. */
+/** Inserts typed text through CodeMirror, because browsers may add a style attribute, which a strict CSP forbids. */
 function insert({ inputType, data, isComposing }: InputEvent, view: EditorView): boolean {
   if (inputType !== 'insertText' || data === null || isComposing || view.composing) return false;
   view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });

@@ -1,12 +1,12 @@
 /** Longest line of a document. */
 const WIDTH = 100;
 
-/** JSON for people: what fits on a line stands on one. */
+/** Formats JSON so that any value that fits on one line stays on one. */
 export const layOut = (value: unknown): string => lines(value, '');
 
 function lines(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null) return inLine(value);
-  // The document itself and the lines of its script stand one below the other.
+  // The top-level fields and the script's lines each get their own line.
   const isTall = indent === '' || (indent === '  ' && Array.isArray(value) && typeof value[0] === 'object');
   const short = isTall ? null : inLine(value);
   if (short !== null && indent.length + short.length <= WIDTH) return short;

@@ -9,11 +9,11 @@ export interface Place {
   to: number;
 }
 
-/** Where things are in a JSON text, however broken it is. */
+/** Finds positions in a JSON text, even an invalid one. */
 export class Places {
   readonly #text: string;
   readonly #root: SyntaxNode;
-  /** The first thing that JSON does not allow. */
+  /** The first syntax error. */
   readonly error: Place | null;
 
   constructor(text: string) {
@@ -22,7 +22,7 @@ export class Places {
     this.error = firstError(this.#root, text);
   }
 
-  /** What a path leads to: a field by its name, an item by its beginning; the last part that is there. */
+  /** The position of a field's name or an item's start. If the path does not exist, that of its deepest existing part. */
   of(path: Path): Place {
     let at = this.#root.firstChild;
     let place = at ? start(at) : { from: 0, to: Math.min(1, this.#text.length) };
@@ -42,7 +42,7 @@ export class Places {
     return line;
   }
 
-  /** Of two fields of the same name the later one counts. */
+  /** Of duplicate fields, the last one counts. */
   #property(object: SyntaxNode, name: string): SyntaxNode | null {
     const all = object.name === 'Object' ? object.getChildren('Property') : [];
     return all.findLast((property) => this.#nameOf(property) === name) ?? null;
@@ -63,17 +63,17 @@ function firstError(root: SyntaxNode, { length }: string): Place | null {
   while (!cursor.type.isError) {
     if (!cursor.next()) return null;
   }
-  // Where something is missing, the text goes on with what is too much.
+  // An error node for a missing token is empty, so the next character is marked.
   const from = Math.min(cursor.from, Math.max(0, length - 1));
   return { from, to: Math.min(length, Math.max(cursor.to, from + 1)) };
 }
 
-/** As the engine writes it: `script[3].do.server`. */
+/** Formats a path in the engine's notation: `script[3].do.server`. */
 export function pathText(path: Path): string {
   return path.map((key, i) => (/^\d+$/.test(key) ? `[${key}]` : i === 0 ? key : `.${key}`)).join('');
 }
 
-/** What the engine has written. */
+/** Parses a path in the engine's notation. */
 export function pathIn(text: string): Path {
   return text.match(/[^.[\]]+/g) ?? [];
 }
@@ -89,7 +89,7 @@ function item(array: SyntaxNode, index: number): SyntaxNode | null {
 
 const whole = ({ from, to }: SyntaxNode): Place => ({ from, to });
 
-/** Objects and lists may be long: their first sign stands for them. */
+/** Only the opening bracket of an object or array is marked. */
 function start(node: SyntaxNode): Place {
   const isLong = node.name === 'Object' || node.name === 'Array';
   return isLong ? { from: node.from, to: node.from + 1 } : whole(node);

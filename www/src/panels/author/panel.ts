@@ -16,19 +16,30 @@ import { download } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';
 import { AuthorView, type Draft } from './author.js';
 import { claimsNow, isTrue } from './claims.js';
-import { asking, canMove, captioned, finished, inserted, moved, named, type Said, titled, without } from './draft.js';
+import {
+  type Annotation,
+  asking,
+  canMove,
+  captioned,
+  finished,
+  inserted,
+  moved,
+  named,
+  titled,
+  without,
+} from './draft.js';
+import { DraftChecker } from './draft-checker.js';
 import { layOut } from './layout-json.js';
 import { Recorder } from './recorder.js';
-import { Stage } from './stage.js';
+import { after, type Ending, write } from './script-writer.js';
 import { lastRows, type Row } from './steps.js';
-import { after, type Ending, write } from './writing.js';
 
 /** Earlier drafts that are kept for Undo. */
 const MAX_PAST = 100;
 
 export const mount: Mount = async (context) => {
   const { store, t } = context;
-  const author = new AuthorPane(context, await t.author(), store.author, hooksOf(context));
+  const author = new AuthorPanel(context, await t.author(), store.author, hooksOf(context));
   const update = (cluster: Cluster) =>
     author.update(cluster, store.summary.rules, store.state.playing, store.state.undo.undoneIn(cluster));
   return {
@@ -52,42 +63,42 @@ function worksInRecordingBar(command: AuthorCommand, { isRecording, draft }: Aut
   return command.do === 'caption' && isRecording;
 }
 
-/** Makes a scenario of a run: knows the run and the draft, and does what the author wants with them. */
-class AuthorPane {
+/** Carries out the author's commands on the current run and the draft. */
+class AuthorPanel {
   readonly #host: PanelContext;
   readonly #words: AuthorWords;
   readonly #hooks: PaneHooks;
-  readonly #desk: AuthorState;
+  readonly #author: AuthorState;
   readonly #view: AuthorView;
   readonly #recorder: Recorder;
-  readonly #stage: Stage;
+  readonly #checker: DraftChecker;
   #cluster: Cluster | null = null;
   #rules: readonly RuleView[] = [];
-  /** A long run takes a while to become a draft; what is asked for meanwhile is about that draft. */
+  /** Creating a draft is asynchronous. Commands that arrive meanwhile wait for it. */
   #writing: Promise<void> | null = null;
   #isPlaying = false;
   #undone: Moment | null = null;
-  /** What was changed last: typing on in the same field is one change. */
+  /** The field that changed last. Consecutive edits of one field are one undo step. */
   #lastChange = '';
 
-  constructor(host: PanelContext, words: AuthorWords, desk: AuthorState, hooks: PaneHooks) {
+  constructor(host: PanelContext, words: AuthorWords, author: AuthorState, hooks: PaneHooks) {
     this.#host = host;
     this.#words = words;
     this.#hooks = hooks;
-    this.#desk = desk;
+    this.#author = author;
     this.#view = new AuthorView(host, words);
-    this.#recorder = new Recorder(desk);
-    this.#stage = new Stage(desk, this.#view, words, {
+    this.#recorder = new Recorder(author);
+    this.#checker = new DraftChecker(author, this.#view, words, {
       onChange: hooks.onChange,
       onDraft: (draft) => this.#keep(draft, 'text'),
       onFail: (error) => hooks.remark(errorText(error, host.t), true),
       say: (text) => hooks.say('author', text),
     });
-    if (desk.draft) this.#stage.rehearse(desk.draft, null);
-    if (desk.text !== null) void this.#stage.open(true);
+    if (author.draft) this.#checker.dryRun(author.draft, null);
+    if (author.text !== null) void this.#checker.open(true);
   }
 
-  /** What follows from `undone` was taken back. */
+  /** Everything after `undone` has been undone by the user. */
   update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean, undone: Moment | null): void {
     this.#cluster = cluster;
     this.#undone = undone;
@@ -107,17 +118,17 @@ class AuthorPane {
   }
 
   dispose(): void {
-    this.#stage.dispose();
+    this.#checker.dispose();
   }
 
   async #do(command: AuthorCommand): Promise<void> {
-    const desk = this.#desk;
+    const author = this.#author;
     const cluster = this.#cluster;
     switch (command.do) {
       case 'record':
         return this.#record();
       case 'toggle':
-        return desk.isRecording ? this.#stop() : this.#record();
+        return author.isRecording ? this.#stop() : this.#record();
       case 'stop':
       case 'use':
         return this.#stop();
@@ -129,35 +140,35 @@ class AuthorPane {
           this.#say(cluster, this.#claim(command.claim), this.#words.claimAdded);
         return;
       case 'edit':
-        return this.#stage.open(command.open);
+        return this.#checker.open(command.open);
       case 'open':
         return this.#open(command.files);
       case 'undo':
         return this.#undo();
       case 'embedding':
-        Object.assign(desk.embedding, command.embedding);
+        Object.assign(author.embedding, command.embedding);
         return;
       case 'caption':
       case 'remove':
-        if (desk.isRecording && cluster) return this.#recorder.change(cluster, command.at, command);
+        if (author.isRecording && cluster) return this.#recorder.change(cluster, command.at, command);
         break;
     }
-    if (desk.draft) await this.#give(command, desk.draft);
+    if (author.draft) await this.#editDraft(command, author.draft);
   }
 
-  /** Without the rule that the experiment is about other things are true. */
-  #claim(claim: Condition): Said {
-    const { draft, isRecording } = this.#desk;
+  /** While the scenario's rule is off, an assertion applies to the variant without it. */
+  #claim(claim: Condition): Annotation {
+    const { draft, isRecording } = this.#author;
     const { rule } = (isRecording ? null : draft) ?? this.#cluster?.experiment ?? {};
     const isOff = this.#rules.some(({ name, on }) => name === rule && !on);
     return isOff ? { expectOff: claim } : { expect: claim };
   }
 
-  /** What is wanted of a draft. */
-  async #give(command: AuthorCommand, draft: Scenario): Promise<void> {
+  /** Carries out a command that edits or exports the draft. */
+  async #editDraft(command: AuthorCommand, draft: Scenario): Promise<void> {
     const { t } = this.#host;
     const { remark } = this.#hooks;
-    const { times } = this.#stage;
+    const { times } = this.#checker;
     switch (command.do) {
       case 'title':
         return this.#change(titled(draft, command.title), `title ${changedIn(draft.title, command.title)}`);
@@ -169,12 +180,12 @@ class AuthorPane {
           captioned(draft, command.at, command.caption, times),
           `caption ${command.at} ${changedIn(draft.script[command.at]?.caption, command.caption)}`,
         );
-        if (this.#lines() < draft.script.length) this.#stage.times = times.toSpliced(command.at, 1);
+        if (this.#lines() < draft.script.length) this.#checker.times = times.toSpliced(command.at, 1);
         return;
       case 'remove':
         this.#change(without(draft, command.at, times), '');
-        // The times of the others are known before the draft has been tried again: the next line may go at once.
-        this.#stage.times = times.toSpliced(command.at, 1);
+        // Keep the other lines' times, so that another line can be removed before the next dry run.
+        this.#checker.times = times.toSpliced(command.at, 1);
         return remark(this.#words.removed(command.at + 1));
       case 'move':
         this.#change(moved(draft, command.at, command.by), '');
@@ -189,10 +200,10 @@ class AuthorPane {
         return remark(t.share.saved(name));
       }
       case 'link':
-        if (this.#stage.link) remark(await copyAddress(addressWith(this.#stage.link, false), t));
+        if (this.#checker.link) remark(await copyAddress(addressWith(this.#checker.link, false), t));
         return;
       case 'embed': {
-        const { embed } = this.#gift(draft);
+        const { embed } = this.#exports(draft);
         if (embed) await copy(embed, t);
         return remark(t.share.embedCopied);
       }
@@ -200,16 +211,16 @@ class AuthorPane {
   }
 
   #lines(): number {
-    return this.#desk.draft?.script.length ?? 0;
+    return this.#author.draft?.script.length ?? 0;
   }
 
   #record(): void {
-    this.#desk.isRecording = true;
+    this.#author.isRecording = true;
     this.#lastChange = '';
     this.#hooks.remark(this.#words.saysRecording);
   }
 
-  /** The run as it is now becomes the draft. */
+  /** Turns the current run into the draft. */
   #stop(): Promise<void> {
     this.#writing = this.#write().finally(() => {
       this.#writing = null;
@@ -220,34 +231,34 @@ class AuthorPane {
   async #write(): Promise<void> {
     if (!this.#cluster) return;
     if (isTooLong(this.#cluster)) {
-      this.#desk.isRecording = false;
+      this.#author.isRecording = false;
       throw new Error(this.#words.tooLong(MAX_LINES));
     }
     const { scenario, ending } = await write(this.#recorder.take(this.#cluster, this.#undone));
-    this.#desk.isRecording = false;
+    this.#author.isRecording = false;
     const draft = named(scenario, this.#words.firstTitle);
     this.#change(draft, '', ending);
     this.#hooks.remark(this.#words.saysStopped(draft.script.length));
   }
 
   #captionHere(cluster: Cluster): void {
-    if (!this.#desk.draft && !this.#desk.isRecording) this.#record();
+    if (!this.#author.draft && !this.#author.isRecording) this.#record();
     this.#say(cluster, { caption: { en: '' } }, this.#words.captionAdded(cluster.frame().header.timeMs));
   }
 
-  /** Says something about the moment that is shown. */
-  #say(cluster: Cluster, what: Said, remark: string): void {
-    const { draft, isRecording } = this.#desk;
+  /** Adds a caption or assertion at the current moment. */
+  #say(cluster: Cluster, what: Annotation, remark: string): void {
+    const { draft, isRecording } = this.#author;
     const { timeMs, step } = cluster.frame().header;
     let at: number;
     if (isRecording || !draft) {
       at = this.#recorder.add(cluster, what);
     } else {
-      const { times } = this.#stage;
+      const { times } = this.#checker;
       const atMs = after(timeMs, step, cluster);
       const put = inserted(draft, atMs, what, times);
       this.#change(put.scenario, '');
-      this.#stage.times = times.toSpliced(put.at, 0, atMs);
+      this.#checker.times = times.toSpliced(put.at, 0, atMs);
       at = put.at;
     }
     // In another tab, the recording bar takes the focus.
@@ -258,54 +269,54 @@ class AuthorPane {
   async #open([file]: readonly File[]): Promise<void> {
     const { t } = this.#host;
     if (!file) return;
-    const text = await this.#stage.read(file, t.share);
-    // The editor needs a draft to stand in.
-    if (!this.#desk.draft && this.#cluster && isTooLong(this.#cluster)) {
-      this.#desk.isRecording = false;
+    const text = await this.#checker.read(file, t.share);
+    // The editor is shown only with a draft.
+    if (!this.#author.draft && this.#cluster && isTooLong(this.#cluster)) {
+      this.#author.isRecording = false;
       this.#change(this.#cluster.experiment, '');
     }
-    if (!this.#desk.draft) await this.#stop();
-    await this.#stage.open(true);
+    if (!this.#author.draft) await this.#stop();
+    await this.#checker.open(true);
     // Each file is a change of its own.
     this.#lastChange = '';
-    this.#stage.type(text);
+    this.#checker.type(text);
     this.#hooks.remark(t.share.opened(file.name));
   }
 
   #undo(): void {
-    const { past, isRecording } = this.#desk;
-    // The draft before is there again when nothing is recorded any more.
+    const { past, isRecording } = this.#author;
+    // The previous draft reappears when the recording ends.
     if (isRecording) return;
-    // What was typed last is no draft yet.
-    const before = this.#stage.isAhead ? this.#desk.draft : past.pop();
+    // If the editor's text is not valid yet, Undo returns to the current draft.
+    const before = this.#checker.isAhead ? this.#author.draft : past.pop();
     this.#lastChange = '';
     if (before === undefined) {
       this.#hooks.remark(this.#words.nothingToUndo);
       return;
     }
-    this.#desk.draft = before;
-    this.#stage.show(before, null);
+    this.#author.draft = before;
+    this.#checker.show(before, null);
     this.#hooks.remark(this.#words.undone);
   }
 
   /** `what` names the field that is typed into. */
   #change(draft: Scenario, what: string, ending: Ending | null = null): void {
     this.#keep(draft, what);
-    this.#stage.show(draft, ending);
+    this.#checker.show(draft, ending);
   }
 
   #keep(draft: Scenario, what: string): void {
-    const { past } = this.#desk;
-    if (what === '' || what !== this.#lastChange) past.push(this.#desk.draft);
+    const { past } = this.#author;
+    if (what === '' || what !== this.#lastChange) past.push(this.#author.draft);
     past.splice(0, past.length - MAX_PAST);
     this.#lastChange = what;
-    this.#desk.draft = draft;
+    this.#author.draft = draft;
   }
 
   #draw(): void {
     const cluster = this.#cluster;
     if (!cluster) return;
-    const { isRecording, draft, past } = this.#desk;
+    const { isRecording, draft, past } = this.#author;
     const { header } = cluster.frame();
     const showsRun = isRecording || !draft;
     this.#view.update({
@@ -314,22 +325,22 @@ class AuthorPane {
       recorded: showsRun ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
       draft: draft && this.#drawn(draft),
       claims: (isRecording || draft) && !this.#isPlaying ? claimsNow(cluster) : [],
-      canUndo: past.length > 0 || this.#stage.isAhead,
+      canUndo: past.length > 0 || this.#checker.isAhead,
     });
   }
 
   #drawn(draft: Scenario): Draft {
-    const { times, trial, editor } = this.#stage;
+    const { times, trial, editor } = this.#checker;
     const rows = lastRows(draft.script, (step, at): Row => {
       const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
       return { at, step, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
     });
-    return { scenario: draft, rows, trial, gift: this.#gift(draft), editor };
+    return { scenario: draft, rows, trial, exports: this.#exports(draft), editor };
   }
 
-  #gift(draft: Scenario): Draft['gift'] {
-    const { embedding } = this.#desk;
-    const { link } = this.#stage;
+  #exports(draft: Scenario): Draft['exports'] {
+    const { embedding } = this.#author;
+    const { link } = this.#checker;
     const file = this.#fileOf(draft);
     const src = embedding.from === 'file' ? encodeURIComponent(file) : link;
     return {
@@ -342,13 +353,13 @@ class AuthorPane {
     };
   }
 
-  /** The name of a file tells when the run is not Raft as published. */
+  /** The file name marks modified Raft. */
   #fileOf(scenario: Scenario): string {
     return fileName(scenario.id, beginsModified(scenario, this.#rules), 'json');
   }
 }
 
-/** The language in which something was typed: each can be undone alone. */
+/** Which language was edited. Each has its own undo step. */
 function changedIn(before: Words | undefined, now: Words | null): string {
   return before?.en === now?.en ? 'zh' : 'en';
 }

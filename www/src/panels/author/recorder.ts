@@ -1,36 +1,37 @@
 import type { Cluster } from '../../engine.js';
 import type { ScriptStep, Words } from '../../model/index.js';
 import {
-  type Deed,
-  deedsOf,
+  actionsOf,
   inOrder,
   type Mark,
   marksOf,
+  type RecordedAction,
   read,
   type Saved,
   type Take,
 } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';
 import type { Moment } from '../../state/undo-stack.js';
-import type { Said } from './draft.js';
+import type { Annotation } from './draft.js';
 import { lastRows, type Row } from './steps.js';
 
-/** What a run consists of so far. It is read from the run itself, so nothing that was done can be missed. */
+/** The steps of a recording. They are read from the run itself, so no action can be missed. */
 export class Recorder {
-  readonly #desk: AuthorState;
+  readonly #author: AuthorState;
   #last: { of: Cluster; saved: Saved } | null = null;
 
-  constructor(desk: AuthorState) {
-    this.#desk = desk;
+  constructor(author: AuthorState) {
+    this.#author = author;
   }
 
-  /** What follows from `end` was taken back. */
+  /** Everything after `end` has been undone by the user. */
   take(cluster: Cluster, end: Moment | null = null): Take {
-    return { saved: cluster.pack(), marks: this.#desk.marksOf(cluster), end };
+    return { saved: cluster.pack(), marks: this.#author.marksOf(cluster), end };
   }
 
   look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
-    const isLeft = (one: Deed | Mark) => end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
+    const isLeft = (one: RecordedAction | Mark) =>
+      end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
     const happened = this.#happened(cluster).filter((one) => !isLeft(one));
     const rows = lastRows(
       happened,
@@ -39,36 +40,36 @@ export class Recorder {
     return { rows, scriptLines: cluster.experiment.script.length };
   }
 
-  /** Says something about the moment that is shown; returns in which row. */
-  add(cluster: Cluster, what: Said): number {
+  /** Adds a caption or assertion at the current moment, and returns its row. */
+  add(cluster: Cluster, what: Annotation): number {
     const { branch, step, timeMs } = cluster.frame().header;
     const mark: Mark = { branch, step, timeMs, ...what };
-    this.#desk.setMarks(cluster, [...this.#desk.marksOf(cluster), mark]);
+    this.#author.setMarks(cluster, [...this.#author.marksOf(cluster), mark]);
     return this.#happened(cluster).indexOf(mark);
   }
 
   /** The caption that was added last on this branch, and its row. */
   latestCaption(cluster: Cluster): { at: number; caption: Words } | null {
     const happened = this.#happened(cluster);
-    const mark = this.#desk.marksOf(cluster).findLast((one) => one.caption && happened.includes(one));
+    const mark = this.#author.marksOf(cluster).findLast((one) => one.caption && happened.includes(one));
     return mark?.caption ? { at: happened.indexOf(mark), caption: mark.caption } : null;
   }
 
-  /** Changes what was said in a row, or takes it away. */
+  /** Edits or removes the caption or assertion in a row. */
   change(cluster: Cluster, at: number, what: { caption: Words | null } | { do: 'remove' }): void {
     const row = this.#happened(cluster)[at];
     if (!row || 'do' in row) return;
-    const marks = this.#desk.marksOf(cluster).flatMap((mark) => {
+    const marks = this.#author.marksOf(cluster).flatMap((mark) => {
       if (mark !== row) return [mark];
       return 'caption' in what && what.caption ? [{ ...mark, caption: what.caption }] : [];
     });
-    this.#desk.setMarks(cluster, marks);
+    this.#author.setMarks(cluster, marks);
   }
 
-  #happened(cluster: Cluster): (Deed | Mark)[] {
+  #happened(cluster: Cluster): (RecordedAction | Mark)[] {
     const saved = read(cluster, this.#known(cluster));
     this.#last = { of: cluster, saved };
-    return inOrder(deedsOf(saved), marksOf(saved, this.#desk.marksOf(cluster)));
+    return inOrder(actionsOf(saved), marksOf(saved, this.#author.marksOf(cluster)));
   }
 
   #known(cluster: Cluster): Saved | undefined {
@@ -76,7 +77,7 @@ export class Recorder {
   }
 }
 
-function told(one: Deed | Mark): ScriptStep {
+function told(one: RecordedAction | Mark): ScriptStep {
   if ('do' in one) return { do: one.do };
   const { caption, expect, expectOff } = one;
   return { ...(caption ? { caption } : {}), ...(expect ? { expect } : {}), ...(expectOff ? { expectOff } : {}) };

@@ -10,13 +10,13 @@ export interface Row {
   at: number;
   step: ScriptStep;
   timeMs: number | null;
-  /** It happened: what is recorded can be changed later. */
+  /** A recorded action. It can be edited only after the recording ends. */
   isFixed: boolean;
-  /** Where it can go: a place up, a place down. */
+  /** The directions in which it can move. */
   moves: readonly (-1 | 1)[];
 }
 
-/** More rows than these are read as JSON. */
+/** The most rows that are listed. The JSON editor has the rest. */
 const MAX_ROWS = 300;
 
 /** The rows that are shown of a script: its last ones. */
@@ -39,7 +39,7 @@ export interface StepsHost {
   move: (at: number, by: -1 | 1) => void;
 }
 
-/** The script as a list from top to bottom, with what is said at each step. */
+/** The script as a list, with each step's caption. */
 export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult {
   const { words } = host;
   const more = linesOf(rows) - rows.length;

@@ -10,13 +10,13 @@ export interface AlignedRow {
   first: boolean;
 }
 
-/** Lays two stretches of events beside each other so that as many as can be stand beside the same event. */
+/** Aligns two lists of events by their longest common subsequence. */
 export function align(a: readonly EventView[], b: readonly EventView[]): AlignedRow[] {
   const common = longestCommon(a, b);
   const rows: AlignedRow[] = [];
   let [i, j] = [0, 0];
   const unmatched = (toI: number, toJ: number) => {
-    // What one side has instead of the other stands beside it.
+    // Unmatched events of both sides share rows.
     while (i < toI || j < toJ) {
       rows.push({
         a: i < toI ? (a[i++] as EventView) : null,
@@ -41,7 +41,7 @@ function isSame(a: EventView, b: EventView): boolean {
   return a.kind === b.kind && a.server === b.server && a.text === b.text;
 }
 
-/** Pairs of places at which both have the same, as many as possible, in order. Both are short. */
+/** The index pairs of a longest common subsequence. Quadratic, because both lists are short. */
 function longestCommon(a: readonly EventView[], b: readonly EventView[]): [number, number][] {
   const best = Array.from({ length: a.length + 1 }, () => new Uint16Array(b.length + 1));
   const at = (i: number, j: number) => best[i]?.[j] ?? 0;

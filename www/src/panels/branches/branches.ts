@@ -54,10 +54,10 @@ export interface BranchesState {
 /** Height of a line of the tree, as in the style sheet. */
 const ROW = 34;
 
-/** The branches of a run as a tree, drawn over its steps: to go to, to name, to delete and to lay beside each other. */
+/** The branch tree of a run: switch, rename, delete and compare. */
 export class BranchesView extends PanelView {
   #state: BranchesState | null = null;
-  /** The line that the keyboard is at, by the id of its branch. */
+  /** The branch whose row is the tree's tab stop. */
   #focused: number | null = null;
   #renamed: number | null = null;
   #atEnds = false;
@@ -155,7 +155,7 @@ export class BranchesView extends PanelView {
     `;
   }
 
-  /** Each branch as a line over its steps, from where it left another. A click shows that step. */
+  /** Draws each branch as a line from its fork point. A click goes to that step. */
   #drawing(rows: readonly TreeRow[], { step }: BranchesState): TemplateResult {
     const last = Math.max(1, ...rows.map(({ branch }) => branch.headStep));
     const x = (at: number) => `${(at / last) * 100}%`;
@@ -247,7 +247,7 @@ export class BranchesView extends PanelView {
 
   #onNameKey(event: KeyboardEvent, branch: BranchView): void {
     event.stopPropagation();
-    // These keys also end the choice of a Chinese word.
+    // Enter and Escape also end IME composition.
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
     if (event.key === 'Escape') (event.target as HTMLInputElement).value = '';
@@ -255,7 +255,7 @@ export class BranchesView extends PanelView {
     this.#focus(branch.id);
   }
 
-  /** Takes the name over, unless it is empty or as before. */
+  /** Applies the new name, unless it is empty or unchanged. */
   #named(event: Event, { id, name }: BranchView): void {
     if (this.#renamed !== id) return;
     this.#renamed = null;

@@ -6,32 +6,32 @@ import type { Comparison, ServerState } from './branches.js';
 
 /** Events that are shown before the first difference. */
 const BEFORE = 2;
-/** Rows that are shown. More events than that are laid beside each other, so that the last rows, too, have found what fits. */
+/** Rows that are shown. More events are aligned than shown, so that the last rows also find their match. */
 const ROWS = 24;
 const AFTER = 64;
 const STEPS_AFTER = 64;
-/** The engine keeps a copy of its world after so many steps, or after a multiple of that. */
+/** The engine's checkpoint interval is this many steps, or a multiple of it. */
 const COPY_EVERY = 1_024;
 const END_OF_TIME = 1e9;
 
 /** How many steps two branches have in common, and whether the next one is known to differ. */
-interface Parting {
+interface Divergence {
   steps: number;
   parted: boolean;
 }
 
-/** Compares two branches of a run. Remembers where they part, which does not change any more. */
+/** Compares two branches. Their point of divergence never changes, so it is cached. */
 export class Comparer {
   #cluster: Cluster | null = null;
-  /** What is known of each pair. */
-  readonly #shared = new Map<string, Parting>();
+  /** The divergence of each pair of branches. */
+  readonly #shared = new Map<string, Divergence>();
 
-  /** Leaves the cluster at the moment at which it was. */
+  /** Restores the cluster's position afterwards. */
   compare(cluster: Cluster, a: BranchView, b: BranchView, branches: readonly BranchView[]): Comparison {
     if (cluster !== this.#cluster) this.#shared.clear();
     this.#cluster = cluster;
     return keepingPlace(cluster, () => {
-      const { steps, parted } = this.#parting(cluster, a, b, branches);
+      const { steps, parted } = this.#divergence(cluster, a, b, branches);
       cluster.switchBranch(a.id, steps);
       const { timeMs, events } = cluster.frame().header;
       const since = Math.max(0, events - BEFORE);
@@ -54,12 +54,12 @@ export class Comparer {
     });
   }
 
-  /** After how many steps two branches part, by the hashes of what has happened. */
-  #parting(cluster: Cluster, a: BranchView, b: BranchView, branches: readonly BranchView[]) {
+  /** Finds where two branches diverge, by their trace hashes. */
+  #divergence(cluster: Cluster, a: BranchView, b: BranchView, branches: readonly BranchView[]) {
     const key = a.id < b.id ? `${a.id} ${b.id}` : `${b.id} ${a.id}`;
     const known = this.#shared.get(key) ?? { steps: commonSteps(branches, a.id, b.id), parted: false };
     if (!known.parted) {
-      Object.assign(known, parting(cluster, a.id, b.id, known.steps, Math.min(a.headStep, b.headStep)));
+      Object.assign(known, divergence(cluster, a.id, b.id, known.steps, Math.min(a.headStep, b.headStep)));
       this.#shared.set(key, known);
     }
     return known;
@@ -67,13 +67,11 @@ export class Comparer {
 }
 
 /**
- * The last step up to `end` that two branches have in common, given that `from` is one.
- *
- * Looks first at steps of which the engine has a copy, then at each step between two of them: any other step is run anew from
- * the copy before it, and a search by halves would run the same steps many times.
+ * The last common step up to `end`, given that `from` is common. Searches the checkpoints first and then scans between two
+ * of them, because a binary search would replay the same steps many times.
  */
-function parting(cluster: Cluster, a: number, b: number, from: number, end: number): Parting {
-  // Mostly a branch begins with a deed.
+function divergence(cluster: Cluster, a: number, b: number, from: number, end: number): Divergence {
+  // Most branches begin with an action, and so diverge at once.
   if (from < end && hashAt(cluster, a, from + 1) !== hashAt(cluster, b, from + 1)) return { steps: from, parted: true };
   const at = (place: number) => Math.min(end, Math.max(from, place * COPY_EVERY));
   const isSame = (place: number) => hashAt(cluster, a, at(place)) === hashAt(cluster, b, at(place));
@@ -89,7 +87,7 @@ function parting(cluster: Cluster, a: number, b: number, from: number, end: numb
   return { steps, parted };
 }
 
-/** The hashes of what has happened after each of the steps that follow one. */
+/** The trace hash after each step from `from` to `to`. */
 function* hashesFrom(cluster: Cluster, branch: number, from: number, to: number): Generator<string> {
   cluster.switchBranch(branch, from);
   for (let step = from; step < to; step++) {
@@ -98,8 +96,8 @@ function* hashesFrom(cluster: Cluster, branch: number, from: number, to: number)
   }
 }
 
-/** The last step up to `end` that is the same, given that `from` is: first in growing strides, then by halves. */
-export function lastSame(from: number, end: number, isSame: (step: number) => boolean): Parting {
+/** The last common step up to `end`, given that `from` is common, by exponential and then binary search. */
+export function lastSame(from: number, end: number, isSame: (step: number) => boolean): Divergence {
   let same = from;
   let differs = end + 1;
   for (let stride = 1; same < end && differs > end; stride *= 2) {
@@ -115,9 +113,9 @@ export function lastSame(from: number, end: number, isSame: (step: number) => bo
   return { steps: same, parted: differs <= end };
 }
 
-/** How many steps two branches have in common because both left the same one. */
+/** How many steps two branches share through a common ancestor. */
 export function commonSteps(branches: readonly BranchView[], a: number, b: number): number {
-  // The way from each to the first branch: up to which step each branch on it counts.
+  // For each ancestor, the last step that this branch inherits from it.
   const way = (id: number) => {
     const reach = new Map<number, number>();
     let steps = Number.POSITIVE_INFINITY;

@@ -13,7 +13,7 @@ interface Options {
 
 const SIGNS = { same: '=', moved: '≈', differs: '≠' } as const;
 
-/** Two branches side by side: where they part, the events around it, and the servers. */
+/** Two branches side by side: the events around their first difference, and their servers. */
 export function comparison(
   { a, b, comparison: found }: { a: BranchView; b: BranchView; comparison: Comparison },
   t: PanelStrings,

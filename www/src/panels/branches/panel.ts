@@ -9,7 +9,7 @@ import { Comparer } from './compare.js';
 
 export const mount: Mount = (context) => {
   const { store, root } = context;
-  const branches = store.panels.attach('branches', new BranchesPane(context));
+  const branches = store.panels.attach('branches', new BranchesPanel(context));
   return {
     update: (cluster) => branches.update(cluster, store.branches, store.state.playing),
     commands: {
@@ -22,14 +22,14 @@ export const mount: Mount = (context) => {
   };
 };
 
-/** What the panel of branches needs: the tree, and what two branches have in common. */
-class BranchesPane implements Resumable {
+/** Supplies the branch tree and the comparison. */
+class BranchesPanel implements Resumable {
   readonly #view: BranchesView;
   readonly #comparer = new Comparer();
   #cluster: Cluster | null = null;
   /** Which branches are compared, in the order of their columns. */
   #pair: readonly [number, number] | null = null;
-  /** What is to be compared with the shown branch from the next update on. */
+  /** The branch to compare with from the next update on. */
   #wanted: number | null | undefined;
   #compared: { key: string; comparison: Comparison } | null = null;
 
@@ -37,7 +37,7 @@ class BranchesPane implements Resumable {
     this.#view = new BranchesView(host);
   }
 
-  /** Lays a branch beside the one that is shown; `null` ends that. */
+  /** Compares a branch with the current one. `null` ends the comparison. */
   compare(other: number | null): void {
     this.#wanted = other;
   }
@@ -71,14 +71,14 @@ class BranchesPane implements Resumable {
     this.#cluster = cluster;
   }
 
-  /** Of the two that are compared one is always shown. */
+  /** One of the two compared branches is always the current one. */
   #choose(current: number): void {
     if (this.#wanted !== undefined) this.#pair = this.#wanted === null ? null : [current, this.#wanted];
     else if (this.#pair && !this.#pair.includes(current)) this.#pair = [current, this.#pair[1]];
     this.#wanted = undefined;
   }
 
-  /** A run that plays on is compared again when it stops: every look at the other branch takes its time. */
+  /** A comparison replays the other branch, so during playback the last result is kept. */
   #comparison(
     cluster: Cluster,
     a: BranchView,

@@ -5,14 +5,14 @@ export interface TreeRow {
   branch: BranchView;
   /** From 1. */
   level: number;
-  /** Its place among those that left the same branch, from 1, and how many they are. */
+  /** Its position among its siblings, from 1, and their number. */
   place: number;
   count: number;
-  /** The line of the branch that it left. */
+  /** The row of its parent. */
   parentRow: number | null;
 }
 
-/** The branches line by line: each after the one that it left, in the order in which they were opened. */
+/** The branches in depth-first order, siblings by age. */
 export function treeRows(branches: readonly BranchView[]): TreeRow[] {
   const known = new Set(branches.map(({ id }) => id));
   const rows: TreeRow[] = [];

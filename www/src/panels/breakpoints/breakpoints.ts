@@ -10,14 +10,14 @@ import { form, formFocus, readForm } from './form.js';
 
 export interface BreakpointsState {
   breakpoints: readonly ListedBreakpoint[];
-  /** The number of the one whose deletion can be taken back. */
+  /** The id of the last deleted breakpoint, which can be restored. */
   deleted: number | null;
   latest: Hit | null;
   /** The servers that the form offers. */
   servers: readonly number[];
 }
 
-/** Where a playing run is to stop: a form, and the list of what there is. */
+/** The form for a new breakpoint, and the list of breakpoints. */
 export class BreakpointsView extends PanelView {
   #state: BreakpointsState | null = null;
   #empty = false;
@@ -94,7 +94,7 @@ export class BreakpointsView extends PanelView {
     else this.emit('breakpoint', { do: 'add', when });
   }
 
-  /** Which fields there are depends on what others say. */
+  /** Some fields appear only for certain choices. */
   #changed(): void {
     this.#empty = false;
     this.#redraw();
@@ -114,7 +114,7 @@ export class BreakpointsView extends PanelView {
     (next ?? this.root.querySelector<HTMLElement>('[name="kind"]'))?.focus();
   }
 
-  /** The focus goes to what is there again: the button that was used is gone. */
+  /** The Undo button disappears, so the restored row takes the focus. */
   #restore(id: number): void {
     this.emit('breakpoint', { do: 'restore' });
     this.root.querySelector<HTMLElement>(`[data-breakpoint="${id}"] input`)?.focus();
@@ -123,7 +123,7 @@ export class BreakpointsView extends PanelView {
   #onKey(event: KeyboardEvent): void {
     const { target } = event;
     const deleted = this.#state?.deleted ?? null;
-    // A field takes back what was typed into it.
+    // In a text field, Ctrl+Z undoes typing.
     const isField = target instanceof HTMLInputElement && target.type !== 'checkbox';
     if (deleted === null || isField || !isUndo(event)) return;
     event.preventDefault();

@@ -15,7 +15,7 @@ const STATES = {
 } as const;
 type StateName = keyof typeof STATES;
 
-/** What the fields say that others depend on. */
+/** The values that decide which other fields appear. */
 export interface FormFocus {
   state: StateName | '';
 }
@@ -24,7 +24,7 @@ export function formFocus(root: HTMLElement): FormFocus {
   return { state: (root.querySelector<HTMLSelectElement>('[name="state"]')?.value ?? '') as StateName | '' };
 }
 
-/** The fields of a new breakpoint: what most want first, the rest folded away. */
+/** The fields of a new breakpoint. The less common ones are collapsed. */
 export function form(servers: readonly number[], t: PanelStrings, { state }: FormFocus): TemplateResult {
   const words = t.breakpoints;
   const needs = state === '' ? null : STATES[state];
@@ -74,7 +74,7 @@ function markChosen({ target }: Event): void {
   (target as HTMLElement).dataset.chosen = '';
 }
 
-/** No election is about a message or an invariant: who chooses one of these has not meant the kind that was offered. */
+/** The default event never matches a message or an invariant, so choosing one clears it. */
 function widen({ target }: Event): void {
   const kind = (target as HTMLSelectElement).form?.querySelector<HTMLSelectElement>('[name="kind"]');
   if (kind?.value === FIRST_KIND && kind.dataset.chosen === undefined) kind.value = '';
@@ -101,7 +101,7 @@ function bound(name: 'term' | 'index', label: string, t: PanelStrings): Template
   `;
 }
 
-/** What the fields say; those that are empty say nothing. */
+/** The breakpoint that the form describes. Empty fields are omitted. */
 export function readForm(form: HTMLFormElement): BreakWhen {
   const data = new FormData(form);
   return whenOf((name) => String(data.get(name) ?? ''));

@@ -18,8 +18,8 @@ import { emptyResults, steps, takes } from '../../ui/lab/found.js';
 import css from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
-import dialsCss from './dials.css?inline';
-import { dialsField, dialsText } from './dials.js';
+import ratesCss from './fault-rates.css?inline';
+import { ratesField, ratesText } from './fault-rates.js';
 
 export interface Sweep {
   status: 'running' | 'ended' | 'cancelled';
@@ -37,18 +37,18 @@ export interface Sweep {
 
 export interface ChaosState {
   form: ChaosForm;
-  /** All rules there are. */
+  /** The rules that the form offers. */
   rules: readonly RuleName[];
   refusal: Refusal | null;
-  /** What went wrong, if it is about no field. */
+  /** An error that does not belong to a field. */
   problem: Failure | null;
-  /** A sweep is under way, if only just. */
+  /** A sweep has been requested and has not ended. */
   busy: boolean;
   sweep: Sweep | null;
-  /** The failure that is looked at. */
+  /** The selected failure. */
   chosen: SweepResult | null;
   shrinking: ShrinkProgress | 'starting' | null;
-  /** What is left of failures, by `keyOf`. */
+  /** Shrunk failures, by `keyOf`. */
   shrunk: ReadonlyMap<string, ShrunkFailure>;
 }
 
@@ -57,21 +57,21 @@ export const keyOf = ({ style, seed }: Trial): string => `${style} ${seed}`;
 /** Rows of the table of failures. */
 const MAX_ROWS = 100;
 
-/** Random trouble for many clusters, and what is left of a failure after shrinking. */
+/** The chaos form, the results of a sweep, and the selected failure. */
 export class ChaosView extends PanelView {
-  /** Only failures of clusters of so many servers; 0: all. */
+  /** Filters the failures by cluster size. 0: no filter. */
   #servers = 0;
   #state: ChaosState | null = null;
-  /** What was refused last; `undefined`: nothing has been drawn yet, and nobody waits for an answer. */
+  /** The last validation error. `undefined` before the first render, which must not move the focus. */
   #refused: Refusal | null | undefined;
-  /** The failure that was last brought into view, and what was left of it then. */
+  /** The failure that was last scrolled into view, and its shrunk form at that time. */
   #seen: readonly [chosen: SweepResult | null, small: ShrunkFailure | undefined] | null = null;
 
   constructor(host: PanelHost) {
     super(host);
     this.root.classList.add('lab');
     adopt(this.root, css);
-    adopt(this.root, dialsCss);
+    adopt(this.root, ratesCss);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
       this.emit('chaos', { do: 'start' });
@@ -79,7 +79,7 @@ export class ChaosView extends PanelView {
   }
 
   update(state: ChaosState): void {
-    // In another sweep there may be no such cluster.
+    // Another sweep may have no cluster of this size.
     if (state.sweep?.failures !== this.#state?.sweep?.failures) this.#servers = 0;
     this.#state = state;
     render(
@@ -101,12 +101,12 @@ export class ChaosView extends PanelView {
     this.#bringIntoView(state);
   }
 
-  /** What somebody has asked for is below a table; nothing moves for who has turned to something else. */
+  /** Scrolls to the selected failure, but only while the focus is in this panel. */
   #bringIntoView({ chosen, shrunk }: ChaosState): void {
     const small = chosen ? shrunk.get(keyOf(chosen)) : undefined;
     const last = this.#seen;
     this.#seen = [chosen, small];
-    // What was there from the beginning, as after a reload, nobody has asked for.
+    // A failure that was restored after a reload does not scroll.
     if (chosen && last && (chosen !== last[0] || small !== last[1]) && this.root.contains(this.focused)) {
       this.root.querySelector('.found')?.scrollIntoView({ block: 'nearest' });
     }
@@ -126,7 +126,7 @@ export class ChaosView extends PanelView {
         ${numberField(host, 'count', words.count, form.count, (count) => change({ count }))}
       </div>
       <p class="quiet style-hint">${words.styleHint[form.style]}</p>
-      ${dialsField(t, id, form.dials, (dials) => change({ dials }))}
+      ${ratesField(t, id, form.dials, (dials) => change({ dials }))}
       ${refusal?.field === 'dials' ? refusalText(t, fieldId(id, 'dials'), refusal) : nothing}
       ${checkField(host, 'guided', words.guided, form.guided, (guided) => change({ guided }))}
       <p class="quiet style-hint">${words.guidedHint}</p>
@@ -142,7 +142,7 @@ export class ChaosView extends PanelView {
     const words = this.t.chaos;
     const { status, done, total, failed, perSecond } = sweep;
     const isRunning = status === 'running';
-    const dials = dialsText(sweep.dials, this.t);
+    const dials = ratesText(sweep.dials, this.t);
     const parts = [
       words.progress(done, total),
       ...(perSecond === null ? [] : [words.pace(pace(perSecond))]),
@@ -187,7 +187,7 @@ export class ChaosView extends PanelView {
     const fitting = failures.filter(({ servers }) => this.#servers === 0 || servers === this.#servers);
     const rows = fitting.slice(0, MAX_ROWS);
     const isMixed = failures.some(({ style }) => style !== failures[0]?.style);
-    // Of very many failures only the first are known one by one.
+    // Beyond `MAX_FAILURES`, only the total is known.
     const all = this.#servers === 0 ? failed : failed > failures.length ? 0 : fitting.length;
     return html`
       <div class="table-bar">
@@ -257,7 +257,7 @@ export class ChaosView extends PanelView {
 
   #cancelShrink(): void {
     this.emit('chaos', { do: 'cancelShrink' });
-    // The button is gone; the one that began it takes the focus.
+    // The Cancel button disappears, so the focus returns to the Shrink button.
     this.root.querySelector<HTMLElement>('tr.chosen button')?.focus();
   }
 
@@ -279,7 +279,7 @@ export class ChaosView extends PanelView {
   }
 }
 
-/** What is broken, in words: a promise about data, a hope that did not come true, a level of consistency. */
+/** The name of a violated invariant, liveness property, health property or consistency level. */
 export function propertyName(t: PanelHost['t'], property: string, problem: string): string {
   const named = invariantNamed(problem);
   const name = named === null ? (t.chaos.property[property] ?? property) : t.invariantName(property, named);

@@ -2,11 +2,11 @@ import type { PanelStrings } from '../../i18n/index.js';
 import { jobPanel } from '../../ui/lab/job-panel.js';
 import type { Mount } from '../../ui/panel.js';
 import { ChaosView, propertyName } from './chaos.js';
-import { ChaosLab, type ChaosNews } from './chaos-lab.js';
+import { ChaosJob, type ChaosNews } from './chaos-job.js';
 
 export const mount: Mount = (context) => {
   const { update, handle } = jobPanel(context, {
-    job: context.store.panels.job('chaos', () => new ChaosLab()),
+    job: context.store.panels.job('chaos', () => new ChaosJob()),
     view: new ChaosView(context),
     describe: (news: ChaosNews) => describe(news, context.t),
   });

@@ -16,14 +16,14 @@ export interface Bar {
 export const HEIGHT = 200;
 const TOP = 14;
 const FOOT = 16;
-/** Wider bars would look like walls. */
+/** Maximum width of a bar. */
 const WIDEST = 34;
-/** A state is a state: its bar can be seen. */
+/** Minimum height of a bar that is not empty. */
 const LEAST = 1;
-/** Numbers of the axis stand about so far apart. */
+/** Approximate distance between axis labels. */
 const LABELS_APART = 48;
 
-/** One bar for each depth, as high as there are states. */
+/** One bar per depth, proportional to its number of states. */
 export function bars(counts: readonly number[], width: number): Bar[] {
   const x = scaleBand(counts.keys(), [0, Math.min(WIDEST * counts.length, width)]).paddingInner(0.08);
   const y = scaleLinear([0, max(counts) || 1], [0, HEIGHT - TOP - FOOT]);
@@ -33,12 +33,12 @@ export function bars(counts: readonly number[], width: number): Bar[] {
   });
 }
 
-/** Every how manieth depth has its number below it. */
+/** The interval between labelled depths. */
 export function labelEvery(count: number, width: number): number {
   return Math.max(1, tickStep(0, count, Math.min(WIDEST * count, width) / LABELS_APART));
 }
 
-/** Where most states are. */
+/** The depth with the most states. */
 export function peak(counts: readonly number[]): { depth: number; count: number } {
   const depth = Math.max(0, maxIndex(counts));
   return { depth, count: counts[depth] ?? 0 };

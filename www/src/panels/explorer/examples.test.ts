@@ -3,7 +3,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { Workshop } from '../../workshop.js';
 import { EXAMPLES, exampleOf } from './examples.js';
-import { configOf } from './explorer-lab.js';
+import { configOf } from './explorer-job.js';
 
 const workshop = new Workshop();
 afterAll(() => workshop.dispose());

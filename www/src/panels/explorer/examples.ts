@@ -1,8 +1,8 @@
 import type { Bound, ExplorerForm } from '../../model/explorer.js';
 import type { RuleName } from '../../model/index.js';
 
-/** Rules about time: in a search they are off unless they are switched on. */
-export const ABOUT_TIME: readonly RuleName[] = ['preVote', 'checkQuorum', 'voteStickiness'];
+/** Rules that depend on time. A search has no clock, so they are off by default. */
+export const TIMING_RULES: readonly RuleName[] = ['preVote', 'checkQuorum', 'voteStickiness'];
 
 const BOUNDS: Record<Bound, string> = {
   timeouts: '2',
@@ -22,8 +22,8 @@ const BOUNDS: Record<Bound, string> = {
   messages: '',
 };
 
-/** What a form says before anybody has changed it; which rules are off is the run's. */
-export const PLAIN: Omit<ExplorerForm, 'without'> = {
+/** The initial form. The rules that are off come from the current run. */
+export const DEFAULT_FORM: Omit<ExplorerForm, 'without'> = {
   servers: '3',
   spares: '0',
   begin: 'start',
@@ -34,7 +34,7 @@ export const PLAIN: Omit<ExplorerForm, 'without'> = {
   bounds: BOUNDS,
 };
 
-/** A search that is known to find something, and how soon; or, with all rules, to find nothing. */
+/** A preset search, with the invariant that it violates and the length of its counterexample. */
 export interface Example {
   rule: RuleName | null;
   breaks: string | null;
@@ -42,7 +42,7 @@ export interface Example {
   form: ExplorerForm;
 }
 
-/** As in docs/explorer.md. Rules that are missed only from the middle of a longer story are not among them. */
+/** From docs/explorer.md, without the rules whose counterexample needs a long prefix. */
 export const EXAMPLES: readonly Example[] = [
   example('majority', 'I1', 6, { servers: '4' }, { proposals: '0', terms: '1' }),
   example('persistVote', 'I1', 8, {}, { proposals: '0', crashes: '1' }),
@@ -58,10 +58,10 @@ export const EXAMPLES: readonly Example[] = [
   example('electionRestriction', 'I4', 8, {}, { proposals: '0' }),
   example('consistencyCheck', 'I3', 9, { begin: 'led' }, { entries: '3' }),
   example('readIndex', 'I29', 9, { begin: 'led' }, { timeouts: '1', reads: '1' }),
-  { rule: null, breaks: null, steps: 0, form: { ...PLAIN, without: ABOUT_TIME } },
+  { rule: null, breaks: null, steps: 0, form: { ...DEFAULT_FORM, without: TIMING_RULES } },
 ];
 
-/** The example that a form is, if it is one. */
+/** The example that matches a form, if any. */
 export function exampleOf(form: ExplorerForm): Example | undefined {
   return EXAMPLES.find((one) => signature(one.form) === signature(form));
 }
@@ -73,16 +73,16 @@ function example(
   form: Partial<ExplorerForm>,
   bounds: Partial<Record<Bound, string>>,
 ): Example {
-  const without = [rule, ...ABOUT_TIME];
+  const without = [rule, ...TIMING_RULES];
   return {
     rule,
     breaks,
     steps,
-    form: { ...PLAIN, ...form, promise: breaks, bounds: { ...BOUNDS, ...bounds }, without },
+    form: { ...DEFAULT_FORM, ...form, promise: breaks, bounds: { ...BOUNDS, ...bounds }, without },
   };
 }
 
-/** Equal for equal forms, in whatever order they were filled in. */
+/** A key that does not depend on the order of fields or rules. */
 function signature({ bounds, without, ...rest }: ExplorerForm): string {
   return JSON.stringify([Object.entries(rest).sort(), Object.entries(bounds).sort(), [...without].sort()]);
 }

@@ -31,10 +31,10 @@ export interface Search {
   progress: ExplorerProgress;
   perSecond: number | null;
   status: 'running' | 'ended' | 'cancelled';
-  /** How many servers it is about, and what was off. */
+  /** The configuration that the search ran with. */
   servers: number;
   without: readonly RuleName[];
-  /** Once it has ended. */
+  /** `null` until the search has ended. */
   result: Exploration | null;
 }
 
@@ -43,20 +43,20 @@ export interface ExplorerState {
   rules: readonly RuleName[];
   refusal: Refusal | null;
   problem: Failure | null;
-  /** A search is under way, if only just. */
+  /** A search has been requested and has not ended. */
   busy: boolean;
   search: Search | null;
 }
 
-/** All states of a small cluster, as they are found; and the shortest way to what is broken. */
+/** The explorer form, the progress of a search, and its counterexample. */
 export class ExplorerView extends PanelView {
   /** The width that was available to the chart when it was last drawn. */
   #width = 0;
   #state: ExplorerState | null = null;
   #asTable = false;
-  /** What was refused last; `undefined`: nothing has been drawn yet, and nobody waits for an answer. */
+  /** The last validation error. `undefined` before the first render, which must not move the focus. */
   #refused: Refusal | null | undefined;
-  /** The result that was last brought into view. */
+  /** The result that was last scrolled into view. */
   #seen: Exploration | null = null;
 
   constructor(host: PanelHost) {
@@ -79,7 +79,7 @@ export class ExplorerView extends PanelView {
     this.#bringIntoView(state.search?.result ?? null);
   }
 
-  /** What was found is below a long form; nothing moves for somebody who has turned to something else. */
+  /** Scrolls to a new result, but only while the focus is in this panel. */
   #bringIntoView(result: Exploration | null): void {
     if (result === this.#seen) return;
     this.#seen = result;
@@ -129,14 +129,14 @@ export class ExplorerView extends PanelView {
       numberField(host, name, words.bound[name], form.bounds[name], (value) =>
         change({ bounds: { ...form.bounds, [name]: value } }),
       );
-    const promises = SEARCHED.map(([one, name]) => [one, `${t.invariantName(one, name)} (${one})`] as const);
+    const invariants = SEARCHED.map(([one, name]) => [one, `${t.invariantName(one, name)} (${one})`] as const);
     return html`<form class="lab-form" novalidate aria-label=${t.panels.explorer}>
       <div class="fields">
         ${this.#examples(form, host, change)}
         ${numberField(host, 'servers', words.servers, form.servers, (servers) => change({ servers }))}
         ${numberField(host, 'spares', words.spares, form.spares, (spares) => change({ spares }))}
         ${choiceField(host, 'begin', words.begin, Object.entries(words.begins) as [ExplorerForm['begin'], string][], form.begin, (begin) => change({ begin }))}
-        ${choiceField(host, 'promise', words.promise, [['', words.anyPromise], ...promises], form.promise, (promise) => change({ promise }))}
+        ${choiceField(host, 'promise', words.promise, [['', words.anyPromise], ...invariants], form.promise, (promise) => change({ promise }))}
       </div>
       ${rulesField(host, rules, form.without, (without) => change({ without }))}
       <fieldset>
@@ -160,7 +160,7 @@ export class ExplorerView extends PanelView {
     </form>`;
   }
 
-  /** Searches that are worth seeing, for who does not know yet what to ask. */
+  /** The list of preset searches. */
   #examples(form: ExplorerForm, host: FormHost, change: (form: ExplorerForm) => void): TemplateResult {
     const { t } = this;
     const words = t.explorer;

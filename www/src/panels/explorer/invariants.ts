@@ -1,4 +1,4 @@
 import { INVARIANTS } from '../../model/invariants.js';
 
-/** What a search can look for: all but what is about answers to clients and about restarts. */
+/** The invariants that a search can check: all except those about client replies and restarts. */
 export const SEARCHED = INVARIANTS.filter(([id]) => id !== 'I28' && id !== 'I36');

@@ -2,12 +2,12 @@ import type { PanelStrings } from '../../i18n/index.js';
 import { jobPanel } from '../../ui/lab/job-panel.js';
 import type { Mount } from '../../ui/panel.js';
 import { ExplorerView, verdictOf } from './explorer.js';
-import { ExplorerLab, type ExplorerNews } from './explorer-lab.js';
+import { ExplorerJob, type ExplorerNews } from './explorer-job.js';
 
 export const mount: Mount = (context) => {
   const view = new ExplorerView(context);
   const { update, handle } = jobPanel(context, {
-    job: context.store.panels.job('explorer', () => new ExplorerLab()),
+    job: context.store.panels.job('explorer', () => new ExplorerJob()),
     view,
     // The search covers only the protocol, so the rules of clients and disks do not apply.
     offers: ({ kind }) => kind === 'raft',

@@ -11,20 +11,20 @@ import css from './share.css?inline';
 export interface ShareState {
   /** The link, once it is known. */
   link: string | null;
-  /** Longer links are cut off by many programs. */
+  /** Some apps truncate longer links. */
   longLink: number;
   /** Longer links cannot be opened. */
   maxLink: number;
   /** HTML that embeds the run. */
   embed: string | null;
   formats: readonly ExportFormat[];
-  /** What is being made just now. */
+  /** The export that is in progress. */
   making: ExportFormat | null;
-  /** What makes the run another protocol than Raft; empty if it is Raft. */
+  /** The "modified Raft" label. Empty if no safety rule was off. */
   modified: string;
 }
 
-/** Takes a run along, as a link, a file or HTML, and opens one from a file. */
+/** Exports a run as a link, a file or HTML, and opens a run from a file. */
 export class ShareView extends PanelView {
   constructor(host: PanelHost) {
     super(host);

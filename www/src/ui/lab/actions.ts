@@ -3,11 +3,11 @@ import type { Action, Scenario, Words } from '../../model/index.js';
 export interface Step {
   timeMs: number | null;
   action: Action;
-  /** What begins with it. */
+  /** The caption that appears at this step. */
   caption?: Words | undefined;
 }
 
-/** What is done in a scenario, line by line. */
+/** The actions of a scenario's script. */
 export function stepsOf({ script = [] }: Scenario): Step[] {
   return script.flatMap(({ atMs, do: action, caption }) => (action ? [{ timeMs: atMs ?? null, action, caption }] : []));
 }

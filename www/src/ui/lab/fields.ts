@@ -2,10 +2,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { RuleName } from '../../model/index.js';
 
-/** Why a form was not accepted, and at which of its fields. */
+/** A validation error and its field. */
 export interface Refusal {
   field: string;
-  /** What the workshop says, in English; or which of our own sentences says it. */
+  /** The worker's message in English, or the key of one of the form's own messages. */
   message: string | { own: 'wholeNumber' | 'oneAtLeast' };
 }
 
@@ -18,7 +18,7 @@ export interface FormHost {
 /** The id of a field, for its label and for the focus. */
 export const fieldId = (id: string, name: string): string => `${id}-${name}`;
 
-/** A number, as text: what is typed stays, whatever it is. */
+/** A numeric field that keeps whatever is typed, valid or not. */
 export function numberField(
   { t, id, refusal }: FormHost,
   name: string,
@@ -68,7 +68,7 @@ export function checkField(
     @change=${(event: Event) => onChange((event.target as HTMLInputElement).checked)} /> <span>${label}</span></label>`;
 }
 
-/** Which rules are off, folded away behind a line that names them. */
+/** A collapsible list of rules. Its summary names those that are off. */
 export function rulesField(
   host: FormHost,
   rules: readonly RuleName[],
@@ -89,7 +89,7 @@ export function rulesField(
     ${wrong ? refusalText(t, fieldId(id, 'rules'), refusal) : nothing}`;
 }
 
-/** Both are always there, so that the focus stays on the one that was pressed. */
+/** Start and Cancel. Both always exist, so that the pressed button keeps the focus. */
 export function runButtons(t: PanelStrings, name: string, busy: boolean, cancel: () => void): TemplateResult {
   return html`<div class="buttons lab-run">
     <button type="submit" class="primary" data-do="start-${name}" aria-disabled=${String(busy)}>${t.lab.start}</button>
@@ -97,7 +97,7 @@ export function runButtons(t: PanelStrings, name: string, busy: boolean, cancel:
   </div>`;
 }
 
-/** What is wrong, in words, next to where it is. */
+/** The error message below a field. */
 export function refusalText(t: PanelStrings, key: string, { message }: Refusal): TemplateResult {
   const own = typeof message === 'string' ? t.lab.refused(message) : t.lab[message.own];
   return html`<p class="problem" id="${key}-error" lang=${own === null ? 'en' : nothing}>${own ?? (message as string)}</p>`;

@@ -1,5 +1,5 @@
 import { decimal } from '../../i18n/numbers.js';
-/** How many come a second, as far as that means something. */
+/** A rate, rounded to a useful precision. */
 export function pace(perSecond: number): string {
   if (perSecond >= 1_000) return `${decimal(Number(perSecond.toPrecision(2)))}`;
   return perSecond < 10 ? perSecond.toFixed(1) : String(Math.round(perSecond));

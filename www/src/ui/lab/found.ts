@@ -4,14 +4,14 @@ import type { TakeCommand } from '../../model/found-run.js';
 import type { Scenario } from '../../model/index.js';
 import { type Step, stepsOf } from './actions.js';
 
-/** More lines than these are read in the playground. */
+/** The most actions that are listed. The opened run has the rest. */
 const MAX_LINES = 120;
 
-/** What is done in a run that was found, line by line. */
+/** The actions of a found run as a list. */
 export function steps(scenario: Scenario, t: PanelStrings): TemplateResult | typeof nothing {
   const all = stepsOf(scenario);
   if (all.length === 0) return nothing;
-  // What comes after a caption is a part of its own: the faults are over.
+  // The first caption marks the end of the faults. The recovery after it is collapsed.
   const end = all.findIndex(({ caption }) => caption);
   const [faults, rest] = end < 0 ? [all, []] : [all.slice(0, end), all.slice(end)];
   const caption = rest[0]?.caption;
@@ -39,7 +39,7 @@ export function emptyResults(title: string, text: string): TemplateResult {
   return html`<div class="lab-empty"><h3>${title}</h3><p>${text}</p></div>`;
 }
 
-/** What can be done with a run that was found. */
+/** Handlers for the buttons below a found run. */
 export interface Takes {
   open: (() => void) | null;
   play: (() => void) | null;

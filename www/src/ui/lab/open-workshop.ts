@@ -1,7 +1,7 @@
 import { part } from '../../state/failure.js';
 import type { Workshop } from '../../workshop.js';
 
-/** Fetches what searches, unless that is cancelled first. */
+/** Loads the worker client, unless `signal` aborts first. */
 export async function openWorkshop(signal: AbortSignal): Promise<Workshop> {
   const cancelled = new Promise<never>((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });

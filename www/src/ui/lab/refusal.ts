@@ -1,10 +1,10 @@
 import { RaftError } from '../../engine.js';
 import type { Refusal } from './fields.js';
 
-/** Which field of a form a mistake is about, by the path in the document that the workshop was given. */
+/** Maps a path in the worker's request to a form field. */
 export type FieldAt = (path: string) => string | null;
 
-/** A mistake of whoever filled in a form; `null` if it is something else that went wrong. */
+/** The validation error that `error` stands for, or `null` if it is another failure. */
 export function refusalOf(error: unknown, fieldAt: FieldAt): Refusal | null {
   if (!(error instanceof RaftError) || error.code === 'panic' || error.code === 'loadFailed') return null;
   const path = (error.details as { path?: unknown } | undefined)?.path;
@@ -13,13 +13,13 @@ export function refusalOf(error: unknown, fieldAt: FieldAt): Refusal | null {
   return field === null ? null : { field, message: withoutPath(error.message, path) };
 }
 
-/** The user sees at which field it stands, and has never heard of a path. */
+/** The message appears at its field, so the path is removed. */
 function withoutPath(message: string, path: string): string {
   const rest = message.startsWith(path) ? message.slice(path.length) : message;
   return rest.replace(/^:?\s+/, '');
 }
 
-/** A mistake that is found before the workshop is asked. */
+/** A validation error that is found before the worker is called. */
 export class FormError extends Error {
   readonly refusal: Refusal;
 

@@ -2,28 +2,28 @@ import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model/index.js';
 import type { RunFailure } from '../../model/scenario-problem.js';
 import type { Times } from './draft.js';
-import { serversOf } from './writing.js';
+import { serversOf } from './script-writer.js';
 
-/** A script that is not over by then is left alone. */
+/** A dry run stops after this many steps. */
 export const MAX_STEPS = 200_000;
 
-/** What comes of a scenario when it is run. */
-export interface Rehearsal {
-  /** As the engine has read it. */
+/** The result of running a scenario. */
+export interface DryRun {
+  /** The scenario in canonical form. */
   scenario: Scenario;
   times: Times;
-  /** When it is over; `null` if that took too long to find out. */
+  /** When the script ends. `null`: not within `MAX_STEPS`. */
   endMs: number | null;
-  /** Of what it claims, how much held. */
+  /** How many assertions held. */
   claims: { held: number; all: number };
-  /** What did not go as it says. */
+  /** Failed assertions and violations. */
   problems: RunFailure[];
-  /** What the servers are like in the end. */
+  /** The final state of the servers, from `serversOf`. */
   servers: string;
 }
 
 /** Runs a scenario to the end of its script. Throws if the engine rejects it. */
-export async function rehearse(scenario: string | Scenario): Promise<Rehearsal> {
+export async function dryRun(scenario: string | Scenario): Promise<DryRun> {
   const cluster = await Cluster.fromScenario(scenario);
   try {
     const read = cluster.experiment;
@@ -46,27 +46,27 @@ export async function rehearse(scenario: string | Scenario): Promise<Rehearsal> 
   }
 }
 
-/** Runs a script of so many lines, and tells when each was done. */
+/** Runs a script and returns the time of each line. */
 function play(cluster: Cluster, lines: number): Times {
   const times = new Array<number | null>(lines).fill(null);
   let done = cluster.scriptPosition();
   for (let steps = 0; done < lines && steps < MAX_STEPS && cluster.step(); steps++) {
     const position = cluster.scriptPosition();
-    // A script that has failed is over all at once.
+    // A failed script skips its remaining lines, which get no time.
     if (position === done + 1) times[done] = cluster.frame().header.timeMs;
     done = position;
   }
   return times;
 }
 
-/** The problems of a run, each with what it is about. */
+/** The failures of a run, each with its assertion or invariant. */
 function failuresOf(cluster: Cluster): RunFailure[] {
   const failed = cluster.expectations().filter(({ result }) => result === 'failed');
   const violations = cluster.violations();
   return cluster.problems().map((text) => {
     const violation = violations.find((one) => one.text === text);
     if (violation) return { text, invariant: violation.invariant };
-    // Lines that failed are told in their order.
+    // Failed lines are reported in script order.
     const claim = LINE.test(text) ? failed.shift()?.condition : null;
     return claim ? { text, claim } : { text };
   });

@@ -6,35 +6,35 @@ import type { Problem } from '../../model/scenario-problem.js';
 import type { AuthorState } from '../../state/author-state.js';
 import type { Draft, Trial } from './author.js';
 import { finished, MAX_SCENARIO, type Times } from './draft.js';
+import { dryRun, linkTo } from './dry-run.js';
 import type { JsonEditor } from './editor.js';
 import { layOut } from './layout-json.js';
-import { linkTo, rehearse } from './rehearsal.js';
-import type { Ending } from './writing.js';
+import type { Ending } from './script-writer.js';
 
-/** So long nobody types before the text is looked at. */
+/** How long after the last edit the draft is checked. */
 const QUIET_MS = 250;
 
-/** Whom the stage tells what comes of a draft. */
-export interface StageHooks {
-  /** There is something else to be shown, and to be kept. */
+/** How the checker reports to the panel. */
+export interface CheckerHooks {
+  /** The view and the stored session need an update. */
   onChange: () => void;
-  /** Somebody has typed another scenario. */
+  /** The editor's text has become a valid scenario. */
   onDraft: (draft: Scenario) => void;
   onFail: (error: unknown) => void;
   say: (text: string) => void;
 }
 
-type Editing = typeof import('./editing.js');
+type Editing = typeof import('./editor-entry.js');
 
-/** Where a draft is tried: every version of it is run to its end by the engine, which has the last word on what is typed, too. */
-export class Stage {
+/** Runs each version of the draft in the engine, and manages the JSON editor. The engine decides whether a text is valid. */
+export class DraftChecker {
   trial: Trial = { is: 'running' };
   times: Times = [];
-  readonly #desk: AuthorState;
+  readonly #author: AuthorState;
   readonly #code: HTMLElement;
   readonly #root: ShadowRoot;
   readonly #words: AuthorWords;
-  readonly #hooks: StageHooks;
+  readonly #hooks: CheckerHooks;
   #isOpen = false;
   #isOver = false;
   #editing: Promise<void> | null = null;
@@ -43,20 +43,20 @@ export class Stage {
   #problems: readonly Problem[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #turn = 0;
-  /** Leads to the start of the draft; `null`: it cannot be run, or is being tried. */
+  /** The link to the draft. `null`: it cannot run, or is being checked. */
   #link: string | null = null;
-  /** Nobody has looked at what was typed last. */
+  /** The editor's text has not been checked yet. */
   #isTyped = false;
-  /** What the editor says is no draft, or not yet. */
+  /** The editor's text is invalid or unchecked, so it differs from the draft. */
   #isAhead = false;
 
   constructor(
-    desk: AuthorState,
+    author: AuthorState,
     { code, root }: { code: HTMLElement; root: HTMLElement },
     words: AuthorWords,
-    hooks: StageHooks,
+    hooks: CheckerHooks,
   ) {
-    this.#desk = desk;
+    this.#author = author;
     this.#code = code;
     this.#root = root.getRootNode() as ShadowRoot;
     this.#words = words;
@@ -64,7 +64,7 @@ export class Stage {
     code.addEventListener('go-to', (event) => this.#editor?.goTo((event as CustomEvent<number>).detail));
   }
 
-  /** The hash of a link to the start of the draft; `null` as long as there is nothing to be given away. */
+  /** The URL hash of the draft. `null` while there is nothing valid to export. */
   get link(): string | null {
     return this.#isTyped ? null : this.#link;
   }
@@ -77,30 +77,30 @@ export class Stage {
     return { isOpen: this.#isOpen, isLoading: this.#isOpen && !this.#editor, problems: this.#problems };
   }
 
-  /** Tries a draft that was not typed; `ending` is how the run ended that it was made of. */
+  /** Checks a draft that did not come from the editor. `ending` is the final state of the run that it was recorded from. */
   show(draft: Scenario | null, ending: Ending | null): void {
-    this.#desk.text = null;
+    this.#author.text = null;
     this.#isTyped = this.#isAhead = false;
     this.#problems = [];
-    if (draft) this.rehearse(draft, ending);
+    if (draft) this.dryRun(draft, ending);
     else this.#turn++;
     if (!this.#editor || !draft) return;
     this.#editor.text = layOut(draft);
     this.#editor.mark([]);
   }
 
-  /** Runs a draft when nobody has changed it for a moment. */
-  rehearse(draft: Scenario, ending: Ending | null): void {
+  /** Schedules a dry run of the draft. */
+  dryRun(draft: Scenario, ending: Ending | null): void {
     const turn = ++this.#turn;
     this.#link = null;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#rehearse(draft, ending, turn), ending ? 0 : QUIET_MS);
+    this.#timer = setTimeout(() => void this.#dryRun(draft, ending, turn), ending ? 0 : QUIET_MS);
   }
 
-  async #rehearse(draft: Scenario, ending: Ending | null, turn: number): Promise<void> {
+  async #dryRun(draft: Scenario, ending: Ending | null, turn: number): Promise<void> {
     const isWanted = () => turn === this.#turn;
     try {
-      const result = await rehearse(draft);
+      const result = await dryRun(draft);
       const link = await linkTo(finished(draft));
       if (!isWanted()) return;
       const { times, endMs, claims, problems, servers } = result;
@@ -133,9 +133,9 @@ export class Stage {
   }
 
   async #makeEditor(): Promise<void> {
-    this.#tools = await import('./editing.js');
+    this.#tools = await import('./editor-entry.js');
     if (this.#isOver) return;
-    const { text, draft } = this.#desk;
+    const { text, draft } = this.#author;
     const words = { label: this.#words.editor, phrases: this.#words.phrases };
     const doc = text ?? (draft ? layOut(draft) : '');
     this.#editor = new this.#tools.JsonEditor(this.#code, this.#root, doc, words, (typed) => this.#onInput(typed));
@@ -143,15 +143,15 @@ export class Stage {
     this.#hooks.onChange();
   }
 
-  /** Puts a text into the editor, as if somebody had typed it. */
+  /** Puts a text into the editor as if it had been typed. */
   type(text: string): void {
     if (!this.#editor) return;
     this.#editor.text = text;
-    // It has line ends of its own, from which places in it are counted.
+    // The editor normalises line endings, and error positions refer to its text.
     this.#onInput(this.#editor.text);
   }
 
-  /** The text of a file. Throws why it cannot be had, in words. */
+  /** Reads a file. Throws a translated error if it is too large or unreadable. */
   async read(file: File, words: PanelStrings['share']): Promise<string> {
     const { name, size } = file;
     if (size > MAX_SCENARIO) throw new Error(words.tooLarge(name, size, MAX_SCENARIO));
@@ -168,12 +168,12 @@ export class Stage {
   }
 
   #onInput(text: string): void {
-    this.#desk.text = text;
+    this.#author.text = text;
     this.#isTyped = this.#isAhead = true;
     const turn = ++this.#turn;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#check(text, turn), QUIET_MS);
-    // It is kept from now on, also for somebody who leaves before it has been looked at.
+    // Store the text now, in case the user leaves before it is checked.
     this.#hooks.onChange();
   }
 
@@ -183,7 +183,7 @@ export class Stage {
     const isWanted = () => turn === this.#turn;
     let problems: Problem[] = [];
     try {
-      const { scenario, times, endMs, claims, problems: failures } = await rehearse(text);
+      const { scenario, times, endMs, claims, problems: failures } = await dryRun(text);
       if (!isWanted()) return;
       this.#hooks.onDraft(scenario);
       this.#isAhead = false;
@@ -196,20 +196,20 @@ export class Stage {
     } catch (error) {
       if (!isWanted()) return;
       // The engine stops at the first error. The schema finds the others.
-      problems = tools.mistakesIn(text);
-      if (problems.length === 0) problems = [tools.mistakeOf(error, text)];
+      problems = tools.errorsIn(text);
+      if (problems.length === 0) problems = [tools.engineError(error, text)];
     }
     if (problems.length !== this.#problems.length) this.#hooks.say(this.#words.saysMistakes(problems.length));
     this.#problems = problems;
-    this.#editor?.mark(problems.map((problem) => ({ ...problem, message: this.#told(problem) })));
+    this.#editor?.mark(problems.map((problem) => ({ ...problem, message: this.#describe(problem) })));
     this.#isTyped = false;
     this.#hooks.onChange();
-    // The draft is still there, and may not have been tried before the mistake was made.
-    const { draft } = this.#desk;
-    if (problems.length > 0 && this.#link === null && draft) await this.#rehearse(draft, null, turn);
+    // The last valid draft can still be exported, so it needs a link.
+    const { draft } = this.#author;
+    if (problems.length > 0 && this.#link === null && draft) await this.#dryRun(draft, null, turn);
   }
 
-  #told({ path, wrong }: Problem): string {
+  #describe({ path, wrong }: Problem): string {
     const text = this.#words.wrong(wrong) ?? (wrong.kind === 'engine' ? wrong.message : '');
     return path === '' ? text : `${path}: ${text}`;
   }

@@ -1,9 +1,18 @@
 import { bisectLeft, rollup } from 'd3-array';
 import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model/index.js';
-import { type Deed, deedsOf, inOrder, type Mark, marksOf, read, type Take, timeOf } from '../../state/author-marks.js';
+import {
+  actionsOf,
+  inOrder,
+  type Mark,
+  marksOf,
+  type RecordedAction,
+  read,
+  type Take,
+  timeOf,
+} from '../../state/author-marks.js';
 
-/** The shortest time there is. */
+/** The resolution of simulated time. */
 const INSTANT_MS = 0.001;
 
 /** A scenario that was made of a run, and how that run ended. */
@@ -12,16 +21,15 @@ export interface Written {
   ending: Ending;
 }
 
-/** What the servers are like at a moment, to be compared. */
+/** The state of the servers at a moment, for comparing a replay with its original. */
 export interface Ending {
   timeMs: number;
   servers: string;
 }
 
 /**
- * The branch that is shown as a scenario: whatever was done by hand is a line with its time, between the lines of the script
- * that was running, and so is what was said about it. Nothing else is taken from the run: played from its start, it happens
- * again.
+ * Converts the current branch to a scenario. The user's actions, captions and assertions become timed lines, merged with the
+ * original script. No state is copied from the run: replaying the script reproduces it.
  */
 export async function write({ saved, marks, end }: Take): Promise<Written> {
   const cluster = await Cluster.load(saved);
@@ -36,8 +44,8 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
     const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };
     const { script: before = [] } = run.scenario;
     const isPlayedOut = cluster.scriptPosition() >= before.length;
-    const script = lines(cluster, before, deedsOf(run), marksOf(run, marks));
-    // Whatever comes of the last thing that was done is worth waiting for.
+    const script = lines(cluster, before, actionsOf(run), marksOf(run, marks));
+    // Run on to the end of the recording, so that the effects of the last action are shown.
     if (script.length > before.length && isPlayedOut) {
       const atMs = after(endTimeMs, headStep, cluster);
       if (atMs > (script.at(-1)?.atMs ?? atMs)) script.push({ atMs });
@@ -58,11 +66,11 @@ export function serversOf({ servers }: Frame): string {
 function lines(
   cluster: Cluster,
   before: readonly ScriptStep[],
-  deeds: readonly Deed[],
+  actions: readonly RecordedAction[],
   marks: readonly Mark[],
 ): ScriptStep[] {
   const stepsAt = rollup(
-    deeds,
+    actions,
     (atOnce) => atOnce.map(({ step }) => step),
     ({ timeMs }) => timeMs,
   );
@@ -77,11 +85,11 @@ function lines(
     }
   };
   let atMs = 0;
-  for (const one of inOrder(deeds, marks)) {
+  for (const one of inOrder(actions, marks)) {
     cluster.seek(one.step);
     const what = told(one, cluster);
     follow(cluster.scriptPosition());
-    const timeMs = timeOf(one, deeds);
+    const timeMs = timeOf(one, actions);
     atMs = Math.max(atMs, momentOf(one, timeMs, stepsAt.get(timeMs) ?? [], cluster));
     script.push({ atMs, ...what });
     isInterrupted = true;
@@ -90,13 +98,13 @@ function lines(
   return script;
 }
 
-function told(one: Deed | Mark, cluster: Cluster): ScriptStep {
+function told(one: RecordedAction | Mark, cluster: Cluster): ScriptStep {
   if ('do' in one) return { do: addressed(one.do, cluster) };
   const { caption, expect, expectOff } = one;
   return { ...(expect ? { expect } : {}), ...(expectOff ? { expectOff } : {}), ...(caption ? { caption } : {}) };
 }
 
-/** A message goes by its number only as long as it is the same run; by kind and link it can be told to a person as well. */
+/** A message id is valid only in an identical run. Kind and link are readable and survive edits. */
 function addressed(action: Action, cluster: Cluster): Action {
   if (!('message' in action) || typeof action.message !== 'number') return action;
   const all = cluster.messages({ payloads: false });
@@ -109,13 +117,13 @@ function addressed(action: Action, cluster: Cluster): Action {
   return pick ? { ...action, message: { kind, from, to, pick } } : action;
 }
 
-/** A line that follows one that was put in waits from the end of the line that it followed before. */
+/** After an insertion, converts a relative delay to an absolute time, so that the line keeps its timing. */
 function sinceThen({ afterMs, ...line }: ScriptStep, since: () => number): ScriptStep {
   if (afterMs === undefined) return line;
   return { ...line, atMs: Math.max(line.atMs ?? 0, exact(since() + afterMs)) };
 }
 
-/** When the first lines of the script, so many, were done. Not a bisection of d3: there is no list, only a run to jump in. */
+/** The time at which the first `count` lines had run, found by binary search over the run's steps. */
 function doneAt(cluster: Cluster, count: number): number {
   if (count === 0) return 0;
   let low = 0;
@@ -131,18 +139,18 @@ function doneAt(cluster: Cluster, count: number): number {
 }
 
 /**
- * The time of a line. A line comes before everything else that is due at its time. What was done at the very moment of
- * a step, as by somebody who goes step by step, is done an instant after it; if more was still to come at that moment, then
- * right before it. `atOnce` are the steps of all that was done at this time, in order.
+ * The time of a line. A line runs before any other event of the same time, so an action taken exactly at a step is placed
+ * one microsecond later, unless more events of that time followed it. `atOnce` lists the steps of all actions at this time,
+ * in order.
  */
-function momentOf(one: Deed | Mark, timeMs: number, atOnce: readonly number[], cluster: Cluster): number {
+function momentOf(one: RecordedAction | Mark, timeMs: number, atOnce: readonly number[], cluster: Cluster): number {
   const { step } = one;
   const before = bisectLeft(atOnce, step);
   const isMoreToCome = 'do' in one && cluster.stepAt(timeMs) > step + atOnce.length - before;
   return isMoreToCome ? exact(timeMs) : after(timeMs, step - before, cluster);
 }
 
-/** A moment by which so many steps are done, also those that happen at that very moment. */
+/** The earliest time from `timeMs` on at which a line runs after `steps` steps. */
 export function after(timeMs: number, steps: number, cluster: Cluster): number {
   const isAtStep = timeMs > 0 && cluster.stepAt(Math.max(0, timeMs - INSTANT_MS)) < steps;
   return exact(isAtStep ? timeMs + INSTANT_MS : timeMs);

@@ -4,26 +4,29 @@ import type { AuthorCommand, Embedding } from '../../model/author-command.js';
 import { fieldFor } from '../../ui/field.js';
 import { lengthOf } from '../../ui/length.js';
 
-/** What a scenario is given away as. */
-export interface Gift {
-  /** The address of its start; `null` as long as it cannot be run. */
+/** The exports of the draft. */
+export interface Exports {
+  /** The link to the scenario. `null` until it has run successfully. */
   link: string | null;
   longLink: number;
   maxLink: number;
   embed: string | null;
   embedding: Embedding;
-  /** What the file is called. */
+  /** The file name. */
   file: string;
 }
 
-export interface GiveHost {
+export interface ExportHost {
   words: AuthorWords;
   id: string;
   command: (command: AuthorCommand) => void;
 }
 
 /** A scenario as a file, a link and HTML. */
-export function give({ link, longLink, maxLink, embed, embedding, file }: Gift, host: GiveHost): TemplateResult {
+export function exportSection(
+  { link, longLink, maxLink, embed, embedding, file }: Exports,
+  host: ExportHost,
+): TemplateResult {
   const { words, id, command } = host;
   const isUnready = link === null;
   const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
@@ -56,7 +59,7 @@ function choice<K extends keyof Embedding>(
   name: K,
   value: Embedding[K],
   options: Record<Embedding[K], string>,
-  { command }: GiveHost,
+  { command }: ExportHost,
 ): TemplateResult {
   const change = (event: Event) =>
     command({ do: 'embedding', embedding: { [name]: (event.target as HTMLSelectElement).value } });

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
-import { DIALS, dialsText, isShare, lastPosition, positionOf, rateAt, rateText, turned } from './dials.js';
+import { DIALS, isShare, lastPosition, positionOf, rateAt, ratesText, rateText, withRate } from './fault-rates.js';
 
 const en = await withPanelWords(await loadStrings('en'));
 const zh = await withPanelWords(await loadStrings('zh'));
@@ -21,17 +21,17 @@ test.each(DIALS)('%s: each position is a rate of its own, growing, and comes bac
 
 test('a rate between two positions stands at the lower one, and is said as it is', () => {
   expect(rateAt('crash', positionOf('crash', 45))).toBe(30);
-  expect(rateText('crash', 45, en)).toBe('45 a minute');
+  expect(rateText('crash', 45, en)).toBe('45 per minute');
 });
 
 test('turning one dial leaves the others, and back at the seed it is gone', () => {
-  const dials = turned({ drop: 50 }, 'crash', 1);
+  const dials = withRate({ drop: 50 }, 'crash', 1);
   expect(dials).toEqual({ drop: 50, crash: 0 });
-  expect(turned(dials, 'crash', 0)).toEqual({ drop: 50 });
+  expect(withRate(dials, 'crash', 0)).toEqual({ drop: 50 });
 });
 
-test('what is turned is said in both languages', () => {
-  expect(dialsText({}, en)).toBeNull();
-  expect(dialsText({ drop: 50, crash: 0 }, en)).toBe('crashes: never; messages lost: 50 ‰ of all');
-  expect(dialsText({ drop: 50, crash: 0 }, zh)).toBe('崩溃：从不；消息丢失：占全部的 50 ‰');
+test('what is withRate is said in both languages', () => {
+  expect(ratesText({}, en)).toBeNull();
+  expect(ratesText({ drop: 50, crash: 0 }, en)).toBe('Crashes: never; Message loss: 5% of messages');
+  expect(ratesText({ drop: 50, crash: 0 }, zh)).toBe('宕机：关闭；丢包：5% 的消息');
 });

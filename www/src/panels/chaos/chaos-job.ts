@@ -11,17 +11,17 @@ import { FormError, refusalOf } from '../../ui/lab/refusal.js';
 import { Pace } from '../../util/pace.js';
 import type { SweepConfig, SweepProgress } from '../../workshop.js';
 import { type ChaosState, keyOf, type Sweep } from './chaos.js';
-import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './chaos-notes.js';
+import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './stored-state.js';
 
-/** What is worth saying aloud. */
+/** Events that are announced to screen readers. */
 export type ChaosNews =
   | { kind: 'started' | 'progress' | 'ended'; sweep: Sweep }
   | { kind: 'failure'; trial: SweepResult }
   | { kind: 'cancelled' }
   | { kind: 'shrunk'; failure: ShrunkFailure };
 
-/** Sweeps and shrinks in the workshop, and keeps what came of it. It outlives the words and views that show it. */
-export class ChaosLab implements Resumable {
+/** Runs sweeps and shrinks in the worker and keeps their results. It outlives its view. */
+export class ChaosJob implements Resumable {
   hooks: JobHooks<ChaosNews> | null = null;
   #form: Omit<ChaosForm, 'without'> = { style: 'swarm', first: '0', count: '200', dials: {}, guided: false };
   /** Rules that the user has switched off here; `null`: as in the run. */
@@ -35,7 +35,7 @@ export class ChaosLab implements Resumable {
   #shrinkProgress: ShrinkProgress | 'starting' | null = null;
   #shrunk = new Map<string, ShrunkFailure>();
 
-  /** What is shown; `off` are the rules that are off in the run. */
+  /** The view's state. `off` lists the rules that are off in the current run. */
   state(rules: readonly RuleName[], off: readonly RuleName[]): ChaosState {
     return {
       form: { ...this.#form, without: this.#without ?? off },
@@ -83,7 +83,7 @@ export class ChaosLab implements Resumable {
     return { always: { form, without, sweep, chosen, shrunk: [...this.#shrunk] } satisfies ChaosNotes };
   }
 
-  /** Work that was under way has been cancelled when the page went. */
+  /** A sweep that was running when the page closed is restored as cancelled. */
   resume({ always }: Notes): void {
     const { form, without, sweep, chosen, shrunk } = chaosNotes(always, 'notes');
     [this.#form, this.#without, this.#sweep] = [form, without, sweep];
@@ -137,7 +137,7 @@ export class ChaosLab implements Resumable {
         if (failures.length < MAX_FAILURES) failures.push(result);
       }
       const now = performance.now();
-      // A sweep that is over before it could be timed took at least as long as it was waited for.
+      // A sweep that is too short to measure is timed from its request.
       const perSecond = pace.read(done, now) ?? (done === total ? (done / Math.max(1, now - began)) * 1_000 : null);
       this.#sweep = { ...sweep, perSecond };
       this.hooks?.onNews({ kind: 'progress', sweep: this.#sweep });
@@ -146,7 +146,7 @@ export class ChaosLab implements Resumable {
     await workshop.sweep(config, { onProgress, signal });
   }
 
-  /** Only now is it known that nothing was wrong with the form, and what there was before may go. */
+  /** The first progress report proves the form valid, so the previous results are discarded only here. */
   #begin(sweep: Sweep): void {
     this.#stopShrinking();
     this.#sweep = sweep;
@@ -211,7 +211,7 @@ export class ChaosLab implements Resumable {
   }
 }
 
-/** What the workshop is asked for. */
+/** Converts the form to the worker's request. Throws a `FormError` if a field is invalid. */
 export function configOf(
   { style, first, count, dials, guided }: Omit<ChaosForm, 'without'>,
   without: readonly RuleName[],

@@ -9,20 +9,20 @@ import type { JobHooks } from '../../ui/lab/job-panel.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
 import { Pace } from '../../util/pace.js';
-import { ABOUT_TIME, PLAIN } from './examples.js';
+import { DEFAULT_FORM, TIMING_RULES } from './examples.js';
 import type { ExplorerState, Search } from './explorer.js';
-import { type ExplorerNotes, explorerNotes } from './explorer-notes.js';
+import { type ExplorerNotes, explorerNotes } from './stored-state.js';
 
-/** What is worth saying aloud. */
+/** Events that are announced to screen readers. */
 export type ExplorerNews = { kind: 'started' | 'cancelled' } | { kind: 'progress' | 'ended'; search: Search };
 
-/** Nothing is drawn where no time passes, so this one cannot be on. */
+/** A search has no clock, so timeouts cannot be random. */
 const NEVER_ON: RuleName = 'randomisedTimeout';
 
-/** Searches in the workshop, and keeps what came of it. It outlives the words and views that show it. */
-export class ExplorerLab implements Resumable {
+/** Runs searches in the worker and keeps the result. It outlives its view. */
+export class ExplorerJob implements Resumable {
   hooks: JobHooks<ExplorerNews> | null = null;
-  #form = PLAIN;
+  #form = DEFAULT_FORM;
   /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;
   #refusal: Refusal | null = null;
@@ -30,7 +30,7 @@ export class ExplorerLab implements Resumable {
   #search: Search | null = null;
   #searching: AbortController | null = null;
 
-  /** What is shown; `off` are the rules that are off in the run. */
+  /** The view's state. `off` lists the rules that are off in the current run. */
   state(rules: readonly RuleName[], off: readonly RuleName[]): ExplorerState {
     return {
       form: { ...this.#form, without: this.#off(off) },
@@ -64,7 +64,7 @@ export class ExplorerLab implements Resumable {
     return { always: { form, without, search } satisfies ExplorerNotes };
   }
 
-  /** A search that was under way has been cancelled when the page went. */
+  /** A search that was running when the page closed is restored as cancelled. */
   resume({ always }: Notes): void {
     const { form, without, search } = explorerNotes(always, 'notes');
     [this.#form, this.#without, this.#search] = [form, without, search];
@@ -77,7 +77,7 @@ export class ExplorerLab implements Resumable {
   }
 
   #off(off: readonly RuleName[]): readonly RuleName[] {
-    return this.#without ?? [...new Set([...off.filter((rule) => rule !== NEVER_ON), ...ABOUT_TIME])];
+    return this.#without ?? [...new Set([...off.filter((rule) => rule !== NEVER_ON), ...TIMING_RULES])];
   }
 
   async #start(without: readonly RuleName[]): Promise<void> {
@@ -115,7 +115,7 @@ export class ExplorerLab implements Resumable {
     const { states: maxStates } = config.bounds ?? {};
     const limit = maxStates === undefined ? {} : { maxStates };
     const result = await workshop.explore(config, { ...limit, onProgress, signal });
-    // A search that is over before it could be timed took at least as long as it was waited for.
+    // A search that is too short to measure is timed from its request.
     const perSecond =
       pace.read(result.states, performance.now()) ?? (result.states / Math.max(1, performance.now() - began)) * 1_000;
     this.#search = { ...about, progress: result, perSecond, status: 'ended', result };
@@ -138,7 +138,7 @@ export class ExplorerLab implements Resumable {
   }
 }
 
-/** What the workshop is asked for. */
+/** Converts the form to the worker's request. Throws a `FormError` if a field is invalid. */
 export function configOf(form: ExplorerForm): ExplorerConfig {
   const number = (field: string, text: string): number => {
     const value = wholeNumber(text);
@@ -150,7 +150,7 @@ export function configOf(form: ExplorerForm): ExplorerConfig {
   const bounds: NonNullable<ExplorerConfig['bounds']> = {};
   for (const name of COUNTS) bounds[name] = number(name, form.bounds[name]);
   for (const name of SIZES) {
-    // Without a limit of states a search would take all the memory that there is.
+    // Without a state limit, a search could use all memory.
     if (name === 'states' || form.bounds[name].trim() !== '') bounds[name] = number(name, form.bounds[name]);
   }
   return {
@@ -166,10 +166,10 @@ export function configOf(form: ExplorerForm): ExplorerConfig {
   };
 }
 
-/** Only what is different from what a search does by itself. */
+/** The rules that differ from a search's defaults. */
 function rulesOf(without: readonly RuleName[]): NonNullable<ExplorerConfig['rules']> {
-  const off = without.filter((rule) => !ABOUT_TIME.includes(rule)).map((rule) => [rule, false]);
-  const on = ABOUT_TIME.filter((rule) => !without.includes(rule)).map((rule) => [rule, true]);
+  const off = without.filter((rule) => !TIMING_RULES.includes(rule)).map((rule) => [rule, false]);
+  const on = TIMING_RULES.filter((rule) => !without.includes(rule)).map((rule) => [rule, true]);
   return Object.fromEntries([...off, ...on]);
 }
 

@@ -3,18 +3,18 @@ import stripJsonComments from 'strip-json-comments';
 import schema from '../../../../schemas/scenario.schema.json';
 import { RaftError } from '../../engine.js';
 import type { Problem, Wrong } from '../../model/scenario-problem.js';
-import { discriminating } from './discriminating.js';
+import { discriminating } from './discriminated-schema.js';
 import { MAX_SCENARIO } from './draft.js';
 import { type Path, Places, pathIn, pathText } from './locate.js';
 
-/** Of longer texts the engine names the first mistake, and the schema is not asked: the page has to answer meanwhile. */
+/** Longer texts skip schema validation, which is slow. The engine still reports their first error. */
 const MAX_CHECKED = 300_000;
-/** Whoever has made more mistakes corrects these first. */
+/** The most errors that are reported at once. */
 export const MAX_PROBLEMS = 30;
 
 type Check = (document: unknown, prefix: Path) => Found[];
 
-/** They take a while to be made. A script may be long, so it is checked line by line. */
+/** Validators are slow to build, so they are cached. The script is validated by line, to stop at `MAX_PROBLEMS`. */
 let ofScenario: Check | undefined;
 let ofLine: Check | undefined;
 
@@ -23,8 +23,8 @@ function checkOf(rules: Schema): Check {
   return (document, prefix) => collect(validator, rules, document, prefix);
 }
 
-/** What is wrong with the text of a scenario, before the engine is asked. */
-export function mistakesIn(source: string): Problem[] {
+/** The syntax and schema errors in the text of a scenario. */
+export function errorsIn(source: string): Problem[] {
   const text = withoutComments(source);
   const bytes = new TextEncoder().encode(source).length;
   if (bytes > MAX_SCENARIO) {
@@ -70,7 +70,7 @@ function collect(validator: Validator, schema: Schema, document: unknown, prefix
     const wrong = wrongOf(error, document, schema);
     return wrong ? [[[...prefix, ...pathOf(error.instanceLocation)], wrong]] : [];
   });
-  // Several rules may want the same.
+  // Several schema keywords can report the same error.
   const unique = new Map(found.map((one) => [keyOf(one), one]));
   return [...unique.values()].filter(([path, { kind }]) => kind !== 'shape' || !isTold(path, found));
 }
@@ -79,13 +79,13 @@ function keyOf([path, wrong]: Found): string {
   return `${pathText(path)} ${wrong.kind} ${'field' in wrong ? wrong.field : ''}`;
 }
 
-/** Whether something more exact is said about a place. */
+/** Whether a more specific error exists at or below a path. */
 function isTold(path: Path, found: readonly Found[]): boolean {
   return found.some(([other, { kind }]) => kind !== 'shape' && pathText(other).startsWith(pathText(path)));
 }
 
-/** What the engine says, which has the last word. */
-export function mistakeOf(error: unknown, text: string): Problem {
+/** Locates an error of the engine in the text. */
+export function engineError(error: unknown, text: string): Problem {
   const message = error instanceof Error ? error.message : String(error);
   const { path = '' } = (error instanceof RaftError ? (error.details ?? {}) : {}) as { path?: string };
   const rest = path !== '' && message.startsWith(path) ? message.slice(path.length).replace(/^:?\s+/, '') : message;
@@ -97,13 +97,13 @@ function at(places: Places, path: Path, wrong: Wrong): Problem {
   return { ...place, path: pathText(path), line: places.lineOf(place), wrong };
 }
 
-/** `null`: it only says that something further in is wrong. */
+/** `null`: the error only wraps a nested one. */
 function wrongOf(
   { keyword, keywordLocation, instanceLocation, error }: OutputUnit,
   document: unknown,
   schema: Schema,
 ): Wrong | null {
-  // What none of several shapes fits is told once, at the top of them.
+  // A value that matches no alternative is reported once, not per alternative.
   if (/\/(anyOf|oneOf)\/\d+/.test(keywordLocation) && keyword !== 'false') return null;
   const path = pathOf(instanceLocation);
   const value = valueAt(document, path);
@@ -145,7 +145,7 @@ function valueAt(document: unknown, path: Path): unknown {
   return path.reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], document);
 }
 
-/** What the schema says at the place of a keyword. */
+/** The value of a keyword in the schema. */
 function ruleAt(location: string, schema: Schema): unknown {
   let rule: unknown = schema;
   for (const key of pathOf(location)) {

@@ -3,15 +3,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { MAX_PROBLEMS, mistakeOf, mistakesIn } from './checking.js';
 import { MAX_SCENARIO } from './draft.js';
 import { layOut } from './layout-json.js';
+import { engineError, errorsIn, MAX_PROBLEMS } from './validation.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 
 /** As `line path kind what`. */
 function told(text: string): string[] {
-  return mistakesIn(text).map(({ line, path, wrong }) => {
+  return errorsIn(text).map(({ line, path, wrong }) => {
     const { kind, ...rest } = wrong;
     const values = Object.values(rest).flat();
     return [line, path, kind, ...(values.length > 4 ? [...values.slice(0, 2), '…'] : values)].join(' ');
@@ -90,8 +90,8 @@ test('foreign documents of any kind are told what they lack', async () => {
 
 test('of very many mistakes the first ones are told, and a text that is too long is not read', async () => {
   const script = Array.from({ length: 200 }, () => ({ do: 5 }));
-  expect(mistakesIn(JSON.stringify({ script }))).toHaveLength(MAX_PROBLEMS);
-  const [one, ...more] = mistakesIn(' '.repeat(MAX_SCENARIO + 1));
+  expect(errorsIn(JSON.stringify({ script }))).toHaveLength(MAX_PROBLEMS);
+  const [one, ...more] = errorsIn(' '.repeat(MAX_SCENARIO + 1));
   expect(one?.wrong).toEqual({ kind: 'tooLarge', bytes: MAX_SCENARIO + 1, max: MAX_SCENARIO });
   expect(more).toEqual([]);
 });
@@ -109,7 +109,7 @@ test('what only the engine knows is told at the path that it names', async () =>
   });
   expect(told(text)).toEqual([]);
   const error = await Cluster.fromScenario(text).catch((error: unknown) => error);
-  const { path, line, from, to, wrong } = mistakeOf(error, text);
+  const { path, line, from, to, wrong } = engineError(error, text);
   expect([path, line, text.slice(from, to)]).toEqual(['script[1].do.server', 8, '"server"']);
   expect(wrong).toEqual({ kind: 'engine', message: 'there is no server 9; they are 1 to 3' });
 });

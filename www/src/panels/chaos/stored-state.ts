@@ -3,18 +3,18 @@ import type { ChaosForm, Trial } from '../../model/chaos.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
 import type { Sweep } from './chaos.js';
-import { DIALS } from './dials.js';
+import { DIALS } from './fault-rates.js';
 
-/** Failures that are kept. A sweep may find a million; nobody reads so many. */
+/** The most failures that are kept. A sweep can find millions. */
 export const MAX_FAILURES = 1_000;
 
-/** What survives of sweeps when the page is loaded again. */
+/** The chaos state that is stored in the session. */
 export interface ChaosNotes {
   form: Omit<ChaosForm, 'without'>;
   without: readonly RuleName[] | null;
   sweep: Sweep | null;
   chosen: Trial | null;
-  /** By the names of the failures. */
+  /** Keyed by `keyOf`. */
   shrunk: readonly (readonly [failure: string, left: ShrunkFailure])[];
 }
 

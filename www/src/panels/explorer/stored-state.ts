@@ -4,7 +4,7 @@ import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '..
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
 import type { Search } from './explorer.js';
 
-/** What survives of searches when the page is loaded again. */
+/** The explorer state that is stored in the session. */
 export interface ExplorerNotes {
   form: Omit<ExplorerForm, 'without'>;
   without: readonly RuleName[] | null;

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { DialKind, Dials } from '../../model/index.js';
 
-/** Every kind of fault that has a dial, in the order in which they are shown. */
+/** The kinds of fault that have a rate, in display order. */
 export const DIALS = [
   'crash',
   'lostWrite',
@@ -24,7 +24,7 @@ const PERMILLE = [1, 5, 10, 20, 50, 100, 200, 300, 500, 750, 1_000];
 /** Per simulated minute. */
 const PER_MINUTE = [1, 3, 6, 12, 30, 60, 120, 300, 600, 1_200, 3_000, 6_000];
 
-/** Where a dial stands without a rate of its own: left to the seed, and never. */
+/** The first two slider positions: the seed chooses the rate, and the fault is off. */
 const BY_SEED = 0;
 const NEVER = 1;
 
@@ -32,10 +32,10 @@ export const isShare = (kind: DialKind): boolean => kind === 'drop' || kind === 
 
 const ratesOf = (kind: DialKind): readonly number[] => (isShare(kind) ? PERMILLE : PER_MINUTE);
 
-/** The last position of a dial. */
+/** The last position of a slider. */
 export const lastPosition = (kind: DialKind): number => NEVER + ratesOf(kind).length;
 
-/** Where a dial stands; a rate between two positions is shown at the lower one. */
+/** The slider position of a rate. A rate between two positions is rounded down. */
 export function positionOf(kind: DialKind, rate: number | undefined): number {
   if (rate === undefined) return BY_SEED;
   return NEVER + ratesOf(kind).filter((one) => one <= rate).length;
@@ -46,8 +46,8 @@ export function rateAt(kind: DialKind, position: number): number | undefined {
   return position <= BY_SEED ? undefined : position === NEVER ? 0 : ratesOf(kind)[position - NEVER - 1];
 }
 
-/** The same dials with one turned. */
-export function turned(dials: Dials, kind: DialKind, position: number): Dials {
+/** The rates after moving one slider. */
+export function withRate(dials: Dials, kind: DialKind, position: number): Dials {
   const { [kind]: _, ...others } = dials;
   const rate = rateAt(kind, position);
   return rate === undefined ? others : { ...others, [kind]: rate };
@@ -60,8 +60,8 @@ export function rateText(kind: DialKind, rate: number | undefined, { chaos: { di
   return isShare(kind) ? words.permille(rate) : words.perMinute(rate);
 }
 
-/** Those dials that are turned, in one line; `null`: none. */
-export function dialsText(dials: Dials, t: PanelStrings): string | null {
+/** The fixed rates in one line, or `null` if there are none. */
+export function ratesText(dials: Dials, t: PanelStrings): string | null {
   const set = DIALS.filter((kind) => dials[kind] !== undefined);
   return set.length === 0
     ? null
@@ -70,15 +70,15 @@ export function dialsText(dials: Dials, t: PanelStrings): string | null {
 
 const nameOf = (kind: DialKind, t: PanelStrings): string => t.chaos.fault[kind] ?? kind;
 
-/** A slider for each kind of fault, folded away behind a line that says what is not left to the seed. */
-export function dialsField(
+/** A collapsible group with one slider per kind of fault. Its summary lists the fixed rates. */
+export function ratesField(
   t: PanelStrings,
   id: string,
   dials: Dials,
   onChange: (dials: Dials) => void,
 ): TemplateResult {
   const words = t.chaos.dials;
-  const said = dialsText(dials, t);
+  const said = ratesText(dials, t);
   return html`<details class="dials">
     <summary>${words.title}: <b>${said ?? words.allBySeed}</b></summary>
     <p class="quiet">${words.hint}</p>
@@ -100,6 +100,6 @@ function dial(
     <label for=${key}>${nameOf(kind, t)}</label>
     <output for=${key}>${text}</output>
     <input id=${key} type="range" name="dial-${kind}" min="0" max=${lastPosition(kind)} step="1" .value=${String(positionOf(kind, rate))} aria-valuetext=${text}
-      @input=${(event: Event) => onChange(turned(dials, kind, Number((event.target as HTMLInputElement).value)))} />
+      @input=${(event: Event) => onChange(withRate(dials, kind, Number((event.target as HTMLInputElement).value)))} />
   </div>`;
 }

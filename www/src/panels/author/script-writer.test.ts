@@ -8,9 +8,9 @@ import { author as zh } from '../../i18n/zh-author.js';
 import { isTooLong, type Mark } from '../../state/author-marks.js';
 import { AuthorState } from '../../state/author-state.js';
 import { UndoStack } from '../../state/undo-stack.js';
+import { dryRun, linkTo } from './dry-run.js';
 import { Recorder } from './recorder.js';
-import { linkTo, rehearse } from './rehearsal.js';
-import { write } from './writing.js';
+import { write } from './script-writer.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */
 async function played({ script, ...rest }: Scenario, untilMs: number): Promise<Cluster> {
@@ -57,7 +57,7 @@ test('whoever acts right at a step acts after it, at most an instant later', asy
   run.advance(500);
   const { scenario, ending } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.map(({ atMs }) => atMs)).toEqual([timeMs + 0.001, timeMs + 0.001, expect.any(Number)]);
-  const result = await rehearse(scenario);
+  const result = await dryRun(scenario);
   expect(result.problems).toEqual([]);
   expect(result.servers).toBe(ending.servers);
 });
@@ -195,7 +195,7 @@ test('a rehearsal says when each line is done and what goes wrong', async () => 
       { atMs: 2_000 },
     ],
   };
-  const result = await rehearse(scenario);
+  const result = await dryRun(scenario);
   expect(result.times.map((time) => typeof time)).toEqual(['number', 'number', 'number', 'object', 'object']);
   expect(result.claims).toEqual({ held: 0, all: expect.any(Number) });
   const problems = result.problems;
@@ -204,7 +204,7 @@ test('a rehearsal says when each line is done and what goes wrong', async () => 
   const again = await Cluster.fromLink(await linkTo(scenario));
   expect(again.scenario().script).toHaveLength(5);
   expect(again.frame().header.step).toBe(0);
-  await expect(rehearse({ ...scenario, cluster: { servers: 99 } })).rejects.toMatchObject({
+  await expect(dryRun({ ...scenario, cluster: { servers: 99 } })).rejects.toMatchObject({
     details: { path: 'cluster.servers' },
   });
 });

@@ -1,8 +1,8 @@
 import type { Schema } from '@cfworker/json-schema';
 
 /**
- * The same schema, but whoever makes a mistake is told about the alternative that was meant, and not about all others too:
- * by the field `type` of an object, or by what kind of value it is.
+ * Rewrites `oneOf` and `anyOf` so that errors name only the intended alternative, chosen by the `type` field or by the JSON
+ * type of the value.
  */
 export function discriminating(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(discriminating);
@@ -33,7 +33,7 @@ function byConstant(all: readonly Schema[]): Schema | null {
   return all.every((one) => 'const' in one) ? { enum: all.map((one) => one.const as unknown) } : null;
 }
 
-/** One of two is no object and has only one kind of value. */
+/** Two alternatives, of which one has a single primitive type. */
 function byKind(all: readonly Schema[]): Schema | null {
   const plain = all.find(({ type }) => typeof type === 'string' && type !== 'object');
   const other = all.find((one) => one !== plain);
