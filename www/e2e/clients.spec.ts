@@ -150,7 +150,7 @@ test('an operation is asked why it ended as it did, also when the run has not co
   expect(await element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
   await expect
     .poll(() => element.locator('.cause .what').last().textContent())
-    .toMatch(new RegExp(`client ${client} .* is told that the write was carried out`));
+    .toMatch(new RegExp(`client ${client} is told that its write to .* succeeded`));
   expect(problems).toEqual([]);
 });
 

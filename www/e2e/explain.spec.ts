@@ -1,4 +1,4 @@
-// Why: the causes of an event, a message or a server, each a way to its moment; and why nothing happens.
+// The side column: the inspector, the causes of an event, and why nothing is happening.
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
@@ -24,16 +24,21 @@ beforeEach(async () => {
 });
 
 const causes = () => element.locator('.cause .what').allTextContents();
+/** Selects a server by its key, which opens no menu. */
+async function select(id: number): Promise<void> {
+  await element.locator(`[data-server="${id}"]`).focus();
+  await page.keyboard.press(String(id));
+}
 const roles = async () => (await position(element)).roles;
 
 test('a leader is asked why: the chain ends with its election, and each cause leads to its moment', async () => {
   const leader = (await roles()).indexOf(3) + 1;
-  await element.locator(`[data-server="${leader}"]`).click();
+  await select(leader);
   await element.locator('.inspector [data-do="askWhy"]').click();
   await expect
     .poll(async () => (await causes()).at(-1))
-    .toMatch(new RegExp(`^S${leader} has a quorum of votes: it leads term \\d+$`));
-  expect(await element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
+    .toMatch(new RegExp(`^S${leader} wins the election: it leads term \\d+$`));
+  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
   expect((await causes()).length).toBeGreaterThan(3);
   expect(await element.locator('.cause .section').last().textContent()).toBe('§5.2');
 
@@ -64,11 +69,10 @@ test('an event of the list and a message in flight are asked in the same way', a
   await openPanel(element, 'events');
   await element.locator('.events [data-event]').nth(3).click();
   await expect.poll(() => element.locator('.cause').count()).toBeGreaterThan(1);
-  // The row that was clicked is gone with its panel; the keyboard still works.
   const before = await position(element);
   await page.keyboard.press('ArrowLeft');
   expect((await position(element)).step).toBe(before.step - 1);
-  await element.locator('.chain header button').click();
+  await element.locator('[data-do="closeWhy"]').click();
   expect(await element.locator('.chain').count()).toBe(0);
 
   await element.evaluate((node: Node) => {
@@ -96,7 +100,7 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   await element.locator('.inspector [data-do="askWhy"]').click();
   await expect
     .poll(() => element.locator('[data-untouched]').textContent())
-    .toBe(`Nothing has been done to the link between S${a} and S${b}: it is as it was at the start.`);
+    .toBe(`The link between S${a} and S${b} has not been changed.`);
   expect(await element.locator('.cause').count()).toBe(0);
   expect((await messages.allTextContents()).join()).toMatch(/S\d (receives|sends) AppendEntries/);
 
@@ -160,16 +164,62 @@ test('a vote that is refused says which log is behind, and where the rule stands
   expect(problems).toEqual([]);
 });
 
+test('the inspector separates disk from memory, and shows every field of an RPC', { tags: 'quick' }, async () => {
+  const leader = (await roles()).indexOf(3) + 1;
+  const fields = (selector: string) => element.locator(`.inspector ${selector} > div`).allTextContents();
+  await select(leader);
+  await element.locator('.inspector [data-act="propose"]').waitFor();
+  await element.evaluate((node: Node, server) => node.cluster?.act({ type: 'setDiskLatency', server, ms: 50 }), leader);
+  await element.locator('.inspector [data-act="propose"]').click();
+  await expect
+    .poll(() => fields('[data-kept="memory"]'))
+    .toContainEqual(expect.stringMatching(/index 2, term \d not on disk/));
+  expect(await fields('[data-kept="disk"]')).toContain('last log entryindex 1');
+  expect(await element.locator('.inspector tbody tr').count()).toBe(4);
+
+  await openPanel(element, 'messages');
+  await element.locator('.message-row .route', { hasText: 'with 1 entry' }).first().click();
+  await expect
+    .poll(() => element.locator('[data-rpc] dt').allTextContents())
+    .toEqual(['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'round']);
+  expect(await element.locator('[data-rpc] code').textContent()).toBe('p=2');
+  expect(problems).toEqual([]);
+});
+
+test('a stale read is told in the terms of its client, and its chain includes the partition', {
+  tags: 'quick',
+}, async () => {
+  ({ page, problems } = await site.visit('#scenario=stale-read&rule=off', { reducedMotion: 'reduce' }));
+  element = await ready(page);
+  await element.evaluate((node: Node) => {
+    node.cluster?.runUntil({ type: 'violation' });
+    node.cluster?.advance(50);
+  });
+  const card = element.locator('.violation-card');
+  await expect
+    .poll(() => card.locator('h3').textContent())
+    .toBe('Stale read: client a got "old" after the write of "new" had completed.');
+  expect(await card.innerText()).not.toContain('I29');
+  await card.locator('summary').click();
+  expect(await card.innerText()).toContain('I29');
+  await card.locator('[data-do="why"]').click();
+  await expect.poll(causes).toContainEqual(expect.stringMatching(/^partition: S1 \| S2 S3/));
+  expect(await element.locator('[data-finding="partitioned"]').count()).toBe(1);
+  expect(await element.locator('.stalls').textContent()).not.toContain('Nothing is stuck');
+  expect(await faultsIn(element.locator('.side'))).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
 test('in Chinese the causes and the findings are Chinese', async () => {
   await page.locator('#language').selectOption('zh');
-  await expect.poll(() => element.locator('.ask-why').textContent()).toContain('为什么没有动静');
+  await expect.poll(() => element.locator('.ask-why').textContent()).toContain('为什么');
   const leader = (await roles()).indexOf(3) + 1;
-  await element.locator(`[data-server="${leader}"]`).click();
+  await select(leader);
   await element.locator('.inspector [data-do="askWhy"]').click();
-  await expect.poll(async () => (await causes()).at(-1)).toMatch(/得到多数派的选票，成为任期 \d+ 的领导者$/);
+  await expect.poll(async () => (await causes()).at(-1)).toMatch(/赢得选举，成为任期 \d+ 的 Leader$/);
   for (const cause of await causes()) expect(cause).toMatch(/\p{Script=Han}/u);
   expect(await element.locator('[data-finding="idle"], [data-finding="notCommitted"]').first().textContent()).toContain(
-    '领导',
+    'Leader',
   );
   expect(problems).toEqual([]);
 });

@@ -1,9 +1,9 @@
-// Who comes for the first time is shown around: by the real things, at their own pace, and never against their will.
+// The tour for first-time users: it highlights real controls, and can be skipped and repeated.
 
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faults, faultsIn } from './axe.js';
-import { ready } from './element.js';
+import { position, ready } from './element.js';
 import { useSite } from './harness.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -54,7 +54,7 @@ const TARGETS = [
   '.scrubber',
   '[data-panel="rules"]',
   '.ask-why',
-  '[data-do="copyLink"]',
+  '[data-do="share"]',
 ];
 
 test('the tour goes through six real things, forwards and backwards, with the keyboard alone', {
@@ -64,7 +64,7 @@ test('the tour goes through six real things, forwards and backwards, with the ke
   await comes(card);
   expect(await card.evaluate((dialog) => dialog.matches(':modal'))).toBe(false);
   const title = () => card.locator('h2').textContent();
-  expect(await title()).toBe('Let it run');
+  expect(await title()).toBe('Run the cluster');
   expect(await focused(page)).toBe('H2');
   for (const [i, target] of TARGETS.entries()) {
     expect(await card.locator('p').first().textContent()).toContain(`${i + 1} of 6`);
@@ -82,7 +82,7 @@ test('the tour goes through six real things, forwards and backwards, with the ke
   await page.keyboard.press('Tab');
   expect(await focused(page)).toBe('tourBack');
   await page.keyboard.press('Enter');
-  expect(await title()).toBe('Switch a rule off');
+  expect(await title()).toBe('Turn off a rule');
   await page.keyboard.press('Escape');
   expect(await card.count()).toBe(0);
   expect(await focused(page)).toBe('play');
@@ -99,14 +99,14 @@ for (const viewport of [
     await page.evaluate(() => scrollTo(0, 0));
     await expect
       .poll(async () => {
-        const [ring, box] = [await element.locator('.ring-view').boundingBox(), await card.boundingBox()];
+        const [ring, box] = [await element.locator('[data-slot="stage"]').boundingBox(), await card.boundingBox()];
         return ring && box && box.y >= 0 && (box.x >= ring.x + ring.width || box.y + box.height <= ring.y);
       })
       .toBe(true);
   });
 }
 
-test('what it points at works meanwhile, by mouse and by keyboard', async () => {
+test('the highlighted button of step 2 crashes the leader, and shortcuts keep working', async () => {
   const { page, element, card } = await firstVisit();
   await comes(card);
   // What lies on top is in sight as it is: nothing scrolls to bring it up.
@@ -117,14 +117,17 @@ test('what it points at works meanwhile, by mouse and by keyboard', async () => 
   else await card.locator('[data-do="tourNext"]').click({ trial: true });
   expect(await scrolled()).toBe(before);
   await card.locator('[data-do="tourNext"]').click();
+  await expect.poll(() => distance(element, '.inspector [data-act="crash"]')).toBeLessThan(2);
+  const leader = (await position(element)).roles.indexOf(3);
+  expect(leader).toBeGreaterThanOrEqual(0);
   await element.locator('.inspector [data-act="crash"]').click();
-  const status = () => element.evaluate((node: Element) => node.cluster?.frame().servers[0]?.status);
+  const status = async () => (await position(element)).statuses[leader];
   await expect.poll(status).toBe(1);
   await page.keyboard.press('c');
   await expect.poll(status).toBe(0);
   expect(await card.isVisible()).toBe(true);
   await card.locator('[data-do="tourBack"]').click();
-  expect(await card.locator('h2').textContent()).toBe('Let it run');
+  expect(await card.locator('h2').textContent()).toBe('Run the cluster');
 });
 
 test('skipped or finished, it does not come again, but the help sheet brings it back', async () => {
@@ -188,7 +191,7 @@ test('it goes on in the other language', async () => {
   await card.locator('[data-do="tourNext"]').press('Enter');
   await page.locator('#language').focus();
   await page.locator('#language').selectOption('zh');
-  await expect.poll(() => card.locator('h2').textContent()).toBe('把它弄坏');
+  await expect.poll(() => card.locator('h2').textContent()).toBe('让 Leader 宕机');
   expect(await focused(page)).toBe('SELECT');
 });
 

@@ -142,8 +142,8 @@ test('everything else that can happen to a server or a link is a sentence to cho
   await element.locator('[data-server="2"]').click();
   await element.locator('[data-item="more"]').click();
   const form = element.locator('.more-deeds form');
-  await form.locator('select').selectOption({ label: 'let the clock of S2 run at 500 ‰' });
-  await form.locator('input').fill('2000');
+  await form.locator('select').selectOption({ label: 'Set the clock speed' });
+  await form.locator('input').fill('200');
   await form.locator('button').click();
   await expect.poll(done).toContainEqual({ type: 'setClockRate', server: 2, permille: 2000 });
   const before = await done();
@@ -154,13 +154,13 @@ test('everything else that can happen to a server or a link is a sentence to cho
     expect(await form.locator('input:invalid').count()).toBe(1);
   }
   expect(await done()).toEqual(before);
-  await form.locator('select').selectOption({ label: 'make S2 a voter' });
+  await form.locator('select').selectOption({ label: 'Promote to voter' });
   await form.locator('button').click();
   await expect.poll(() => element.locator('.notice').textContent()).toContain('S2 refuses');
   await element.locator('[data-link="1 2"]').focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
-  await form.locator('select').selectOption({ label: 'keep the messages between S1 and S2' });
+  await form.locator('select').selectOption({ label: 'Hold all messages' });
   await form.locator('button').click();
   await expect.poll(done).toContainEqual(expect.objectContaining({ type: 'holdLink', a: 1, b: 2 }));
   expect(problems).toEqual([]);

@@ -1,4 +1,4 @@
-// The safeguards of Raft as switches: each says what it is for, and whatever is taken from a run without one says so.
+// The rule switches: each says what it protects, and a run without a safety rule is marked everywhere.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -33,7 +33,7 @@ async function link(): Promise<string> {
   return input.inputValue();
 }
 
-test('who cannot see the cluster hears of elections, commits and broken promises', async () => {
+test('a screen reader announces elections, commits and violations', async () => {
   await open('#scenario=figure-8&rule=off');
   const said = await listen(element);
   await element.evaluate((node: Element) => {
@@ -55,6 +55,8 @@ test('every switch names its rule, what that protects and where it is written; t
   const switches = element.locator('.panel.rules').getByRole('switch');
   expect(await switches.count()).toBe(all.length);
   expect(await switches.first().getAttribute('data-rule')).toBe('commitCurrentTermOnly');
+  const group = (name: string) => element.locator(`.rule-group:has([data-rule="${name}"]) h3`).textContent();
+  expect([await group('majority'), await group('preVote')]).toEqual(['Safety rules', 'Other rules']);
   const said = await switches.evaluateAll((nodes) =>
     nodes.map((node) => [
       (node as HTMLInputElement).dataset.rule,
@@ -80,7 +82,7 @@ test('a switch changes the run, which is modified Raft from then on: on the page
   expect(await mark().count()).toBe(0);
   await rule('majority').click();
   expect(await rulesOff()).toEqual(['majority']);
-  expect(await mark().textContent()).toContain('Modified Raft: 1 rule off');
+  expect(await mark().textContent()).toContain('Modified Raft: majority off');
   expect(await mark().getAttribute('title')).toContain('Require a majority');
 
   await element.evaluate((node: Element) => {
@@ -111,7 +113,7 @@ test('with the keyboard rules are switched off and on again, and Undo turns a sw
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
   expect(await rulesOff()).toEqual([first, second]);
-  expect(await mark().textContent()).toContain('2 rules off');
+  expect(await mark().textContent()).toContain(`${first}, ${second} off`);
   await page.keyboard.press('Space');
   expect(await rulesOff()).toEqual([first]);
   await page.keyboard.press('Control+z');

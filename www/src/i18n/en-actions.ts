@@ -5,26 +5,29 @@ type ActionOf<K extends Kind> = Extract<Action, { type: K }>;
 /** A sentence for every kind of action. */
 export type ActionSentences = { [K in Kind]: (action: ActionOf<K>) => string };
 
-/** What a person does, in English. */
+/** Describes an action in English. */
 export function englishAction(action: Action): string {
   return (SENTENCES[action.type] as (action: Action) => string)(action);
 }
 
-/** What a client does that compares and sets. */
+/** A compare-and-set, as the predicate of a sentence about a client. */
 export const compareAndSet = (key: string, expected: string | null | undefined, value: string | null): string =>
   `sets ${key} to ${value} if it is ${expected ?? 'not set'}`;
 
 /** The name of a rule as the command line spells it: `pre-vote`. */
 export const ruleInWords = (rule: string): string => rule.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
-/** A stretch of time, to the microsecond. */
-export const exactMs = (ms: number): string => `${ms.toFixed(3)} ms`;
+/** A time to the microsecond, without trailing zeros: `20 ms`, `12.5 ms`. */
+export const exactMs = (ms: number): string => `${Number(ms.toFixed(3))} ms`;
 
-/** Servers of a list. */
+/** A rate given in thousandths: `50%`. */
+export const percent = (permille: number): string => `${permille / 10}%`;
+
+/** `S1 S2 S3` */
 export const serverList = (ids: readonly number[]): string => ids.map((id) => `S${id}`).join(' ');
 
 const at = (server: number | undefined, word = ' at'): string => (server === undefined ? '' : `${word} S${server}`);
-const servers = (ids: readonly number[]): string => (ids.length === 0 ? 'nobody' : serverList(ids));
+const servers = (ids: readonly number[]): string => (ids.length === 0 ? 'none' : serverList(ids));
 
 interface OnLink {
   a?: number;
@@ -32,7 +35,7 @@ interface OnLink {
   oneWay?: boolean;
 }
 function link({ a, b, oneWay }: OnLink): string {
-  if (a === undefined || b === undefined) return 'everywhere';
+  if (a === undefined || b === undefined) return 'on all links';
   return oneWay ? `from S${a} to S${b}` : `between S${a} and S${b}`;
 }
 
@@ -45,8 +48,8 @@ function which(message: MessageSelector): string {
 const READS = {
   readIndex: '',
   lease: ' under a lease',
-  local: ' without asking who leads',
-  session: ', not older than what it has seen',
+  local: ' from local state',
+  session: ' with session consistency',
 };
 
 export const SENTENCES: ActionSentences = {
@@ -57,16 +60,16 @@ export const SENTENCES: ActionSentences = {
   hold: ({ message }) => `hold ${which(message)}`,
   release: ({ message }) => `release ${which(message)}`,
   cut: (on) => `cut the link ${link(on)}`,
-  mend: (on) => `mend the link ${link(on)}`,
+  mend: (on) => `reconnect the link ${link(on)}`,
   partition: ({ groups }) => `partition: ${groups.map(serverList).join(' | ')} (earlier cuts remain)`,
-  heal: () => 'mend all links',
-  holdLink: (on) => `keep the messages ${link(on)}`,
-  releaseLink: (on) => `let the messages ${link(on)} go`,
+  heal: () => 'heal all links',
+  holdLink: (on) => `hold all messages ${link(on)}`,
+  releaseLink: (on) => `release the held messages ${link(on)}`,
   flap: (on) =>
-    `let the link ${link(on)} work for ${exactMs(on.upMs)} and be cut for ${exactMs(on.downMs)}, again and again`,
-  crash: ({ server, loseUnsynced }) => `crash S${server}${loseUnsynced === false ? ', its disk finishes' : ''}`,
-  tear: ({ server, entries }) =>
-    `crash S${server} in the middle of a write, of which ${entries} entries reach the disk`,
+    `make ${on.a === undefined ? 'all links' : `the link ${link(on)}`} flap: up for ${exactMs(on.upMs)}, down for ${exactMs(on.downMs)}`,
+  crash: ({ server, loseUnsynced }) =>
+    `crash S${server}${loseUnsynced === false ? ' after its pending writes finish' : ''}`,
+  tear: ({ server, entries }) => `crash S${server} during a write (entries that reach the disk: ${entries})`,
   restart: ({ server }) => `restart S${server}`,
   pause: ({ server }) => `pause S${server}`,
   resume: ({ server }) => `resume S${server}`,
@@ -78,34 +81,33 @@ export const SENTENCES: ActionSentences = {
   clientCas: ({ client, key, expected, value, server }) =>
     `client ${client} ${compareAndSet(key, expected, value)}${at(server, ', at')}`,
   clientDelete: ({ client, key, server }) => `client ${client} deletes ${key}${at(server)}`,
-  clientSync: ({ client, server }) => `client ${client} catches up with the leader${at(server, ', asking')}`,
-  clientRetry: ({ client, server }) => `client ${client} sends its last write again${at(server)}`,
+  clientSync: ({ client, server }) => `client ${client} syncs with the leader${at(server, ', via')}`,
+  clientRetry: ({ client, server }) => `client ${client} retries its last write${at(server)}`,
   clientRead: ({ client, key, server, mode = 'readIndex' }) =>
     `client ${client} reads ${key}${at(server)}${READS[mode]}`,
-  snapshot: ({ server }) => `let S${server} take a snapshot`,
+  snapshot: ({ server }) => `take a snapshot on S${server}`,
   changeMembership: (change) => `${membership(change)}${at(change.server, ', at')}`,
-  transferLeadership: ({ server, target }) => `hand leadership${at(server, ' from')} to S${target}`,
-  setClockRate: ({ server, permille }) => `let the clock of S${server} run at ${permille} ‰`,
+  transferLeadership: ({ server, target }) => `transfer leadership${at(server, ' from')} to S${target}`,
+  setClockRate: ({ server, permille }) => `set the clock speed of S${server} to ${percent(permille)}`,
   jumpClock: ({ server, ms }) =>
     ms < 0
-      ? `set the clock of S${server} back by ${-ms} ms: it stands still for so long`
+      ? `set the clock of S${server} back by ${-ms} ms, which stops its timers for that long`
       : `set the clock of S${server} forward by ${ms} ms`,
-  setLatency: (on) => `latency ${exactMs(on.minMs)} to ${exactMs(on.maxMs)} ${link(on)}`,
-  setLoss: (on) => `lose ${on.permille} ‰ of the messages ${link(on)}`,
-  setDuplication: (on) => `deliver ${on.permille} ‰ of the messages ${link(on)} twice`,
+  setLatency: (on) => `set the latency ${link(on)} to ${exactMs(on.minMs)} – ${exactMs(on.maxMs)}`,
+  setLoss: (on) => `drop ${percent(on.permille)} of the messages ${link(on)}`,
+  setDuplication: (on) => `duplicate ${percent(on.permille)} of the messages ${link(on)}`,
   setDiskLatency: ({ server, ms, maxMs }) =>
-    `let the disk of S${server} take ${exactMs(ms)}${maxMs === undefined ? '' : ` to ${exactMs(maxMs)}`}`,
-  setDiskLies: ({ server, on }) =>
-    on ? `let the disk of S${server} lie about what is durable` : `let the disk of S${server} keep what it says`,
-  setApplyLatency: ({ server, ms }) => `let S${server} take ${exactMs(ms)} to apply an entry`,
-  setRule: ({ rule, on }) => `switch the rule ${ruleInWords(rule)} ${on ? 'on' : 'off'}`,
+    `set the disk latency of S${server} to ${exactMs(ms)}${maxMs === undefined ? '' : ` – ${exactMs(maxMs)}`}`,
+  setDiskLies: ({ server, on }) => `make fsync ${on ? 'unreliable' : 'reliable'} on S${server}`,
+  setApplyLatency: ({ server, ms }) => `set the apply latency of S${server} to ${exactMs(ms)} per entry`,
+  setRule: ({ rule, on }) => `turn ${on ? 'on' : 'off'} the rule ${ruleInWords(rule)}`,
   note: ({ text }) => text,
 };
 
 function membership(change: ActionOf<'changeMembership'>): string {
-  if ('addLearner' in change) return `let S${change.addLearner} learn the log`;
+  if ('addLearner' in change) return `add S${change.addLearner} as a learner`;
   if ('addVoter' in change) return `make S${change.addVoter} a voter`;
-  if ('demote' in change) return `take the vote from S${change.demote}`;
+  if ('demote' in change) return `demote S${change.demote} to learner`;
   if ('remove' in change) return `remove S${change.remove}`;
   const { voters, learners = [] } = change;
   return `change the configuration to voters ${servers(voters)}${learners.length === 0 ? '' : ` and learners ${servers(learners)}`}`;

@@ -1,26 +1,26 @@
-/** The words of the tour for who is here for the first time. */
+/** Strings of the tour for first-time users. */
 export const tour = {
   step: (step: number, of: number): string => `Tour · ${step} of ${of}`,
-  skip: 'Skip the tour',
+  skip: 'Skip',
   back: 'Back',
   next: 'Next',
   done: 'Done',
   again: 'Take the tour',
   steps: {
     play: [
-      'Let it run',
-      'Five servers agree on one log. Play and pause here or with Space, and watch them elect a leader: every shape that moves is a message.',
+      'Run the cluster',
+      'Press Play or Space and watch the servers elect a leader. Every moving shape is a message.',
     ],
-    crash: ['Break it', 'Crash a server, best of all the leader. The others notice, and elect another one.'],
+    crash: ['Crash the leader', 'The leader is selected. Press Crash: the other servers time out and elect a new one.'],
     lookBack: [
-      'Look back',
-      'Drag to any moment that was. If you do something else there, a new branch begins, and the old one is kept.',
+      'Go back in time',
+      'Drag to any earlier moment. Acting there starts a new branch, and the old one is kept.',
     ],
-    rules: [
-      'Switch a rule off',
-      'Raft is a handful of rules. Remove one here, and a checker shows what breaks without it.',
+    rules: ['Turn off a rule', 'Each rule of Raft has a switch. Turn one off, and a checker reports what goes wrong.'],
+    why: ['Ask why', 'This explains what the cluster is waiting for. Under Events, click any event to see its causes.'],
+    share: [
+      'Share the run',
+      'A link replays the whole run with your actions. Press ? for the shortcuts and this tour.',
     ],
-    why: ['Ask why', 'Anything that happened knows its causes, and if nothing happens, this says what is missing.'],
-    share: ['Share it', 'A link holds the whole run with all that you did. Under ? are the keys, and this tour again.'],
   } satisfies Record<string, [title: string, text: string]>,
 };

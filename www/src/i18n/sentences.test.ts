@@ -1,5 +1,4 @@
-// Sentences are made from data, in both languages: none is missing, none says other numbers, and the English ones are those of
-// the native program.
+// Sentences are built from data in both languages. None is missing, and each has the same numbers as the native program's text.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -25,6 +24,11 @@ const HOLE = /undefined|null|NaN|\[object/;
 
 /** Every number of a text, sorted: those of servers, terms, indexes, ticks and bytes alike. */
 const numbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
+/** The native program prints times with three decimals and rates in thousandths. */
+const inPageUnits = (text: string) =>
+  text
+    .replace(/(\d+\.\d{3}) ms/g, (_, ms) => `${Number(ms)} ms`)
+    .replace(/(\d+) ‰/g, (_, permille) => `${permille / 10}%`);
 const source = (path: string) => readFileSync(new URL(`raft-sim/src/${path}`, ROOT), 'utf8');
 
 /** What is wrong with the Chinese of an English sentence. */
@@ -90,7 +94,7 @@ test('every claim of every scenario is said in Chinese with the same numbers', a
   expect([...new Set(problems)]).toEqual([]);
 }, 120_000);
 
-test.each(FILES)('%s is told by the page as by the native program', async (file) => {
+test.each(FILES)('%s has the same events with the same numbers on the page and in the native program', async (file) => {
   using cluster = await Cluster.fromScenario(readFileSync(new URL(`scenarios/${file}`, ROOT), 'utf8'));
   cluster.runScript({ maxSteps: 2_000 });
   // The native program makes its own sentences of the same events; this format has every one of them.
@@ -98,17 +102,21 @@ test.each(FILES)('%s is told by the page as by the native program', async (file)
   const lines = log
     .replace(/^\(\?<host>.*\n*/, '')
     .split('\n')
-    .filter((line) => !line.startsWith('# modified Raft'));
+    .filter((line) => !line.startsWith('# '));
   const native = lines.filter((_, i) => i % 2 === 1).map((line) => line.replace(/^[\d.]+ ms /, ''));
   const { events } = cluster.frame().header;
-  expect(cluster.events({ limit: events }).map(({ text }) => label(text))).toEqual(native);
+  const page = cluster.events({ limit: events }).map(({ text }) => text);
+  expect(page).toHaveLength(native.length);
+  const differing = native.flatMap((line, i) => {
+    const ours: string[] = numbers(page[i] ?? '');
+    // The format cuts long lines, possibly within a number.
+    const isSame = line.endsWith('…')
+      ? numbers(inPageUnits(line.replace(/[\d.]* ?m?…$/, ''))).every((number) => ours.includes(number))
+      : numbers(inPageUnits(line)).join() === ours.join();
+    return isSame ? [] : [`${page[i]} ≠ ${line}`];
+  });
+  expect([...new Set(differing)]).toEqual([]);
 });
-
-/** A text as that format has it. */
-function label(text: string): string {
-  const letters = [...text.replaceAll(/[\p{Cc}\u2028\u2029]/gu, ' ')];
-  return letters.length > 120 ? `${letters.slice(0, 120).join('')}…` : letters.join('');
-}
 
 describe('tables', () => {
   const keys = (...tables: object[]) => tables.map((table) => Object.keys(table).sort());
@@ -142,7 +150,7 @@ describe('tables', () => {
     for (const table of keys(EN_ACTIONS, ZH_ACTIONS)) expect(table).toEqual(kinds);
   });
 
-  test('have every fact of the checker, in the words of the native program', () => {
+  test('have every fact of the checker, with the numbers of the native program', () => {
     const found = [
       ...source('check/invariants/facts.rs').matchAll(/^ {4}\w+ \{([^}]*)\} = "(\w+)",\n {8}"([^"]*)";$/gm),
     ];
@@ -159,7 +167,7 @@ describe('tables', () => {
         (text, [name, [, said]]) => text.replace(RegExp(`\\{${name}(:\\?)?\\}`), said),
         template,
       );
-      return englishFact(fact) === native ? wrong(native, chineseFact(fact)) : [`${englishFact(fact)} ≠ ${native}`];
+      return [...wrong(inPageUnits(native), chineseFact(fact)), ...wrong(englishFact(fact), chineseFact(fact))];
     });
     expect(problems).toEqual([]);
   });

@@ -18,10 +18,10 @@ import { chineseAction, compareAndSet } from './zh-actions.js';
 import { chineseFact, INVARIANTS } from './zh-facts.js';
 import { chineseRefusal } from './zh-refusals.js';
 
-/** What happened, in Chinese. */
+/** Describes an event in Chinese. */
 export function chineseEvent({ kind, data, server }: Happening): string {
   const say = SENTENCES[kind] as Say<EventKind>;
-  return say(data, server === null ? '世界' : `S${server}`, server);
+  return say(data, server === null ? '模拟器' : `S${server}`, server);
 }
 
 /** A message in one line. */
@@ -31,96 +31,90 @@ export function chineseMessage(message: MessageData): string {
   return `${kind} S${from}→S${to} 任期 ${term}${more === '' ? '' : `，${more}`}`;
 }
 
-/** What waits at a server, in Chinese. */
+/** Why a commit, a read or a leadership transfer is waiting at a server. */
 export const chineseBlock = {
   commit: (server: number, block: CommitBlock): string => {
     const missing = block.missing.map((id) => `S${id}`).join('、');
-    return `${blocked(`S${server}`, block)}${missing === '' ? '' : `；尚不知是否持有的：${missing}`}`;
+    return `${blocked(`S${server}`, block)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
   },
   read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
   transfer: (server: number, block: TransferBlock): string =>
     block.type === 'logBehind'
-      ? `S${server} 等 S${block.target} 的日志完整后就移交领导权：已知它持有到 ${block.matchIndex} 的条目，日志到 ${block.lastIndex}；还剩 ${block.ticks} 个 tick`
-      : `S${server} 已请 S${block.target} 竞选，正等着它；还剩 ${block.ticks} 个 tick`,
+      ? `S${server} 等 S${block.target} 追平日志后转移 Leader（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} 个 tick`
+      : `S${server} 已发送 TimeoutNow，等待 S${block.target} 发起选举；还剩 ${block.ticks} 个 tick`,
 };
 
-const vote = (preVote: boolean): string => (preVote ? '预投票' : '选票');
+const vote = (preVote: boolean): string => (preVote ? '预投票' : '投票');
 
 export const SENTENCES: Sentences = {
-  electionTimeout: (_, who) => `${who} 等得够久了：它的选举定时器到期`,
-  electionTimeoutDrawn: ({ ticks }, who) => `${who} 将等待 ${ticks} 个 tick`,
+  electionTimeout: (_, who) => `${who} 选举超时`,
+  electionTimeoutDrawn: ({ ticks }, who) => `${who} 选定选举超时：${ticks} 个 tick`,
   becomeFollower: ({ term, leader, reason }, who) =>
-    `${who} 在任期 ${term} 是跟随者${leader === null ? '' : `，领导者是 S${leader}`}：${follows(reason)}`,
-  becomePreCandidate: ({ term }, who) => `${who} 询问谁会在任期 ${term} 投票给它`,
-  becomeCandidate: ({ term }, who) => `${who} 成为任期 ${term} 的候选人，并投票给自己`,
-  becomeLeader: ({ term }, who) => `${who} 得到多数派的选票，成为任期 ${term} 的领导者`,
-  voteGranted: ({ candidate, term, preVote }, who) => `${who} 给 S${candidate} 投出${vote(preVote)}（任期 ${term}）`,
+    `${who} 成为任期 ${term} 的 Follower${leader === null ? '' : `（Leader 是 S${leader}）`}：${follows(reason)}`,
+  becomePreCandidate: ({ term }, who) => `${who} 为任期 ${term} 发起预投票`,
+  becomeCandidate: ({ term }, who) => `${who} 成为任期 ${term} 的 Candidate，并投票给自己`,
+  becomeLeader: ({ term }, who) => `${who} 赢得选举，成为任期 ${term} 的 Leader`,
+  voteGranted: ({ candidate, term, preVote }, who) => `${who} 同意 S${candidate} 在任期 ${term} 的${vote(preVote)}请求`,
   voteDenied: ({ candidate, term, preVote, reason }, who) =>
-    `${who} 拒绝给 S${candidate} ${vote(preVote)}（任期 ${term}）：${denies(reason)}`,
+    `${who} 拒绝 S${candidate} 在任期 ${term} 的${vote(preVote)}请求：${denies(reason)}`,
   voteCounted: ({ voter, granted, preVote }, who) =>
-    granted ? `${who} 计入 S${voter} 的${vote(preVote)}` : `${who} 得知 S${voter} 拒绝给它${vote(preVote)}`,
+    `${who} 收到 S${voter} 的${vote(preVote)}响应：${granted ? '同意' : '拒绝'}`,
   entriesAppended: ({ first, last, term }, who) =>
     first === last
       ? `${who} 追加条目 ${first}，任期 ${term}`
       : `${who} 追加条目 ${first} 到 ${last}，最后一个属于任期 ${term}`,
   entriesTruncated: ({ first, last, committed }, who) =>
-    `${who} 删除${committed ? '已提交的' : ''}条目 ${first === last ? first : `${first} 到 ${last}`}：领导者的消息里没有`,
-  appendAccepted: ({ leader, matchIndex }, who) => `${who} 的日志与领导者 S${leader} 的相同，直到 ${matchIndex}`,
+    `${who} 按 Leader 的 AppendEntries 截断${committed ? '已提交的' : ''}条目 ${first === last ? first : `${first} 到 ${last}`}`,
+  appendAccepted: ({ leader, matchIndex }, who) => `${who} 的日志与 Leader S${leader} 匹配到索引 ${matchIndex}`,
   appendRejected: ({ prevLogIndex, prevLogTerm, conflictIndex, conflictTerm }, who) =>
-    `${who} 拒绝这些条目：它们之前须有条目 ${prevLogIndex}，任期 ${prevLogTerm}，${
-      conflictTerm === null
-        ? `而它的日志到 ${Math.max(0, conflictIndex - 1)} 为止`
-        : `而它在那里的条目属于任期 ${conflictTerm}，该任期始于 ${conflictIndex}`
-    }`,
-  nextIndexMovedBack: ({ follower, nextIndex }, who) =>
-    `${who} 在 S${follower} 的日志中回退：nextIndex 为 ${nextIndex}`,
+    `${who} 拒绝 AppendEntries：没有索引 ${prevLogIndex}、任期 ${prevLogTerm} 的条目，${conflictTerm === null ? `日志只到索引 ${Math.max(0, conflictIndex - 1)}` : `该位置的条目属于任期 ${conflictTerm}（从索引 ${conflictIndex} 开始）`}`,
+  nextIndexMovedBack: ({ follower, nextIndex }, who) => `${who} 把 S${follower} 的 nextIndex 回退到 ${nextIndex}`,
   progressChanged: ({ follower, state }, who) =>
     ({
-      probe: `${who} 每次只向 S${follower} 发一条消息，得到应答再发下一条`,
-      replicate: `${who} 不等应答就继续向 S${follower} 发送`,
-      snapshot: `${who} 把快照发给 S${follower}：S${follower} 需要的内容已不在日志中`,
+      probe: `${who} 探测 S${follower} 的日志，每次只发一条 AppendEntries`,
+      replicate: `${who} 以流水线方式向 S${follower} 复制日志`,
+      snapshot: `${who} 把快照发给 S${follower}：S${follower} 需要的日志已被压缩`,
     })[state],
-  commitAdvanced: ({ from, to }, who) => `${who} 提交到 ${to}（此前：${from}）`,
+  commitAdvanced: ({ from, to }, who) => `${who} 的 commitIndex 从 ${from} 推进到 ${to}`,
   commitBlocked: ({ reason }, who) => blocked(who, reason),
-  logCompacted: ({ index }, who) => `${who} 用快照取代到 ${index} 为止的日志`,
-  snapshotReceived: ({ index, bytes }, who) => `${who} 已收到 ${bytes} 字节，属于到 ${index} 为止的快照`,
+  logCompacted: ({ index }, who) => `${who} 把索引 ${index} 及之前的日志压缩为快照`,
+  snapshotReceived: ({ index, bytes }, who) => `${who} 已收到快照（到索引 ${index}）的 ${bytes} 字节`,
   snapshotInstalled: ({ index, keptSuffix }, who) =>
-    `${who} 安装领导者的快照，到 ${index} 为止，${keptSuffix ? '并保留日志中其后的条目' : '自己的日志一个条目也不剩'}`,
-  configurationChanged: ({ index, joint }, who) =>
-    `${who} 从现在起采用 ${index} 处的${joint ? '联合' : ''}配置，无论是否已提交`,
-  caughtUp: ({ learner, rounds }, who) => `${who} 发现 S${learner} 已追上，用了 ${rounds} 轮`,
-  transferStarted: ({ target }, who) => `${who} 准备把领导权移交给 S${target}，其间不接受命令`,
-  transferRequested: ({ target }, who) => `${who} 请日志已完整的 S${target} 立即竞选`,
-  transferAborted: ({ target }, who) => `${who} 放弃移交给 S${target}，重新接受命令`,
+    `${who} 安装 Leader 的快照（到索引 ${index}），${keptSuffix ? '保留其后的日志' : '丢弃原有日志'}`,
+  configurationChanged: ({ index, joint }, who) => `${who} 切换到索引 ${index} 处的${joint ? '联合' : ''}配置`,
+  caughtUp: ({ learner, rounds }, who) => `${who} 确认 Learner S${learner} 经过 ${rounds} 轮复制已追上日志`,
+  transferStarted: ({ target }, who) => `${who} 开始把 Leader 转移给 S${target}，暂停接受命令`,
+  transferRequested: ({ target }, who) => `${who} 向日志已追平的 S${target} 发送 TimeoutNow`,
+  transferAborted: ({ target }, who) => `${who} 放弃把 Leader 转移给 S${target}，恢复接受命令`,
   readWaiting: ({ reason }, who) => waiting(who, reason),
-  readsConfirmed: ({ readIndex, reads }, who) => `${who} 可以答复 ${reads} 个读操作，只等条目 ${readIndex} 应用`,
+  readsConfirmed: ({ readIndex, reads }, who) => `${who} 应用条目 ${readIndex} 后即可响应 ${reads} 个读请求`,
   messageIgnored: ({ from, kind, reason }, who) => `${who} 忽略 ${kind}（来自 S${from}）：${IGNORED[reason]}`,
   sent: (message, who) => `${who} 发送 ${chineseMessage(message)}`,
   delivered: (message, who) => `${who} 收到 ${chineseMessage(message)}`,
-  duplicated: (message) => `另一份副本正在途中：${chineseMessage(message)}`,
-  lost: (message) => `${chineseMessage(message)} 没有送达：${LOST[message.reason]}`,
-  writeStarted: ({ write }, who) => `${who} 开始写磁盘（第 ${write} 次写）`,
-  writeDurable: ({ write }, who) => `第 ${write} 次写及之前的内容都已在 ${who} 的磁盘上`,
-  applied: ({ index }, who) => `${who} 应用到条目 ${index}`,
+  duplicated: (message) => `网络复制了消息：${chineseMessage(message)}`,
+  lost: (message) => `${chineseMessage(message)}，未送达：${LOST[message.reason]}`,
+  writeStarted: ({ write }, who) => `${who} 开始第 ${write} 次写盘`,
+  writeDurable: ({ write }, who) => `${who} 的前 ${write} 次写盘已持久化`,
+  applied: ({ index }, who) => `${who} 把日志应用到索引 ${index}`,
   acted: (action) => chineseAction(action),
-  crashed: ({ writes }, who) => `${who} 宕机${writes === 0 ? '' : `；${writes} 次未完成的写丢失`}`,
-  restarted: (_, who) => `${who} 从磁盘启动`,
+  crashed: ({ writes }, who) => `${who} 宕机${writes === 0 ? '' : `，丢失 ${writes} 次未完成的写盘`}`,
+  restarted: (_, who) => `${who} 从持久化状态重启`,
   called: (op) => (op.client === null ? '' : `客户端 ${op.client} ${asks(op)}`),
   asked: (op, who) => (op.client === null ? '' : `${who} 收到请求：客户端 ${op.client} ${asks(op)}`),
-  resent: (op) => (op.client === null ? '' : `客户端 ${op.client} 重发请求：${asks(op)}`),
-  redirected: ({ client, to }) => (client === null ? '' : `客户端 ${client} 转向 S${to}`),
+  resent: (op) => (op.client === null ? '' : `客户端 ${op.client} 重试：${asks(op)}`),
+  redirected: ({ client, to }) => (client === null ? '' : `客户端 ${client} 被重定向到 S${to}`),
   returned: (data) => (data.client === null ? '' : answered(data)),
-  expected: ({ held }) => (held ? '符合预期' : '不符合预期'),
+  expected: ({ held }) => (held ? '场景的一项检查通过' : '场景的一项检查未通过'),
   violated: (data) =>
     data.invariant === null
-      ? '一条不变式被破坏'
+      ? '违反了一条不变式'
       : `${INVARIANTS[data.invariant] ?? data.name}（${data.invariant}）不成立：${data.facts.map(chineseFact).join('；')}`,
   refused: ({ reason }, who, server) =>
-    server === null ? `没有服务器接受：${chineseRefusal(reason)}` : `${who} 拒绝：${chineseRefusal(reason)}`,
-  snapshotBegun: ({ index }, who) => `${who} 开始为到 ${index} 为止的状态生成快照`,
-  restored: ({ index }, who) => `${who} 采用快照中到 ${index} 为止的状态`,
-  torn: ({ index }, who) => `${who} 的最后一次写不完整：磁盘上的条目到 ${index} 为止`,
-  forgotten: ({ writes }, who) => `${who} 的磁盘说了谎：它丢失了 ${writes} 次声称已落盘的写`,
+    server === null ? `请求被拒绝：${chineseRefusal(reason)}` : `${who} 拒绝：${chineseRefusal(reason)}`,
+  snapshotBegun: ({ index }, who) => `${who} 开始生成快照（到索引 ${index}）`,
+  restored: ({ index }, who) => `${who} 从快照（到索引 ${index}）恢复状态机`,
+  torn: ({ index }, who) => `${who} 的最后一次写盘不完整：磁盘上的日志只到索引 ${index}`,
+  forgotten: ({ writes }, who) => `${who} 丢失了 ${writes} 次 fsync 已报告成功的写盘`,
   linkBroke: ({ to }, who) => `从 ${who} 到 S${to} 的链路断开`,
   linkRecovered: ({ to }, who) => `从 ${who} 到 S${to} 的链路恢复`,
 };
@@ -137,9 +131,9 @@ function tail({ kind, index, entries, success }: MessageData): string {
     case 'InstallSnapshot':
       return `到 ${index}`;
     case 'InstallSnapshotReply':
-      return success === null ? '收到一块' : success ? `已安装到 ${index}` : '拒绝';
+      return success === null ? '收到一个分块' : success ? `已安装到 ${index}` : '拒绝';
     case 'ReadIndexReply':
-      return `读索引 ${index}`;
+      return `读索引为 ${index}`;
     case 'TimeoutNow':
     case 'ReadIndex':
       return '';
@@ -152,49 +146,49 @@ function tail({ kind, index, entries, success }: MessageData): string {
 function follows(reason: FollowerReason): string {
   switch (reason.type) {
     case 'higherTerm':
-      return `S${reason.from} 知道这个更高的任期`;
+      return `从 S${reason.from} 的消息中得知更高的任期`;
     case 'leaderHeard':
-      return '它听到了领导者';
+      return '收到了 Leader 的消息';
     case 'noQuorum':
-      return '作为领导者，它有一个选举超时没听到多数派了';
+      return '一个选举超时内未收到多数派的响应，主动退位';
     case 'votesDenied':
       return '多数派拒绝投票给它';
     case 'notAVoter':
-      return '它提交了一个自己没有投票权的配置';
+      return '已提交的新配置中它不是投票成员';
   }
 }
 
 function denies(reason: VoteDenial): string {
   switch (reason.type) {
     case 'staleTerm':
-      return `我已处于任期 ${reason.currentTerm}`;
+      return `自己已处于任期 ${reason.currentTerm}`;
     case 'alreadyVoted':
-      return `这一任期已投给 S${reason.votedFor}`;
+      return `本任期已投票给 S${reason.votedFor}`;
     case 'logBehind':
       return reason.myTerm === reason.theirTerm
-        ? `日志最后的任期同为 ${reason.myTerm}，但我的日志更长：${reason.myIndex} > ${reason.theirIndex}`
-        : `我日志最后的任期 ${reason.myTerm} > ${reason.theirTerm}`;
+        ? `最后一条日志的任期同为 ${reason.myTerm}，但自己的日志更长：${reason.myIndex} > ${reason.theirIndex}`
+        : `自己最后一条日志的任期更高：${reason.myTerm} > ${reason.theirTerm}`;
     case 'leaderAlive':
-      return `我刚听到过领导者；再过 ${reason.ticks} 个 tick 才能投票`;
+      return `刚收到过 Leader 的消息，再过 ${reason.ticks} 个 tick 才能投票`;
   }
 }
 
 function blocked(who: string, reason: CommitReason): string {
   return reason.type === 'noQuorum'
-    ? `${who} 还不能提交条目 ${reason.index}：已有 ${reason.have} 个投票成员持有它，需要 ${reason.need} 个`
-    : `${who} 不能靠计数提交条目 ${reason.index}：它属于更早的任期 ${reason.entryTerm}`;
+    ? `${who} 还不能提交条目 ${reason.index}：已复制到 ${reason.have} 个投票成员，需要 ${reason.need} 个`
+    : `${who} 不能仅凭“已复制到多数派”就提交条目 ${reason.index}：它属于旧任期 ${reason.entryTerm}`;
 }
 
 function waiting(who: string, block: ReadBlock): string {
   switch (block.type) {
     case 'nothingCommitted':
-      return `${who} 让读操作等待：它在任期 ${block.term} 还没有提交任何条目，无从知道哪些已提交`;
+      return `${who} 暂缓读请求：要先在任期 ${block.term} 提交一条日志`;
     case 'noQuorum':
-      return `${who} 让读操作等待：已有 ${block.have} 个投票成员确认它仍在领导，需要 ${block.need} 个`;
+      return `${who} 暂缓读请求：已有 ${block.have} 个投票成员确认它仍是 Leader，需要 ${block.need} 个`;
     case 'noAnswer':
-      return `${who} 让读操作等待领导者 S${block.leader} 的答复`;
+      return `${who} 暂缓读请求：等待 Leader S${block.leader} 响应 ReadIndex`;
     case 'notApplied':
-      return `${who} 让读操作等待：必须应用到条目 ${block.readIndex}，目前应用到 ${block.lastApplied}`;
+      return `${who} 暂缓读请求：要先应用条目 ${block.readIndex}，当前 lastApplied 为 ${block.lastApplied}`;
   }
 }
 
@@ -202,7 +196,7 @@ function waiting(who: string, block: ReadBlock): string {
 function asks({ key, ask, value, expected }: Exclude<AskedData, { client: null }>): string {
   switch (ask) {
     case 'get':
-      return `读 ${key}`;
+      return `读取 ${key}`;
     case 'put':
       return `写入 ${key} = ${value}`;
     case 'append':
@@ -212,45 +206,41 @@ function asks({ key, ask, value, expected }: Exclude<AskedData, { client: null }
     case 'delete':
       return `删除 ${key}`;
     case 'sync':
-      return '与领导者对齐';
+      return '与 Leader 同步';
   }
 }
 
 function answered(data: Exclude<EventData['returned'], { client: null }>): string {
   const { client, key, ask, outcome, result, matched } = data;
-  if (ask === 'sync')
-    return outcome === 'ok' ? `客户端 ${client} 已与领导者对齐` : `客户端 ${client} 未得知领导者进行到哪里`;
-  if (ask === 'get' && outcome === 'ok' && result !== null) return `客户端 ${client} 读到 ${key} = ${result}`;
-  const how =
-    ask === 'get'
-      ? outcome === 'ok'
-        ? '得知该键未设置'
-        : '的读操作没有得到答复'
-      : ask === 'cas' && matched === false && outcome === 'ok'
-        ? '得知该键是别的值，什么都没有改变'
-        : { ok: '得知写入已执行', fail: '得知写入被拒绝', unknown: '没有得到答复：写入可能已执行，也可能没有' }[
-            outcome
-          ];
-  return `客户端 ${client}（${key}）${how}`;
+  const who = `客户端 ${client}`;
+  if (ask === 'sync') return outcome === 'ok' ? `${who} 已与 Leader 同步` : `${who} 未能与 Leader 同步`;
+  if (ask === 'get') {
+    if (outcome !== 'ok') return `${who} 读取 ${key} 失败`;
+    return result === null ? `${who} 读到 ${key} 不存在` : `${who} 读到 ${key} = ${result}`;
+  }
+  if (outcome === 'unknown') return `${who} 未收到响应：对 ${key} 的写入可能已生效，也可能没有`;
+  if (outcome === 'fail') return `${who} 对 ${key} 的写入被拒绝`;
+  if (ask === 'cas' && matched === false) return `${who} 的 CAS 未生效：${key} 不是期望的值`;
+  return `${who} 写入 ${key} 成功`;
 }
 
 const IGNORED: Record<IgnoreReason, string> = {
-  notForMe: '它是发给别的服务器的',
-  staleTerm: '它的任期已结束',
-  notAsked: '已经没人在等它',
-  outdated: '它比已知的更旧',
+  notForMe: '接收方不是本节点',
+  staleTerm: '任期已过期',
+  notAsked: '对应的请求已结束',
+  outdated: '已被更新的消息取代',
   notAMember: '发送者不是成员',
-  notAVoter: '这台服务器没有投票权',
-  notLeader: '只有领导者能答复它',
-  leadsItself: '这台服务器自己就是该任期的领导者',
-  busy: '这里等待的读取已经太多',
-  impossible: '正确的服务器不会这么说',
+  notAVoter: '本节点不是投票成员',
+  notLeader: '只有 Leader 能处理',
+  leadsItself: '本节点就是该任期的 Leader',
+  busy: '等待中的读请求过多',
+  impossible: '正确的节点不会发出这样的消息',
 };
 
 const LOST: Record<LossReason, string> = {
-  chance: '网络把它丢了',
+  chance: '随机丢包',
   cut: '链路已切断',
-  crashed: '接收者已崩溃',
-  dropped: '它被手动丢弃',
+  crashed: '接收方已宕机',
+  dropped: '被手动丢弃',
   full: '传输中的消息太多',
 };

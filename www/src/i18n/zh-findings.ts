@@ -1,49 +1,49 @@
-import type { Absence, Finding, Missing } from '../panels/why/stalls.js';
+import type { Absence, Finding, Missing } from '../model/findings.js';
 import { chineseBlock } from './zh-events.js';
 
-/** Why a cluster does not get on, in Chinese. */
+/** Why a cluster makes no progress, in Chinese. */
 export function findingInChinese(found: Finding): string {
   switch (found.kind) {
     case 'nobodyUp':
-      return `没有服务器在运行：${missing(found.missing)}。`;
+      return `没有节点在运行：${missing(found.missing)}。`;
     case 'noQuorum':
-      return `${found.joint ? '联合配置的一半' : ''}没有多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。`;
-    case 'parted':
-      return `网络被切开：${found.sides.map(({ servers, enough }) => `${list(servers)} ${enough ? '能够决定' : '无法决定'}`).join('；')}。`;
+      return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。`;
+    case 'partitioned':
+      return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
     case 'oneWay':
-      return `S${found.from} 能听到 S${found.to}，反过来却不行：那个方向已切断。`;
+      return `从 S${found.from} 到 S${found.to} 的链路被单向切断。`;
     case 'held':
-      return `传输中的 ${found.count} 条消息都在等你动手。`;
-    case 'frozenLeader':
-      return `任期 ${found.term} 的领导者 S${found.server} 被冻结：它的心跳停了，其他服务器在等选举定时器到期。`;
+      return `传输中的 ${found.count} 条消息都已暂扣，等待手动投递。`;
+    case 'pausedLeader':
+      return `任期 ${found.term} 的 Leader S${found.server} 已暂停，不再发送心跳，Follower 将会选举超时。`;
     case 'staleLeader':
-      return `S${found.server} 仍自认为是任期 ${found.term} 的领导者；任期 ${found.newerTerm} 由 S${found.newer} 领导。`;
+      return `S${found.server} 仍自认为是任期 ${found.term} 的 Leader，但 S${found.newer} 已是任期 ${found.newerTerm} 的 Leader。`;
     case 'electing':
-      return `S${found.server} ${found.pre ? `询问谁会在任期 ${found.term} 投票给它` : `在任期 ${found.term} 竞选`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
+      return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'leaderless':
-      return `没有领导者。下一个竞选的是 S${found.next}：它的选举定时器还有 ${Math.round(found.ms)} 毫秒到期。`;
+      return `目前没有 Leader。S${found.next} 将在 ${Math.round(found.ms)} ms 后最先选举超时。`;
     case 'notCommitted':
-      return `领导者 S${found.leader} 还不能提交条目 ${found.index}：已有 ${found.have} 个投票成员持有它，需要 ${found.need} 个，尚不知 ${missing(found.missing)} 是否持有。`;
+      return `Leader S${found.leader} 还不能提交条目 ${found.index}：已复制到 ${found.have} 个投票成员，需要 ${found.need} 个。正在等待 ${missing(found.missing)}。`;
     case 'olderTerm':
-      return `领导者 S${found.leader} 不能靠计数提交条目 ${found.index}：它属于任期 ${found.term}，早于 ${found.current}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
-    case 'handingOver':
-      return `S${found.leader} 正把领导权移交给 S${found.target}，其间不接受命令：S${found.target} 持有到 ${found.match} 的条目，日志到 ${found.last}。`;
+      return `Leader S${found.leader} 不能仅凭“已复制到多数派”就提交条目 ${found.index}：它属于旧任期 ${found.term}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
+    case 'transferring':
+      return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。S${found.target} 已复制到索引 ${found.match}，日志到 ${found.last}。`;
     case 'readWaits':
       return `${chineseBlock.read(found.server, found.block)}。`;
     case 'idle':
-      return `S${found.leader} 是任期 ${found.term} 的领导者，所有请求都已提交。集群在等待客户端。`;
+      return `S${found.leader} 是任期 ${found.term} 的 Leader，所有日志都已提交。集群在等待客户端请求。`;
     case 'nothingScheduled':
-      return '没有任何安排：没有定时器在走，没有磁盘在写，没有消息在途。';
+      return '没有待处理的事件：定时器、写盘和在途消息都没有。';
   }
 }
 
 const WHY: Record<Absence, string> = {
-  crashed: '已崩溃',
-  paused: '已冻结',
-  cut: '被切断',
-  held: '链路被扣住',
-  disk: '磁盘尚未写完',
-  underway: '尚未应答',
+  crashed: '已宕机',
+  paused: '已暂停',
+  cut: '不可达',
+  held: '链路已暂扣',
+  disk: '正在写盘',
+  underway: '尚未响应',
 };
 
 function missing(servers: readonly Missing[]): string {

@@ -12,7 +12,6 @@ export const inspector = {
   propose: '追加一条日志',
   proposal: (index: number): string => `p=${index}`,
   none: '无',
-  onDisk: (value: string | number): string => `（磁盘上：${value}）`,
   lastEntry: (index: number, term: number): string => (index === 0 ? '空' : `索引 ${index}，任期 ${term}`),
   leaderKnown: '已知的 Leader',
   voters: '投票成员',

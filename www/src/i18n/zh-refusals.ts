@@ -1,39 +1,39 @@
 import type { Refusal, Refusals } from '../engine/happenings.js';
 
-/** Why something that was asked for is not done, in Chinese. */
+/** Why a request was refused, in Chinese. */
 export function chineseRefusal(reason: Refusal): string {
   return (REFUSED[reason.type] as (numbers: unknown) => string)(reason);
 }
 
 export const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string } = {
-  noLeader: () => '没有运行中的领导者；请在选举之后再试',
-  crashed: () => '它已崩溃',
-  paused: () => '它已冻结',
-  takingSnapshot: () => '它正忙于生成快照',
-  leadershipLost: () => '它不再是领导者，没人知道它的状态是否最新',
-  leaderChanged: () => '它就此询问的领导者已不在位',
-  notLeader: () => '这台服务器不是领导者；请询问它指出的领导者，或换一台服务器',
+  noLeader: () => '没有运行中的 Leader；请在选举结束后重试',
+  crashed: () => '节点已宕机',
+  paused: () => '节点已暂停',
+  takingSnapshot: () => '节点正在生成快照，暂时阻塞',
+  leadershipLost: () => '它已不是 Leader，状态可能已过期',
+  leaderChanged: () => '读请求确认之前 Leader 已变更',
+  notLeader: () => '该节点不是 Leader；请改发给它提示的 Leader，或换一个节点',
   commandTooLarge: ({ bytes, limit }) => `命令有 ${bytes} 字节，最多允许 ${limit}`,
-  transferInProgress: ({ target }) => `领导权正在移交给 S${target}；请等成功或失败后再试`,
-  transferUnderway: ({ target }) => `领导权正在移交给 S${target}；请等它成功或失败`,
+  transferInProgress: ({ target }) => `正在把 Leader 转移给 S${target}；请在转移结束后重试`,
+  transferUnderway: ({ target }) => `已经在把 Leader 转移给 S${target}；请等待转移结束`,
   busy: ({ bytes, limit }) => `有 ${bytes} 字节等待提交，上限是 ${limit}；请等一部分提交后再试`,
-  alreadyLeader: ({ target }) => `S${target} 已是领导者`,
+  alreadyLeader: ({ target }) => `S${target} 已经是 Leader`,
   targetNotAVoter: ({ target }) => `S${target} 不是投票成员；请先让它成为投票成员`,
-  knowsNoLeader: () => '这台服务器不知道谁是领导者；请在选举之后再试，或询问另一台服务器',
-  nothingOwn: ({ term }) => `日志中没有任期 ${term} 的条目，领导者无从知道哪些已提交；请先提议一个`,
-  readsBusy: ({ limit }) => `已有 ${limit} 个读操作在等待；请等一部分得到答复后再试`,
-  changePending: ({ index }) => `索引 ${index} 处的配置尚未落定；请等集群提交并离开它`,
-  nothingCommitted: ({ term }) => `领导者在任期 ${term} 还没有提交任何条目；请等它提交`,
+  knowsNoLeader: () => '该节点不知道谁是 Leader；请在选举结束后重试，或换一个节点',
+  nothingOwn: ({ term }) => `Leader 还没有任期 ${term} 的日志，无法确定哪些条目已提交；请先写入一条`,
+  readsBusy: ({ limit }) => `已有 ${limit} 个读请求在等待；请稍后重试`,
+  changePending: ({ index }) => `索引 ${index} 处的成员变更尚未完成；请等待它结束`,
+  nothingCommitted: ({ term }) => `Leader 在任期 ${term} 还没有提交过日志；请稍后重试`,
   notCaughtUp: ({ node, matchIndex, lastIndex }) =>
-    `S${node} 才追到 ${matchIndex}，而日志到 ${lastIndex}；请先把它加为学习者，等它追上`,
-  nothingToChange: () => '这不会改变任何东西',
-  notAMember: ({ node }) => `S${node} 不是可以这样变更的成员`,
-  noVoters: () => '那样就没有投票成员了',
+    `S${node} 只复制到索引 ${matchIndex}，而日志已到 ${lastIndex}；请先把它添加为 Learner，等它追上`,
+  nothingToChange: () => '配置没有变化',
+  notAMember: ({ node }) => `在当前配置下不能对 S${node} 做这项变更`,
+  noVoters: () => '变更后将没有投票成员',
   tooManyMembers: ({ members }) => `${members} 个成员太多，最多允许 64 个`,
-  notApplied: ({ index, lastApplied }) => `条目 ${index} 尚未应用，目前应用到 ${lastApplied}`,
-  alreadyCompacted: ({ index }) => `日志到 ${index} 为止已经压缩`,
   lostEntries: ({ node, matchIndex }) =>
     `S${node} 丢失了已确认的日志条目（此前已确认到 ${matchIndex}）；要恢复，请先把它移出集群，再添加一个空节点作为 Learner`,
-  noConfiguration: ({ index }) => `条目 ${index} 处尚不知道任何配置；请等添加这台服务器的条目`,
+  notApplied: ({ index, lastApplied }) => `条目 ${index} 尚未应用，当前 lastApplied 为 ${lastApplied}`,
+  alreadyCompacted: ({ index }) => `日志已压缩到索引 ${index}`,
+  noConfiguration: ({ index }) => `截至条目 ${index} 还没有已知的配置；请等待添加该节点的日志条目`,
   snapshotTooLarge: ({ bytes, limit }) => `快照有 ${bytes} 字节，最多允许 ${limit}`,
 };

@@ -55,7 +55,7 @@ const SAME = new Set([
   'contrast.act',
 ]);
 /** Keys of the keyboard, and the tag of the language. */
-const SIGNS = /^(tag|keys\.\d+\.0)$/;
+const SIGNS = /^(tag|shortcuts\.groups\.\d+\.keys\.\d+\.0)$/;
 /** Functions that look their words up elsewhere in the module; the tests below call them. */
 const LOOKUPS = new Set([
   ...['words', 'ruleName', 'ruleProtects', 'invariantName'],

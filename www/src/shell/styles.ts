@@ -1,4 +1,3 @@
-import inspector from '../panels/inspector/inspector.css?inline';
 import logs from '../panels/logs/logs.css?inline';
 import scenario from '../panels/scenario/scenario.css?inline';
 import legend from '../panels/stage/legend.css?inline';
@@ -13,21 +12,7 @@ import tokens from '../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
 import layout from './layout.css?inline';
 
-const SHEETS = [
-  tokens,
-  base,
-  menu,
-  ring,
-  legend,
-  scenario,
-  logs,
-  transport,
-  toolbar,
-  inspector,
-  switches,
-  fatal,
-  layout,
-];
+const SHEETS = [tokens, base, menu, ring, legend, scenario, logs, transport, toolbar, switches, fatal, layout];
 
 /** The one style sheet of all playgrounds of a page. What is opened later brings its own. */
 export const styles = (): CSSStyleSheet => sheetOf(SHEETS.join('\n'));

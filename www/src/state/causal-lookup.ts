@@ -1,15 +1,15 @@
 import type { Cluster } from '../engine.js';
 import type { EventView, Marker, Selection } from '../model/index.js';
 
-/** Events that are looked at after one marker, and before the present moment. */
-const PIECE = 2_000;
+/** The number of events searched after each marker, and before the current step. */
+const WINDOW = 2_000;
 const RECENT = 50_000;
 
-/** Events near markers that are looked at. */
-const MOST_NEAR = 10_000;
+/** The most events searched near markers in all. */
+const MAX_SEARCHED = 10_000;
 
-/** What makes a server what it is. */
-const TURNS: readonly EventView['kind'][] = [
+/** The events that change the role or status of a server. */
+const CHANGES: readonly EventView['kind'][] = [
   'becomeFollower',
   'becomePreCandidate',
   'becomeCandidate',
@@ -18,11 +18,11 @@ const TURNS: readonly EventView['kind'][] = [
   'restarted',
 ];
 
-/** The event that made something what it is now: the last change of a server, the sending of a message. */
+/** The event that explains the selection: the last change of a server, or the sending of a message. */
 export function eventBehind(cluster: Cluster, selection: Selection, markers: readonly Marker[]): number | null {
   switch (selection.kind) {
     case 'server':
-      return freezing(cluster, selection.id, markers) ?? lastTurn(cluster, selection.id, markers);
+      return pauseOf(cluster, selection.id, markers) ?? lastChange(cluster, selection.id, markers);
     case 'message':
       return (
         cluster.messages({ payloads: false }).find(({ id }) => id === selection.id)?.sentEvent ??
@@ -36,8 +36,8 @@ export function eventBehind(cluster: Cluster, selection: Selection, markers: rea
   }
 }
 
-/** What has frozen a server, if it is frozen. */
-function freezing(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
+/** The action that paused a server, if it is paused. */
+function pauseOf(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
   const { header, servers } = cluster.frame();
   if (servers[id - 1]?.status !== 2) return null;
   const isIt = ({ step, event, data }: Marker) =>
@@ -45,36 +45,36 @@ function freezing(cluster: Cluster, id: number, markers: readonly Marker[]): num
   return markers.findLast(isIt)?.id ?? null;
 }
 
-/** A server changes around elections, faults and deeds: in a long run that is where to look. */
-function lastTurn(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
+/** Servers change around elections, faults and actions, so a long run is searched only there. */
+function lastChange(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
   const { events, step } = cluster.frame().header;
   let end = events;
-  let room = MOST_NEAR;
-  /** Looks at the events from there on that have not been looked at. */
+  let room = MAX_SEARCHED;
+  /** Searches the events from `first` on that have not been searched yet. */
   const since = (first: number): number | null => {
-    const limit = Math.min(PIECE, end - first);
-    const [found] = cluster.lastEvents({ since: first, until: first + limit, server: id, kinds: TURNS });
+    const limit = Math.min(WINDOW, end - first);
+    const [found] = cluster.lastEvents({ since: first, until: first + limit, server: id, kinds: CHANGES });
     room -= limit;
     end = first;
     return found?.id ?? null;
   };
-  const latest = since(Math.max(0, events - PIECE));
+  const latest = since(Math.max(0, events - WINDOW));
   if (latest !== null) return latest;
   for (let i = markers.length - 1; i >= 0 && end > 0 && room > 0; i--) {
     const marker = markers[i] as Marker;
-    if (marker.id >= end || marker.step > step || !mayTurn(marker)) continue;
+    if (marker.id >= end || marker.step > step || !mayChangeServers(marker)) continue;
     const found = since(marker.id);
     if (found !== null) return found;
   }
-  const isLast = ({ server, event, step: at }: Marker) => server === id && at <= step && TURNS.includes(event);
+  const isLast = ({ server, event, step: at }: Marker) => server === id && at <= step && CHANGES.includes(event);
   return markers.findLast(isLast)?.id ?? null;
 }
 
-/** Whether servers may change because of it. What clients ask for changes none. */
-function mayTurn(marker: Marker): boolean {
+/** Client requests and notes change no role or status. */
+function mayChangeServers(marker: Marker): boolean {
   return marker.event !== 'acted' || !/^(client|propose|note)/.test(marker.data.type);
 }
 
-/** The first event that is searched: of a long run not all are. */
+/** The id of the first of the most recent events. */
 export const recently = (cluster: Cluster, events = RECENT): number =>
   Math.max(0, cluster.frame().header.events - events);

@@ -1,15 +1,42 @@
+import { html, nothing, render } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { EventView } from '../../model/index.js';
+import { debugButton } from '../../ui/debug-button.js';
+import css from '../../ui/event-list.css?inline';
+import { eventText } from '../../ui/event-row.js';
 import type { Mount } from '../../ui/panel.js';
-import { EventListView } from './event-list.js';
+import { adopt } from '../../ui/sheet.js';
+import { dispatch } from '../../ui/view.js';
+import { EventFeed, type EventFilter } from './event-feed.js';
 
-/** How many of the latest events are listed. */
-const WINDOW = 400;
-
-export const mount: Mount = (context) => {
-  const view = new EventListView(context);
+/** The latest events, newest first. A click on one explains it. */
+export const mount: Mount = ({ store, root, t, invalidate }) => {
+  adopt(root, css);
+  const feed = new EventFeed();
+  const filter: EventFilter = { messages: false, details: false };
+  const checkbox = (name: keyof EventFilter, label: string) => {
+    const onChange = (event: Event) => {
+      filter[name] = (event.target as HTMLInputElement).checked;
+      invalidate();
+    };
+    return html`<label class="check"><input type="checkbox" name=${name} .checked=${filter[name]} @change=${onChange} /> ${label}</label>`;
+  };
+  const row = (event: EventView) => html`
+    <li class="row event ${event.level}">
+      <button type="button" class="plain" data-event=${event.id} @click=${() => dispatch(root, 'explain', event.id)}>${eventText(t, event)}</button>
+      ${debugButton(t, () => dispatch(root, 'debug', event.id))}
+    </li>`;
   return {
     update(cluster) {
-      const since = Math.max(0, cluster.frame().header.events - WINDOW);
-      view.update({ events: cluster.events({ since, limit: WINDOW }), playing: context.store.state.playing });
+      const events = feed.latest(cluster, filter, store.state.playing);
+      render(
+        html`
+          <div class="event-filter">${checkbox('messages', t.showMessages)} ${checkbox('details', t.showDetails)}</div>
+          ${events.length === 0 ? html`<p class="quiet">${t.noEvents}</p>` : nothing}
+          <ol class="rows events" reversed aria-label=${t.eventsLabel}>${repeat(events, ({ id }) => id, row)}</ol>
+        `,
+        root,
+      );
     },
   };
 };

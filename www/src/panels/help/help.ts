@@ -9,14 +9,12 @@ export interface HelpState {
 
 /** The sheet of keyboard shortcuts. */
 export class HelpView extends PanelView {
-  /** Where the focus was before. */
+  /** The element that had the focus before the sheet opened. */
   #before: HTMLElement | null = null;
 
   constructor(host: PanelHost) {
     super(host);
     adopt(this.root, css);
-    // There is much on it, and to open it takes its own time.
-    this.update({ open: false });
   }
 
   update({ open }: HelpState): void {
@@ -25,13 +23,16 @@ export class HelpView extends PanelView {
       html`
         <dialog class="sheet-room" popover tabindex="-1" aria-modal="true" aria-labelledby="${id}-help" @toggle=${this.#onToggle} @keydown=${this.#onKey} @click=${this.#onClick}>
           <div class="sheet">
-            <h2 id="${id}-help">${t.keysTitle}</h2>
+            <h2 id="${id}-help">${t.shortcuts.title}</h2>
             <div class="all-keys" tabindex="0" role="region" aria-labelledby="${id}-help">
-              <dl>
-                ${t.keys.map(([keys, what]) => html`<div><dt>${keys.split(' ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${what}</dd></div>`)}
-              </dl>
+              ${t.shortcuts.groups.map(
+                ({ title, keys }) => html`<div class="key-group">
+                  <h3>${title}</h3>
+                  <dl>${keys.map(([names, effect]) => html`<div><dt>${names.split(' ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${effect}</dd></div>`)}</dl>
+                </div>`,
+              )}
             </div>
-            <p class="quiet">${t.keysHint}</p>
+            <p class="quiet">${t.shortcuts.hint}</p>
             <div class="buttons">
               <button type="button" class="take-tour" data-do="takeTour" @click=${this.#takeTour}>${t.tour.again}</button>
               <button type="button" class="primary" autofocus @click=${this.#close}>${t.close}</button>
@@ -48,21 +49,12 @@ export class HelpView extends PanelView {
     if (!open && isOpen) this.#hide(dialog);
   }
 
-  /**
-   * To open it and to lay out all keys is too much at once: they come with the next frame, before anything is seen. A modal sheet
-   * would make all else inert, for which the browser goes through the whole page.
-   */
   #show(dialog: HTMLDialogElement): void {
-    const keys = dialog.querySelector<HTMLElement>('.all-keys');
-    if (keys) keys.hidden = true;
     this.#before = this.focused;
     dialog.showPopover();
-    requestAnimationFrame(() => {
-      if (keys) keys.hidden = false;
-    });
   }
 
-  /** The browser would give the focus back to the playground as a whole, not to what had it there. */
+  /** The browser would return the focus to the shadow host, not to the control inside it. */
   #hide(dialog: HTMLDialogElement): void {
     const isInside = dialog.contains(this.focused);
     dialog.hidePopover();
@@ -71,12 +63,12 @@ export class HelpView extends PanelView {
 
   readonly #close = (): void => {
     const used = this.focused;
-    // What had no focus before gets none.
+    // If nothing had the focus before, nothing has it afterwards.
     if (!this.#before?.isConnected && this.root.contains(used)) used?.blur();
     this.emit('help', false);
   };
 
-  /** All around the sheet belongs to it: a click there closes it, and does nothing else. */
+  /** A click on the backdrop closes the sheet. */
   readonly #onClick = ({ target, currentTarget }: MouseEvent): void => {
     if (target === currentTarget) this.#close();
   };
@@ -86,7 +78,7 @@ export class HelpView extends PanelView {
     if (newState === 'closed') this.#close();
   };
 
-  /** The focus goes round in it: nothing has it that lies behind. */
+  /** Traps the focus in the sheet. */
   readonly #onKey = (event: KeyboardEvent): void => {
     const [first, last] = ['.all-keys', '.primary'].map((name) => this.root.querySelector<HTMLElement>(name));
     const [edge, other] = event.shiftKey ? [first, last] : [last, first];
@@ -98,7 +90,7 @@ export class HelpView extends PanelView {
   };
 
   readonly #takeTour = (): void => {
-    // First the sheet closes, which gives the focus back: that is where it returns to after the tour.
+    // Closing first restores the focus, so that the tour returns it to the same place.
     this.#close();
     this.emit('tour', 0);
   };

@@ -4,12 +4,16 @@ import {
   appearance,
   type Frame,
   type FrameServer,
+  type LogEntryView,
   type MessageView,
   type Selection,
   type ServerView,
 } from '../../model/index.js';
-import { View } from '../../ui/view.js';
-import { messageActions } from './actions.js';
+import { PanelView } from '../../ui/view.js';
+import { messageActions } from './message-actions.js';
+
+/** The entries of an AppendEntries that are listed. */
+const MAX_ENTRIES = 20;
 
 export interface InspectorState {
   frame: Frame;
@@ -18,8 +22,8 @@ export interface InspectorState {
   message: MessageView | null;
 }
 
-/** Everything about what is selected: a server, a message or a link, and what can be done to it. */
-export class InspectorView extends View {
+/** The state of the selected server, message or link, and its common actions. */
+export class InspectorView extends PanelView {
   update({ frame, selection, server, message }: InspectorState): void {
     const { t } = this;
     let content: TemplateResult;
@@ -35,108 +39,167 @@ export class InspectorView extends View {
     render(content, this.root);
   }
 
+  #button(action: Action, label: string): TemplateResult {
+    return html`<button type="button" class="small" data-act=${action.type} @click=${() => this.emit('act', action)}>${label}</button>`;
+  }
+
+  #whyButton(subject: Selection): TemplateResult {
+    return html`<button type="button" class="small" data-do="askWhy" @click=${() => this.emit('why', subject)}>${this.t.why}</button>`;
+  }
+
   #server(server: ServerView, raw: FrameServer): TemplateResult {
     const { t } = this;
+    const { id, status, role } = server;
     const look = appearance(raw);
-    const act = (action: Action) => () => this.emit('act', action);
-    const up = server.status === 'up';
-    const id = server.id;
+    const on = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'heartbeat', label: string) =>
+      this.#button({ type, server: id }, label);
+    const isUp = status === 'up';
+    const propose: Action = { type: 'propose', server: id, command: t.proposal(raw.lastIndex + 1) };
     return html`
       <h3><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> ${t.serverTitle(id, look)}</h3>
       <div class="buttons">
-        ${
-          server.status === 'crashed'
-            ? html`<button type="button" data-act="restart" @click=${act({ type: 'restart', server: id })}>${t.restart}</button>`
-            : html`<button type="button" data-act="crash" @click=${act({ type: 'crash', server: id })}>${t.crash}</button>`
-        }
-        ${server.status === 'paused' ? html`<button type="button" data-act="resume" @click=${act({ type: 'resume', server: id })}>${t.resume}</button>` : nothing}
-        ${up ? html`<button type="button" data-act="pause" @click=${act({ type: 'pause', server: id })}>${t.pauseServer}</button>` : nothing}
-        ${up && server.role !== 'leader' ? html`<button type="button" data-act="timeout" @click=${act({ type: 'timeout', server: id })}>${t.timeout}</button>` : nothing}
-        <button type="button" data-do="askWhy" @click=${() => this.emit('why', { kind: 'server', id })}>${t.why}</button>
-        ${up && server.role === 'leader' ? html`<button type="button" data-act="heartbeat" @click=${act({ type: 'heartbeat', server: id })}>${t.heartbeat}</button>` : nothing}
-        ${up && server.role === 'leader' ? html`<button type="button" data-act="propose" @click=${act({ type: 'propose', server: id, command: t.proposal(raw.lastIndex + 1) })}>${t.propose}</button>` : nothing}
+        ${status === 'crashed' ? on('restart', t.restart) : on('crash', t.crash)}
+        ${status === 'crashed' ? nothing : isUp ? on('pause', t.pauseServer) : on('resume', t.resume)}
+        ${!isUp ? nothing : role === 'leader' ? on('heartbeat', t.heartbeat) : on('timeout', t.timeout)}
+        ${isUp && role === 'leader' ? this.#button(propose, t.propose) : nothing}
+        ${this.#whyButton({ kind: 'server', id })}
       </div>
-      <dl class="facts">
-        ${fact('currentTerm', server.currentTerm, onDisk(t.onDisk, server.currentTerm, server.durable.currentTerm))}
-        ${fact('votedFor', name(server.votedFor, t.none), onDisk(t.onDisk, name(server.votedFor, t.none), name(server.durable.votedFor, t.none)))}
-        ${fact('log', t.lastEntry(raw.lastIndex, raw.lastTerm), onDisk(t.onDisk, raw.lastIndex, server.durable.lastIndex))}
-        ${fact('commitIndex', server.commitIndex)} ${fact('lastApplied', server.lastApplied)} ${fact(t.leaderKnown, name(server.leader, t.none))}
-        ${fact(t.voters, t.configuration(server.configuration))}
-        ${server.snapshot ? fact(t.snapshot, t.snapshotFact(server.snapshot)) : nothing}
-        ${server.snapshotBegun === null ? nothing : fact(t.takingSnapshot, t.upTo(server.snapshotBegun))}
-        ${server.lease === null ? nothing : fact(t.lease, server.lease ? t.leaseHeld : t.none)}
-      </dl>
+      ${this.#disk(server, raw)} ${this.#memory(server, raw)}
+      ${server.progress.length > 0 ? this.#progress(server) : nothing}
       ${t.hindrances(server).map((note) => html`<p class="note">${note}</p>`)}
-      ${server.progress.length > 0 ? this.#progress(server) : nothing} ${this.#machine(server)}
     `;
   }
 
-  #progress(server: ServerView): TemplateResult {
+  /** What survives a crash. */
+  #disk({ durable, disk, snapshot }: ServerView, raw: FrameServer): TemplateResult {
+    const { t } = this;
+    const words = t.inspect;
+    // The engine does not report the term of the last persisted entry; it is known when disk and memory agree.
+    const isSynced = durable.lastIndex === raw.lastIndex && disk.waiting === 0;
+    const last =
+      isSynced || durable.lastIndex === 0
+        ? t.lastEntry(durable.lastIndex, raw.lastTerm)
+        : words.index(durable.lastIndex);
+    return html`
+      <h4>${words.onDisk}</h4>
+      <dl class="state-fields" data-kept="disk">
+        ${field('currentTerm', durable.currentTerm)} ${field('votedFor', this.#name(durable.votedFor))}
+        ${field(words.lastEntry, last)} ${snapshot ? field(t.snapshot, t.snapshotFact(snapshot)) : nothing}
+        ${disk.lies ? field('fsync', words.unreliable) : nothing}
+      </dl>
+    `;
+  }
+
+  /** What a crash loses, including persistent state that has not reached the disk. */
+  #memory(server: ServerView, raw: FrameServer): TemplateResult {
+    const { t } = this;
+    const words = t.inspect;
+    const heading = html`<h4>${words.inMemory}</h4>`;
+    if (server.status === 'crashed') return html`${heading}<p class="quiet">${words.lost}</p>`;
+    const { durable, currentTerm, votedFor } = server;
+    const unsaved = (name: string, value: string | number) =>
+      field(name, html`${value} <span class="unsaved">${words.notOnDisk}</span>`);
+    const state = Object.entries(server.state).map(([key, value]) => html`<code>${key} = ${value}</code> `);
+    return html`
+      ${heading}
+      <dl class="state-fields" data-kept="memory">
+        ${field('commitIndex', server.commitIndex)} ${field('lastApplied', server.lastApplied)}
+        ${field(t.leaderKnown, this.#name(server.leader))} ${field(t.voters, t.configuration(server.configuration))}
+        ${field(t.stateMachine, state.length === 0 ? t.empty : state)}
+        ${server.snapshotBegun === null ? nothing : field(t.takingSnapshot, t.upTo(server.snapshotBegun))}
+        ${server.lease === null ? nothing : field(t.lease, server.lease ? t.leaseHeld : t.none)}
+        ${currentTerm === durable.currentTerm ? nothing : unsaved('currentTerm', currentTerm)}
+        ${votedFor === durable.votedFor ? nothing : unsaved('votedFor', this.#name(votedFor))}
+        ${raw.lastIndex === durable.lastIndex ? nothing : unsaved(words.lastEntry, t.lastEntry(raw.lastIndex, raw.lastTerm))}
+      </dl>
+    `;
+  }
+
+  #progress({ progress }: ServerView): TemplateResult {
     const { t } = this;
     return html`
-      <table class="plain-table">
+      <table>
         <caption>${t.progressCaption}</caption>
         <thead><tr><th scope="col">${t.peer}</th><th scope="col">nextIndex</th><th scope="col">matchIndex</th><th scope="col">${t.progressState}</th></tr></thead>
         <tbody>
-          ${server.progress.map((p) => html`<tr><th scope="row">S${p.server}</th><td>${p.nextIndex}</td><td>${p.matchIndex}</td><td>${t.progressWord(p)}</td></tr>`)}
+          ${progress.map((p) => html`<tr><th scope="row">S${p.server}</th><td>${p.nextIndex}</td><td>${p.matchIndex}</td><td>${t.progressWord(p)}</td></tr>`)}
         </tbody>
       </table>
     `;
   }
 
-  #machine(server: ServerView): TemplateResult {
-    const { t } = this;
-    const entries = Object.entries(server.state);
-    return html`
-      <p class="machine"><span class="quiet">${t.stateMachine}</span>
-        ${entries.length === 0 ? html`<span class="quiet">${t.empty}</span>` : entries.map(([key, value]) => html`<code>${key} = ${value}</code> `)}
-      </p>
-    `;
-  }
-
   #message(message: MessageView): TemplateResult {
     const { t } = this;
+    const { type: _, ...fields } = message.rpc;
     return html`
       <h3>${message.kind} S${message.from} → S${message.to}</h3>
       ${messageActions(t, message, (action) => this.emit('act', action))}
-      <p>${t.messageLine(message)}</p>
-      <dl class="facts">
-        ${fact(t.term, message.term)} ${fact(t.sentAt, t.ms(message.sentMs))}
-        ${fact(t.arrivesAt, message.arrivesMs === null ? t.held : t.ms(message.arrivesMs))}
+      <h4>${t.inspect.rpcFields}</h4>
+      <dl class="state-fields" data-rpc>
+        ${Object.entries(fields).map(([name, value]) => field(name, this.#rpcValue(name, value)))}
+      </dl>
+      <h4>${t.inspect.delivery}</h4>
+      <dl class="state-fields">
+        ${field(t.sentAt, t.ms(message.sentMs))}
+        ${field(t.arrivesAt, message.arrivesMs === null ? t.held : t.ms(message.arrivesMs))}
       </dl>
       <button type="button" class="small" @click=${() => this.emit('explain', message.sentEvent)}>${t.whySent}</button>
     `;
   }
 
+  #rpcValue(name: string, value: unknown): unknown {
+    const { t } = this;
+    if (value === null) return t.none;
+    switch (name) {
+      case 'leaderId':
+      case 'candidateId':
+        return `S${value}`;
+      case 'configuration':
+        return t.configuration(value as ServerView['configuration']);
+      case 'data':
+        return t.inspect.bytes((value as number[]).length);
+      case 'entries':
+        return this.#entries(value as LogEntryView[]);
+      default:
+        return String(value);
+    }
+  }
+
+  #entries(entries: readonly LogEntryView[]): unknown {
+    const { t } = this;
+    if (entries.length === 0) return t.inspect.noEntries;
+    const rows = entries
+      .slice(0, MAX_ENTRIES)
+      .map(
+        ({ index, term, kind, text }) =>
+          html`<div>${t.lastEntry(index, term)} <code>${kind === 'noop' ? 'no-op' : text}</code></div>`,
+      );
+    return html`${rows}${entries.length > MAX_ENTRIES ? t.more(entries.length - MAX_ENTRIES) : nothing}`;
+  }
+
   #link(frame: Frame, a: number, b: number): TemplateResult {
     const { t } = this;
-    const way = (from: number, to: number) => {
-      const cut = frame.cut(from, to);
-      return html`<button type="button" @click=${() => this.emit('act', { type: cut ? 'mend' : 'cut', a: from, b: to, oneWay: true })}>
-        ${cut ? t.mendOneWay(from, to) : t.cutOneWay(from, to)}
+    const oneWay = (from: number, to: number) => {
+      const isCut = frame.cut(from, to);
+      return html`<button type="button" class="small" @click=${() => this.emit('act', { type: isCut ? 'mend' : 'cut', a: from, b: to, oneWay: true })}>
+        ${isCut ? t.mendOneWay(from, to) : t.cutOneWay(from, to)}
       </button>`;
     };
-    const both = frame.cut(a, b) && frame.cut(b, a);
+    const isCut = frame.cut(a, b) && frame.cut(b, a);
     return html`
       <h3>${t.linkTitle(a, b)}</h3>
       <div class="buttons">
-        <button type="button" data-act=${both ? 'mend' : 'cut'} @click=${() => this.emit('act', { type: both ? 'mend' : 'cut', a, b })}>${both ? t.mend : t.cut}</button>
-        ${way(a, b)} ${way(b, a)}
-        <button type="button" data-do="askWhy" @click=${() => this.emit('why', { kind: 'link', a, b })}>${t.why}</button>
+        ${this.#button({ type: isCut ? 'mend' : 'cut', a, b }, isCut ? t.mend : t.cut)} ${oneWay(a, b)} ${oneWay(b, a)}
+        ${this.#whyButton({ kind: 'link', a, b })}
       </div>
     `;
   }
+
+  #name(server: number | null): string {
+    return server === null ? this.t.none : `S${server}`;
+  }
 }
 
-function fact(term: string, value: string | number, extra: string = ''): TemplateResult {
-  return html`<div><dt>${term}</dt><dd>${value}${extra ? html` <span class="quiet">${extra}</span>` : nothing}</dd></div>`;
-}
-
-/** Says what is on disk only where it differs from memory. */
-function onDisk(label: (value: string | number) => string, memory: string | number, disk: string | number): string {
-  return memory === disk ? '' : label(disk);
-}
-
-function name(server: number | null, none: string): string {
-  return server === null ? none : `S${server}`;
+function field(name: string, value: unknown): TemplateResult {
+  return html`<div><dt>${name}</dt><dd>${value}</dd></div>`;
 }

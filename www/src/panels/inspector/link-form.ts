@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { Action, Frame } from '../../model/index.js';
+import { type Action, type Frame, isSpare } from '../../model/index.js';
 import { type LinkQualities, type LinkQuality, NO_FACTS, qualityOf } from '../../model/stage-facts.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
@@ -18,15 +18,15 @@ export interface LinkFormState {
   b: number;
 }
 
-/** What can be wrong with a link: cut, slow or lossy, both ways or one way. */
+/** Edits a link in one or both directions: cut, latency and loss. */
 export class LinkForm extends PanelView {
   #direction: Direction = 'both';
   #about = '';
-  /** The link that the form is about, and the one to which it leads itself. */
+  /** The link that is shown, and the one that the form itself has just selected. */
   #pair = '';
   #next = '';
   #links: LinkQualities = NO_FACTS.links;
-  /** What the fields say; the user may be in the middle of writing it. */
+  /** The text of the fields, which may be incomplete. */
   #draft = { min: '', max: '', loss: '' };
 
   constructor(host: PanelHost) {
@@ -44,7 +44,7 @@ export class LinkForm extends PanelView {
     const { frame, links, a, b } = state;
     this.#links = links;
     const pair = `${a} ${b}`;
-    // Who chooses another link elsewhere means both ways.
+    // A link that was selected outside the form starts with both directions.
     if (pair !== this.#pair && pair !== this.#next) this.#direction = 'both';
     this.#pair = pair;
     this.#next = '';
@@ -52,7 +52,7 @@ export class LinkForm extends PanelView {
     const oneWay = this.#direction !== 'both';
     const about = `${a} ${b} ${this.#direction}`;
     this.#show(about, qualityOf(links, from, to));
-    const ends = frame.servers.map(({ id }) => id);
+    const ends = frame.servers.filter((one) => !isSpare(one) || one.id === a || one.id === b).map(({ id }) => id);
     const cut = oneWay ? frame.cut(from, to) : frame.cut(a, b) && frame.cut(b, a);
     const again = () => this.emit('select', { kind: 'link', a, b });
     return html`
@@ -89,7 +89,7 @@ export class LinkForm extends PanelView {
     `;
   }
 
-  /** Whether there is something to go on in. */
+  /** Returns whether the form is shown. */
   focus(): boolean {
     const field = this.root.querySelector<HTMLElement>('[name="to"]');
     field?.focus();
@@ -105,7 +105,7 @@ export class LinkForm extends PanelView {
     return html`<input type="number" name=${name} aria-label=${label} min="0" max=${max} step=${step} required inputmode="decimal" .value=${this.#draft[name]}
       @input=${(event: Event) => {
         const input = event.target as HTMLInputElement;
-        // What is no number yet, such as `0.`, is not to be taken away.
+        // Incomplete input such as `0.` must not be erased.
         if (!input.validity.badInput) this.#draft[name] = input.value;
       }} />`;
   }
@@ -126,7 +126,7 @@ export class LinkForm extends PanelView {
   #join(a: number, b: number): void {
     if (a === b) return;
     const [low, high] = a < b ? [a, b] : [b, a];
-    // The direction goes with its ends.
+    // Swapping the ends swaps the direction.
     if (a > b && this.#direction !== 'both') this.#direction = this.#direction === 'there' ? 'back' : 'there';
     this.#next = `${low} ${high}`;
     this.emit('select', { kind: 'link', a: low, b: high });
@@ -141,7 +141,7 @@ export class LinkForm extends PanelView {
     });
   }
 
-  /** Changes what differs from how the link is. */
+  /** Dispatches only the settings that differ from the current ones. */
   #set(
     a: number,
     b: number,

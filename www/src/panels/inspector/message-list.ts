@@ -1,43 +1,34 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { MessageView, Selection } from '../../model/index.js';
-import { Portions } from '../../ui/portions.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
-import { messageActions } from './actions.js';
+import { messageActions } from './message-actions.js';
 import css from './message-list.css?inline';
 
 /** Longer lists show their oldest messages. */
 const MAX_ROWS = 60;
-/** Drawn at a time: more than are in view. The others follow. */
-const NEXT_ROWS = 8;
 
 export interface MessageListState {
   messages: readonly MessageView[];
   selection: Selection | null;
-  playing: boolean;
 }
 
-/** All messages in flight, each under the user's hand. */
+/** All messages in flight, each with its actions. */
 export class MessageListView extends PanelView {
-  readonly #portions = new Portions(NEXT_ROWS, () => this.update(this.#state));
-  #state: MessageListState = { messages: [], selection: null, playing: false };
-
   constructor(host: PanelHost) {
     super(host);
     adopt(this.root, css);
   }
 
-  update(state: MessageListState): void {
-    this.#state = state;
-    const { messages, selection, playing } = state;
+  update({ messages, selection }: MessageListState): void {
     const { t } = this;
     render(
       html`
         ${messages.length === 0 ? html`<p class="quiet">${t.noMessages}</p>` : nothing}
         <ul class="rows long" aria-label=${t.messagesLabel}>
           ${repeat(
-            this.#portions.take(messages.slice(0, MAX_ROWS), ({ id }) => id, playing),
+            messages.slice(0, MAX_ROWS),
             ({ id }) => id,
             (message) => this.#row(message, selection?.kind === 'message' && selection.id === message.id),
           )}

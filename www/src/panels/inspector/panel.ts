@@ -1,13 +1,16 @@
 import { html, render } from 'lit';
 import { linkOf } from '../../model/selection.js';
 import type { Mount } from '../../ui/panel.js';
-import { DeedsView } from './deeds.js';
+import { adopt } from '../../ui/sheet.js';
+import css from './inspector.css?inline';
 import { InspectorView } from './inspector.js';
 import { LinkForm } from './link-form.js';
 import { MessageListView } from './message-list.js';
+import { MoreActionsView } from './more-actions.js';
 
 /** The selected server, message or link, and the messages in flight. */
 export const mount: Mount = ({ store, root, t, id, invalidate }) => {
+  adopt(root, css);
   render(
     html`<div class="inspector"></div>
       <div class="link-slot"></div>
@@ -23,27 +26,25 @@ export const mount: Mount = ({ store, root, t, id, invalidate }) => {
   const isOpen = (selector: string) => root.querySelector(`${selector}[open]`) !== null;
   const inspector = new InspectorView(host('details', '.inspector'));
   const link = new LinkForm(host('link', '.link-slot'));
-  const actions = new DeedsView(host('actions', '.more-deeds > div'));
+  const actions = new MoreActionsView(host('actions', '.more-deeds > div'));
   const messages = new MessageListView(host('messages', '.messages > div'));
   let focusesLink = false;
   return {
     update(cluster) {
-      const { selection, playing } = store.state;
+      const { selection } = store.state;
       const frame = cluster.frame();
       inspector.update({
         frame,
         selection,
         server: selection?.kind === 'server' ? cluster.inspect(selection.id) : null,
         message:
-          selection?.kind === 'message'
-            ? (cluster.messages({ payloads: false }).find(({ id }) => id === selection.id) ?? null)
-            : null,
+          selection?.kind === 'message' ? (cluster.messages().find(({ id }) => id === selection.id) ?? null) : null,
       });
       link.update(selection?.kind === 'link' ? { frame, links: store.summary.facts.links, ...selection } : null);
       if (focusesLink) link.focus();
       focusesLink = false;
       if (isOpen('.more-deeds')) actions.update(selection);
-      if (isOpen('.messages')) messages.update({ messages: cluster.messages({ payloads: false }), selection, playing });
+      if (isOpen('.messages')) messages.update({ messages: cluster.messages({ payloads: false }), selection });
     },
     commands: {
       editLink(ends) {

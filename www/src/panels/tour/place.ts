@@ -1,4 +1,4 @@
-/** Where the card of a tour stands beside the thing that it points at. All in pixels of one frame. */
+/** A rectangle in pixels. All boxes of one call share their origin. */
 export interface Box {
   x: number;
   y: number;
@@ -6,21 +6,21 @@ export interface Box {
   height: number;
 }
 
-/** Room between the thing and its card: the frame around the thing and the tip of the card. */
+/** The space between the target and the card, for the highlight and the card's tip. */
 export const GAP = 14;
-/** The card stays so far from the edges. */
+/** The least distance from the card to an edge. */
 export const MARGIN = 8;
 
 export interface Place {
   x: number;
   y: number;
-  /** Which side of the thing the card is at; `apart`: not beside it, for the sake of something else. */
+  /** The side of the target that the card is on. `apart`: moved away to leave a view uncovered. */
   side: 'above' | 'below' | 'apart';
   /** Where along the card its tip is. */
   tip: number;
 }
 
-/** Below the thing if there is room in what can be seen, otherwise above it, or else where there is more room. */
+/** Places the card below the target if it fits, otherwise on the side with more room. */
 export function place(target: Box, card: { width: number; height: number }, seen: Box): Place {
   const needed = card.height + GAP + MARGIN;
   const below = seen.y + seen.height - (target.y + target.height);
@@ -32,7 +32,7 @@ export function place(target: Box, card: { width: number; height: number }, seen
   return { x, y, side, tip: within(middle - x, 2 * GAP, card.width - 2 * GAP) };
 }
 
-/** The place if it leaves a view uncovered, otherwise one to the right of that or above it; where neither has room, the place. */
+/** Moves a card that covers `view` to its right or above it, if there is room. */
 export function placeClearOf(view: Box, place: Place, card: { width: number; height: number }, seen: Box): Place {
   const right = view.x + view.width + GAP;
   const above = view.y - card.height - GAP;

@@ -8,18 +8,22 @@ import css from './tour.css?inline';
 export interface TourState {
   /** Which step is shown; `null` when the tour is over. */
   step: number | null;
-  /** Nothing may glide. */
+  /** The selector of the highlighted control. */
+  target: string;
+  /** The user prefers reduced motion. */
   still: boolean;
-  /** The user has asked for this step: the focus goes there. */
+  /** The user asked for this step, so it takes the focus. */
   asked: boolean;
 }
 
-/** A few words beside the real thing, one thing after the other. It is no modal: everything can be tried meanwhile. */
+/** A card beside one control at a time. It is not modal, so the user can try each control. */
 export class TourView extends View {
-  #state: TourState = { step: null, still: false, asked: false };
+  #state: TourState = { step: null, target: '', still: false, asked: false };
   /** Where the focus was before. */
   #before: HTMLElement | null = null;
   #watched: AbortController | null = null;
+  /** The control that was last scrolled into view. */
+  #revealed: HTMLElement | null = null;
 
   update(state: TourState): void {
     const { step } = state;
@@ -29,13 +33,14 @@ export class TourView extends View {
     this.#draw();
     if (step === null) {
       if (shown !== null) this.#close();
-    } else if (shown !== step) {
-      this.#bringUp(state.still);
-      // The heading is read aloud, and Tab goes on to the buttons.
-      // Who is at something else on the page meanwhile stays there.
+      return;
+    }
+    this.#reveal();
+    this.#follow();
+    if (shown !== step) {
+      // The heading is read aloud, and Tab goes on to the buttons. Focus elsewhere on the page is left alone.
       const isFree = this.focused !== null || document.activeElement === document.body;
       if (state.asked && isFree) this.root.querySelector<HTMLElement>('h2')?.focus({ preventScroll: true });
-      this.#follow();
     }
   }
 
@@ -96,20 +101,20 @@ export class TourView extends View {
     back?.focus({ preventScroll: true });
   }
 
-  #bringUp(still: boolean): void {
-    const target = this.#find('target');
-    const dock = this.#scope().querySelector('.dock');
-    // Whatever is no part of the dock may be behind it.
-    const end = target?.closest('.dock') ? innerHeight : (dock?.getBoundingClientRect().top ?? innerHeight);
+  #reveal(): void {
+    const target = this.#find(this.#state.target);
+    if (target === this.#revealed) return;
+    this.#revealed = target;
     const box = target?.getBoundingClientRect();
-    if (box && (box.top < 0 || box.bottom > end))
-      target?.scrollIntoView({ block: 'center', behavior: still ? 'instant' : 'smooth' });
+    const room = this.#room().getBoundingClientRect();
+    if (box && (box.top < Math.max(0, room.top) || box.bottom > Math.min(innerHeight, room.bottom)))
+      target?.scrollIntoView({ block: 'center', behavior: this.#state.still ? 'instant' : 'smooth' });
   }
 
-  /** Puts frame and card beside the thing, wherever that has gone. */
+  /** Moves the highlight and the card to the control. */
   #follow(): void {
-    const target = this.#find('target')?.getBoundingClientRect();
-    const view = this.#find('tellsOf')?.getBoundingClientRect();
+    const target = this.#find(this.#state.target)?.getBoundingClientRect();
+    const view = this.#find(STEPS[this.#state.step ?? -1]?.keepClear)?.getBoundingClientRect();
     const card = this.root.querySelector<HTMLElement>('.tour-card');
     const frame = this.root.querySelector<HTMLElement>('.tour-frame');
     if (!target || !card || !frame) return;
@@ -127,7 +132,7 @@ export class TourView extends View {
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    // The keys of the playground work outside of the card, but for the one that it speaks of.
+    // Inside the card, only Space reaches the playground: the first step mentions it.
     if (event.key !== ' ') event.stopPropagation();
     const { step } = this.#state;
     if (step === null) return;
@@ -138,9 +143,7 @@ export class TourView extends View {
     event.preventDefault();
   };
 
-  #find(what: 'target' | 'tellsOf'): HTMLElement | null {
-    const { step } = this.#state;
-    const selector = step === null ? undefined : STEPS[step]?.[what];
+  #find(selector: string | undefined): HTMLElement | null {
     return selector ? this.#scope().querySelector<HTMLElement>(selector) : null;
   }
 

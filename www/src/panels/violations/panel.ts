@@ -1,13 +1,32 @@
+import type { Anomaly } from '../../model/anomaly.js';
+import type { ViolationView } from '../../model/index.js';
 import type { Mount } from '../../ui/panel.js';
-import { ViolationsView } from './violations.js';
+import { anomalyOf } from './anomaly.js';
+import { PAPER_PROPERTIES, ViolationsView } from './violations.js';
+
+/** The invariants that clients can observe. */
+const CLIENT_FACING = ['I28', 'I29', 'I30'];
+/** The most operations that `history` returns. */
+const MAX_OPERATIONS = 1_000_000;
 
 /** What the invariant checker has found. */
 export const mount: Mount = (context) => {
   const view = new ViolationsView(context);
+  let known: { violation: ViolationView; anomaly: Anomaly | null } | null = null;
   return {
-    update() {
+    update(cluster) {
       const { violations, scenario } = context.store.summary;
-      view.update({ violations, focus: scenario.breaks });
+      // A violated invariant is usually violated again at every later step. Only the first time is of interest.
+      const all = violations.filter((one) => one === violations.find(({ invariant }) => invariant === one.invariant));
+      const first = (ids: readonly (string | undefined)[]) => all.find(({ invariant }) => ids.includes(invariant));
+      const violation = first([scenario.breaks]) ?? first(PAPER_PROPERTIES) ?? first(CLIENT_FACING) ?? all[0];
+      if (!violation) return view.update(null);
+      // The value of a stale read is known only once the reply has reached the client.
+      const mayChange =
+        known?.anomaly?.kind === 'staleState' && cluster.frame().header.timeMs < violation.timeMs + 1_000;
+      if (known?.violation !== violation || mayChange)
+        known = { violation, anomaly: anomalyOf(violation, () => cluster.history({ limit: MAX_OPERATIONS })) };
+      view.update({ ...known, all });
     },
   };
 };

@@ -1,53 +1,59 @@
-import { html, nothing, render } from 'lit';
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Anomaly } from '../../model/anomaly.js';
 import type { ViolationView } from '../../model/index.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './violations.css?inline';
 
+/** The five properties of the paper's Figure 3. */
+export const PAPER_PROPERTIES = ['I1', 'I2', 'I3', 'I4', 'I5'];
+
 export interface ViolationsState {
-  violations: readonly ViolationView[];
-  /** The invariant that the experiment is about. */
-  focus: string | undefined;
+  /** The violation that the card describes. */
+  violation: ViolationView;
+  anomaly: Anomaly | null;
+  /** The first violation of each invariant. */
+  all: readonly ViolationView[];
 }
 
-/** What the independent checker found broken, with the two facts that contradict each other. */
+/** A card that describes one violation in plain words, with all violated invariants as details. */
 export class ViolationsView extends PanelView {
   constructor(host: PanelHost) {
     super(host);
     adopt(this.root, css);
   }
 
-  update({ violations, focus }: ViolationsState): void {
-    const { t } = this;
-    const kinds = firstOfEach(violations);
-    const first = kinds.find(({ invariant }) => invariant === focus) ?? kinds[0];
-    const others = kinds.filter((violation) => violation !== first);
-    render(
-      first === undefined
-        ? nothing
-        : html`
-            <div class="violation-card" role="group" aria-label=${t.violationLabel}>
-              <h3><span class="badge">${first.invariant}</span> ${t.violated(t.invariantName(first.invariant, first.name))}</h3>
-              <ul class="contradiction">${first.contradiction.map((fact) => html`<li>${t.fact(fact)}</li>`)}</ul>
-              <div class="buttons">
-                <button type="button" class="small" @click=${() => this.emit('seekStep', first.step)}>${t.goThere(first.timeMs)}</button>
-                <button type="button" class="small" @click=${() => this.emit('explain', first.event)}>${t.why}</button>
-                ${
-                  others.length === 0
-                    ? nothing
-                    : html`<span class="quiet">${t.alsoViolated}</span>
-                        ${others.map(({ invariant, name, step }) => html`<button type="button" class="small" @click=${() => this.emit('seekStep', step)}><span class="badge">${invariant}</span> ${t.invariantName(invariant, name)}</button>`)}`
-                }
-              </div>
-            </div>
-          `,
-      this.root,
-    );
+  update(state: ViolationsState | null): void {
+    render(state ? this.#card(state) : nothing, this.root);
   }
-}
 
-/** A broken invariant is usually broken again at every step that follows; the first time is the one to see. */
-function firstOfEach(violations: readonly ViolationView[]): ViolationView[] {
-  const seen = new Set<string>();
-  return violations.filter(({ invariant }) => !seen.has(invariant) && seen.add(invariant));
+  #card({ violation, anomaly, all }: ViolationsState): TemplateResult {
+    const { t } = this;
+    const words = t.violations;
+    const { invariant, name, contradiction, step, event, timeMs } = violation;
+    const summary = anomaly ? words.anomaly(anomaly) : (words.summaries[invariant] ?? name);
+    const facts = html`<ul class="contradiction">${contradiction.map((fact) => html`<li>${t.fact(fact)}</li>`)}</ul>`;
+    return html`
+      <div class="violation-card" role="group" aria-label=${words.label}>
+        <h3>${PAPER_PROPERTIES.includes(invariant) ? words.property(t.invariantName(invariant, name), summary) : summary}</h3>
+        ${anomaly ? nothing : facts}
+        <div class="buttons">
+          <button type="button" class="small" data-do="goToViolation" @click=${() => this.emit('seekStep', step)}>${words.goTo(t.ms(timeMs))}</button>
+          <button type="button" class="small" data-do="why" @click=${() => this.emit('explain', event)}>${t.why}</button>
+        </div>
+        <details>
+          <summary>${words.details(all.length)}</summary>
+          ${anomaly ? facts : nothing}
+          <ul class="rows">${all.map((one) => this.#invariant(one))}</ul>
+        </details>
+      </div>
+    `;
+  }
+
+  #invariant({ invariant, name, step, timeMs }: ViolationView): TemplateResult {
+    const { t } = this;
+    return html`<li><button type="button" class="plain" title=${t.violations.goTo(t.ms(timeMs))} @click=${() => this.emit('seekStep', step)}>
+      <span class="invariant-id">${invariant}</span> ${t.invariantName(invariant, name)}
+    </button></li>`;
+  }
 }

@@ -1,29 +1,31 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Finding } from '../../model/findings.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
 import { debugButton } from '../../ui/debug-button.js';
 import events from '../../ui/event-list.css?inline';
+import { eventText } from '../../ui/event-row.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import type { Chain } from './chain.js';
 import css from './explain.css?inline';
-import { type Finding, findings, remedies, type Scene, since, stops } from './stalls.js';
+import { findings, remedies, type Scene, since, stops } from './stalls.js';
 
-/** Longer chains begin here, until the user asks for all of it. */
+/** A longer chain shows only its last causes until the user expands it. */
 const MAX_CAUSES = 12;
 
 export interface ExplainState {
   scene: Scene;
   markers: readonly Marker[];
-  /** Chain of causes of what is being explained, first cause first. */
-  chain: readonly EventView[] | null;
-  /** What was asked about, if it was no event. */
+  chain: Chain | null;
+  /** The server, message or link that is being explained. */
   subject: Selection | null;
-  /** The last thing known of each of the last messages over the link that was asked about, the newest first. */
+  /** For a link: the latest event of each of its last messages, newest first. */
   messages: readonly EventView[];
 }
 
-/** Why something is as it is: the chain of its causes; and why nothing happens, if so. */
+/** A chain of causes, followed by whatever keeps the cluster from making progress. */
 export class ExplainView extends PanelView {
-  /** The chain that is shown from its first cause on. */
+  /** The last event of the chain that the user has expanded. */
   #whole: number | null = null;
   #state: ExplainState | undefined;
 
@@ -38,6 +40,10 @@ export class ExplainView extends PanelView {
     const { scene, chain, subject, messages } = state;
     render(
       html`
+        <header>
+          <h3>${chain ? this.t.whyTitle : subject?.kind === 'link' ? this.t.linkTitle(subject.a, subject.b) : this.t.stallTitle}</h3>
+          <button type="button" class="small" data-do="closeWhy" @click=${() => this.emit('explain', null)}>${this.t.close}</button>
+        </header>
         ${chain ? this.#chain(chain, scene.frame) : nothing}
         ${!chain && subject?.kind === 'server' && isUntouched(scene.frame, subject.id) ? html`<p class="quiet">${this.t.sinceStart(subject.id)}</p>` : nothing}
         ${subject?.kind === 'link' ? this.#link(subject, chain !== null, messages) : nothing}
@@ -50,42 +56,42 @@ export class ExplainView extends PanelView {
 
   // ---------------------------------------------------------------- causes
 
-  #chain(chain: readonly EventView[], frame: Frame): TemplateResult {
+  #chain({ events: chain, background }: Chain, frame: Frame): TemplateResult {
     const { t } = this;
     const id = chain.at(-1)?.id ?? null;
     const whole = this.#whole === id || chain.length <= MAX_CAUSES + 1;
-    const shown = whole ? chain : chain.slice(-MAX_CAUSES);
+    const shown = whole
+      ? chain
+      : chain.filter((event, i) => i >= chain.length - MAX_CAUSES || background.has(event.id));
     const now = chain.findLastIndex(({ step }) => step <= frame.header.step);
     return html`
       <section class="chain" aria-label=${t.whyTitle}>
-        <header><h3>${t.whyTitle}</h3><button type="button" class="small" @click=${() => this.emit('explain', null)}>${t.close}</button></header>
         ${
           whole
             ? nothing
             : html`<button type="button" class="small" data-do="earlier" @click=${() => this.#showWhole(id)}>${t.earlierCauses(chain.length - shown.length)}</button>`
         }
-        <ol start=${chain.length - shown.length + 1}>
-          ${shown.map((event) => this.#cause(event, event === chain[now], event.id === id))}
+        <ol>
+          ${shown.map((event) => this.#cause(event, event === chain[now], event.id === id, background.has(event.id)))}
         </ol>
         <p class="quiet">${t.whyHint}</p>
       </section>
     `;
   }
 
-  #cause(event: EventView, here: boolean, last: boolean): TemplateResult {
+  #cause(event: EventView, here: boolean, last: boolean, isBackground: boolean): TemplateResult {
     const { t } = this;
-    return html`<li class="event cause ${event.level} ${last ? 'asked' : ''}">
+    return html`<li class="event cause ${event.level} ${last ? 'asked' : ''} ${isBackground ? 'background' : ''}">
       <button type="button" class="plain" data-event=${event.id} aria-current=${here ? 'step' : nothing} @click=${() => this.emit('seekStep', event.step)}>
-        <span class="when">${t.ms(event.timeMs)}</span>
-        <span class="what">${t.happened(event)}</span>
-        ${event.section ? html`<span class="section">${t.section(event.section)}</span>` : nothing}
+        ${eventText(t, event)}
+        ${isBackground ? html`<span class="tag">${t.background}</span>` : nothing}
         ${here ? html`<span class="here">${t.youAreHere}</span>` : nothing}
       </button>
       ${debugButton(t, () => this.emit('debug', event.id))}
     </li>`;
   }
 
-  /** What became of the last messages over a link, which is all there is to tell if nothing was done to it. */
+  /** The fate of the last messages over a link. */
   #link({ a, b }: { a: number; b: number }, wasTouched: boolean, messages: readonly EventView[]): TemplateResult {
     const { t } = this;
     return html`
@@ -97,7 +103,7 @@ export class ExplainView extends PanelView {
           ${messages.map(
             (event) => html`<li class="row event ${event.level}">
               <button type="button" class="plain" data-event=${event.id} @click=${() => this.emit('explain', event.id)}>
-                <span class="when">${t.ms(event.timeMs)}</span> <span class="what">${t.happened(event)}</span>
+                ${eventText(t, event)}
               </button>
               ${debugButton(t, () => this.emit('debug', event.id))}
             </li>`,
@@ -110,20 +116,20 @@ export class ExplainView extends PanelView {
   #showWhole(id: number | null): void {
     this.#whole = id;
     if (this.#state) this.update(this.#state);
-    // The button is gone; the first of the causes that it has brought takes the focus.
+    // The button is gone, so the first cause takes the focus.
     this.root.querySelector<HTMLElement>('.cause .plain')?.focus();
   }
 
   // ---------------------------------------------------------------- stalls
 
-  #stalls({ scene, markers }: ExplainState): TemplateResult {
+  #stalls({ scene, markers, chain, subject }: ExplainState): TemplateResult {
     const { t } = this;
     const found = findings(scene);
-    const stuck = found.some(stops);
+    const isIdle = found.every(({ kind }) => kind === 'idle');
     return html`
-      <section class="stalls" aria-label=${t.stallTitle}>
-        <h3>${t.stallTitle}</h3>
-        ${stuck ? nothing : html`<p class="quiet">${t.nothingStuck}</p>`}
+      <section class="stalls" aria-label=${t.clusterNow}>
+        ${chain || subject?.kind === 'link' ? html`<h3>${t.clusterNow}</h3>` : nothing}
+        ${isIdle ? html`<p class="quiet">${t.nothingStuck}</p>` : nothing}
         <ul class="rows">
           ${found.map((finding) => this.#finding(finding, scene, markers))}
         </ul>
@@ -165,7 +171,7 @@ export class ExplainView extends PanelView {
   }
 }
 
-/** Whether a server is still what all are at the start. */
+/** Whether a server is still in its initial state. */
 function isUntouched({ servers }: Frame, id: number): boolean {
   const { role, term, status } = servers[id - 1] ?? {};
   return role === 0 && term === 0 && status === 0;

@@ -1,106 +1,75 @@
 import type { Cluster } from '../../engine.js';
-import type { EventView, Frame, LogWindow, Marker, RuleView, Selection } from '../../model/index.js';
+import type { EventView, Frame, LogWindow, Marker, Selection } from '../../model/index.js';
 import { eventBehind } from '../../state/causal-lookup.js';
 import type { Mount } from '../../ui/panel.js';
-import type { PanelHost } from '../../ui/view.js';
+import { chainOf } from './chain.js';
 import { ExplainView } from './explain.js';
-import { deedBehind, lastMessages } from './link-actions.js';
+import { actionBehind, lastMessages } from './link-causes.js';
 
-/** More entries than these wait in no log that somebody looks at. */
+/** The number of uncommitted entries that are examined for each leader. */
 const MAX_WAITING = 48;
 
-export interface Question {
-  rules: readonly RuleView[];
-  markers: readonly Marker[];
-  /** Branch and id of the event that is being explained. */
-  explained: readonly [branch: number, event: number] | null;
-  /** What was asked about, if it was no event. */
-  subject: Selection | null;
-}
+type Link = Extract<Selection, { kind: 'link' }>;
 
-interface LinkAnswer {
-  subject: Selection;
-  branch: number;
-  latest: number;
-  deed: number | null;
-  messages: readonly EventView[];
-}
-
+/** Explains the event, server or link that the user asked about, and why the cluster makes no progress. */
 export const mount: Mount = (context) => {
-  const why = new WhyPane(context);
-  return {
-    update(cluster) {
-      const { summary, state } = context.store;
-      why.update(cluster, {
-        rules: summary.rules,
-        markers: summary.markers,
-        explained: state.explained,
-        subject: state.subject,
-      });
-    },
-  };
-};
+  const { store, root } = context;
+  const view = new ExplainView(context);
+  let link: { subject: Link; key: string; event: number | null; messages: readonly EventView[] } | null = null;
+  let server: { subject: Selection; key: string; event: number | null } | null = null;
+  let question: readonly unknown[] = [];
 
-/** Asks the cluster for what the panel of reasons shows. */
-class WhyPane {
-  readonly #view: ExplainView;
-  /** What was found out about a link when it was asked about, and after which deed. */
-  #link: LinkAnswer | null = null;
-  /** The event that has made a server what it is, if one has, and what the server was then. */
-  #server: { subject: Selection; state: string; event: number | null } | null = null;
-
-  constructor(host: PanelHost) {
-    this.#view = new ExplainView(host);
+  /** The answer stays while the user follows it to other moments. Another branch or a new action may change it. */
+  function explainLink(cluster: Cluster, subject: Link, markers: readonly Marker[]) {
+    const key = `${cluster.frame().header.branch} ${markers.findLast(({ event }) => event === 'acted')?.id}`;
+    if (link?.subject !== subject || link.key !== key)
+      link = { subject, key, event: actionBehind(cluster, subject, markers), messages: lastMessages(cluster, subject) };
+    return link;
   }
 
-  update(cluster: Cluster, { rules, markers, explained, subject }: Question): void {
-    const frame = cluster.frame();
-    const { branch } = frame.header;
-    const link = subject?.kind === 'link' ? this.#askAbout(cluster, subject, markers) : null;
-    // The same number means another event on another branch.
-    const asked = explained?.[0] === branch ? explained[1] : null;
-    const event = link ? link.deed : (asked ?? this.#lastTurn(cluster, explained ? null : subject, markers));
-    this.#view.update({
-      scene: {
-        frame,
-        servers: frame.servers.map(({ id }) => cluster.inspect(id)),
-        majority: rules.some(({ name, on }) => name === 'majority' && on),
-        waiting: waitingEntries(cluster, frame),
-      },
-      markers,
-      chain: event === null ? null : cluster.explain(event),
-      // Of what was asked about on another branch nothing is known here.
-      subject: explained && event === null ? null : subject,
-      messages: link?.messages ?? [],
-    });
-  }
-
-  /** The answer stays while the user follows it to other moments; on another branch it may be another one. */
-  #askAbout(cluster: Cluster, subject: Extract<Selection, { kind: 'link' }>, markers: readonly Marker[]) {
-    const { branch } = cluster.frame().header;
-    const latest = markers.findLast(({ event }) => event === 'acted')?.id ?? -1;
-    const last = this.#link;
-    if (last?.subject === subject && last.branch === branch && last.latest === latest) return last;
-    const deed = deedBehind(cluster, subject, markers);
-    this.#link = { subject, branch, latest, deed, messages: lastMessages(cluster, subject) };
-    return this.#link;
-  }
-
-  /** Nothing had happened to a server when it was asked about. Since then something may have. */
-  #lastTurn(cluster: Cluster, subject: Selection | null, markers: readonly Marker[]): number | null {
+  /** A server that was still in its initial state when the user asked may have changed since. */
+  function lastChange(cluster: Cluster, subject: Selection | null, markers: readonly Marker[]): number | null {
     if (subject?.kind !== 'server') return null;
     const { header, servers } = cluster.frame();
     const { role, term, status } = servers[subject.id - 1] ?? {};
     if (!role && !term && !status) return null;
-    const latest = markers.findLast(({ server, step }) => server === subject.id && step <= header.step)?.id;
-    const state = `${header.branch} ${role} ${term} ${status} ${latest}`;
-    if (this.#server?.subject !== subject || this.#server.state !== state)
-      this.#server = { subject, state, event: eventBehind(cluster, subject, markers) };
-    return this.#server.event;
+    const latest = markers.findLast((marker) => marker.server === subject.id && marker.step <= header.step)?.id;
+    const key = `${header.branch} ${role} ${term} ${status} ${latest}`;
+    if (server?.subject !== subject || server.key !== key)
+      server = { subject, key, event: eventBehind(cluster, subject, markers) };
+    return server.event;
   }
-}
 
-/** What each leader has not committed yet. */
+  return {
+    update(cluster) {
+      const { rules, markers, violations } = store.summary;
+      const { explained, subject } = store.state;
+      const frame = cluster.frame();
+      const onLink = subject?.kind === 'link' ? explainLink(cluster, subject, markers) : null;
+      // On another branch the same id belongs to another event.
+      const asked = explained?.[0] === frame.header.branch ? explained[1] : null;
+      const event = onLink ? onLink.event : (asked ?? lastChange(cluster, explained ? null : subject, markers));
+      view.update({
+        scene: {
+          frame,
+          servers: frame.servers.map(({ id }) => cluster.inspect(id)),
+          majority: rules.some(({ name, on }) => name === 'majority' && on),
+          waiting: waitingEntries(cluster, frame),
+        },
+        markers,
+        chain: event === null ? null : chainOf(cluster, event, markers, violations),
+        subject: explained && event === null ? null : subject,
+        messages: onLink?.messages ?? [],
+      });
+      // The answer is above the list of events, which may be scrolled far down.
+      if (question[0] !== explained || question[1] !== subject)
+        root.firstElementChild?.scrollIntoView({ block: 'nearest' });
+      question = [explained, subject];
+    },
+  };
+};
+
+/** The first uncommitted entries of each leader. */
 function waitingEntries(cluster: Cluster, { servers }: Frame): Map<number, LogWindow['entries']> {
   const leaders = servers.filter(({ role, commitIndex, lastIndex }) => role === 3 && commitIndex < lastIndex);
   return new Map(leaders.map(({ id, commitIndex }) => [id, cluster.log(id, commitIndex + 1, MAX_WAITING).entries]));

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, type ClusterConfig } from '../../engine.js';
-import { type Finding, findings, remedies, type Scene, since, stops } from './stalls.js';
+import type { Finding } from '../../model/findings.js';
+import { findings, remedies, type Scene, since, stops } from './stalls.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 
@@ -88,7 +89,7 @@ test('a partition: which side can decide, and since when', async () => {
   const { step } = cluster.frame().header;
   cluster.advance(20);
   const minority = [id, a].sort((x, y) => x - y);
-  const found = find('parted');
+  const found = find('partitioned');
   expect(found?.sides).toHaveLength(2);
   expect(found?.sides).toContainEqual({ servers: minority, enough: false });
   expect(found?.sides).toContainEqual({ servers: rest, enough: true });
@@ -97,6 +98,12 @@ test('a partition: which side can decide, and since when', async () => {
   expect(find('noQuorum')).toBeUndefined();
   cluster.partition([[1], [2], [3], [4], [5]]);
   expect(find('noQuorum')).toMatchObject({ have: 1, need: 3 });
+});
+
+test('spare servers are not a side of a partition', async () => {
+  await led({ servers: 3, spares: 2, seed: 3 });
+  cluster.partition([[1], [2, 3]]);
+  expect(find('partitioned')?.sides.map(({ servers }) => servers)).toEqual([[1], [2, 3]]);
 });
 
 test('a link that is cut one way only', async () => {
@@ -120,9 +127,9 @@ test('a leader that cannot commit counts as the engine does', async () => {
   });
   const said = cluster.inspect(id).commitBlocked ?? '';
   expect(said).toContain(
-    `may not commit entry ${found?.index} yet: it is held by ${found?.have} of the ${found?.need} voters needed`,
+    `cannot commit entry ${found?.index} yet: it is stored on ${found?.have} of the ${found?.need} voters needed`,
   );
-  expect(said.split('; ')[1]).toBe(`not known to hold it: ${[b, c, d].map((server) => `S${server}`).join(', ')}`);
+  expect(said.split('; ')[1]).toBe(`not acknowledged by ${[b, c, d].map((server) => `S${server}`).join(', ')}`);
   expect(found && stops(found)).toBe(true);
   expect(a).toBeGreaterThan(0);
 });
@@ -151,21 +158,21 @@ test('an entry of an older term on a majority is not committed by counting', asy
   for (let i = 0; i < 1_000 && !blocked(); i++) cluster.step();
   expect(find('olderTerm')).toEqual({ kind: 'olderTerm', leader: 1, index: 2, term: 2, current: 4 });
   // The event names the last such entry, the state of the server the first.
-  expect(cluster.inspect(1).commitBlocked).toContain('by counting: it is of older term');
+  expect(cluster.inspect(1).commitBlocked).toContain('a majority stores it: it is from the earlier term');
 });
 
-test('a frozen leader, then one that does not know that it leads no more', async () => {
+test('a paused leader, then a deposed one', async () => {
   const id = await led();
   const { term } = cluster.frame().servers[id - 1] as { term: number };
   cluster.pause(id);
   cluster.advance(10);
-  expect(find('frozenLeader')).toEqual({ kind: 'frozenLeader', server: id, term });
+  expect(find('pausedLeader')).toEqual({ kind: 'pausedLeader', server: id, term });
   expect(find('leaderless')?.ms).toBeGreaterThan(0);
   cluster.runUntil({ type: 'leader', term: term + 1 });
   expect(find('staleLeader')).toMatchObject({ server: id, term, newerTerm: term + 1 });
 });
 
-test('who has no vote is not the next to campaign', async () => {
+test('a non-voter is not the next to campaign', async () => {
   cluster = await Cluster.create({ servers: 1, spares: 6, seed: 1 });
   const { servers } = cluster.frame();
   expect(Math.min(...servers.map(({ timerRemainingMs }) => timerRemainingMs))).toBeLessThan(

@@ -1,71 +1,38 @@
-import type {
-  Action,
-  Frame,
-  FrameMessage,
-  FrameServer,
-  LogEntryView,
-  Marker,
-  ReadBlock,
-  ServerView,
+// Finds out why a cluster makes no progress, from its frame and the state of its servers.
+
+import type { Finding, Missing } from '../../model/findings.js';
+import {
+  type Action,
+  type Frame,
+  type FrameMessage,
+  type FrameServer,
+  isSpare,
+  type LogEntryView,
+  type Marker,
+  type ServerView,
 } from '../../model/index.js';
-
-/** Why a cluster does not get on, found from what the frame and the servers themselves say. */
-
-/** Why a server does not help. `disk`: its disk is not ready; `underway`: it has just not answered yet. */
-export type Absence = 'crashed' | 'paused' | 'cut' | 'held' | 'disk' | 'underway';
-
-export interface Missing {
-  server: number;
-  why: Absence;
-}
-
-export interface Side {
-  servers: number[];
-  /** Whether it can decide. */
-  enough: boolean;
-}
-
-export type Finding =
-  | { kind: 'nobodyUp'; missing: Missing[] }
-  /** No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. */
-  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean }
-  | { kind: 'parted'; sides: Side[] }
-  | { kind: 'oneWay'; from: number; to: number }
-  /** Messages that wait for a hand. */
-  | { kind: 'held'; count: number }
-  | { kind: 'frozenLeader'; server: number; term: number }
-  /** It takes itself for the leader, and is not any more. */
-  | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
-  | { kind: 'electing'; server: number; term: number; have: number; need: number; pre: boolean }
-  /** Nobody leads, and nobody campaigns yet. */
-  | { kind: 'leaderless'; next: number; ms: number }
-  | { kind: 'notCommitted'; leader: number; index: number; have: number; need: number; missing: Missing[] }
-  | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number }
-  | { kind: 'handingOver'; leader: number; target: number; match: number; last: number }
-  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock }
-  | { kind: 'idle'; leader: number; term: number }
-  | { kind: 'nothingScheduled' };
 
 export interface Scene {
   frame: Frame;
   /** All servers, in order. */
   servers: readonly ServerView[];
-  /** Whether a majority decides; without that rule nobody can say what is enough. */
+  /** Whether the majority rule is on. Without it, quorum sizes are meaningless. */
   majority: boolean;
   /** The first entries that are not committed, by leader. */
   waiting: ReadonlyMap<number, readonly LogEntryView[]>;
 }
 
-/** Everything that hinders, the gravest first; then, if nothing does, what the cluster waits for. */
+/** All obstacles, the most serious first. If there is none, what the cluster is waiting for. */
 export function findings(scene: Scene): Finding[] {
   const { frame } = scene;
-  const up = frame.servers.filter(({ status }) => status === 0);
-  if (up.length === 0) return [{ kind: 'nobodyUp', missing: frame.servers.map((server) => missing(scene, server, 0)) }];
+  const servers = frame.servers.filter((server) => server.status !== 0 || !isSpare(server));
+  const up = servers.filter(({ status }) => status === 0);
+  if (up.length === 0) return [{ kind: 'nobodyUp', missing: servers.map((server) => missing(scene, server, 0)) }];
   const leader = leaderOf(up);
   const found = [
     ...quorum(scene, up, leader),
     ...network(scene, up),
-    ...impostors(frame, leader),
+    ...otherLeaders(frame, leader),
     ...(leader ? [...commit(scene, leader), ...transfer(frame, leader)] : election(scene, up)),
     ...reads(scene),
   ];
@@ -74,7 +41,7 @@ export function findings(scene: Scene): Finding[] {
   return found;
 }
 
-/** Whether the cluster cannot get on before somebody does something about it. */
+/** Whether the cluster cannot make progress until the user acts. */
 export function stops(finding: Finding): boolean {
   switch (finding.kind) {
     case 'nobodyUp':
@@ -91,10 +58,10 @@ export function stops(finding: Finding): boolean {
   }
 }
 
-/** What would help, as actions. */
+/** Actions that would remove the obstacle. */
 export function remedies(finding: Finding, frame: Frame): Action[] {
-  if (finding.kind === 'parted' || finding.kind === 'oneWay') return [{ type: 'heal' }];
-  if (finding.kind === 'frozenLeader') return [{ type: 'resume', server: finding.server }];
+  if (finding.kind === 'partitioned' || finding.kind === 'oneWay') return [{ type: 'heal' }];
+  if (finding.kind === 'pausedLeader') return [{ type: 'resume', server: finding.server }];
   if (finding.kind === 'held') {
     const message = heldBack(frame)[0];
     return message ? [{ type: 'deliver', message: message.id }] : [];
@@ -107,7 +74,7 @@ export function remedies(finding: Finding, frame: Frame): Action[] {
   return finding.missing.some(({ why }) => why === 'cut') ? [...helped, { type: 'heal' }] : helped;
 }
 
-/** The step at which it began to be so, as far as a marker of the timeline tells. */
+/** The step at which the obstacle arose, if a marker records it. */
 export function since(finding: Finding, markers: readonly Marker[], step: number): number | null {
   const past = markers.filter((marker) => marker.step <= step);
   const last = (fits: (marker: Marker) => boolean) => past.findLast(fits)?.step ?? null;
@@ -125,13 +92,13 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
       const known = steps.filter((one) => one !== null);
       return known.length > 0 ? Math.max(...known) : null;
     }
-    case 'parted':
+    case 'partitioned':
     case 'oneWay':
       return cut();
-    case 'frozenLeader':
+    case 'pausedLeader':
       return paused(finding.server);
     case 'electing':
-      // No marker tells of a pre-vote.
+      // Pre-votes have no marker.
       if (finding.pre) return null;
       return last(({ kind, server }) => kind === 'election' && server === finding.server);
     case 'staleLeader':
@@ -144,9 +111,9 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
   }
 }
 
-// ---------------------------------------------------------------- who reaches whom
+// ---------------------------------------------------------------- connectivity
 
-/** Messages go both ways at once. */
+/** Whether messages pass in both directions. */
 function reach(frame: Frame, a: number, b: number): boolean {
   if (a === b) return true;
   const open = (from: number, to: number) => {
@@ -164,7 +131,7 @@ function missing({ frame }: Scene, server: FrameServer, hub: number): Missing {
 }
 
 /** The sets of voters of which each must agree: one, or two while the configuration is joint. */
-function halves({ servers }: Scene, of: FrameServer | undefined): number[][] {
+function voterSets({ servers }: Scene, of: FrameServer | undefined): number[][] {
   const view = servers.find(({ id }) => id === of?.id);
   const { voters = [], votersOutgoing = [] } = view?.configuration ?? {};
   return [voters, votersOutgoing].filter(({ length }) => length > 0);
@@ -174,13 +141,13 @@ function majorityOf(voters: readonly number[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-/** Who knows the newest configuration. */
-function wisest(up: readonly FrameServer[], leader: FrameServer | undefined): FrameServer | undefined {
+/** The server most likely to have the latest configuration. */
+function bestInformed(up: readonly FrameServer[], leader: FrameServer | undefined): FrameServer | undefined {
   return leader ?? [...up].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)[0];
 }
 
 function quorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | undefined): Finding[] {
-  const sets = halves(scene, wisest(up, leader));
+  const sets = voterSets(scene, bestInformed(up, leader));
   if (!scene.majority || sets.length === 0) return [];
   const { frame } = scene;
   const lackAt = (hub: number) =>
@@ -211,44 +178,44 @@ function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
     groups.splice(0, groups.length, ...groups.filter((group) => !joined.includes(group)), merged);
   }
   if (groups.length > 1) {
-    const sets = halves(scene, wisest(up, leaderOf(up)));
+    const sets = voterSets(scene, bestInformed(up, leaderOf(up)));
     const enough = (group: readonly number[]) =>
       sets.every((voters) => voters.filter((id) => group.includes(id)).length >= majorityOf(voters));
     const sides = groups
       .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
       .map((servers) => ({ servers, enough: enough(servers) }));
-    found.push({ kind: 'parted', sides });
+    found.push({ kind: 'partitioned', sides });
   } else {
     for (const a of up)
       for (const b of up)
         if (frame.cut(a.id, b.id) && !frame.cut(b.id, a.id)) found.push({ kind: 'oneWay', from: a.id, to: b.id });
   }
   const held = heldBack(frame).length;
-  // While others still travel, something does happen.
+  // While other messages are in transit, the cluster is not stalled.
   if (held > 0 && !flying(frame).some(({ arrivesMs }) => arrivesMs >= 0)) found.push({ kind: 'held', count: held });
   return found;
 }
 
 const flying = (frame: Frame): FrameMessage[] => frame.messages.slice(0, frame.header.messages);
 
-/** Messages that wait for the user's hand, not for a server that stands still. */
+/** Messages that wait for manual delivery, not for a paused server. */
 function heldBack(frame: Frame): FrameMessage[] {
   return flying(frame).filter(({ arrivesMs, to }) => arrivesMs < 0 && frame.servers[to - 1]?.status !== 2);
 }
 
-// ---------------------------------------------------------------- who leads
+// ---------------------------------------------------------------- leadership
 
 function leaderOf(up: readonly FrameServer[]): FrameServer | undefined {
   return up.filter(({ role }) => role === LEADER).sort((a, b) => b.term - a.term)[0];
 }
 
-function impostors(frame: Frame, leader: FrameServer | undefined): Finding[] {
+function otherLeaders(frame: Frame, leader: FrameServer | undefined): Finding[] {
   return frame.servers
     .filter(({ id, role, status }) => role === LEADER && status !== 1 && id !== leader?.id)
     .flatMap(({ id, term, status }): Finding[] => {
       if (leader && term < leader.term)
         return [{ kind: 'staleLeader', server: id, term, newer: leader.id, newerTerm: leader.term }];
-      return status === 2 ? [{ kind: 'frozenLeader', server: id, term }] : [];
+      return status === 2 ? [{ kind: 'pausedLeader', server: id, term }] : [];
     });
 }
 
@@ -258,7 +225,7 @@ function election(scene: Scene, up: readonly FrameServer[]): Finding[] {
     return running.flatMap((server): Finding[] => {
       const { id, role, term, votesGranted } = server;
       // Of two sets, the one that lacks more votes is what it waits for.
-      const worst = halves(scene, server)
+      const worst = voterSets(scene, server)
         .map((voters) => ({
           have: voters.filter((voter) => votesGranted & (1 << (voter - 1))).length,
           need: majorityOf(voters),
@@ -271,19 +238,19 @@ function election(scene: Scene, up: readonly FrameServer[]): Finding[] {
   }
   const next = up
     .filter(({ timerKind }) => timerKind === ELECTION_TIMER)
-    // Who has no vote has a timer all the same, and does nothing when it runs out.
-    .filter((server) => halves(scene, server).some((voters) => voters.includes(server.id)))
+    // A non-voter has a timer too, but ignores it.
+    .filter((server) => voterSets(scene, server).some((voters) => voters.includes(server.id)))
     .sort((a, b) => a.timerRemainingMs - b.timerRemainingMs)[0];
   return next ? [{ kind: 'leaderless', next: next.id, ms: next.timerRemainingMs }] : [];
 }
 
-// ---------------------------------------------------------------- what waits at a leader
+// ---------------------------------------------------------------- waiting at the leader
 
 function commit(scene: Scene, leader: FrameServer): Finding[] {
   const { frame, waiting } = scene;
   const index = leader.commitIndex + 1;
   if (index > leader.lastIndex || !scene.majority) return [];
-  const sets = halves(scene, leader);
+  const sets = voterSets(scene, leader);
   const holdersOf = (voters: readonly number[], upTo: number) =>
     voters.filter((id) => holds(frame, leader, id) >= upTo).length;
   const worst = sets
@@ -299,7 +266,7 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
     const lacking = worst.lacking.map((id) => laggard(scene, leader, id, index));
     return [{ kind: 'notCommitted', leader: leader.id, index, have, need, missing: lacking }];
   }
-  // The last of them that a quorum holds says why it does not count.
+  // Report the last uncommitted entry that a majority stores.
   const onQuorum = waiting
     .get(leader.id)
     ?.findLast(({ index: one }) => sets.every((voters) => holdersOf(voters, one) >= majorityOf(voters)));
@@ -307,7 +274,7 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
   return [{ kind: 'olderTerm', leader: leader.id, index: onQuorum.index, term: onQuorum.term, current: leader.term }];
 }
 
-/** As far as the leader may count a server. */
+/** The index up to which the leader counts a server. */
 function holds(frame: Frame, leader: FrameServer, id: number): number {
   return id === leader.id ? leader.durableIndex : frame.progress(leader.id, id).matchIndex;
 }
@@ -322,7 +289,7 @@ function transfer(frame: Frame, leader: FrameServer): Finding[] {
   const target = leader.transferTarget;
   if (target <= 0) return [];
   const match = frame.progress(leader.id, target).matchIndex;
-  return [{ kind: 'handingOver', leader: leader.id, target, match, last: leader.lastIndex }];
+  return [{ kind: 'transferring', leader: leader.id, target, match, last: leader.lastIndex }];
 }
 
 function reads({ servers }: Scene): Finding[] {

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import type { Action } from '../../model/index.js';
-import { deedBehind, lastMessages } from './link-actions.js';
+import { actionBehind, lastMessages } from './link-causes.js';
 
 let cluster: Cluster;
 beforeEach(async () => {
@@ -17,17 +17,17 @@ const link = (a: number, b: number) => ({ kind: 'link', a, b }) as const;
 
 /** The chain of causes of a link, in English. */
 function why(a: number, b: number): string[] {
-  const event = deedBehind(cluster, link(a, b), cluster.markers());
+  const event = actionBehind(cluster, link(a, b), cluster.markers());
   return event === null ? [] : cluster.explain(event).map(({ text }) => text);
 }
 
-test('a link that nothing was done to has no deed behind it, whatever was done elsewhere', () => {
+test('a link that nothing was done to has no action behind it, whatever was done elsewhere', () => {
   cluster.cut(1, 3);
   cluster.partition([[1, 2], [3], [4]]);
   cluster.crash(2);
   cluster.heal();
   expect(why(1, 2)).toEqual([]);
-  expect(why(1, 3)).toEqual(['mend all links']);
+  expect(why(1, 3)).toEqual(['heal all links']);
 });
 
 test.each<[Action, string]>([
@@ -36,23 +36,23 @@ test.each<[Action, string]>([
   [{ type: 'partition', groups: [[1], [2, 3, 4]] }, 'partition: S1 | S2 S3 S4 (earlier cuts remain)'],
   // Whoever is in no group is alone.
   [{ type: 'partition', groups: [[3, 4]] }, 'partition: S3 S4 (earlier cuts remain)'],
-  [{ type: 'holdLink', a: 1, b: 2 }, 'keep the messages between S1 and S2'],
-  [{ type: 'setLatency', a: 1, b: 2, minMs: 5, maxMs: 9 }, 'latency 5.000 ms to 9.000 ms between S1 and S2'],
-  [{ type: 'setLoss', permille: 30 }, 'lose 30 ‰ of the messages everywhere'],
-  [{ type: 'setDuplication', a: 1, b: 2, permille: 30 }, 'deliver 30 ‰ of the messages between S1 and S2 twice'],
+  [{ type: 'holdLink', a: 1, b: 2 }, 'hold all messages between S1 and S2'],
+  [{ type: 'setLatency', a: 1, b: 2, minMs: 5, maxMs: 9 }, 'set the latency between S1 and S2 to 5 ms – 9 ms'],
+  [{ type: 'setLoss', permille: 30 }, 'drop 3% of the messages on all links'],
+  [{ type: 'setDuplication', a: 1, b: 2, permille: 30 }, 'duplicate 3% of the messages between S1 and S2'],
 ])('%j is what a link is explained by', (action, text) => {
   cluster.act(action);
   cluster.advance(50);
   expect(why(1, 2).at(-1)).toBe(text);
 });
 
-test('of a link that is cut the cut is told, though something else was done to it since; once mended, the last deed', () => {
+test('of a link that is cut the cut is told, though something else was done to it since; once mended, the last action', () => {
   cluster.cut(1, 2, { oneWay: true });
   cluster.act({ type: 'setLoss', a: 1, b: 2, permille: 300 });
   cluster.mend(2, 1, { oneWay: true });
   expect(why(1, 2)).toEqual(['cut the link from S1 to S2']);
   cluster.mend(1, 2);
-  expect(why(1, 2)).toEqual(['mend the link between S1 and S2']);
+  expect(why(1, 2)).toEqual(['reconnect the link between S1 and S2']);
 });
 
 test('a flapping link leads from its last change to whoever made it flap', () => {
@@ -60,8 +60,8 @@ test('a flapping link leads from its last change to whoever made it flap', () =>
   expect(why(1, 2)).toHaveLength(1);
   cluster.advance(25);
   expect(why(1, 2).map((text) => text.replace(/S1 to S2|S2 to S1/, '…'))).toEqual([
-    'let the link between S1 and S2 work for 20.000 ms and be cut for 30.000 ms, again and again',
-    'the link from … breaks',
+    'make the link between S1 and S2 flap: up for 20 ms, down for 30 ms',
+    'the link from … goes down',
   ]);
 });
 

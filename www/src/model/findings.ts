@@ -1,0 +1,37 @@
+import type { ReadBlock } from './index.js';
+
+/** Why a server does not count towards a majority. `disk`: its write is pending; `underway`: its reply has not arrived yet. */
+export type Absence = 'crashed' | 'paused' | 'cut' | 'held' | 'disk' | 'underway';
+
+export interface Missing {
+  server: number;
+  why: Absence;
+}
+
+export interface Side {
+  servers: number[];
+  /** Whether it has a majority. */
+  enough: boolean;
+}
+
+/** A reason why the cluster makes no progress, or what it is waiting for. */
+export type Finding =
+  | { kind: 'nobodyUp'; missing: Missing[] }
+  /** No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. */
+  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean }
+  | { kind: 'partitioned'; sides: Side[] }
+  | { kind: 'oneWay'; from: number; to: number }
+  /** Messages that wait for manual delivery. */
+  | { kind: 'held'; count: number }
+  | { kind: 'pausedLeader'; server: number; term: number }
+  /** A deposed leader that does not know it yet. */
+  | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
+  | { kind: 'electing'; server: number; term: number; have: number; need: number; pre: boolean }
+  /** There is no leader and no candidate. */
+  | { kind: 'leaderless'; next: number; ms: number }
+  | { kind: 'notCommitted'; leader: number; index: number; have: number; need: number; missing: Missing[] }
+  | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number }
+  | { kind: 'transferring'; leader: number; target: number; match: number; last: number }
+  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock }
+  | { kind: 'idle'; leader: number; term: number }
+  | { kind: 'nothingScheduled' };

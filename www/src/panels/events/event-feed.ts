@@ -1,0 +1,55 @@
+import type { Cluster } from '../../engine.js';
+import { SENTENCES } from '../../i18n/en-events.js';
+import { withoutRepeatedCalls } from '../../model/event-rows.js';
+import type { EventView } from '../../model/index.js';
+
+type Kind = EventView['kind'];
+
+/** The number of events that are listed. The run keeps all of them. */
+const MAX_ROWS = 80;
+
+/** What is listed besides protocol events, faults and client calls. */
+export interface EventFilter {
+  /** Messages, most of which are heartbeats and their replies. */
+  messages: boolean;
+  /** Timers, disk writes and other bookkeeping. */
+  details: boolean;
+}
+
+const MESSAGES: readonly Kind[] = ['delivered', 'lost', 'duplicated'];
+const DETAILS: readonly Kind[] = [
+  'electionTimeoutDrawn',
+  'appendAccepted',
+  'snapshotReceived',
+  'progressChanged',
+  'writeStarted',
+  'writeDurable',
+  'asked',
+  'applied',
+  'linkBroke',
+  'linkRecovered',
+];
+
+function kindsOf({ messages, details }: EventFilter): Kind[] {
+  const hidden = [...(messages ? [] : MESSAGES), ...(details ? [] : DETAILS), ...(messages && details ? [] : ['sent'])];
+  return (Object.keys(SENTENCES) as Kind[]).filter((kind) => !hidden.includes(kind));
+}
+
+/** The latest events that pass a filter, however many heartbeats came after them. */
+export class EventFeed {
+  #events: EventView[] = [];
+  #source: { cluster: Cluster; key: string; until: number } | null = null;
+
+  /** Newest first. During playback only the events since the last call are searched. */
+  latest(cluster: Cluster, filter: EventFilter, playing: boolean): EventView[] {
+    const { branch, events: until } = cluster.frame().header;
+    const key = `${branch} ${filter.messages} ${filter.details}`;
+    const last = this.#source;
+    const since = playing && last?.cluster === cluster && last.key === key && last.until <= until ? last.until : 0;
+    const added = cluster.lastEvents({ since, kinds: kindsOf(filter), limit: MAX_ROWS });
+    this.#events = [...added, ...(since > 0 ? this.#events : [])].slice(0, MAX_ROWS);
+    this.#source = { cluster, key, until };
+    const isPassedCheck = (event: EventView) => event.kind === 'expected' && event.data.held;
+    return withoutRepeatedCalls(this.#events).filter((event) => filter.details || !isPassedCheck(event));
+  }
+}
