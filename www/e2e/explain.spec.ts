@@ -97,6 +97,7 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   });
   await element.locator(`[data-link="${a} ${b}"]`).focus();
   await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
   await element.locator('.inspector [data-do="askWhy"]').click();
   await expect
     .poll(() => element.locator('[data-untouched]').textContent())

@@ -22,13 +22,13 @@ export const panelWords = {
   eventsLabel: 'Events, newest first',
   noEvents: 'Nothing has happened yet.',
   showDetails: 'Disk and timers',
-  showMessages: 'Messages and heartbeats',
+  showMessages: 'Messages',
   whyTitle: 'Why did this happen?',
   debugThis: 'Debug this',
   debugLoading: 'Loading the debug engine…',
   debugDone: (step: number) =>
     `Step ${step} was repeated in the debug engine. Open the browser's developer tools first to pause in it.`,
-  whyHint: 'Oldest first. Click a line to go to that moment.',
+  whyHint: 'Oldest first. Click a line to go there.',
 
   // ------------------------------------------------------------ why
   whyHow: 'To see the causes of something, click an event below, or select a server or link and press “Why?”.',
@@ -91,7 +91,7 @@ export const panelWords = {
 
   // ------------------------------------------------------------ rules and violations
   ruleGroups: {
-    scenario: ['This scenario', 'The rule that this scenario is about.'],
+    scenario: ['This scenario’s rule', 'Compare the run with it on and off.'],
     safety: [
       'Safety rules',
       'Without one of these, Raft can lose or corrupt data. A checker reports it when it happens.',

@@ -37,3 +37,6 @@ export const INVARIANTS: readonly (readonly [id: string, name: string])[] = [
   ['I35', 'Provenance'],
   ['I36', 'Restart Equivalence'],
 ];
+
+/** The five properties of the paper's Figure 3. */
+export const PAPER_PROPERTIES = ['I1', 'I2', 'I3', 'I4', 'I5'];

@@ -1,8 +1,9 @@
 import type { Anomaly } from '../../model/anomaly.js';
 import type { ViolationView } from '../../model/index.js';
+import { PAPER_PROPERTIES } from '../../model/invariants.js';
 import type { Mount } from '../../ui/panel.js';
 import { anomalyOf } from './anomaly.js';
-import { PAPER_PROPERTIES, ViolationsView } from './violations.js';
+import { ViolationsView } from './violations.js';
 
 /** The invariants that clients can observe. */
 const CLIENT_FACING = ['I28', 'I29', 'I30'];

@@ -1,12 +1,10 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Anomaly } from '../../model/anomaly.js';
 import type { ViolationView } from '../../model/index.js';
+import { PAPER_PROPERTIES } from '../../model/invariants.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './violations.css?inline';
-
-/** The five properties of the paper's Figure 3. */
-export const PAPER_PROPERTIES = ['I1', 'I2', 'I3', 'I4', 'I5'];
 
 export interface ViolationsState {
   /** The violation that the card describes. */
