@@ -7,7 +7,7 @@ import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } fro
 /** The width of the column of server names, as in logs.css. */
 const HEAD_PX = 48;
 /** The narrowest cell: it shows only its term. Logs that do not fit at this width scroll. */
-const MIN_CELL_PX = 24;
+const MIN_CELL_PX = 22;
 /** Short logs are followed by empty columns of this width. */
 const EMPTY_CELL_PX = 96;
 /** With more servers than this, the rows are lower. */
