@@ -224,6 +224,7 @@ test('short logs zoom to fit from index 1, and no text is cut, on a laptop and o
   tags: 'quick',
 }, async () => {
   await openFigure7();
+  expect(await element.locator('[data-who="7"]').innerText()).toBe('(f) S7');
   for (const width of [1366, 390]) {
     await page.setViewportSize({ width, height: 800 });
     await expect

@@ -1,4 +1,4 @@
-import type { Cell, Mark, Reference } from '../panels/logs/rows.js';
+import type { Cell, Mark, Reference } from '../model/log-cells.js';
 
 /** Strings of the logs panel. */
 export const logs = {

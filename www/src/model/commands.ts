@@ -1,5 +1,3 @@
-import type { MembershipGoal } from '../state/operator.js';
-import type { Sheet } from '../state/ui-state.js';
 import type { AuthorCommand } from './author-command.js';
 import type { BreakpointCommand } from './breakpoints.js';
 import type { ChaosCommand } from './chaos.js';
@@ -8,6 +6,7 @@ import type { FigureCommand } from './figure-command.js';
 import type { Visit } from './found-run.js';
 import type { Action, Selection } from './index.js';
 import type { Preset } from './presets.js';
+import type { MembershipGoal, Sheet } from './sandbox.js';
 import type { ShareCommand } from './share-command.js';
 import type { Layout, Tab } from './tabs.js';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster, MEMBER } from '../engine.js';
-import { type MembershipGoal, Operator } from './operator.js';
+import type { MembershipGoal } from '../model/sandbox.js';
+import { Operator } from './operator.js';
 
 /** Lets the operator act after every few milliseconds, as during playback. */
 function play(cluster: Cluster, ms: number, traffic: boolean, goal: MembershipGoal | null) {

@@ -1,19 +1,12 @@
 import { type Cluster, MEMBER } from '../engine.js';
 import { type Action, type Frame, leaderOf } from '../model/index.js';
+import type { MembershipGoal } from '../model/sandbox.js';
 
 /** Simulated time between two requests of the automatic client. */
 const TRAFFIC_EVERY_MS = 150;
 /** Simulated time between two attempts at the next step of a membership change. */
 const RETRY_MS = 60;
 const TRAFFIC_CLIENT = 'auto';
-
-/** A membership change that takes several requests: new servers first join as learners and catch up. */
-export interface MembershipGoal {
-  /** The servers that are to vote. */
-  voters: readonly number[];
-  /** `true`: they replace the voters, through joint consensus. `false`: they are promoted one at a time. */
-  joint: boolean;
-}
 
 /**
  * What an operator and a client would do by hand over time. It only makes ordinary requests, which are recorded like any other

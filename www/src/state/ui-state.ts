@@ -1,12 +1,9 @@
 import type { Cluster } from '../engine.js';
 import type { Selection } from '../model/index.js';
+import type { MembershipGoal, Sheet } from '../model/sandbox.js';
 import type { Layout, Tab } from '../model/tabs.js';
-import type { MembershipGoal } from './operator.js';
 import type { Source } from './source.js';
 import { UndoStack } from './undo-stack.js';
-
-/** The sheets of the toolbar. */
-export type Sheet = 'request' | 'membership' | 'logs' | 'network';
 
 /** The part of the UI state that belongs to one run. */
 export interface RunView {

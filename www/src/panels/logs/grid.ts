@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { termTint } from '../../model/index.js';
+import { type Cell, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import { type Axis, lengthOf } from './axis.js';
-import { type Cell, LETTER, type LogRow, type LogState, type Mark } from './rows.js';
 
 /** The font size of a cell, as in logs.css, with a margin for wide fonts. */
 const FONT_PX = 12;
@@ -78,10 +78,10 @@ function columnWidths({ state, first, axis, roomPx }: Grid): number[] {
   return needs.map((need) => Math.floor(Math.max(need, room / columns)));
 }
 
-function serverHead({ t }: Grid, { id, look }: LogRow): TemplateResult {
+function serverHead({ t }: Grid, { id, look, alias }: LogRow): TemplateResult {
   return html`
     <th scope="row" class="who" aria-colindex="1">
-      <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> S${id}</button>
+      <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}>${alias ?? html`<span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span>`} S${id}</button>
     </th>
   `;
 }

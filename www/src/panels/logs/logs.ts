@@ -1,8 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { type Axis, capacity, centred, clampFirst, firstAt, lastFirst, reveal, scrollAt, travelOf } from './axis.js';
 import { gridOf, indexOfCell, type Place } from './grid.js';
-import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } from './rows.js';
 
 /** The width of the column of server names, as in logs.css. */
 const HEAD_PX = 48;

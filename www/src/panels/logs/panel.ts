@@ -8,6 +8,7 @@ import {
   type LogWindow,
   type Selection,
 } from '../../model/index.js';
+import type { LogRow } from '../../model/log-cells.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Panel, PanelContext } from '../../ui/panel.js';
 import type { ViewHost } from '../../ui/view.js';
@@ -15,7 +16,11 @@ import { extentOf } from './axis.js';
 import { labelsOf } from './labels.js';
 import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
 import { LogsView } from './logs.js';
-import type { LogRow } from './rows.js';
+
+/** The names that the paper's figures give to servers, by scenario and server. */
+const ALIASES = new Map<string, Record<number, string>>([
+  ['figure-7', { 2: '(a)', 3: '(b)', 4: '(c)', 5: '(d)', 6: '(e)', 7: '(f)' }],
+]);
 
 export function mount(context: PanelContext<Strings>): Panel {
   const logs = new LogsPane(context);
@@ -84,6 +89,7 @@ class LogsPane {
     return {
       id,
       look: appearance(server),
+      alias: ALIASES.get(cluster.experiment.id)?.[id],
       commitIndex,
       lastApplied,
       durableIndex,

@@ -1,4 +1,4 @@
-import type { Appearance, LogEntryView, LogWindow } from '../../model/index.js';
+import type { Appearance, LogEntryView, LogWindow } from './index.js';
 
 /** What each cell of the logs says, found from windows that begin at the same index. */
 
@@ -10,6 +10,8 @@ export const LETTER: Record<Mark, string> = { commit: 'C', applied: 'A', durable
 export interface LogRow {
   id: number;
   look: Appearance;
+  /** What the paper's figure calls this server, such as `(a)`. */
+  alias?: string | undefined;
   commitIndex: number;
   lastApplied: number;
   durableIndex: number;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LogEntryView } from '../../model/index.js';
-import { cellsOf, type LogRow } from './rows.js';
+import type { LogEntryView } from './index.js';
+import { cellsOf, type LogRow } from './log-cells.js';
 
 /** A server whose log has these terms, behind a snapshot. */
 function row(
