@@ -242,9 +242,11 @@ for (const width of [1280, 360]) {
     await element.locator('[data-server="1"]').press('p');
     await ring.evaluate((node) => node.scrollIntoView({ block: 'center' }));
     const { x, y } = await centre(3);
+    // A finger that starts too near a server is taken to touch it.
+    const radius = width > 360 ? 70 : 50;
     await slide(
       page,
-      Array.from({ length: 13 }, (_, i) => ({ x: x + 50 * Math.cos(i / 2), y: y + 50 * Math.sin(i / 2) })),
+      Array.from({ length: 13 }, (_, i) => ({ x: x + radius * Math.cos(i / 2), y: y + radius * Math.sin(i / 2) })),
     );
     await expect.poll(cutPairs).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
     await element.locator('.heal-wall').click();

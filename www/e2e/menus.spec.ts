@@ -21,7 +21,10 @@ async function open(options: VisitOptions = {}): Promise<number> {
     ...options,
   }));
   element = await ready(page);
-  await element.evaluate((node) => node.setAttribute('speed', '1'));
+  await element.evaluate((node: RaftPlayground) => {
+    node.pause();
+    node.setAttribute('speed', '1');
+  });
   await element.locator('[data-do="play"]').click();
   await expect.poll(leaders).toHaveLength(1);
   return (await leaders())[0] as number;
@@ -132,4 +135,17 @@ test('a server that receives a snapshot shows its progress', async () => {
     node.refresh();
   }, leader);
   expect(await element.locator('.labels.learner').textContent()).toMatch(/Learner · snapshot \d+%/);
+});
+
+test('with motion, an isolated server moves to its side of the wall and back', async () => {
+  await open({ reducedMotion: 'no-preference' });
+  const place = () => server(2).getAttribute('transform');
+  const before = await place();
+  await choose(2, 'isolate');
+  const wall = (await element.locator('.heal-wall').boundingBox())?.x ?? 0;
+  await expect.poll(async () => (await server(2).boundingBox())?.x).toBeGreaterThan(wall);
+  await expect.poll(async () => (await server(1).boundingBox())?.x).toBeLessThan(wall - 80);
+  await choose(2, 'reconnect');
+  await expect.poll(place).toBe(before);
+  expect(problems).toEqual([]);
 });

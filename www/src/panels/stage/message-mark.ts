@@ -1,7 +1,7 @@
 import type { Strings } from '../../i18n/index.js';
 import { type FrameMessage, KIND_NAMES } from '../../model/index.js';
 import { type Geometry, lane } from './geometry.js';
-import { svg, translation } from './svg.js';
+import { svg } from './svg.js';
 
 /** The part of its path that a message trails behind it. */
 const TAIL = 0.16;
@@ -22,7 +22,6 @@ export interface MessageState {
  */
 export class MessageMark {
   readonly element = svg('g', { part: 'message', tabindex: -1, role: 'button' });
-  readonly #place = translation(this.element);
   #tail: SVGLineElement | null = null;
   /** Everything that its look depends on. On another branch, another message may have the same id. */
   #key = '';
@@ -37,7 +36,10 @@ export class MessageMark {
     const { start, end } = lane(geometry, from, to);
     const [dx, dy] = [end.x - start.x, end.y - start.y];
     const progress = state.still || held ? 0.5 : fraction(message, timeMs);
-    this.#place.setTranslate(start.x + dx * progress, start.y + dy * progress);
+    const [x, y] = [(start.x + dx * progress).toFixed(1), (start.y + dy * progress).toFixed(1)];
+    // Hundreds of elements are restyled faster through the CSSOM than through an attribute.
+    if (state.dense) this.element.style.transform = `translate(${x}px, ${y}px)`;
+    else this.element.setAttribute('transform', `translate(${x} ${y})`);
     const trail = state.still ? progress : Math.min(progress, TAIL);
     this.#tail?.setAttribute('x1', (-dx * trail).toFixed(1));
     this.#tail?.setAttribute('y1', (-dy * trail).toFixed(1));
@@ -47,6 +49,7 @@ export class MessageMark {
     const { element } = this;
     const look = lookOf(message);
     const sign = signPath(look, message, size);
+    element.removeAttribute(state.dense ? 'transform' : 'style');
     element.dataset.message = String(message.id);
     element.setAttribute('class', `message ${look.family} ${look.shape}${classes}`);
     element.setAttribute('aria-label', t.messageLabel(message, KIND_NAMES[message.kind] ?? 'AppendEntries'));

@@ -173,7 +173,7 @@ export class RingView extends View {
     );
     const [wall] = geometry.walls;
     this.#heal.hidden = wall === undefined || state.compact;
-    this.#heal.style.translate = `calc(${wall ?? 0}px - 50%) ${geometry.top + 20}px`;
+    if (!this.#heal.hidden) this.#heal.style.translate = `calc(${wall}px - 50%) ${geometry.top + 20}px`;
   }
 
   #drawServers(state: RingState, geometry: Geometry): void {

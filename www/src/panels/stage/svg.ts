@@ -14,14 +14,4 @@ export function svg<K extends keyof SVGElementTagNameMap>(
   return element;
 }
 
-let maker: SVGSVGElement | undefined;
-
-/** A transform that moves an element without an attribute being parsed in every frame. */
-export function translation(element: SVGGraphicsElement): SVGTransform {
-  maker ??= svg('svg');
-  const transform = maker.createSVGTransform();
-  transform.setTranslate(0, 0);
-  return element.transform.baseVal.appendItem(transform);
-}
-
 export const translate = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
