@@ -76,15 +76,20 @@ export function serverLabels(
   const term = t.termShort(server.term);
   const [x, y] = [r * 0.62 + 2, r * 0.6 + 4];
   const size = r < 20 ? 10 : 11;
+  // On a full and narrow ring the term faces inward, where no label is.
+  const isTight = geometry.gutter === 0 && geometry.places.size > 7;
+  const side = isTight && placeOf(geometry, server.id).x > geometry.width / 2 + 1 ? -1 : 1;
   const half = (name: 'old' | 'new', dy: number) =>
-    member === name || member === 'both' ? pill(`half ${name}`, t.cluster.half[name], -x, dy, size, -1) : nothing;
+    member === name || member === 'both'
+      ? pill(`half ${name}`, t.cluster.half[name], -side * x, dy, size, -side)
+      : nothing;
   const badge = (name: keyof typeof BADGES, dx: number) =>
-    svg`<path class="badge ${name}" d=${BADGES[name]} transform=${translate({ x: x + 5 + dx, y })}></path>`;
+    svg`<path class="badge ${name}" d=${BADGES[name]} transform=${translate({ x: side * (x + 5 + dx), y })}></path>`;
   return svg`<g class="${classOf(server, notes)} labels" transform=${translate(placeOf(geometry, server.id))}>
     <text class="name" y=${lines ? r * 0.21 : 0} font-size=${Math.max(r * 0.6, lines ? 11 : 7)}>S${server.id}</text>
     ${
       lines
-        ? svg`${pill(`term ${termTint(server.term)}`, term, x, -y, size, 1)}${half('old', -y)}${half('new', y)}
+        ? svg`${pill(`term ${termTint(server.term)}`, term, side * x, -y, size, side)}${half('old', -y)}${half('new', y)}
           ${elected ? badge('elected', 0) : nothing}${commits ? badge('commits', elected ? 15 : 0) : nothing}
           ${elected && commits ? badge('star', 30) : nothing}${caption(server, notes, geometry, t)}`
         : svg`<text class="letter" y=${r * 0.58} font-size=${r * 0.52}>${term}</text>`
@@ -99,7 +104,7 @@ export function serverLabels(
 }
 
 /** A rounded tag that begins at `x` and grows to the right (1) or the left (-1). */
-function pill(name: string, text: string, x: number, y: number, size: number, direction: 1 | -1): SVGTemplateResult {
+function pill(name: string, text: string, x: number, y: number, size: number, direction: number): SVGTemplateResult {
   const width = widthOf(text, size) + size + 1;
   const height = size + 6;
   return svg`<g class="pill ${name}" transform=${translate({ x: x + (direction * width) / 2, y })}>
