@@ -1,4 +1,4 @@
-// Clients: everything they can ask for, what became of it over time, and what the judges say of it.
+// Client requests, the client history, and its consistency check.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -53,6 +53,7 @@ const advance = (ms: number) =>
   }, ms);
 
 async function ask(client: string, operation: string, fields: Record<string, string> = {}): Promise<string> {
+  if (!(await element.locator('.write').isVisible())) await element.locator('[data-sheet="request"]').click();
   await element.locator('[name="client"]').fill(client);
   await element.locator('[name="client"]').blur();
   await element.locator('[name="operation"]').selectOption(operation);
@@ -68,18 +69,18 @@ async function ask(client: string, operation: string, fields: Record<string, str
 
 const history = () => element.evaluate((node: Element) => node.cluster?.history() ?? []);
 
-test('a reader can ask for everything that a client can, under several names', async () => {
+test('a user can ask for everything that a client can, under several names', async () => {
   await open('#servers=5&seed=11');
   await element.evaluate((node: Element) => node.cluster?.runUntil({ type: 'leader' }));
-  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('done');
-  expect(await ask('bob', 'append', { key: 'x', value: 'b' })).toBe('done');
-  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'c' })).toBe('done ✓');
-  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'd' })).toBe('done ✗');
+  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('OK');
+  expect(await ask('bob', 'append', { key: 'x', value: 'b' })).toBe('OK');
+  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'c' })).toBe('OK ✓');
+  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'd' })).toBe('OK ✗');
   for (const mode of ['linearizable', 'lease', 'follower', 'session'])
     expect(await ask('dora', 'get', { key: 'x', mode })).toBe('x = c');
   expect(await ask('dora', 'get', { key: 'x', mode: 'local', server: '2' })).toBe('x = c');
-  expect(await ask('dora', 'sync', { server: '0' })).toBe('done');
-  expect(await ask('alice', 'delete', { key: 'x' })).toBe('done');
+  expect(await ask('dora', 'sync', { server: '0' })).toBe('OK');
+  expect(await ask('alice', 'delete', { key: 'x' })).toBe('OK');
   expect(await ask('alice', 'get', { key: 'x', mode: 'linearizable' })).toBe('x = ∅');
   const asked = await history();
   expect(asked.map(({ client, kind }) => `${client} ${kind}`)).toEqual([
@@ -147,7 +148,7 @@ test('an operation is asked why it ended as it did, also when the run has not co
   const client = await element.locator('.op-details b').textContent();
   await element.locator('.seek').first().press('Home');
   await element.locator('.op-details [data-do="why"]').click();
-  expect(await element.locator('[data-panel="why"]').getAttribute('aria-selected')).toBe('true');
+  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
   await expect
     .poll(() => element.locator('.cause .what').last().textContent())
     .toMatch(new RegExp(`client ${client} is told that its write to .* succeeded`));
@@ -163,7 +164,7 @@ test('a click goes to the moment under the pointer, and pointing tells the state
   await bar.locator('.bar').hover();
   await expect.poll(() => element.locator('[data-details]').getAttribute('data-details')).toBe(String(id));
   expect(await element.locator('.op-details').textContent()).toMatch(
-    /S\d was the last elected, term \d+ · \d+ operations? under way/,
+    /latest leader S\d, term \d+ · \d+ operations? in progress/,
   );
   await bar.locator('.bar').click();
   const { timeMs } = await position(element);
@@ -190,21 +191,21 @@ test('pointing or moving by keyboard tells the values at that moment, while the 
   });
   await show('history');
   const before = await position(element);
-  const held = element.locator('.held:not(.stale)');
+  const held = element.locator('.held');
   // After the last operation: no key is asked about, so all are told.
   const bar = element.locator('[data-op="2"] .bar');
   await bar.hover();
   const last = await bar.boundingBox();
   if (!last) throw new Error('the last operation is not in view');
   await page.mouse.move(last.x + last.width + 30, last.y + 5);
-  await expect.poll(() => held.textContent()).toMatch(/^Applied by then: x = second · y = other\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: x = second · y = other\s*$/);
 
   // At the call of an operation: the key that it is about, as it was before.
   await element.locator('[data-op="1"]').focus();
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => held.textContent()).toMatch(/^Applied by then: x = first\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: x = first\s*$/);
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(() => held.textContent()).toMatch(/^Applied by then: y = ∅\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = ∅\s*$/);
   expect(await position(element)).toEqual(before);
 
   // Of another branch what has become of it.
@@ -218,7 +219,7 @@ test('pointing or moving by keyboard tells the values at that moment, while the 
   });
   const read = (await history()).find(({ kind }) => kind === 'get');
   await element.locator(`[data-op="${read?.id}"] .bar`).hover();
-  await expect.poll(() => held.textContent()).toMatch(/^Applied by then: y = anew\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = anew\s*$/);
   expect(problems).toEqual([]);
 });
 
@@ -249,7 +250,7 @@ test('what was not done or is unknown looks different, also without colours, and
   expect(problems).toEqual([]);
 });
 
-test('the judges find an order for a good history, and show it as points on the intervals', async () => {
+test('the check finds an order for a linearizable history, and shows it as points on the intervals', async () => {
   await openLoad({ clients: 3, thinkMs: 30, operations: { get: 1, put: 1, cas: 1 } }, 1_500);
   await show('history');
   await element.locator('[data-do="judge"]').click();
@@ -258,17 +259,17 @@ test('the judges find an order for a good history, and show it as points on the 
   await expect.poll(() => element.locator('.op .point').count()).toBeGreaterThan(3);
   await element.locator('[data-order="linearizable"]').click();
   await expect.poll(() => element.locator('.op .point').count()).toBe(0);
-  expect(await element.locator('.judged').textContent()).toContain('operations have been judged');
+  expect(await element.locator('.judged').textContent()).toContain('Linearizable. Checked');
   await advance(300);
-  await expect.poll(() => element.locator('.judged').textContent()).toContain('More has happened since');
+  await expect.poll(() => element.locator('.judged').textContent()).toContain('The history has grown');
   // On another branch it is another history.
   await element.evaluate((node: Element) => node.stepBack(100));
-  await element.locator('.inspector [data-act="crash"]').click();
+  await element.evaluate((node: Element) => node.cluster?.crash(1));
   await expect.poll(() => element.locator('.rung').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
-test('a history that breaks a promise shows on which rung, by which operations, and leads to them', {
+test('a violation names its level and its operations, and leads to them', {
   tags: 'quick',
 }, async () => {
   await open('#scenario=consistency-ladder');
@@ -288,7 +289,7 @@ test('a history that breaks a promise shows on which rung, by which operations, 
   expect([...verdicts, ...variant].some((verdict) => verdict.endsWith('violated'))).toBe(true);
   expect(variant[0]).toBe('linearizable violated');
   expect(variant[1]).toBe('sequential holds');
-  const named = element.locator('.rung.violated [data-show][title="cannot be placed"]').first();
+  const named = element.locator('.rung.violated [data-show][title="fits no legal order"]').first();
   const id = await named.getAttribute('data-show');
   await named.focus();
   await page.keyboard.press('Enter');
@@ -337,7 +338,6 @@ test('of ten thousand operations only what is in view is drawn, and the whole ru
   ).toBe(1);
   await show('history');
   const drawn = () => element.locator('.lanes-drawn *').count();
-  // A long history arrives in parts.
   await expect.poll(() => element.locator('[data-op]').first().getAttribute('data-op')).toMatch(/^\d{4,}$/);
   expect(await drawn()).toBeLessThan(2_500);
   await element.locator('[data-do="zoom-all"]').click();
@@ -360,7 +360,6 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await show('history');
   await element.locator('[data-do="judge"]').click();
   await expect.poll(() => element.locator('.rung').count()).toBe(6);
-  await element.locator('[name="operation"]').selectOption('get');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   expect(await faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
@@ -369,7 +368,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
 test('after an undo, another operation with the same number is not shown as the answer', async () => {
   await open('#servers=5&seed=11');
   await advance(1_000);
-  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('done');
+  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('OK');
   await element.locator('[data-server="1"]').press('Control+z');
   await expect.poll(history).toEqual([]);
   await element.evaluate(({ cluster }: Element) => {

@@ -262,11 +262,12 @@ for (const where of ['header', 'page'] as const) {
     // The browser tells of each, in its own time.
     await expect.poll(() => problems.length).toBe(4);
     problems.length = 0;
-    await element.evaluate((node: Element) => node.step(100));
+    await element.evaluate((node: Element) => node.cluster?.client('a').put('x', '1'));
+    await openPanel(element, 'history');
     const started = page.waitForEvent('worker');
-    await openPanel(element, 'metrics');
-    expect((await started).url()).toContain('/measure-worker');
-    await expect.poll(() => element.locator('.panel.metrics svg').count()).toBeGreaterThan(0);
+    await element.locator('[data-do="judge"]').click();
+    expect((await started).url()).toContain('/worker-');
+    await expect.poll(() => element.locator('.rung').count()).toBe(6);
     expect(problems).toEqual([]);
   });
 }

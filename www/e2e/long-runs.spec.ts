@@ -1,4 +1,4 @@
-// Long and large runs are read, kept and drawn in parts. Nothing is lost of what a reader does between two of them.
+// Long and large runs are drawn, exported and stored whole.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -43,106 +43,61 @@ const takeNotes = (count: number) =>
     node.refresh();
   }, count);
 
-/** From now on every slice of work has used up its time at once, however fast the machine is. */
-const hurryClock = () =>
-  page.evaluate(() => {
-    let now = performance.now();
-    performance.now = () => {
-      now += 10;
-      return now;
-    };
-  });
-
-test('a jump to a mark waits for the markers, and the recording cannot be dragged until they are there', async () => {
+test('a jump to a mark finds it behind thousands of actions', async () => {
   await openBusy(3, 1_000);
-  await el('[data-panel="share"]').click();
-  await el('[data-do="save-recording"][draggable="true"]').waitFor();
-  await hurryClock();
-  const { crashed, end, atOnce } = await element.evaluate((node: Element) => {
-    const step = () => node.cluster?.frame().header.step;
-    const button = node.shadowRoot?.querySelector('[data-do="save-recording"]') as HTMLElement;
-    new MutationObserver(() => button.draggable || button.classList.add('held')).observe(button, {
-      attributeFilter: ['draggable'],
-    });
-    for (let i = 0; i < 5_000; i++) node.cluster?.act({ type: 'note', text: 'note' });
+  await takeNotes(5_000);
+  const crashed = await element.evaluate((node: Element) => {
     node.cluster?.crash(1);
-    const crashed = step();
+    const step = node.cluster?.frame().header.step;
     node.cluster?.step();
-    const end = step();
     node.refresh();
-    button.dispatchEvent(new KeyboardEvent('keydown', { key: ',', bubbles: true, composed: true }));
-    return { crashed, end, atOnce: step() };
+    return step;
   });
-  expect(atOnce).toBe(end);
-  await expect.poll(async () => (await position(element)).step).toBe(crashed);
-  await expect.poll(() => el('.held[draggable="true"]').count()).toBe(1);
+  await el('[data-do="play"]').press(',');
+  expect((await position(element)).step).toBe(crashed);
   expect(problems).toEqual([]);
 });
 
-test('the latest operations get their points also if the judges are done before the history has been read', async () => {
+test('the latest operations of a long history get their linearization points', async () => {
   await openBusy(3, 8_000);
-  await element.evaluate(({ cluster }: Element) => {
-    const history = cluster?.history.bind(cluster);
-    if (cluster && history) cluster.history = (range) => history({ ...range, since: 0 });
-  });
-  await el('[data-panel="history"]').click();
+  await openPanel(element, 'history');
   await el('[data-do="judge"]').click();
   await el('.ladder').waitFor();
-  await element.evaluate(({ cluster }: Element) => cluster && Reflect.deleteProperty(cluster, 'history'));
   const pointed = () =>
     el('[data-op]:has(.point)').evaluateAll((all) => Math.max(0, ...all.map(({ dataset }) => Number(dataset.op))));
   await expect.poll(pointed).toBeGreaterThan(1_400);
   expect(problems).toEqual([]);
 });
 
-test('metrics of a run that stands still are neither pinned nor saved until they tell of all of it', async () => {
+test('the metrics of a paused run cover all of it at once', async () => {
   await openBusy(3, 500);
-  await el('[data-panel="metrics"]').click();
-  const usable = ':is([data-do="pin"], [data-export="csv"]):enabled';
-  await expect.poll(() => el(usable).count()).toBe(2);
-  const atOnce = await element.evaluate((node: Element, usable) => {
+  await openPanel(element, 'metrics');
+  const end = () => el('[data-chart="throughput"] [role="slider"]').getAttribute('aria-valuemax');
+  expect(await end()).toBe('500');
+  await element.evaluate((node: Element) => {
     node.cluster?.advance(500);
     node.refresh();
-    return node.shadowRoot?.querySelectorAll(usable).length;
-  }, usable);
-  expect(atOnce).toBe(0);
-  await expect.poll(() => el(usable).count()).toBe(2);
+  });
+  expect(await end()).toBe('1000');
 });
 
-test('a figure of 25 logs is the same if they are scrolled meanwhile, and afterwards only those in sight are drawn', async () => {
+test('a figure of 25 logs has all of them', async () => {
   await openBusy(25, 800);
-  await el('[data-panel="share"]').click();
-  const button = el('.share-sheet [data-figure="logs.svg"]');
-  const texts = async () => (await saved(button)).bytes.toString().match(/>[^<]+<\/text>/g)?.length;
-  const drawn = () => el('.log-view tbody tr:has(.entry)').count();
-  const still = await texts();
-  await expect.poll(drawn).toBeLessThan(20);
-  await hurryClock();
-  await el('.log-scroller').evaluate((scroller) => {
-    // As soon as its picture is being taken.
-    const styleOf = getComputedStyle;
-    globalThis.getComputedStyle = (node) => {
-      if (node.matches('.log-view tr')) {
-        scroller.scrollLeft -= 60;
-        scroller.dispatchEvent(new Event('scroll'));
-      }
-      return styleOf(node);
-    };
-  });
-  expect(await texts()).toBe(still);
+  await openPanel(element, 'share');
+  const svg = (await saved(el('.share-sheet [data-figure="logs.svg"]'))).bytes.toString();
+  expect(new Set(svg.match(/>S\d+</g)).size).toBe(25);
   expect(problems).toEqual([]);
 });
 
-test('a key in the editor does not take back a change to a long draft that is still on its way there', async () => {
+test('a key in the editor does not take back a change to a long draft', async () => {
   await open();
   await takeNotes(400);
-  await el('[data-panel="author"]').click();
+  await openPanel(element, 'author');
   await el('[data-do="record"]').click();
   await expect.poll(() => el('.author-live').textContent()).toContain('400');
   await el('[data-do="bar-stop"]').click();
   await el('[data-do="edit-json"]').click();
   await el('.cm-content').waitFor();
-  await hurryClock();
   await el('[data-step="399"] [data-do="remove"]').evaluate((button: HTMLElement) => {
     const editor = (button.getRootNode() as ShadowRoot).querySelector('.cm-content');
     button.click();
@@ -177,10 +132,10 @@ test.each(['takes', 'refuses'])(
         .locator('.share-sheet input[type="file"]')
         .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(text) });
     await give(recording.slice(0, -1));
-    await expect.poll(() => el('.notice').textContent()).toContain('not JSON');
+    await expect.poll(() => el('.notice').textContent()).toMatch(/not (valid )?JSON/);
     await give(recording);
     await element.locator('.visit').waitFor();
-    await element.locator('.inspector [data-act="crash"]').click();
+    await element.evaluate(({ cluster }: Element) => cluster?.crash(1));
     await openPanel(element, 'rules');
     await expect.poll(async () => (await stored(page))[0]?.panel).toBe('rules');
     await page.reload();

@@ -41,7 +41,6 @@ test('plots name what they show and its unit, and their lines are what the engin
   expect(await plot('latency').locator('figcaption').textContent()).toContain('ms');
   expect(await plot('throughput').locator('.y-tick').count()).toBeGreaterThan(1);
   expect(await plot('throughput').locator('.x-tick').first().textContent()).toContain('ms');
-  // Plots come one after the other.
   await expect.poll(() => plot('logEntries').locator('.plot-legend li').count()).toBe(5);
   const measured = await element.evaluate((node: Element) => {
     const report = node.cluster?.metrics({ windowMs: 100 });
@@ -78,28 +77,28 @@ test('the crosshair moves by key and by pointer in all plots at once, and Enter 
   expect(problems).toEqual([]);
 });
 
-test('plots wait while their panel is closed, and all come back with it', async () => {
-  await open();
-  const last = element.locator('.plot').last();
-  await expect.poll(() => plot('logEntries').count()).toBe(1);
-  const plots = await element.locator('.plot').count();
-  await openPanel(element, 'rules');
-  await expect.poll(() => element.locator('.plot.waits').count()).toBeGreaterThanOrEqual(plots);
+test('spare servers have no lines', async () => {
+  ({ page, problems } = await site.visit('#sandbox', { reducedMotion: 'reduce' }));
+  element = await ready(page);
+  const members = await element.evaluate(({ cluster }: Element) => {
+    cluster?.advance(1_000);
+    return cluster?.frame().servers.flatMap(({ id, member }) => (member === 0 ? [] : [`S${id}`]));
+  });
+  expect((await position(element)).roles.length).toBeGreaterThan(members?.length ?? 0);
   await openPanel(element, 'metrics');
-  await expect.poll(() => element.locator('.plot.waits').count()).toBe(0);
-  await last.scrollIntoViewIfNeeded();
-  await expect.poll(() => last.locator('figcaption').isVisible()).toBe(true);
+  const legend = async () => (await plot('logEntries').locator('.plot-legend').textContent())?.match(/S\d+/g);
+  await expect.poll(legend).toEqual(members);
 });
 
 test('the same numbers stand in tables', async () => {
   await open();
   await element.locator('[data-do="as-table"]').click();
   await expect.poll(() => element.locator('.metrics-table').count()).toBe(2);
-  expect(await element.locator('.metrics-table').first().textContent()).toContain('Latency: 99 %');
+  expect(await element.locator('.metrics-table').first().textContent()).toContain('Latency: p99');
   const total = await element.evaluate(
     (node: Element) => node.cluster?.metrics().totals.find(({ name }) => name === 'elections')?.value,
   );
-  const row = element.locator('.metrics-table tr', { hasText: 'Elections: begun' });
+  const row = element.locator('.metrics-table tr', { hasText: 'Elections: started' });
   expect(await row.locator('td').last().textContent()).toBe(`${total} elections`);
   await element.locator('[name="detail"]').selectOption('elections');
   await expect.poll(() => element.locator('.metrics-table').nth(1).locator('tbody tr').count()).toBeGreaterThan(20);
@@ -111,7 +110,6 @@ test('a window can be chosen', async () => {
   await element.locator('[name="window"]').selectOption('500');
   const slider = plot('throughput').locator('[role="slider"]');
   await slider.focus();
-  // What is measured in the new windows comes after a while, and takes the place of what is there.
   await expect
     .poll(async () => {
       await page.keyboard.press('Home');
@@ -181,8 +179,8 @@ test('the numbers and the figure can be taken along as CSV, SVG and PNG', async 
 test('numbers of modified Raft say so in the name of their file and in the name of the run', async () => {
   await open();
   await element.evaluate((node: Element) => {
-    node.cluster?.setRule('preVote', false);
-    node.cluster?.setRule('preVote', true);
+    node.cluster?.setRule('persistVote', false);
+    node.cluster?.setRule('persistVote', true);
     node.cluster?.advance(100);
     // All of the branch is measured, whichever moment is shown.
     node.seek(0);

@@ -448,14 +448,12 @@ test('the judges say again what they said, and the reader looks at the same stre
 test('the space-time diagram shows the same part of the run', async () => {
   await open();
   await advance(element, 2_000);
-  await show('diagram', '.diagram-stage[aria-busy="false"]');
+  await show('diagram', '.diagram-stage');
   const painted = async () => {
-    await element.locator('.diagram-stage[aria-busy="false"]').waitFor();
+    await element.locator('.diagram-stage').waitFor();
     await page.evaluate(() => document.fonts.ready.then(() => undefined));
     await drawn(page);
-    return element
-      .locator('.diagram-canvas[aria-busy="false"]')
-      .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+    return element.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
   };
   const following = await painted();
   await element.locator('[data-do="fit"]').click();

@@ -8,7 +8,7 @@ import { Geometry } from '../src/panels/diagram/geometry.js';
 import { History } from '../src/panels/diagram/history.js';
 import { fitted } from '../src/panels/diagram/viewport.js';
 import { faults } from './axe.js';
-import { drawn, openPanel, position, ready } from './element.js';
+import { drawn, openLayout, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { tap } from './pointing.js';
 import { saved } from './saving.js';
@@ -41,17 +41,15 @@ async function open(path: string, ms: number, options = {}): Promise<Opened> {
   const stage = element.locator('.diagram-stage');
   // What is written on a canvas before its font has come stays as it is.
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
-  // A long run is read in parts.
-  await element.locator('.diagram-stage[aria-busy="false"]').waitFor();
+  await stage.waitFor();
+  await drawn(page);
   return { page, problems, element, stage };
 }
 
 /** What is painted once all that was asked for is, to tell whether it has changed. */
 async function painted(stage: Locator): Promise<string> {
   await drawn(stage.page());
-  return stage
-    .locator('.diagram-canvas[aria-busy="false"]')
-    .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  return stage.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
 }
 
 function eventsOf(element: Locator): Promise<EventView[]> {
@@ -63,21 +61,28 @@ async function places(stage: Locator, events: readonly EventView[], servers: num
   const history = new History(servers);
   for (const event of events) history.add(event);
   const axis = new Axis(history, { endMs, folding: true, open: new Set() });
-  const { width } = await stage.locator('.diagram-canvas').evaluate((canvas) => canvas.getBoundingClientRect());
-  return new Geometry(history, axis, fitted(axis.endU), width);
+  const { width, height } = await stage.locator('.diagram-canvas').evaluate((canvas) => canvas.getBoundingClientRect());
+  return new Geometry(history, axis, fitted(axis.endU), width, height);
 }
 
-test('its code is fetched when it is first shown', async () => {
-  const { page, problems } = await site.visit();
-  const element = await ready(page, '#playground');
-  const fetched = () =>
-    page.evaluate(
-      () => performance.getEntriesByType('resource').filter(({ name }) => name.includes('diagram-pane')).length,
-    );
-  expect(await fetched()).toBe(0);
+test('the lanes fill the Lab, and a spare gets one when it joins', async () => {
+  const { element, stage, problems } = await open('#sandbox', 900);
+  const panel = await element.locator('.panel.diagram').boundingBox();
+  const canvas = await stage.locator('.diagram-canvas').boundingBox();
+  expect(canvas?.width).toBeGreaterThan(1_200);
+  expect(canvas?.height).toBeGreaterThan((panel?.height ?? 0) - 200);
+  const lanes = async () =>
+    (await saved(element.locator('[data-figure="diagram.svg"]'))).bytes.toString().match(/"end"[^>]*>S\d+</g)?.length;
+  const members = await element.evaluate(
+    ({ cluster }: Playground) => cluster?.frame().servers.filter(({ member }) => member !== 0).length ?? 0,
+  );
+  expect((await position(element)).roles.length).toBeGreaterThan(members);
+  expect(await lanes()).toBe(members);
+  await openLayout(element, 'sandbox');
+  await element.locator('[data-do="addServer"]').click();
+  await element.evaluate((node: Playground) => node.cluster?.advance(300));
   await openPanel(element, 'diagram');
-  await element.locator('.diagram-canvas').waitFor();
-  expect(await fetched()).toBe(1);
+  expect(await lanes()).toBe(members + 1);
   expect(problems).toEqual([]);
 });
 
@@ -96,7 +101,7 @@ test('a click on an event chooses it, lights its past and future, and goes to it
   expect((await position(element)).step).toBe(events[leader]?.step);
   expect(await painted(stage)).not.toBe(before);
   // What came of it is still there.
-  await expect.poll(() => element.locator('.cones').textContent()).toMatch(/After it: \d\d+ events on 5 lanes/);
+  await expect.poll(() => element.locator('.cones').textContent()).toMatch(/Causal future: \d\d+ events on 5 lanes/);
   await stage.locator('.diagram-canvas').click({ position: { x: geometry.width - 12, y: geometry.y(0) } });
   await expect.poll(() => element.locator('.chosen-event').count()).toBe(0);
   expect((await position(element)).timeMs).toBeGreaterThan(events[leader]?.timeMs ?? 0);
@@ -150,7 +155,7 @@ test('the neighbours of the chosen event are buttons, and its causes are one of 
   await expect.poll(() => element.locator('.chain').isVisible()).toBe(true);
 });
 
-test('zoom, pan and range by wheel, hand and keys; the plain wheel scrolls the page', async () => {
+test('zoom, pan and range by wheel, hand and keys; the plain wheel is left to the browser', async () => {
   const { page, stage } = await open('#servers=5&seed=11', 1_500);
   const canvas = stage.locator('.diagram-canvas');
   await stage.evaluate((node) => node.scrollIntoView({ block: 'center' }));
@@ -184,11 +189,10 @@ test('zoom, pan and range by wheel, hand and keys; the plain wheel scrolls the p
     await page.mouse.up();
   };
   await changes(brush);
-  await page.evaluate(() => scrollTo(0, 0));
-  const at = (await canvas.boundingBox()) as { x: number; y: number };
-  await page.mouse.move(at.x + 200, Math.min(at.y + 60, 700));
-  await page.mouse.wheel(0, 200);
-  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  const isLeftAlone = await canvas.evaluate((node) =>
+    node.dispatchEvent(new WheelEvent('wheel', { deltaY: 200, bubbles: true, cancelable: true })),
+  );
+  expect(isLeftAlone).toBe(true);
 });
 
 test('a finger that taps goes to the moment, one that slides pans', async () => {
@@ -296,7 +300,7 @@ test('the figure is saved as SVG and PNG, and says when it is not Raft', async (
   expect(svg).not.toMatch(/var\(|style=/);
   expect((await save('png')).subarray(1, 4).toString()).toBe('PNG');
   await element.evaluate((node: Playground) => {
-    node.cluster?.setRule('preVote', false);
+    node.cluster?.setRule('persistVote', false);
     node.refresh();
   });
   expect((await save('svg')).toString()).toContain('Modified Raft: 1 rule off');
@@ -320,7 +324,7 @@ test('ten thousand events and twenty-five lanes are all there', async () => {
   await stage.focus();
   await page.keyboard.press('End');
   const cones = await element.locator('.cones').textContent();
-  expect(Number(cones?.match(/Before it: (\d+)/)?.[1])).toBeGreaterThan(5_000);
+  expect(Number(cones?.match(/Causal past: (\d+)/)?.[1])).toBeGreaterThan(5_000);
   await element.locator('[data-do="fit"]').click();
   expect(problems).toEqual([]);
 });
@@ -353,36 +357,4 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
     () => document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('[style]').length,
   );
   expect(styled).toBe(0);
-});
-
-test('a full diagram and its figure are painted by workers, and look the same where there are none', async () => {
-  const seen = [];
-  for (const hasWorkers of [true, false]) {
-    const { page, element, stage } = await open('#servers=9&seed=11', 0);
-    const asked = new Set<string>();
-    await page.route(/(painter|press)-worker/, (route) => {
-      asked.add(route.request().url());
-      return hasWorkers ? route.continue() : route.abort();
-    });
-    await element.evaluate((node: Playground) => {
-      for (let i = 0; i < 30; i++) {
-        node.cluster?.advance(50);
-        node.cluster?.client(`c${i % 3}`).put('x', String(i));
-      }
-      node.refresh();
-    });
-    await element.locator('.diagram-stage[aria-busy="false"]').waitFor();
-    await element.locator('[data-do="fit"]').click();
-    const { bytes } = await saved(element.locator('[data-figure="diagram.svg"]'));
-    await painted(stage);
-    const inked = await stage.locator('.diagram-canvas').evaluate((canvas: HTMLCanvasElement) => {
-      const dots = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
-      return dots.filter((value) => value < 200).length / dots.length;
-    });
-    expect(asked.size).toBe(2);
-    seen.push({ inked, figure: bytes.toString() });
-  }
-  const [one, other] = seen;
-  expect(one?.inked).toBeCloseTo(other?.inked ?? 0, 2);
-  expect(one?.figure).toBe(other?.figure);
 });

@@ -1,41 +1,28 @@
-// Trusted Types: under a policy that asks for them, a script's address must come from one checked place, which is here.
+// Under a Content-Security-Policy that requires Trusted Types, a worker's URL must come from a named policy.
 
-import painter from './panels/diagram/painter-worker.ts?worker&url';
-import measure from './panels/metrics/measure-worker.ts?worker&url';
-import kind from './state/file-kind-worker.ts?worker&url';
-import press from './ui/figure/press-worker.ts?worker&url';
-import workshop from './worker/main.ts?worker&url';
+import script from './worker/worker.ts?worker&url';
 
-/** What a Content-Security-Policy calls it. */
+/** The name to allow in `trusted-types`. */
 export const POLICY = 'raft-playground';
 
-/** The only scripts that are ever started by their address. */
-const WORKERS = { kind, measure, painter, press, workshop } as const;
-type Name = keyof typeof WORKERS;
-
-/** As much of the browser's interface as is used; where it is missing, an address is a string. */
-interface TrustedTypes {
-  createPolicy(name: string, rules: { createScriptURL(url: string): string }): { createScriptURL(url: string): string };
+interface Policy {
+  createScriptURL(url: string): string;
 }
 
-const { trustedTypes } = globalThis as { trustedTypes?: TrustedTypes };
-let policy: { createScriptURL(url: string): string } | undefined;
+const { trustedTypes } = globalThis as { trustedTypes?: { createPolicy(name: string, rules: Policy): Policy } };
+let policy: Policy | undefined;
 
-/** Starts one of the playground's own workers. Throws where the page may not have it. */
-export function startWorker(name: Name): Worker {
-  const address = addressOf(name);
-  // Firefox would not throw, but complain in the console of somebody else's page.
-  if (new URL(address).origin !== globalThis.origin) throw new TypeError(`no worker from another origin: ${address}`);
-  policy ??= trustedTypes?.createPolicy(POLICY, { createScriptURL: ours }) ?? { createScriptURL: ours };
-  return new Worker(policy.createScriptURL(address), { type: 'module' });
-}
-
-function addressOf(name: Name): string {
-  return new URL(WORKERS[name], import.meta.url).href;
-}
-
-function ours(url: string): string {
-  const isOurs = (Object.keys(WORKERS) as Name[]).some((name) => url === addressOf(name));
-  if (!isOurs) throw new TypeError(`no worker of ours: ${url}`);
-  return url;
+/** Starts the playground's worker. Throws if the page is not allowed to. */
+export function startWorker(): Worker {
+  const { href, origin } = new URL(script, import.meta.url);
+  // Firefox would not throw, but log an error in the embedding page's console.
+  if (origin !== globalThis.origin) throw new TypeError(`cannot start a worker from another origin: ${href}`);
+  const rules: Policy = {
+    createScriptURL(url) {
+      if (url !== href) throw new TypeError(`not the playground's worker: ${url}`);
+      return url;
+    },
+  };
+  policy ??= trustedTypes?.createPolicy(POLICY, rules) ?? rules;
+  return new Worker(policy.createScriptURL(href), { type: 'module' });
 }

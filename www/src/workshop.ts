@@ -19,7 +19,7 @@ import type {
   ShrunkFailure,
   Style,
 } from './generated/workshop-glue.js';
-import { type Line, openLine } from './worker/connection.js';
+import { type Connection, connect } from './worker/connection.js';
 import type {
   Exploration,
   JudgeProgress,
@@ -71,11 +71,11 @@ export type {
 export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './worker/protocol.js';
 export { MODELS, STYLES } from './worker/shapes.js';
 
-/** What goes with every task. */
+/** Options that every task takes. */
 export interface Hooks<Progress = never> {
-  /** Told now and then how far it is, and once more before the end. */
+  /** Called periodically, and once more before the task ends. */
   onProgress?: (progress: Progress) => void;
-  /** Breaks it off: the promise is rejected with the signal's reason at once. */
+  /** Cancels the task. The promise rejects at once with the signal's reason. */
   signal?: AbortSignal;
 }
 
@@ -106,17 +106,17 @@ export interface HistoryOptions {
 /** Which seeds are tried: so many from 0 on, or from one to before another. */
 export interface SweepConfig {
   seeds: number | [first: number, end: number];
-  /** The character of the trouble, `swarm` unless told; each seed is tried in each. */
+  /** The mix of faults; `swarm` by default. Every seed runs in every style. */
   style?: Style | Style[] | 'all';
   /** Rules that are switched off. */
   without?: RuleName[];
   /** How often faults occur, instead of what each seed draws. */
   dials?: Dials;
-  /** Coverage leads the trouble: it comes through more situations with a seed, and takes several times as long. */
+  /** Coverage-guided fault injection: a seed reaches more situations, and takes several times as long. */
   guided?: boolean;
 }
 
-/** A fault whose rate can be said. */
+/** A fault whose rate can be set. */
 export type DialKind = Exclude<FaultKind, 'reorder'>;
 
 /**
@@ -148,7 +148,7 @@ const DEFAULT_STATES = 1_000_000;
 const DEFAULT_RUNS = 4_000;
 
 /**
- * What takes long or is seldom needed: judges of histories, exports, sweeps, the explorer.
+ * Long-running tools: consistency checks, exports, sweeps and the explorer.
  *
  * It works in a worker, several tasks side by side, and is loaded by the first one. Mistakes of the caller reject with `RaftError`,
  * whose `details.path` (and `details.line`) says where they are.
@@ -157,9 +157,9 @@ export class Workshop {
   static #shared: Workshop | undefined;
   readonly #options: WorkshopOptions;
   readonly #tasks = new Map<number, Task>();
-  #line: Promise<Line> | undefined;
-  /** The line, once it is open. */
-  #open: Line | undefined;
+  #connecting: Promise<Connection> | undefined;
+  /** The connection, once it is open. */
+  #open: Connection | undefined;
   #lastId = 0;
   #isDisposed = false;
 
@@ -191,7 +191,7 @@ export class Workshop {
     return this.#run('readHistory', shapes.readingHistory(history, rest), hooks);
   }
 
-  /** Judges what clients saw in a run, whatever design its servers follow, up to the moment that it shows. */
+  /** Checks the client history of a run of any design, up to its current position. */
   async judge(
     recording: Recorded,
     options: Level | (JudgeOptions & Hooks<JudgeProgress>) = {},
@@ -234,14 +234,14 @@ export class Workshop {
     return this.#run('runs', { scenario: shapes.document(scenario, 'scenario') }, only(options));
   }
 
-  /** Puts clusters through random trouble, one for each seed. */
+  /** Runs one cluster per seed under random faults. */
   async sweep(config: SweepConfig, options: Hooks<SweepProgress> = {}): Promise<SweepSummary> {
     const hooks = only(options);
     const { seeds, style = ['swarm'], without = [], dials = '{}', guided = false } = shapes.sweep(config, 'config');
     return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, dials, guided }, hooks);
   }
 
-  /** Leaves out of a failing trial everything that it does not need in order to fail. */
+  /** Removes from a failing trial everything that the failure does not need. */
   async shrink(trial: FailedTrial, options: { maxRuns?: number } & Hooks<ShrinkProgress> = {}): Promise<ShrunkFailure> {
     const [rest, hooks] = split(options);
     const { style = 'swarm', seed = 0, without = [], dials = '{}', guided = false } = shapes.failedTrial(trial);
@@ -272,10 +272,10 @@ export class Workshop {
     return this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks);
   }
 
-  /** Gives everything up: whatever is under way is rejected with code `disposed`, and so is every later call. */
+  /** Stops the worker. Pending and later calls reject with code `disposed`. */
   dispose(): void {
     this.#isDisposed = true;
-    this.#hangUp();
+    this.#disconnect();
     for (const id of [...this.#tasks.keys()]) this.#end(id)?.reject(disposed());
   }
 
@@ -304,33 +304,33 @@ export class Workshop {
         onProgress: onProgress as ((progress: unknown) => void) | undefined,
         end: () => signal?.removeEventListener('abort', abort),
       });
-      this.#line ??= this.#dial();
-      this.#line.then(
-        (line) => {
+      this.#connecting ??= this.#connect();
+      this.#connecting.then(
+        (connection) => {
           // The types of a task and its arguments belong together, which the compiler cannot see through `T`.
-          const request = { type: 'start', id, task, args } as Parameters<Line['send']>[0];
-          if (this.#tasks.has(id)) line.send(request);
+          const request = { type: 'start', id, task, args } as Parameters<Connection['send']>[0];
+          if (this.#tasks.has(id)) connection.send(request);
         },
         (error: unknown) => this.#end(id)?.reject(error),
       );
     });
   }
 
-  async #dial(): Promise<Line> {
+  async #connect(): Promise<Connection> {
     try {
       const module = await workshopModule(this.#options);
       const onReply = (reply: Reply) => this.#receive(reply);
       const onBroken = (reason: string) => this.#break(reason);
-      const line = await openLine(module, { onReply, onBroken }, this.#options.worker ?? true);
+      const connection = await connect(module, { onReply, onBroken }, this.#options.worker ?? true);
       if (this.#isDisposed) {
-        line.close();
+        connection.close();
         throw disposed();
       }
-      this.#open = line;
-      return line;
+      this.#open = connection;
+      return connection;
     } catch (error) {
       // A failed download may work the next time.
-      this.#line = undefined;
+      this.#connecting = undefined;
       throw error;
     }
   }
@@ -351,20 +351,20 @@ export class Workshop {
     }
   }
 
-  /** A worker that has nothing else to do is given up as a whole: so it stops at once, and its memory is free. */
+  /** A worker without other tasks is terminated, which stops it at once and frees its memory. */
   #cancel(id: number): void {
-    if (this.#open?.isWorker && this.#tasks.size === 0) this.#hangUp();
+    if (this.#open?.isWorker && this.#tasks.size === 0) this.#disconnect();
     else this.#open?.send({ type: 'cancel', id });
   }
 
-  #hangUp(): void {
+  #disconnect(): void {
     this.#open?.close();
     this.#open = undefined;
-    this.#line = undefined;
+    this.#connecting = undefined;
   }
 
   #break(reason: string): void {
-    this.#hangUp();
+    this.#disconnect();
     const error = new RaftError('panic', `the workshop has stopped, which is a bug in raft-playground (${reason})`, {
       trap: reason,
     });
@@ -379,12 +379,12 @@ export class Workshop {
   }
 }
 
-/** Somebody who waits for an answer. */
+/** A pending call. */
 interface Task {
   resolve: (result: unknown) => void;
   reject: (error: unknown) => void;
   onProgress: ((progress: unknown) => void) | undefined;
-  /** Called when no answer is waited for any more. */
+  /** Called when the call is settled or cancelled. */
   end: () => void;
 }
 

@@ -19,5 +19,5 @@ export function recall(cluster: ContrastCluster, timeMs: number): Recalled | nul
       return { key, held: [...values].map((value) => ({ value, servers: holders(value).map(({ id }) => id) })) };
     }),
   };
-  return { holdings, isStale: false };
+  return { holdings };
 }

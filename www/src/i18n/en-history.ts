@@ -1,72 +1,76 @@
-import type { Level, OperationView } from '../model/index.js';
+import type { HistoryReport, Level, OperationView } from '../model/index.js';
+import type { OperationLocation } from '../workshop.js';
 import { serverList } from './en-actions.js';
-import { tenths } from './numbers.js';
+import { decimal, tenths } from './numbers.js';
 
 const ms = (timeMs: number): string => `${tenths(timeMs)} ms`;
+const count = (n: number, noun: string): string => `${decimal(n)} ${noun}${n === 1 ? '' : 's'}`;
 
-/** The words of the panel of clients: what they asked for, what they were answered, and what the judges say of it. */
+/** The strings of the client history panel. */
 export const history = {
   chartLabel:
-    'Operations of clients over time. Arrow keys move between them, Enter goes to the moment, plus and minus zoom.',
-  none: 'No client has asked for anything yet. Send something with the form below the ring.',
-  outcome: { ok: 'done', fail: 'not done', unknown: 'outcome unknown', pending: 'no answer yet' } as Record<
+    'Client operations over time. The arrow keys move between them, Enter jumps to the invocation, and plus and minus zoom.',
+  none: 'There are no client operations yet. Send a write or a read in the Sandbox.',
+  outcome: { ok: 'ok', fail: 'failed', unknown: 'outcome unknown', pending: 'pending' } as Record<
     NonNullable<OperationView['outcome']> | 'pending',
     string
   >,
-  kind: { get: 'get', put: 'put', append: 'append', cas: 'compare and set', delete: 'delete', sync: 'sync' } as Record<
+  kind: { get: 'get', put: 'put', append: 'append', cas: 'compare-and-set', delete: 'delete', sync: 'sync' } as Record<
     OperationView['kind'],
     string
   >,
-  mode: { readIndex: 'linearizable', lease: 'by lease', local: 'local', session: 'session' } as Record<
+  mode: { readIndex: 'linearizable', lease: 'lease', local: 'local', session: 'session' } as Record<
     NonNullable<OperationView['mode']>,
     string
   >,
-  operationLabel: (client: string, text: string, outcome: string, calledMs: number): string =>
-    `${client}: ${text}, ${outcome}, called at ${ms(calledMs)}`,
-  clump: (count: number, troubled: number): string =>
-    `${count} operations${troubled > 0 ? `, ${troubled} of them not done or unknown` : ''}: zoom in`,
-  called: (timeMs: number): string => `called ${ms(timeMs)}`,
-  returned: (timeMs: number): string => `returned ${ms(timeMs)}`,
-  gaveUp: (timeMs: number): string => `gave up ${ms(timeMs)}`,
+  operationLabel: (client: string, text: string, outcome: string, when: string): string =>
+    `Client ${client}: ${text}, ${outcome}, ${when}`,
+  clump: (operations: number, unsuccessful: number): string =>
+    `${operations} operations${unsuccessful > 0 ? `, ${unsuccessful} failed or unknown` : ''}. Click to zoom in.`,
+  called: (timeMs: number): string => `invoked at ${ms(timeMs)}`,
+  returned: (timeMs: number): string => `returned at ${ms(timeMs)}`,
+  gaveUp: (timeMs: number): string => `gave up at ${ms(timeMs)}`,
   took: (durationMs: number): string => `took ${ms(durationMs)}`,
-  server: (id: number): string => `taken by S${id}`,
-  point: (number: number, key: string | null, timeMs: number): string =>
-    `number ${number} in the order ${key === null ? 'of all' : `of ${key}`}, at about ${ms(timeMs)}`,
-  unplaced: 'cannot be placed',
+  server: (id: number): string => `handled by S${id}`,
+  point: (number: number, key: string | null): string =>
+    `number ${number} in the ${key === null ? 'total order' : `order for ${key}`}`,
+  pointAt: (timeMs: number): string => `takes effect at about ${ms(timeMs)}`,
+  unplaced: 'fits no legal order',
   moment: (timeMs: number): string => `At ${ms(timeMs)}`,
-  leader: (id: number, term: number): string => `S${id} was the last elected, term ${term}`,
-  noLeader: 'nobody was elected yet',
-  open: (count: number): string => (count === 1 ? '1 operation under way' : `${count} operations under way`),
-  lastFault: (text: string, timeMs: number): string => `${text} since ${ms(timeMs)}`,
+  leader: (id: number, term: number): string => `latest leader S${id}, term ${term}`,
+  noLeader: 'no leader elected yet',
+  open: (operations: number): string => `${count(operations, 'operation')} in progress`,
+  lastFault: (text: string, timeMs: number): string => `${text} at ${ms(timeMs)}`,
   held: {
-    title: 'Applied by then:',
-    at: (servers: readonly number[]): string => ` at ${serverList(servers)}`,
-    more: (keys: number): string => `and ${keys} more ${keys === 1 ? 'key' : 'keys'}`,
-    nothing: 'No key was set.',
-    nobodyUp: 'No server was running.',
+    title: 'State machines:',
+    at: (servers: readonly number[]): string => ` on ${serverList(servers)}`,
+    more: (keys: number): string => `and ${count(keys, 'more key')}`,
+    nothing: 'No key is set.',
+    nobodyUp: 'No server is running.',
   },
-  goToCall: 'Go to the call',
-  goToReturn: 'Go to the return',
-  hint: 'Point at an operation, or move to it with the arrow keys. A click goes to that moment.',
+  goToCall: 'Jump to invocation',
+  goToReturn: 'Jump to response',
+  hint: 'Point at an operation or use the arrow keys to see its details. Click to jump to that time.',
 
-  judge: 'Judge',
-  judgeAgain: 'Judge again',
+  check: 'Check consistency',
+  checkAgain: 'Check again',
   cancel: 'Cancel',
-  judging: (decided: number, all: number): string => `Judging: ${decided} of ${all} levels decided …`,
-  judged: (operations: number): string =>
-    operations === 1 ? '1 operation has been judged.' : `${operations} operations have been judged.`,
-  outdated: 'More has happened since.',
-  failed: (why: string): string => `The judges could not decide: ${why}`,
+  checking: (decided: number, all: number): string => `Checking… ${decided} of ${all} levels done`,
+  summary: { holds: 'Linearizable.', violated: 'Not linearizable.', exhausted: 'Linearizability is undecided.' },
+  checked: ({ operations, keys, failed, unknown }: HistoryReport): string =>
+    `Checked ${count(operations, 'operation')} on ${count(keys, 'key')} (${decimal(failed)} failed, ${decimal(unknown)} unknown).`,
+  outdated: 'The history has grown since this check.',
+  failed: (why: string): string => `The check failed: ${why}`,
   firstError: 'First error',
   noError: 'There is no error.',
-  noFailure: 'No operation has failed. Whether the answers were right, the judges can tell.',
+  noFailure: 'No operation has failed. Check consistency to see whether the results are correct.',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
-  zoomAll: 'Whole run',
-  follow: 'follow',
+  zoomAll: 'Show all',
+  follow: 'Follow playback',
 
-  ladder: 'The ladder of consistency',
-  verdict: { holds: 'holds', violated: 'broken', exhausted: 'not decided within the budget' },
+  levels: 'Consistency levels',
+  verdict: { holds: 'holds', violated: 'violated', exhausted: 'undecided within the search budget' },
   level: {
     linearizable: 'Linearizable',
     sequential: 'Sequential',
@@ -75,33 +79,47 @@ export const history = {
     'read-your-writes': 'Read your writes',
     'writes-follow-reads': 'Writes follow reads',
   } as Record<Level, string>,
-  promise: {
-    linearizable: 'each operation takes effect at one moment between its call and its return',
-    sequential: 'all operations in one order, which keeps the order of each client',
-    'monotonic-reads': 'a client never reads something older than before',
-    'monotonic-writes': 'the writes of a client are seen in its order',
-    'read-your-writes': 'a client reads its own writes',
-    'writes-follow-reads': 'what is written after a read is newer than what was read',
+  guarantee: {
+    linearizable: 'Each operation takes effect at one instant between its invocation and its response.',
+    sequential: "All operations fit one order that keeps each client's own order.",
+    'monotonic-reads': 'A client never reads an older value than it has read before.',
+    'monotonic-writes': "A client's writes become visible in the order it issued them.",
+    'read-your-writes': 'A client sees its own earlier writes.',
+    'writes-follow-reads': 'A write is ordered after the writes that its client has read.',
   } as Record<Level, string>,
-  /** What the judges say, in English; another language says it in its own way. */
+  /** The checker's explanation, which is in English. Other languages summarize it. */
   why: (_verdict: 'holds' | 'violated' | 'exhausted', text: string): string => text,
-  showOrder: 'Show the order',
+  showOrder: 'Show order',
   operation: (id: number): string => `operation ${id}`,
 
-  legendLabel: 'What the shapes mean',
+  file: {
+    open: 'Open history file…',
+    openHint:
+      'A Jepsen or Maelstrom history (EDN, history.txt, log or JSON), or JSON Lines. You can also drop it on the page.',
+    close: "Back to the run's history",
+    initial: 'Initial value',
+    initialHint: 'The value of every key before the first operation, such as 0, nil or "text"',
+    warnings: (warnings: number): string => count(warnings, 'warning'),
+    chartLabel: 'Client operations in the file. The arrow keys move between them, and plus and minus zoom.',
+    hint: 'Point at an operation or use the arrow keys to see its lines in the file.',
+    event: (position: number): string => `event ${decimal(position)}`,
+    location: ({ line, returnLine, index }: OperationLocation): string =>
+      `${returnLine === null || returnLine === line ? `line ${line}` : `lines ${line} and ${returnLine}`}${index === null ? '' : `, :index ${index}`}`,
+  },
+
+  legendLabel: 'Legend',
   legend: {
     write: 'write',
     read: 'read',
-    ok: 'done',
-    fail: 'not done ✕',
-    unknown: 'outcome unknown ?, open-ended',
-    point: 'took effect',
-    leader: 'elected',
+    fail: 'failed ✕',
+    unknown: 'outcome unknown ?',
+    point: 'takes effect',
+    leader: 'new leader',
     election: 'election',
     fault: 'fault',
-    action: 'done to the cluster',
-    retry: 'asked again',
-    redirect: 'turned to another server',
+    action: 'user action',
+    retry: 'retry',
+    redirect: 'redirect',
   },
-  tick: { resent: 'asked again', redirected: 'turned to another server' },
+  tick: { resent: 'retry', redirected: 'redirected to another server' },
 };

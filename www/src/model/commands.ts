@@ -4,6 +4,7 @@ import type { ChaosCommand } from './chaos.js';
 import type { ExplorerCommand } from './explorer.js';
 import type { FigureCommand } from './figure-command.js';
 import type { Visit } from './found-run.js';
+import type { HistoryFile } from './history-file.js';
 import type { Action, Selection } from './index.js';
 import type { Preset } from './presets.js';
 import type { MembershipGoal, Sheet } from './sandbox.js';
@@ -70,6 +71,10 @@ export interface Commands {
   copyLink: undefined;
   /** Start or stop the consistency check of the client history. */
   judge: boolean;
+  /** Open a recording, a scenario, a trace or a client history. */
+  openFiles: readonly File[];
+  /** Show a file in the history tab; `null` returns to the run's history. */
+  historyFile: HistoryFile | null;
   /** What is compared with the metrics of the run: `branch:ID`, the id of a pinned run, or nothing. */
   overlay: string;
   /** How long a window of the metrics is; 0: whatever fits. */

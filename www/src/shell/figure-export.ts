@@ -1,4 +1,3 @@
-import { inSlices } from '../engine/slices.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { FigureCommand } from '../model/figure-command.js';
 import { findTab, type Tab } from '../model/tabs.js';
@@ -6,8 +5,8 @@ import type { Store } from '../state/store.js';
 import { captioned, type Picture } from '../ui/figure/caption.js';
 import { widthOf } from '../ui/figure/letters.js';
 import { readPalette } from '../ui/figure/palette.js';
-import { picturing } from '../ui/figure/portrait.js';
-import { press } from '../ui/figure/press.js';
+import { pictured } from '../ui/figure/portrait.js';
+import { toFile } from '../ui/figure/write.js';
 import type { Panel } from '../ui/panel.js';
 import { download } from '../util/download.js';
 import { fileName } from '../util/file-name.js';
@@ -49,7 +48,7 @@ export async function saveFigure(views: Views, { of, format }: FigureCommand, t:
   const look = { ...readPalette(playground), font: getComputedStyle(playground).fontFamily };
   const drawing = captioned(picture, { title, modified }, look, widthOf);
   const name = fileName(run.id, run.rulesOff > 0, `${of}.${format}`);
-  download(await press({ drawing, title: modified === '' ? title : `${title} · ${modified}`, format }), name);
+  download(await toFile({ drawing, title: modified === '' ? title : `${title} · ${modified}`, format }), name);
   return t.share.saved(name);
 }
 
@@ -67,7 +66,7 @@ async function capture({ store, scheduler, mount }: Views, of: Subject): Promise
       for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
       scheduler.flush();
       const figure = await panel.figure?.();
-      if (figure !== null) return figure instanceof Element ? await inSlices(picturing(figure)) : figure;
+      if (figure !== null) return figure instanceof Element ? pictured(figure) : figure;
     }
     return null;
   } finally {

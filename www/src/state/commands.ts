@@ -126,6 +126,8 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     if (!store.host.switchRule?.(on)) void store.loader.again({ rule: on ? 'on' : 'off' });
   },
   visit: (store, visit) => void store.loader.visit(visit),
+  openFiles: (store, files) => void store.loader.openFile(files),
+  historyFile: (store, historyFile) => store.set({ historyFile }),
   back: (store) => store.loader.goBack(),
   copyLink: onRun(({ store, cluster }) => void store.report(copyLink(store, cluster))),
 };

@@ -1,28 +1,39 @@
-export const TRACE_FORMAT = 'raft-playground-trace';
+import { parseJsonc } from '../util/json.js';
 
-export type FileKind = 'recording' | 'scenario' | 'trace';
+const TRACE_FORMAT = 'raft-playground-trace';
 
-/** What is in a file, or why it cannot be opened. */
-export type Finding = { is: FileKind | 'foreign' | 'emptyFile' | 'unreadable' } | { is: 'notJson'; why: string };
+export type FileKind = 'recording' | 'scenario' | 'trace' | 'history';
 
-/** Reads all of a file to find out what it is. */
-export async function examine(file: Blob): Promise<Finding> {
-  const text = await file.text().catch(() => null);
-  if (text === null) return { is: 'unreadable' };
+/** What a file contains, or why it cannot be opened. */
+export type Detected = { is: FileKind | 'foreign' | 'emptyFile' } | { is: 'notJson'; why: string };
+
+/** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
+const HEAD = 64 << 10;
+const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
+const JSON_START = /^\s*(\/[/*]|(\[\s*)?\{\s*["/])/;
+/** A field of Jepsen's JSON, or the header or an operation of `history-jsonl`. */
+const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
+
+/** Detects the kind of a file by its content. Text that is not meant as JSON is left to the history reader. */
+export function detectKind(name: string, text: string): Detected {
   if (text.trim() === '') return { is: 'emptyFile' };
+  const head = text.slice(0, HEAD);
+  if (TRACE_START.test(head)) return { is: 'trace' };
+  const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));
+  if (!isJson || JSON_HISTORY.test(head)) return { is: 'history' };
   try {
-    return { is: kindOf(JSON.parse(text)) ?? 'foreign' };
+    return { is: kindOf(parseJsonc(text)) ?? 'foreign' };
   } catch (error) {
     return { is: 'notJson', why: (error as Error).message };
   }
 }
 
-/** What a JSON document is, by what each of them cannot do without; `null`: something else. */
+/** The kind of a JSON document, by its required fields. `null`: none of ours. */
 export function kindOf(document: unknown): FileKind | null {
   if (typeof document !== 'object' || document === null) return null;
   const { format, branches, scenario, script, cluster, title } = document as Record<string, unknown>;
   if (format === TRACE_FORMAT) return 'trace';
   if (Array.isArray(branches) && typeof scenario === 'object') return 'recording';
-  if (Array.isArray(script) || (typeof cluster === 'object' && typeof title === 'object')) return 'scenario';
+  if (Array.isArray(script) || (typeof cluster === 'object' && title !== undefined)) return 'scenario';
   return null;
 }

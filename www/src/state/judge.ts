@@ -1,19 +1,22 @@
 import type { Packed } from '../engine/transcript.js';
-import type { HistoryReport, JudgeProgress } from '../workshop.js';
+import type { HistoryReport, Hooks, JudgeProgress, Workshop } from '../workshop.js';
+import { part } from './failure.js';
 
 /**
- * Judges a run in a worker of its own: a judge at work does not hear that it is to stop, and whatever else its worker does would wait
- * for it.
+ * Runs a consistency check on a separate instance of the worker. A search cannot be interrupted, so it would block other tasks, and
+ * cancelling it means terminating the worker.
  */
-export async function judge(
-  recording: Packed,
-  hooks: { signal: AbortSignal; onProgress: (progress: JudgeProgress) => void },
-): Promise<HistoryReport> {
-  const { Workshop } = await import('../workshop.js');
+export async function runCheck(check: (workshop: Workshop) => Promise<HistoryReport>): Promise<HistoryReport> {
+  const { Workshop } = await part(import('../workshop.js'));
   const workshop = new Workshop();
   try {
-    return await workshop.judge(recording, hooks);
+    return await check(workshop);
   } finally {
     workshop.dispose();
   }
+}
+
+/** Checks the client history of a recording. */
+export function judge(recording: Packed, hooks: Hooks<JudgeProgress>): Promise<HistoryReport> {
+  return runCheck((workshop) => workshop.judge(recording, hooks));
 }

@@ -1,6 +1,7 @@
 import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
+import type { HistoryFile } from '../model/history-file.js';
 import { selectionIn } from '../model/selection.js';
 import type { AuthorNotes } from './author-state.js';
 import { errorText, isMissing, part } from './failure.js';
@@ -16,12 +17,8 @@ const MAX_STACK = 6;
 /** A request number that is older than every real one. */
 const SUPERSEDED = -1;
 
-/** A run that has been loaded to replace the current one. */
-interface Loaded {
-  cluster: Cluster;
-  source: Source;
-  onShown(): void;
-}
+/** A run that has been loaded to replace the current one, or something that is shown beside it. */
+type Loaded = ({ cluster: Cluster; source: Source } | { cluster?: never; source?: never }) & { onShown(): void };
 
 /** Opens runs, restores the stored session, and keeps the stack of runs that the user can go back to. */
 export class RunLoader {
@@ -119,7 +116,7 @@ export class RunLoader {
     });
   }
 
-  /** Shows the run in a file. If it cannot be opened, nothing changes. */
+  /** Shows the run or the client history in a file. If it cannot be opened, nothing changes. */
   async openFile(files: readonly File[]): Promise<void> {
     const store = this.#store;
     const [file] = files;
@@ -128,7 +125,9 @@ export class RunLoader {
     store.say(store.t.opening(file.name));
     await this.#replace('file', async () => {
       const [{ openFile }, words] = await Promise.all([import('./files.js'), withPanelWords(store.t)]);
-      const { cluster, source, remark, isProblem } = await openFile(file, words);
+      const opened = await openFile(file, words);
+      if ('history' in opened) return { onShown: () => this.#showHistory(opened) };
+      const { cluster, source, remark, isProblem } = opened;
       return { cluster, source, onShown: () => store.say(remark, isProblem) };
     });
   }
@@ -275,21 +274,38 @@ export class RunLoader {
     const request = ++this.#request;
     try {
       const { cluster, source, onShown } = await load();
-      if (request !== this.#request) return cluster.dispose();
+      if (request !== this.#request) return cluster?.dispose();
+      if (!cluster) {
+        await this.#resumeOpening();
+        return onShown();
+      }
       const current = store.cluster;
       // One preview replaces another, unless the user has changed that one.
       const isPreview = leftFor === 'preview' && store.state.stack.at(-1)?.leftFor === 'preview';
       const keep = !(isPreview || leftFor === 'anew') || (current !== null && this.#isModified(current));
       if (current && keep) this.#push(this.#stacked(current, leftFor));
       store.close(keep);
+      store.set({ historyFile: null });
       this.#show(cluster, source);
       onShown();
     } catch (error) {
       if (request !== this.#request) return;
-      // This request superseded the page's first one, which is needed after all.
-      if (!store.cluster && this.#isOpening) await this.#open(this.#requested ?? this.#origin);
+      await this.#resumeOpening();
       store.say(errorText(error, store.t), true);
     }
+  }
+
+  /** Opens the page's first run after all, if the request that superseded it brought none. */
+  async #resumeOpening(): Promise<void> {
+    if (!this.#store.cluster && this.#isOpening) await this.#open(this.#requested ?? this.#origin);
+  }
+
+  #showHistory(historyFile: HistoryFile): void {
+    const store = this.#store;
+    store.player?.pause();
+    store.set({ historyFile, sharing: false });
+    store.showTab('history');
+    store.say('');
   }
 
   #stacked(cluster: Cluster, leftFor: StackedRun['leftFor']): StackedRun {

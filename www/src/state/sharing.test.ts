@@ -3,8 +3,9 @@ import { decodeLink, encodeLink } from '../engine/link.js';
 import type { Selection } from '../model/index.js';
 import { selectionIn, selectionText } from '../model/selection.js';
 import { fileName } from '../util/file-name.js';
-import { kindOf } from './file-kind.js';
+import { detectKind, kindOf } from './file-kind.js';
 import { originOf } from './session.js';
+import { openSource } from './source.js';
 
 test('what is selected is the same after it has been in a link', () => {
   const all: Selection[] = [
@@ -36,6 +37,18 @@ test('a document is told by what it cannot do without', () => {
   expect(kindOf({ version: 1, id: 'x', title: {}, cluster: {} })).toBe('scenario');
   for (const other of [null, 5, 'text', [], {}, { traceEvents: [] }, { format: 'other' }])
     expect(kindOf(other)).toBeNull();
+});
+
+test('a scenario with comments, trailing commas and shorthands opens, also with its rule switched', async () => {
+  const text = `// A comment that mentions :invoke
+    { "version": 1, "id": "x", "title": "See http://a, ]", "rule": "pre-vote", /* on */
+      "cluster": { "servers": 3, "rules": { "pre-vote": true, }, }, }`;
+  expect(detectKind('x.txt', text)).toEqual({ is: 'scenario' });
+  expect(detectKind('x.txt', text.slice(0, -3)).is).toBe('notJson');
+  const cluster = await openSource({ text, rule: 'off' });
+  expect(cluster.experiment.title).toEqual({ en: 'See http://a, ]' });
+  expect(cluster.rules().find(({ name }) => name === 'preVote')?.on).toBe(false);
+  cluster.dispose();
 });
 
 test('the name of a file says that the run is not Raft, and is a name everywhere', () => {

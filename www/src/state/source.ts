@@ -1,6 +1,6 @@
-import { textOf } from '../engine/streams.js';
-import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError, type Scenario } from '../engine.js';
+import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
+import { parseJsonc } from '../util/json.js';
 import { part } from './failure.js';
 
 /** Where a cluster comes from; the first of these that is given counts. */
@@ -32,7 +32,7 @@ const SAVED = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 
 export async function openSource(source: Source): Promise<Cluster> {
   if (source.text !== undefined) return openText(source.text, source);
-  if (source.file) return openText(await textOf(source.file), source);
+  if (source.file) return openText(await source.file.text(), source);
   if (source.src?.startsWith('#')) return openText(source.src, source);
   if (source.src !== undefined) return openText(await download(source.src), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
@@ -83,7 +83,10 @@ async function openScenario(json: string, { seed, rule, variant }: Source): Prom
   if (variant !== undefined) return openVariant(await Cluster.fromScenario(json), variant, { seed, rule });
   const isOn = switched(rule);
   if (seed === undefined && isOn === undefined) return Cluster.fromScenario(json);
-  const scenario = parse(json) as Scenario;
+  // The engine expands the shorthands that a scenario may use, such as a rule name in kebab-case.
+  const base = await Cluster.fromScenario(json);
+  const scenario = base.experiment;
+  base.dispose();
   const cluster = { ...scenario.cluster };
   if (seed !== undefined) cluster.seed = seed as number;
   if (isOn !== undefined && scenario.rule) cluster.rules = { ...cluster.rules, [scenario.rule]: isOn };
@@ -109,7 +112,7 @@ function switched(rule: string | undefined): boolean | undefined {
 
 function parse(json: string): unknown {
   try {
-    return JSON.parse(json);
+    return parseJsonc(json);
   } catch (cause) {
     throw new RaftError(
       'invalidScenario',

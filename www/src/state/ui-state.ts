@@ -1,4 +1,5 @@
 import type { Cluster } from '../engine.js';
+import type { HistoryFile } from '../model/history-file.js';
 import type { Selection } from '../model/index.js';
 import type { MembershipGoal, Sheet } from '../model/sandbox.js';
 import type { Layout, Tab } from '../model/tabs.js';
@@ -50,6 +51,8 @@ export interface UiState extends RunView {
   traffic: boolean;
   /** The membership change that the user has asked for, until it is reached. */
   goal: MembershipGoal | null;
+  /** The history tab shows this file in place of the run's history. */
+  historyFile: HistoryFile | null;
   sharing: boolean;
   help: boolean;
   /** The step of the tour that is shown. */
@@ -86,6 +89,7 @@ export function initialState(): UiState {
     sheet: null,
     traffic: false,
     goal: null,
+    historyFile: null,
     sharing: false,
     help: false,
     tour: null,

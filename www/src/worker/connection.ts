@@ -1,38 +1,39 @@
-// The page's end of the line, and whoever sits at the other end: a worker, or the page itself where it cannot have one.
+// The client's connection to the server, which runs in a worker or, if the page cannot start one, inline.
 
 import { startWorker } from '../trusted.js';
 import type { Reply, Request } from './protocol.js';
 
-export interface Line {
-  /** Whether what is under way can be broken off at any moment. */
+export interface Connection {
+  /** Whether closing it stops a running task immediately. */
   readonly isWorker: boolean;
   send(request: Request): void;
   close(): void;
 }
 
-export interface Ends {
+export interface Listeners {
   onReply: (reply: Reply) => void;
-  /** The other end is gone. */
+  /** The worker has crashed. */
   onBroken: (reason: string) => void;
 }
 
 /** Short enough for a page to stay responsive between two slices. */
 const INLINE_SLICE_MS = 8;
 
-/**
- * A line to a worker. Where there are none (Node), where the page may not have one from here (another origin) or where a policy
- * forbids it, the same code runs in the page, in slices.
- */
-export async function openLine(module: WebAssembly.Module, ends: Ends, inWorker: boolean): Promise<Line> {
-  const line = inWorker && typeof Worker === 'function' ? await toWorker(module, ends) : undefined;
-  return line ?? (await inline(module, ends));
+/** Connects to a worker. Runs the server inline in Node, on another origin, or under a policy that forbids workers. */
+export async function connect(
+  module: WebAssembly.Module,
+  listeners: Listeners,
+  inWorker: boolean,
+): Promise<Connection> {
+  const connection = inWorker && typeof Worker === 'function' ? await toWorker(module, listeners) : undefined;
+  return connection ?? (await inline(module, listeners));
 }
 
-function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Ends): Promise<Line | undefined> {
+function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Listeners): Promise<Connection | undefined> {
   return new Promise((resolve) => {
     let worker: Worker;
     try {
-      worker = startWorker('workshop');
+      worker = startWorker();
     } catch {
       resolve(undefined);
       return;
@@ -44,7 +45,7 @@ function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Ends): Prom
       else resolve(undefined);
     };
     worker.onerror = (event) => {
-      // Reported here, by way of whoever waits for an answer.
+      // The pending calls report it.
       event.preventDefault();
       broken(event.message);
     };
@@ -65,7 +66,7 @@ function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Ends): Prom
   });
 }
 
-async function inline(module: WebAssembly.Module, { onReply }: Ends): Promise<Line> {
+async function inline(module: WebAssembly.Module, { onReply }: Listeners): Promise<Connection> {
   const { Server } = await import('./server.js');
   let isClosed = false;
   const pause = () => new Promise<void>((resolve) => setTimeout(resolve));

@@ -1,4 +1,4 @@
-// What a page and its workshop say to each other. Both ends are of one build, so no version is needed.
+// The messages between the page and the worker. Both come from one build, so there is no version.
 
 import type {
   CounterexampleView,
@@ -17,7 +17,7 @@ import type {
   SweepResult,
 } from '../generated/workshop-glue.js';
 
-/** Every kind of work: what it needs, what it tells on the way, what comes of it. Documents travel as text, the longest as files. */
+/** The arguments, progress and result of each task. Documents are passed as text or as a Blob. */
 export interface Tasks {
   check: { args: HistoryInput & Depth; progress: JudgeProgress; result: HistoryReport };
   readHistory: { args: HistoryInput; progress: never; result: ParsedHistory };
@@ -54,7 +54,7 @@ export interface HistoryInput {
   model: string | undefined;
 }
 
-/** How deep a judge looks. */
+/** The level and the budget of a consistency check. */
 interface Depth {
   level: Level | undefined;
   budget: number | undefined;
@@ -109,7 +109,7 @@ export type Reply =
   | { type: 'done'; id: number; result: unknown }
   | { type: 'failed'; id: number; error: Failure };
 
-/** An error on its way: what `RaftError` is made of. */
+/** A serialized `RaftError`. */
 export interface Failure {
   code: string;
   message: string;

@@ -1,11 +1,10 @@
-// The workshop's end of the line: tasks side by side, a slice of each in turn. It runs in a worker, or where there is none
-// in the page itself.
+// Runs tasks concurrently, a time slice of each in turn, so that it can report progress and receive cancellations.
 
 import { isErrorShape } from '../engine/error.js';
 import type { Failure, Reply, Request, TaskName } from './protocol.js';
 import { begin } from './tasks.js';
 
-/** Hands the thread to whatever else waits for it. */
+/** Yields to the event loop. */
 export type Pause = () => Promise<void>;
 
 interface Running {
@@ -56,7 +55,7 @@ export class Server {
     this.#busy = true;
     while (this.#running.size > 0) {
       for (const [id, running] of [...this.#running]) {
-        // A `cancel` is heard while the server pauses.
+        // A `cancel` can arrive during the pause.
         await this.#pause();
         if (this.#running.get(id) === running) this.#slice(id, running);
       }

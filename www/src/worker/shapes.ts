@@ -7,7 +7,7 @@ import { LEVELS, rule } from '../engine/shapes.js';
 import type { Level, Style } from '../generated/workshop-glue.js';
 import type { HistoryInput } from './protocol.js';
 
-/** The characters of random trouble. */
+/** The styles of random fault injection. */
 export const STYLES = [
   'swarm',
   'leader-crashes',
@@ -35,7 +35,7 @@ const level = is.oneOf(...LEVELS);
 const search = { level, budget: is.integer(0) };
 const depth = is.object(search);
 
-/** How deep a judge looks; a level alone is enough. */
+/** The options of a consistency check; a level alone is enough. */
 export function judging(value: unknown): { level: Level | undefined; budget: number | undefined } {
   const { level: only, budget } = depth(typeof value === 'string' ? { level: value } : value, 'options');
   return { level: only, budget };

@@ -5,7 +5,7 @@ import { instantiate } from '../engine/load.js';
 import { createGlue, type Glue, type Judging, type SweepResult } from '../generated/workshop-glue.js';
 import type { Failure, SweepSummary, TaskName, Tasks } from './protocol.js';
 
-/** Ends a slice after each `yield`, telling how far it is if there is something to tell. */
+/** Each `yield` ends a time slice, and may report progress. */
 type Work<T extends TaskName> = Generator<Tasks[T]['progress'] | undefined, Tasks[T]['result']>;
 
 /** Whether there is time left in this slice. */
@@ -113,7 +113,7 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 };
 
-/** Leaves its turns to others until a file has been read. */
+/** Yields until a file has been read. */
 function* textOf(file: string | Blob, name: string): Generator<undefined, string> {
   return typeof file === 'string' ? file : yield* loaded(file.text(), name);
 }

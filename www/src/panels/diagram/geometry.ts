@@ -8,10 +8,13 @@ import type { Viewport } from './viewport.js';
 export const GUTTER = 52;
 /** Height of the scale above the lanes. */
 export const SCALE = 24;
-/** Room for what was done, and for what was cut, if anything was. */
+/** The heights of the rows for actions and for partitions. */
 const ACTS_HEIGHT = 22;
 const CUTS_HEIGHT = 17;
 const BOTTOM = 8;
+const MIN_LANE_HEIGHT = 24;
+/** The y of a lane that is not shown. */
+const OFF_CANVAS = -1_000;
 /** Part of the way that a lost message is drawn. */
 const LOST_AT = 0.68;
 
@@ -37,13 +40,22 @@ export class Geometry {
   readonly lanesTop: number;
   readonly #history: History;
   readonly #axis: Axis;
+  /** The y of each lane. */
+  readonly #ys: number[];
 
-  constructor(history: History, axis: Axis, view: Viewport, width: number, laneHeight = laneHeightFor(history)) {
+  /** The lanes fill `height` if that leaves each enough room. Without it they get a height that suits a figure. */
+  constructor(history: History, axis: Axis, view: Viewport, width: number, height?: number) {
+    const rows = [...history.lanes.keys()].filter((lane) => lane !== WORLD && history.isShown(lane));
     this.width = Math.max(width, GUTTER + 40);
-    this.laneHeight = laneHeight;
     this.view = view;
     this.lanesTop = SCALE + ACTS_HEIGHT + (history.cuts.length > 0 ? CUTS_HEIGHT : 0);
-    this.height = this.lanesTop + (history.lanes.length - 1) * laneHeight + BOTTOM;
+    this.laneHeight =
+      height === undefined
+        ? figureLaneHeight(rows.length)
+        : Math.max(MIN_LANE_HEIGHT, (height - this.lanesTop - BOTTOM) / rows.length);
+    this.height = Math.round(this.lanesTop + rows.length * this.laneHeight + BOTTOM);
+    this.#ys = [SCALE + ACTS_HEIGHT / 2];
+    for (const [row, lane] of rows.entries()) this.#ys[lane] = this.lanesTop + (row + 0.5) * this.laneHeight;
     this.#history = history;
     this.#axis = axis;
     this.x = scaleLinear([view.fromU, view.fromU + view.span], [GUTTER, this.width]);
@@ -56,7 +68,7 @@ export class Geometry {
 
   /** Middle of a lane. */
   y(lane: number): number {
-    return lane === WORLD ? SCALE + ACTS_HEIGHT / 2 : this.lanesTop + (lane - 0.5) * this.laneHeight;
+    return this.#ys[lane] ?? OFF_CANVAS;
   }
 
   /** Middle of the bars that say which links are cut. */
@@ -94,9 +106,7 @@ export class Geometry {
 
 export const NOTHING: Progress = new Map();
 
-/** The more lanes, the narrower. */
-export function laneHeightFor({ lanes }: History): number {
-  const count = lanes.length - 1;
+function figureLaneHeight(count: number): number {
   if (count <= 6) return 44;
   return count <= 10 ? 34 : 24;
 }

@@ -1,16 +1,16 @@
 import { clientOf, type Envelope, envelopeOf } from '../../model/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
-import { type Post, Standing } from './standing.js';
+import { ClusterState, type ServerState } from './cluster-state.js';
 
 export interface Lane {
   kind: 'world' | 'server' | 'client';
   name: string;
-  /** Whether each event of it happens before the next one. Not so where nobody notices them all. */
+  /** Whether its events are causally ordered, as those of one process are. */
   ordered: boolean;
 }
 
 /** What holds on a server's lane from an event on. */
-export interface Stretch extends Post {
+export interface Stretch extends ServerState {
   /** Index of the event with which it begins; -1: it held before the first one. */
   at: number;
 }
@@ -47,7 +47,7 @@ export interface Step {
   quiet: boolean;
 }
 
-/** The lane of what no server and no client notices: acts of the user, verdicts, losses. */
+/** The lane of events outside any server or client: user actions, violations and lost messages. */
 export const WORLD = 0;
 /** More clients share the last lane. */
 const MAX_CLIENTS = 8;
@@ -75,16 +75,20 @@ export class History {
   /** By lane of a server. */
   readonly stretches = new Map<number, Stretch[]>();
   readonly cuts: Cut[] = [];
+  /** The servers that are spares. */
+  spares: ReadonlySet<number> = new Set();
+  /** The lanes at which an arrow starts or ends. */
+  readonly #connected = new Set<number>();
   /** What held before the first event. */
-  readonly #start: Standing;
-  readonly #now: Standing;
+  readonly #start: ClusterState;
+  readonly #now: ClusterState;
   readonly #last: number[] = [];
   readonly #clients = new Map<string, number>();
   readonly #inFlight = new Map<number, number>();
   readonly #quietEvents = new Set<number>();
   readonly #joined = new Set<string>();
 
-  constructor(servers: number, firstId = 0, start = Standing.atStart(servers)) {
+  constructor(servers: number, firstId = 0, start = ClusterState.atStart(servers)) {
     this.servers = servers;
     this.firstId = firstId;
     this.#start = start;
@@ -93,8 +97,13 @@ export class History {
     this.#addLane({ kind: 'world', name: '', ordered: false });
     for (let id = 1; id <= servers; id++) {
       const lane = this.#addLane({ kind: 'server', name: `S${id}`, ordered: true });
-      this.stretches.set(lane, [{ at: -1, ...(start.of(id) as Post) }]);
+      this.stretches.set(lane, [{ at: -1, ...(start.of(id) as ServerState) }]);
     }
+  }
+
+  /** A spare has no lane until it joins. Its lane stays when the user seeks back to before that. */
+  isShown(lane: number): boolean {
+    return !this.spares.has(lane) || this.#connected.has(lane);
   }
 
   /** Index of an event; -1 if it is not kept. */
@@ -126,7 +135,7 @@ export class History {
   }
 
   /** What held before one of the events that are kept. */
-  standingAt(index: number): Standing {
+  stateAt(index: number): ClusterState {
     const standing = this.#start.copy();
     for (const event of this.events.slice(0, index)) standing.follow(event, envelopeOf(event));
     return standing;
@@ -231,6 +240,7 @@ export class History {
 
   #arrow(at: number, arrow: Arrow): void {
     const number = this.arrows.push(arrow) - 1;
+    this.#connected.add(arrow.fromLane).add(arrow.toLane);
     this.arrowAt[at] = number;
     if ((this.arrowAt[arrow.from] as number) < 0) this.arrowAt[arrow.from] = number;
   }

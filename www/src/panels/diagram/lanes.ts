@@ -15,7 +15,7 @@ export function laneShapes(picture: Picture): Shape[] {
   for (const [lane, { kind }] of history.lanes.entries()) {
     if (kind === 'client')
       shapes.push(line(picture, lane, geometry.x(0), endX(picture), { stroke: 'accent', width: 1.25, dash: [1, 3] }));
-    else if (kind === 'server') serverLane(picture, lane, shapes);
+    else if (kind === 'server' && history.isShown(lane)) serverLane(picture, lane, shapes);
   }
   if (picture.light) litLanes(picture, picture.light, shapes);
   return shapes;

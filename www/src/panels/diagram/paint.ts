@@ -4,22 +4,18 @@ import type { Label, Palette, Scene, Shape } from './shapes.js';
 const PATH_LINES = 64;
 const PATH_DASHED = 2;
 
-type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
+/** The highest device pixel ratio that is worth drawing. */
+const MAX_RATIO = 3;
 
-/** A scene and how it looks. One unit is a CSS pixel; `ratio` is how many dots the canvas has for each. */
-export interface Painting {
-  scene: Scene;
-  palette: Palette;
-  font: string;
-  ratio: number;
-}
+type Pen = CanvasRenderingContext2D;
 
-/** In dots. */
-export function sizeOf({ scene, ratio }: Painting): [width: number, height: number] {
-  return [Math.round(scene.width * ratio), Math.round(scene.height * ratio)];
-}
-
-export function paint(context: Pen, { scene, palette, font, ratio }: Painting): void {
+/** Sizes the canvas to the scene and draws it. One unit of the scene is a CSS pixel. */
+export function paint(canvas: HTMLCanvasElement, scene: Scene, palette: Palette, font: string): void {
+  const ratio = Math.min(MAX_RATIO, devicePixelRatio || 1);
+  const [width, height] = [Math.round(scene.width * ratio), Math.round(scene.height * ratio)];
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+  const context = canvas.getContext('2d');
+  if (!context) return;
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.globalAlpha = 1;
   context.fillStyle = palette.surface;

@@ -104,6 +104,7 @@ function nameShapes({ history, geometry, words }: Picture): Shape[] {
     { kind: 'lines', points: [GUTTER, SCALE, GUTTER, geometry.height], stroke: 'line', width: 1 },
   ];
   for (const [lane, { kind, name, ordered }] of history.lanes.entries()) {
+    if (!history.isShown(lane)) continue;
     const full = kind === 'world' ? words.worldLane : ordered ? name : words.otherClients;
     const plain =
       kind === 'server'

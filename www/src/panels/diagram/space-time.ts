@@ -1,35 +1,22 @@
 import { html, nothing, render } from 'lit';
-import type { EventView, MessageView } from '../../model/index.js';
+import type { EventView } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { type CanvasState, DiagramCanvas, type Place } from './canvas.js';
 import { detail, spoken } from './detail.js';
 import { pictureOf } from './figure.js';
-import type { History } from './history.js';
 import { commandFor, type KeyCommand } from './keys.js';
 import css from './space-time.css?inline';
-import { type Place, Stage } from './stage.js';
 import { walk } from './walk.js';
 
-export interface SpaceTimeState {
-  history: History;
-  /** More events are known than the history has: they are asked for bit by bit. */
-  behind: boolean;
-  playing: boolean;
-  messages: readonly MessageView[];
-  step: number;
-  timeMs: number;
-}
-
 /** Which part of a run is shown, and which event is chosen in it: its id, or -1. */
-export interface Standpoint extends Place {
+export interface ViewState extends Place {
   chosen: number;
 }
 
-/** While a long run is read, or plays with much in view, it is drawn this often. */
-const SELDOM_MS = 250;
-/** Time from one key to the next within which nothing is spoken. */
+/** The selection is announced once the keys have rested this long. */
 const SPEAK_AFTER_MS = 350;
 
 /**
@@ -37,19 +24,18 @@ const SPEAK_AFTER_MS = 350;
  * before it and all that followed from it.
  */
 export class SpaceTimeView extends PanelView {
-  readonly #stage: Stage;
+  readonly #stage: DiagramCanvas;
   readonly #tools = document.createElement('div');
   readonly #diagram = document.createElement('div');
   readonly #detail = document.createElement('div');
   readonly #live = document.createElement('div');
-  #state: SpaceTimeState | null = null;
+  #state: CanvasState | null = null;
   #chosen: EventView | null = null;
-  /** Where to go once all is read. */
-  #awaited: Standpoint | null = null;
-  #drawnAt = performance.now();
+  /** A stored viewport that the next update restores. */
+  #awaited: ViewState | null = null;
   #speech: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: PanelHost) {
+  constructor(host: PanelHost, invalidate: () => void) {
     super(host);
     adopt(this.root, css);
     this.root.classList.add('space-time');
@@ -60,7 +46,8 @@ export class SpaceTimeView extends PanelView {
     this.#live.className = 'visually-hidden';
     this.#live.setAttribute('aria-live', 'polite');
     const words = { ...this.t, ...this.t.diagram };
-    this.#stage = new Stage(this.#diagram, words, {
+    this.#stage = new DiagramCanvas(this.#diagram, words, {
+      invalidate,
       pick: this.#onPick,
       moved: () => this.#renderTools(),
       say: (event) => this.t.happened(event),
@@ -71,23 +58,15 @@ export class SpaceTimeView extends PanelView {
     this.root.append(this.#tools, this.#diagram, this.#detail, this.#live);
     this.#diagram.addEventListener('keydown', this.#onKey);
     this.#renderTools();
-    this.#stage.mixColours();
   }
 
-  update(state: SpaceTimeState): void {
+  update(state: CanvasState): void {
     this.#state = state;
     const at = this.#chosenAt();
-    if (at < 0 && !state.behind) this.#chosen = null;
-    if (at !== this.#stage.chosen) this.#stage.rename(at);
-    this.#diagram.setAttribute('aria-busy', String(state.behind));
-    const now = performance.now();
-    const takesTime = state.behind || (state.playing && this.#stage.isHeavy);
-    if (!takesTime || now - this.#drawnAt > SELDOM_MS) {
-      this.#drawnAt = now;
-      this.#stage.update(state);
-      this.#renderDetail();
-    }
-    if (!this.#awaited || state.behind) return;
+    if (at < 0) this.#chosen = null;
+    this.#stage.update(state, at);
+    this.#renderDetail();
+    if (!this.#awaited) return;
     const chosen = state.history.indexOf(this.#awaited.chosen);
     if (chosen >= 0) {
       this.#chosen = state.history.events[chosen] ?? null;
@@ -100,14 +79,14 @@ export class SpaceTimeView extends PanelView {
   }
 
   /** Which part of the run is shown; `null` as long as there is none. */
-  get standpoint(): Standpoint | null {
+  get viewState(): ViewState | null {
     const { place } = this.#stage;
     return this.#awaited ?? (place && { ...place, chosen: this.#chosen?.id ?? -1 });
   }
 
-  /** Goes there as soon as all that has happened is known. */
-  goTo(standpoint: Standpoint): void {
-    this.#awaited = standpoint;
+  /** Restores a viewport and a selection at the next update. */
+  goTo(viewState: ViewState): void {
+    this.#awaited = viewState;
   }
 
   /** Another run is shown from now on. */
@@ -117,9 +96,9 @@ export class SpaceTimeView extends PanelView {
     this.#stage.begin();
   }
 
-  /** Moves the present between two updates. */
-  glide(step: number, timeMs: number): void {
-    this.#stage.glide(step, timeMs);
+  /** Moves the playhead, and draws if anything has changed. */
+  frame(step: number, timeMs: number): void {
+    this.#stage.frame(step, timeMs);
   }
 
   dispose(): void {
@@ -163,10 +142,10 @@ export class SpaceTimeView extends PanelView {
     const command = commandFor(event);
     if (!command || (command.name === 'clear' && this.#chosen === null)) return;
     event.preventDefault();
-    this.#obey(command);
+    this.#handle(command);
   };
 
-  #obey(command: KeyCommand): void {
+  #handle(command: KeyCommand): void {
     const stage = this.#stage;
     const at = this.#chosenAt();
     const { picture, axis } = stage;
@@ -210,7 +189,8 @@ export class SpaceTimeView extends PanelView {
     if (!picture || !axis) return -1;
     const [, last] = axis.range(Number.NEGATIVE_INFINITY, picture.presentU);
     for (let at = last - 1; at >= 0; at--) {
-      if (picture.history.lanes[picture.history.lane[at] as number]?.ordered && !axis.hides(at)) return at;
+      const lane = picture.history.lane[at] as number;
+      if (picture.history.lanes[lane]?.ordered && picture.history.isShown(lane) && !axis.hides(at)) return at;
     }
     return -1;
   }
@@ -255,7 +235,7 @@ export class SpaceTimeView extends PanelView {
 
   /** What is in view, as a figure; `null` as long as there is nothing to draw. */
   figure(): Picture | null {
-    const figure = this.#state?.behind ? null : this.#stage.figure();
+    const figure = this.#stage.figure();
     if (!figure) return null;
     const { scene, palette, font, fromMs, toMs } = figure;
     return { ...pictureOf(scene, palette, font), about: this.t.diagram.range(fromMs, toMs) };

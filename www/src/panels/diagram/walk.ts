@@ -50,8 +50,10 @@ function effect({ arrowAt, arrows, cause, lane, events }: History, from: number)
 }
 
 /** The event of the nearest lane above or below that has one, which is nearest in the picture. */
-function otherLane({ lane, lanes }: History, axis: Axis, from: number, by: 1 | -1): number {
+function otherLane(history: History, axis: Axis, from: number, by: 1 | -1): number {
+  const { lane, lanes } = history;
   for (let wanted = (lane[from] as number) + by; wanted >= 0 && wanted < lanes.length; wanted += by) {
+    if (!history.isShown(wanted)) continue;
     const here = axis.eventU[from] as number;
     let best = -1;
     for (const [at, its] of lane.entries()) {

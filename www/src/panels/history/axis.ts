@@ -3,27 +3,29 @@ import { svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { happeningOf, type Marker } from '../../model/index.js';
 import { termSpans } from '../../model/terms.js';
+import type { ImportedHistory } from './imported.js';
 import type { Span } from './window.js';
 
 /** Marks of one kind nearer than this are drawn as one. */
 const APART = 5;
-/** Times on the axis stand about so far apart, in pixels. */
+/** The approximate distance between ticks, in pixels. */
 const TIMES_APART = 140;
 export const AXIS_HEIGHT = 50;
+export const FILE_AXIS_HEIGHT = 22;
 
-/** What no client is told: elections, leaders, faults, what a person did to the cluster, broken promises. */
+/** A cluster event that clients do not see: an election, a new leader, a fault, a user action or a violation. */
 export type WorldMark = Marker & { kind: Exclude<Marker['kind'], 'commit'> };
 
 export function worldMarks(markers: readonly Marker[]): WorldMark[] {
   const faults = new Set(markers.filter(({ kind }) => kind === 'fault').map(({ step }) => step));
   return markers.filter((marker): marker is WorldMark => {
-    // What a client asks has its own lane, and what made a fault is told by the fault.
+    // Client requests have their own lanes, and an action that causes a fault is shown as that fault.
     if (marker.kind === 'action') return !('client' in marker.data) && !faults.has(marker.step);
     return marker.kind !== 'commit';
   });
 }
 
-/** The marks of a window that do not lie upon one another, with their places. */
+/** The marks in a window with their positions, without those that would overlap. */
 export function marksInView(marks: readonly WorldMark[], span: Span, width: number): { mark: WorldMark; x: number }[] {
   const x = scaleLinear([span.fromMs, span.toMs], [0, width]);
   const last = new Map<string, number>();
@@ -47,7 +49,7 @@ export function shape(kind: WorldMark['kind']): string {
   return SHAPES[kind];
 }
 
-/** Terms as painted spans, what happened to the servers, and the scale of time. */
+/** The terms, the cluster events and the time scale. */
 export function axis(
   marks: readonly WorldMark[],
   span: Span,
@@ -80,4 +82,17 @@ export function axis(
           svg`<g class="tick" transform="translate(${x(time)} 0)"><line y1="33" y2="37"></line><text y="47">${t.diagram.tick(time)}</text></g>`,
       )}
   `;
+}
+
+/** The scale of a history from a file: its own clock, or the positions of its events. */
+export function fileAxis(imported: ImportedHistory, span: Span, width: number, t: PanelStrings): TemplateResult {
+  const [from, to] = [imported.fileTime(span.fromMs), imported.fileTime(span.toMs)];
+  const x = scaleLinear([from, to], [0, width]);
+  const ticks = x
+    .ticks(Math.max(2, width / TIMES_APART))
+    .filter((time) => Number.isInteger(time) && x(time) < width - 24);
+  return svg`${ticks.map(
+    (time) =>
+      svg`<g class="tick" transform="translate(${x(time)} 0)"><line y1="17" y2="22"></line><text y="13">${imported.hasClock ? time : t.history.file.event(time)}</text></g>`,
+  )}`;
 }

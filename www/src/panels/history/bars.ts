@@ -5,21 +5,22 @@ import { nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { OperationView } from '../../model/index.js';
+import type { ImportedHistory } from './imported.js';
+import { brief, shorten } from './labels.js';
 import { type Bar, byEnd, type Clump, draw, type Lane, type Placed } from './lanes.js';
 import type { Points } from './points.js';
 import type { Span } from './window.js';
-import { brief, shorten } from './words.js';
 
-/** A client turned to another server, or asked once more. */
+/** A retry or a redirect. */
 export interface Tick {
   timeMs: number;
   client: string;
   kind: 'resent' | 'redirected';
 }
 
-export const ROW = 22;
-const BAR = 17;
-const LANE_GAP = 7;
+export const ROW = 28;
+const BAR = 22;
+const LANE_GAP = 10;
 /** Drawn beyond the visible part, so that a quick scroll shows no gap. */
 const OVERSCAN = 80;
 
@@ -28,10 +29,10 @@ export interface Scene {
   lanes: readonly Lane[];
   ticks: ReadonlyMap<string, readonly Tick[]>;
   span: Span;
-  /** Of the part that shows time, without the names of the clients. */
+  /** The width of the plot, without the client names. */
   width: number;
   gutter: number;
-  /** Id of the shape that keeps bars out of the names. */
+  /** The id of the plot's clip path. */
   clip: string;
   /** The part of the lanes that is scrolled into view. */
   top: number;
@@ -41,6 +42,7 @@ export interface Scene {
   points: Points;
   unplaced: ReadonlySet<number>;
   timeMs: number;
+  imported: ImportedHistory | undefined;
 }
 
 /** Where each lane begins, and at the end of the list where the last one ends. */
@@ -58,7 +60,7 @@ export function bars(scene: Scene, t: PanelStrings): TemplateResult {
   for (let i = first; i < scene.lanes.length && (starts[i] as number) < scene.top + scene.height + OVERSCAN; i++)
     shown.push(i);
   const past = scaleLinear([scene.span.fromMs, scene.span.toMs], [0, scene.width])(scene.timeMs);
-  // The first operation in view is the way in by the keyboard, unless one was chosen that is in view.
+  // The tab stop is the selected operation if it is in view, otherwise the first visible one.
   const drawn = shown.map((i) => (scene.lanes[i] as Lane).rows.map((row) => draw(row, scene.span, scene.width, whole)));
   const all = drawn.flat(2).filter((item): item is Bar => item.kind === 'bar');
   const entry = all.some(({ placed }) => placed.op.id === scene.active) ? scene.active : (all[0]?.placed.op.id ?? null);
@@ -67,7 +69,7 @@ export function bars(scene: Scene, t: PanelStrings): TemplateResult {
     const top = starts[i] as number;
     return svg`
       <line class="lane-line" x1="0" x2=${scene.gutter + scene.width} y1=${top - LANE_GAP / 2} y2=${top - LANE_GAP / 2}></line>
-      <text class="lane-name" x="2" y=${top + 14}>${shorten(lane.client, scene.gutter - 6)}<title>${lane.client}</title></text>
+      <text class="lane-name" x="2" y=${top + 15}>${shorten(lane.client, scene.gutter - 6)}<title>${lane.client}</title></text>
       <g transform="translate(${scene.gutter} ${top})" clip-path="url(#${scene.clip})">
         ${(drawn[at] ?? []).map(
           (items, row) =>
@@ -97,16 +99,18 @@ function bar(item: Bar, scene: Scene, past: number, entry: number | null, t: Pan
     scene.unplaced.has(op.id) ? 'unplaced' : '',
   ];
   const mark = outcome === 'fail' ? '✕' : outcome === 'unknown' ? '?' : outcome === 'pending' ? '…' : '';
+  const location = scene.imported?.locations[op.id];
+  const when = location ? t.history.file.location(location) : t.history.called(op.calledMs);
   const room = Math.min(right, scene.width) - left - 8 - (mark ? 12 : 0);
   return svg`<g class=${classes.join(' ')} data-op=${op.id} role="button" tabindex=${op.id === entry ? 0 : -1}
-      aria-label=${t.history.operationLabel(op.client, wordsOf(op, t), t.history.outcome[outcome], op.calledMs)}>
+      aria-label=${t.history.operationLabel(op.client, wordsOf(op, t), t.history.outcome[outcome], when)}>
     <rect class="hit" x=${x - 2} y="-1" width=${width + 4} height=${ROW - 2}></rect>
     ${tail === null ? nothing : svg`<line class="tail" x1=${right} x2=${tail} y1=${BAR / 2} y2=${BAR / 2}></line>`}
     <rect class="bar" x=${x} y="0" width=${width} height=${BAR} rx="3"></rect>
     ${outcome === 'unknown' || outcome === 'pending' ? svg`<line class="open-end" x1=${right} x2=${right} y1="1" y2=${BAR - 1}></line>` : nothing}
-    <text class="label" x=${left + 5} y="12.5">${shorten(brief(op).replaceAll(' ', ''), room)}</text>
-    ${mark && width > 12 ? svg`<text class="mark" x=${Math.min(right, scene.width) - 11} y="12.5">${mark}</text>` : nothing}
-    ${mark && width <= 12 ? svg`<text class="mark" x=${right + 1} y="12.5">${mark}</text>` : nothing}
+    <text class="label" x=${left + 5} y="15">${shorten(brief(op).replaceAll(' ', ''), room)}</text>
+    ${mark && width > 12 ? svg`<text class="mark" x=${Math.min(right, scene.width) - 11} y="15">${mark}</text>` : nothing}
+    ${mark && width <= 12 ? svg`<text class="mark" x=${right + 1} y="15">${mark}</text>` : nothing}
     ${pointOf(item, scene)}
   </g>`;
 }
@@ -123,17 +127,17 @@ function pointOf({ placed, width: room }: Bar, { points, span, width }: Scene): 
   }</g>`;
 }
 
-function clump({ x, width, count, troubled, fromMs, toMs }: Clump, past: number, t: PanelStrings): TemplateResult {
-  const text = t.history.clump(count, troubled);
-  return svg`<g class="clump ${troubled > 0 ? 'troubled' : ''} ${x > past ? 'future' : ''}" data-from=${fromMs} data-to=${toMs}>
+function clump({ x, width, count, unsuccessful, fromMs, toMs }: Clump, past: number, t: PanelStrings): TemplateResult {
+  const text = t.history.clump(count, unsuccessful);
+  return svg`<g class="clump ${unsuccessful > 0 ? 'troubled' : ''} ${x > past ? 'future' : ''}" data-from=${fromMs} data-to=${toMs}>
     <title>${text}</title>
     <rect x=${x} y="2" width=${width} height=${BAR - 4} rx="2"></rect>
-    ${width > 30 ? svg`<text x=${Math.max(0, x) + 4} y="12.5">${shorten(`${count} ×`, width)}</text>` : nothing}
-    ${troubled > 0 ? svg`<text class="mark" x=${x + width - 10} y="12.5">✕</text>` : nothing}
+    ${width > 30 ? svg`<text x=${Math.max(0, x) + 4} y="15">${shorten(`${count} ×`, width)}</text>` : nothing}
+    ${unsuccessful > 0 ? svg`<text class="mark" x=${x + width - 10} y="15">✕</text>` : nothing}
   </g>`;
 }
 
-/** Ticks nearer than this would be one blot. */
+/** Ticks closer than this many pixels are drawn as one. */
 const TICKS_APART = 3;
 const byTime = bisector<Tick, number>(({ timeMs }) => timeMs);
 
@@ -165,7 +169,7 @@ export function wordsOf(op: OperationView, t: PanelStrings): string {
   return op.kind === 'sync' ? kind : `${kind}${mode} ${brief(op)}`;
 }
 
-/** Through which points the order of a judge leads, as far as it is in view; null when it would be a scribble. */
+/** The path through the visible linearization points, in order. `null` if there are too many to be legible. */
 export function orderPath(scene: Scene): string | null {
   if (scene.points.size === 0) return null;
   const starts = tops(scene.lanes);

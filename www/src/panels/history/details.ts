@@ -3,15 +3,16 @@ import type { PanelStrings } from '../../i18n/index.js';
 import { happeningOf, type OperationView } from '../../model/index.js';
 import type { WorldMark } from './axis.js';
 import { outcomeOf, wordsOf } from './bars.js';
+import type { ImportedHistory } from './imported.js';
 import { type Lane, openAt } from './lanes.js';
 import type { Point } from './points.js';
 import { type Recalled, values } from './values.js';
 
-/** What is told below the chart. */
-export interface Told {
+/** What is shown below the chart. */
+export interface DetailsProps {
   /** The operation that was pointed at or chosen. */
   op: OperationView | undefined;
-  /** Where it took effect, if a judge has said so. */
+  /** Its linearization point, if a check has found one. */
   point: Point | undefined;
   isUnplaced: boolean;
   /** The moment under the pointer. */
@@ -20,38 +21,43 @@ export interface Told {
   recalled: Recalled | null;
   lanes: readonly Lane[];
   marks: readonly WorldMark[];
+  imported: ImportedHistory | undefined;
 }
 
-/** Where the buttons lead. */
-interface Ways {
+interface Handlers {
   seekTime(timeMs: number): void;
   explain: ((operation: OperationView) => void) | undefined;
 }
 
 /** An operation in words, and the cluster at the moment that is pointed at. */
-export function details(told: Told, t: PanelStrings, { seekTime, explain }: Ways): TemplateResult {
+export function details(props: DetailsProps, t: PanelStrings, { seekTime, explain }: Handlers): TemplateResult {
   const words = t.history;
-  const { op, point, isUnplaced, cursorMs } = told;
+  const { op, point, isUnplaced, cursorMs, imported } = props;
   if (!op)
     return html`<div class="op-details quiet">
-      ${cursorMs === null ? words.hint : html`<p>${moment(cursorMs, told, t)}</p>${values(told.recalled, null, t)}`}
+      ${imported ? words.file.hint : cursorMs === null ? words.hint : html`<p>${moment(cursorMs, props, t)}</p>${values(props.recalled, null, t)}`}
     </div>`;
   const outcome = outcomeOf(op);
   const { calledMs, returnedMs } = op;
+  const heading = html`<p><b>${op.client}</b> <code>${wordsOf(op, t)}</code> <span class="outcome ${outcome}">${words.outcome[outcome]}</span></p>`;
+  const order = [isUnplaced ? words.unplaced : '', point ? words.point(point.number, point.key) : ''];
+  const line = (facts: string[]) => html`<p class="quiet">${facts.filter((fact) => fact !== '').join(' · ')}</p>`;
+  const location = imported?.locations[op.id];
+  if (location)
+    return html`<div class="op-details" data-details=${op.id}>${heading}${line([words.file.location(location), ...order])}</div>`;
   const facts = [
     words.called(calledMs),
     returnedMs === null ? '' : outcome === 'unknown' ? words.gaveUp(returnedMs) : words.returned(returnedMs),
     returnedMs === null ? '' : words.took(returnedMs - calledMs),
     op.server === null ? '' : words.server(op.server),
-    isUnplaced ? words.unplaced : '',
-    point ? words.point(point.number, point.key, point.timeMs) : '',
+    ...order,
+    point ? words.pointAt(point.timeMs) : '',
   ];
   return html`
     <div class="op-details" data-details=${op.id}>
-      <p><b>${op.client}</b> <code>${wordsOf(op, t)}</code> <span class="outcome ${outcome}">${words.outcome[outcome]}</span></p>
-      <p class="quiet">${facts.filter((fact) => fact !== '').join(' · ')}</p>
-      <p class="quiet">${moment(cursorMs ?? calledMs, told, t)}</p>
-      ${values(told.recalled, op.kind === 'sync' ? null : op.key, t)}
+      ${heading}${line(facts)}
+      <p class="quiet">${moment(cursorMs ?? calledMs, props, t)}</p>
+      ${values(props.recalled, op.kind === 'sync' ? null : op.key, t)}
       <div class="buttons">
         <button type="button" class="small" data-do="to-call" @click=${() => seekTime(calledMs)}>${words.goToCall}</button>
         ${returnedMs === null ? nothing : html`<button type="button" class="small" data-do="to-return" @click=${() => seekTime(returnedMs)}>${words.goToReturn}</button>`}
@@ -60,8 +66,8 @@ export function details(told: Told, t: PanelStrings, { seekTime, explain }: Ways
     </div>`;
 }
 
-/** What the cluster was like at a moment, as far as its marks tell. */
-function moment(timeMs: number, { lanes, marks }: Told, t: PanelStrings): string {
+/** The last leader, the operations in progress and the last fault at a time. */
+function moment(timeMs: number, { lanes, marks }: DetailsProps, t: PanelStrings): string {
   const words = t.history;
   const before = marks.filter((mark) => mark.timeMs <= timeMs);
   const leader = before.findLast(({ kind }) => kind === 'leader');

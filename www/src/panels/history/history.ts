@@ -5,69 +5,75 @@ import { figureButtons } from '../../ui/figure/buttons.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
-import { AXIS_HEIGHT, axis, marksInView, type WorldMark, worldMarks } from './axis.js';
+import { AXIS_HEIGHT, axis, FILE_AXIS_HEIGHT, fileAxis, marksInView, type WorldMark, worldMarks } from './axis.js';
 import { bars, orderPath, type Scene, type Tick, tops } from './bars.js';
-import { details, type Told } from './details.js';
+import { type DetailsProps, details } from './details.js';
 import css from './history.css?inline';
-import { ladder } from './ladder.js';
+import type { ImportedHistory } from './imported.js';
 import { type Lane, lay, neighbour, type Placed } from './lanes.js';
 import { legend } from './legend.js';
+import { levels } from './levels.js';
 import { firstError, Points, pointsOf, unplaced } from './points.js';
 import type { Recalled } from './values.js';
 import { everything, follow, pan, reveal, type Span, zoom } from './window.js';
 
-/** How far the judges are. */
+/** The state of a consistency check. */
 export type Judgement =
   | { status: 'none' }
   | { status: 'judging'; decided: number }
   | { status: 'failed'; failure: Failure }
-  /** Of what clients had seen until then. */
+  /** `untilMs` is the end of the history that was checked. */
   | { status: 'judged'; report: HistoryReport; untilMs: number };
 
 export interface HistoryState {
   /** All operations of the branch, also those after the present moment. */
   operations: readonly OperationView[];
-  /** Of a long history, these are only the first ones so far. */
-  isPartial?: boolean;
   ticks: ReadonlyMap<string, readonly Tick[]>;
   markers: readonly Marker[];
   timeMs: number;
   endTimeMs: number;
   playing: boolean;
   judgement: Judgement;
+  /** Set if the operations come from a file. Then there is no run to seek in. */
+  imported?: ImportedHistory;
+  /** Shown above the toolbar, and in it. */
+  header?: TemplateResult;
+  tools?: TemplateResult;
 }
 
-/** Which part of the history the user looks at. */
+/** The visible part of the history. */
 export interface Outlook {
-  /** `null`: whatever suits the run. */
+  /** `null`: chosen automatically. */
   span: Span | null;
-  /** The present is kept in view. */
+  /** The playhead is kept in view. */
   follows: boolean;
 }
 
-/** Operations of a lane that are legible side by side: a longer run begins with its latest part. */
-const FIRST_LOOK_OPERATIONS = 8;
-/** Shorter than this nothing is worth looking at first. */
-const FIRST_LOOK_MS = 100;
-/** Part of the window that is left free around what there is to see. */
+/** How many operations of a lane the default window shows. */
+const DEFAULT_OPERATIONS = 12;
+const MIN_DEFAULT_MS = 100;
+/** The share of the window that is left free on each side. */
 const MARGIN = 0.08;
+/** From this width on, the verdicts stand beside the chart. Their column and its gap are as wide as in history.css. */
+const BESIDE_FROM = 960;
+const BESIDE_WIDTH = 396;
 const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
 const LEVELS = 6;
 
-/** Whom the view asks about what has been. */
+/** What the view asks about the run. */
 export interface Past {
-  /** What is known of a moment; when more is, `recalled` is called. */
+  /** The state machines at a time. */
   recall(timeMs: number): Recalled | null;
   /**
-   * The event with which an operation ended, or was called if it is open; `null`: the run is not there yet. Not every design of
-   * servers knows why something happened.
+   * The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. Only Raft has
+   * causes of events.
    */
   eventOf?(operation: OperationView): number | null;
 }
 
-/** What clients asked for and were told: intervals on lanes over time, and what the judges say of them. */
+/** Client operations as intervals over time, one lane per client, with the result of the consistency check. */
 export class HistoryView extends WideView {
   #state: HistoryState | null = null;
   #operations: readonly OperationView[] | null = null;
@@ -75,7 +81,7 @@ export class HistoryView extends WideView {
   #markers: readonly Marker[] | null = null;
   #marks: WorldMark[] = [];
   #span: Span = { fromMs: 0, toMs: 1 };
-  /** The window was chosen by the user, or else is chosen anew as the run grows. */
+  /** The user chose the window. Otherwise it adapts as the run grows. */
   #chosen = false;
   #following = true;
   #active: number | null = null;
@@ -84,17 +90,14 @@ export class HistoryView extends WideView {
   #hovered: number | null = null;
   #level: Level | null = null;
   #report: HistoryReport | null = null;
-  /** The first error was looked for, and there is none. */
-  #isFlawless = false;
+  /** "First error" was pressed and found nothing. */
+  #foundNoError = false;
   #points = new Points();
-  #placing: Generator<void, Points> | null = null;
-  /** The judges were done before all operations had come. */
-  #lacksPoints = false;
   #drag: { x: number; span: Span; moved: boolean } | null = null;
 
   readonly #past: Past;
 
-  constructor(host: PanelHost, past: Past) {
+  constructor(host: PanelHost & { invalidate?(): void }, past: Past) {
     super(host);
     this.#past = past;
     adopt(this.root, css);
@@ -102,17 +105,7 @@ export class HistoryView extends WideView {
     this.root.addEventListener('focusin', (event) => this.#onFocus(event));
   }
 
-  override dispose(): void {
-    this.#placing = null;
-    super.dispose();
-  }
-
-  /** More is known of the past. */
-  recalled(): void {
-    this.redraw();
-  }
-
-  /** Another run is shown: what was chosen in the last one means nothing. */
+  /** Clears the window and the selection, for another history. */
   reset(): void {
     this.#chosen = false;
     this.#active = null;
@@ -135,54 +128,41 @@ export class HistoryView extends WideView {
     if (state.operations !== this.#operations) {
       this.#lanes = lay(state.operations, this.#lanes, this.#operations ?? []);
       this.#operations = state.operations;
-      this.#isFlawless = false;
+      this.#foundNoError = false;
     }
     if (state.markers !== this.#markers) {
       this.#markers = state.markers;
       this.#marks = worldMarks(state.markers);
     }
     const report = state.judgement.status === 'judged' ? state.judgement.report : null;
-    if (report !== this.#report) this.#meet(report);
-    else if (this.#lacksPoints && !state.isPartial) this.#show(this.#level);
-    if (!this.#chosen) this.#span = this.#firstLook(state);
-    if (this.#following) this.#keepInView(state);
+    const isNew = report !== this.#report;
+    if (isNew) this.#setReport(report);
+    if (!this.#chosen) this.#span = this.#defaultSpan(state);
+    if (this.#following && !state.imported) this.#keepInView(state);
     this.#render(state);
+    // A file has no playhead to follow, so the window goes to its violation.
+    if (isNew && state.imported && report?.levels.some(({ verdict }) => verdict === 'violated')) this.#toFirstError();
   }
 
-  /** New verdicts: the order of the strongest level is shown, and what contradicts it. */
-  #meet(report: HistoryReport | null): void {
+  /** Draws the order of the strongest level that has one. */
+  #setReport(report: HistoryReport | null): void {
     this.#report = report;
-    this.#isFlawless = false;
+    this.#foundNoError = false;
     this.#show(report?.levels.find(({ witness, prefix }) => witness.length + prefix.length > 0)?.level ?? null);
   }
 
   #show(level: Level | null): void {
     this.#level = level;
-    this.#lacksPoints = this.#state?.isPartial ?? false;
-    const rung = this.#report?.levels.find((one) => one.level === level);
-    this.#points = new Points();
-    this.#placing = rung ? pointsOf(this.#operations ?? [], rung) : null;
-    if (this.#placing) this.#place(this.#placing);
+    const result = this.#report?.levels.find((one) => one.level === level);
+    this.#points = result ? pointsOf(this.#operations ?? [], result) : new Points();
   }
 
-  /** The points of a long history are found a portion at a time, and drawn when they are all there. */
-  #place(placing: Generator<void, Points>): void {
-    const next = placing.next();
-    if (next.done) [this.#points, this.#placing] = [next.value, null];
-    else
-      setTimeout(() => {
-        if (placing !== this.#placing) return;
-        this.#place(placing);
-        if (!this.#placing) this.draw();
-      });
-  }
-
-  #firstLook({ operations, endTimeMs, timeMs }: HistoryState): Span {
+  #defaultSpan({ operations, endTimeMs, timeMs, imported }: HistoryState): Span {
+    const crowd = this.#lanes.reduce((most, { all }) => Math.max(most, all.length), 1) / DEFAULT_OPERATIONS;
+    if (imported) return { fromMs: 0, toMs: Math.max(1, endTimeMs / Math.max(1, crowd)) };
     const firstMs = operations[0]?.calledMs ?? 0;
-    const length = Math.max(FIRST_LOOK_MS, (endTimeMs - firstMs) * (1 + 2 * MARGIN));
-    const crowd = Math.max(1, ...this.#lanes.map((lane) => lane.all.length)) / FIRST_LOOK_OPERATIONS;
-    if (crowd > 1) return follow(timeMs, Math.max(FIRST_LOOK_MS, length / crowd), endTimeMs);
-    // Before the first operation there is nothing to see.
+    const length = Math.max(MIN_DEFAULT_MS, (endTimeMs - firstMs) * (1 + 2 * MARGIN));
+    if (crowd > 1) return follow(timeMs, Math.max(MIN_DEFAULT_MS, length / crowd), endTimeMs);
     const fromMs = Math.max(0, firstMs - length * MARGIN);
     return { fromMs, toMs: fromMs + length };
   }
@@ -202,42 +182,50 @@ export class HistoryView extends WideView {
   #render(state: HistoryState): void {
     const { t } = this;
     const words = t.history;
-    const { judgement } = state;
+    const { judgement, operations, imported } = state;
+    const report = this.#report;
     const isEmpty = this.#lanes.length === 0;
     // One button for both, so that the focus stays where it is.
-    const isJudging = judgement.status === 'judging';
+    const isChecking = judgement.status === 'judging';
     render(
       html`
+        ${state.header}
         <div class="history-bar">
-          <button type="button" class="small" data-do=${isJudging ? 'cancel-judge' : 'judge'} ?disabled=${isEmpty} @click=${() => this.emit('judge', !isJudging)}>${isJudging ? words.cancel : judgement.status === 'judged' ? words.judgeAgain : words.judge}</button>
+          <button type="button" class="small" data-do=${isChecking ? 'cancel-judge' : 'judge'} ?disabled=${isEmpty} @click=${() => this.emit('judge', !isChecking)}>${isChecking ? words.cancel : judgement.status === 'judged' ? words.checkAgain : words.check}</button>
           <button type="button" class="small" data-do="first-error" ?disabled=${isEmpty} @click=${() => this.#toFirstError()}>${words.firstError}</button>
+          ${state.tools}
           <span class="group zoom" role="group">
             <button type="button" class="small" data-do="zoom-out" title=${words.zoomOut} aria-label=${words.zoomOut} @click=${() => this.#zoom(ZOOM)}>−</button>
             <button type="button" class="small" data-do="zoom-in" title=${words.zoomIn} aria-label=${words.zoomIn} @click=${() => this.#zoom(1 / ZOOM)}>+</button>
             <button type="button" class="small" data-do="zoom-all" @click=${() => this.#zoomAll()}>${words.zoomAll}</button>
-            <label class="check"><input type="checkbox" name="follow" .checked=${this.#following} @change=${(event: Event) => this.#follow(event)} /> ${words.follow}</label>
+            <label class="check" ?hidden=${imported !== undefined}><input type="checkbox" name="follow" .checked=${this.#following} @change=${(event: Event) => this.#follow(event)} /> ${words.follow}</label>
           </span>
           <span class="group">
             ${figureButtons(t, 'history', (command) => this.emit('figure', command), isEmpty)}
           </span>
         </div>
-        <p class="judged" role="status">${this.#judgedText(state)}</p>
-        ${isEmpty ? html`<p class="quiet">${words.none}</p>` : this.#chart(state)}
-        ${this.#report ? ladder(this.#report, state.operations, this.#level, t, { onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }) : nothing}
-        ${isEmpty ? nothing : legend(t)}
+        <p class="judged" role="status">${this.#status(state)}</p>
+        <div class="history-body ${this.#isBeside ? 'beside' : ''}">
+          <div class="history-main">${isEmpty ? html`<p class="quiet">${words.none}</p>` : html`${this.#chart(state)}${legend(t, imported === undefined)}`}</div>
+          ${report ? levels({ report, operations, imported, shown: this.#level, onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }, t) : nothing}
+        </div>
       `,
       this.root,
     );
   }
 
-  /** What is drawn in a figure; `undefined` if no client has asked for anything, `null` if it is not all there yet. */
+  get #isBeside(): boolean {
+    return this.#report !== null && this.width >= BESIDE_FROM;
+  }
+
+  /** The chart. `undefined`: there are no operations; `null`: nothing has been drawn yet. */
   figure(): Element | null | undefined {
-    if (this.#placing) return null;
     return this.#state && (this.root.querySelector('.chart') ?? undefined);
   }
 
   #chart(state: HistoryState): TemplateResult {
     const { t } = this;
+    const { imported } = state;
     const scene = this.#scene(state);
     const { gutter, width, span } = scene;
     const x = scaleLinear([span.fromMs, span.toMs], [gutter, gutter + width]);
@@ -249,9 +237,9 @@ export class HistoryView extends WideView {
     const path = orderPath(scene);
     return html`
       <div class="chart" @pointermove=${this.#onMove} @pointerleave=${this.#onLeave} @pointerdown=${this.#onDown} @pointerup=${this.#onUp} @pointercancel=${this.#onLeave} @wheel=${this.#onWheel}>
-        <svg class="time-axis" width=${gutter + width} height=${AXIS_HEIGHT} aria-hidden="true"><g transform="translate(${gutter} 0)">${axis(this.#marks, span, width, state.endTimeMs, t)}</g></svg>
-        <div class="lanes scroller" @scroll=${() => this.redraw()}>
-          <svg class="lanes-drawn" width=${gutter + width} height=${height} role="group" aria-label=${t.history.chartLabel}>
+        <svg class="time-axis" width=${gutter + width} height=${imported ? FILE_AXIS_HEIGHT : AXIS_HEIGHT} aria-hidden="true"><g transform="translate(${gutter} 0)">${imported ? fileAxis(imported, span, width, t) : axis(this.#marks, span, width, state.endTimeMs, t)}</g></svg>
+        <div class="lanes scroller" @scroll=${() => this.draw()}>
+          <svg class="lanes-drawn" width=${gutter + width} height=${height} role="group" aria-label=${imported ? t.history.file.chartLabel : t.history.chartLabel}>
             <defs><clipPath id=${scene.clip}><rect x="0" y="-4" width=${width} height=${height}></rect></clipPath></defs>
             ${marksInView(this.#marks, span, width).map(({ mark, x: at }) => svg`<line class="world-line ${mark.kind}" x1=${gutter + at} x2=${gutter + at} y1="0" y2=${height}></line>`)}
             ${bars(scene, t)}
@@ -261,19 +249,19 @@ export class HistoryView extends WideView {
           </svg>
         </div>
       </div>
-      ${details(this.#told(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: this.#past.eventOf && ((op) => this.#explain(op)) })}
+      ${details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: this.#past.eventOf && ((op) => this.#explain(op)) })}
     `;
   }
 
-  /** Asks why an operation ended as it did. A run that has not come to that yet goes there. */
+  /** Explains the outcome of an operation, seeking to it first if it is after the playhead. */
   #explain(op: OperationView): void {
     if (this.#past.eventOf?.(op) === null) this.emit('seekTime', op.returnedMs ?? op.calledMs);
     const event = this.#past.eventOf?.(op) ?? null;
     if (event !== null) this.emit('explain', event);
   }
 
-  #scene({ ticks, timeMs }: HistoryState): Scene {
-    const width = Math.max(this.width, 200);
+  #scene({ ticks, timeMs, imported }: HistoryState): Scene {
+    const width = Math.max(this.width - (this.#isBeside ? BESIDE_WIDTH : 0), 200);
     const gutter = width < 420 ? 52 : 78;
     const scroller = this.root.querySelector('.lanes');
     return {
@@ -284,23 +272,24 @@ export class HistoryView extends WideView {
       gutter,
       clip: `${this.id}-clip`,
       top: scroller?.scrollTop ?? 0,
-      height: scroller?.clientHeight || 400,
+      height: innerHeight,
       active: this.#active,
       points: this.#points,
       unplaced: this.#unplaced(),
       timeMs,
+      imported,
     };
   }
 
-  /** What contradicts the promise of the shown level, or of the strongest broken one. */
+  /** The operations that violate the shown level, or else the strongest violated one. */
   #unplaced(): Set<number> {
-    const levels = this.#report?.levels ?? [];
-    const rung =
-      levels.find(({ level }) => level === this.#level) ?? levels.find(({ verdict }) => verdict === 'violated');
-    return new Set(rung ? unplaced(rung) : []);
+    const results = this.#report?.levels ?? [];
+    const result =
+      results.find(({ level }) => level === this.#level) ?? results.find(({ verdict }) => verdict === 'violated');
+    return new Set(result ? unplaced(result) : []);
   }
 
-  #told({ operations }: HistoryState): Told {
+  #detailsProps({ operations, imported }: HistoryState): DetailsProps {
     const id = this.#hovered ?? this.#active;
     const op = id === null ? undefined : operations[id];
     const moment = this.#cursor ?? op?.calledMs;
@@ -309,27 +298,29 @@ export class HistoryView extends WideView {
       point: id === null ? undefined : this.#points.get(id),
       isUnplaced: id !== null && this.#unplaced().has(id),
       cursorMs: this.#cursor,
-      recalled: moment === undefined ? null : this.#past.recall(moment),
+      recalled: moment === undefined || imported ? null : this.#past.recall(moment),
       lanes: this.#lanes,
       marks: this.#marks,
+      imported,
     };
   }
 
-  #judgedText({ judgement, operations }: HistoryState): string {
+  #status({ judgement, operations }: HistoryState): TemplateResult | string {
     const words = this.t.history;
     switch (judgement.status) {
       case 'none':
-        return this.#isFlawless ? words.noFailure : '';
+        return this.#foundNoError ? words.noFailure : '';
       case 'judging':
-        return words.judging(judgement.decided, LEVELS);
+        return words.checking(judgement.decided, LEVELS);
       case 'failed':
         return words.failed(this.t.error(judgement.failure));
       case 'judged': {
-        const text = words.judged(judgement.report.operations);
+        const { report } = judgement;
+        const verdict = report.levels[0]?.verdict ?? 'exhausted';
         const isNews = ({ kind, calledMs, returnedMs }: OperationView) =>
           kind !== 'sync' && Math.max(calledMs, returnedMs ?? 0) > judgement.untilMs;
-        const more = operations.findLast(isNews) ? words.outdated : this.#isFlawless ? words.noError : '';
-        return `${text} ${more}`;
+        const more = operations.findLast(isNews) ? words.outdated : this.#foundNoError ? words.noError : '';
+        return html`<b class=${verdict}>${words.summary[verdict]}</b> ${words.checked(report)} ${more}`;
       }
     }
   }
@@ -339,7 +330,7 @@ export class HistoryView extends WideView {
   #choose(span: Span): void {
     this.#span = span;
     this.#chosen = true;
-    this.redraw();
+    this.draw();
   }
 
   #zoom(factor: number, aroundMs?: number): void {
@@ -360,31 +351,35 @@ export class HistoryView extends WideView {
 
   #toggle(level: Level): void {
     this.#show(level === this.#level ? null : level);
-    this.redraw();
+    this.draw();
   }
 
   #toFirstError(): void {
     const found = firstError(this.#operations ?? [], this.#report);
-    this.#isFlawless = found === null;
-    if (found === null) this.redraw();
+    this.#foundNoError = found === null;
+    if (found === null) this.draw();
     else this.#goTo(found);
   }
 
-  /** Picks an operation, brings it into view and goes to the moment at which it ended, or began if it has not. */
+  #seek(timeMs: number): void {
+    if (!this.#state?.imported) this.emit('seekTime', timeMs);
+  }
+
+  /** Selects an operation and seeks to its response, or to its invocation if it is pending. */
   #goTo(id: number): void {
     const op = this.#operations?.[id];
     if (!op) return;
     this.#pick(id);
-    this.emit('seekTime', op.returnedMs ?? op.calledMs);
-    this.redraw();
+    this.#seek(op.returnedMs ?? op.calledMs);
+    this.draw();
   }
 
-  /** Makes an operation the chosen one and brings it into view, in time and among the lanes. */
+  /** Selects an operation and scrolls it into view. */
   #pick(id: number): Placed | undefined {
     const placed = this.#lanes.flatMap(({ all }) => all.filter(({ op }) => op.id === id))[0];
     if (!placed || !this.#state) return undefined;
     this.#active = id;
-    // Where the pointer rests is no longer what is asked about.
+    // The selection takes precedence over a resting pointer.
     this.#hovered = null;
     this.#cursor = null;
     const { calledMs, returnedMs } = placed.op;
@@ -411,7 +406,7 @@ export class HistoryView extends WideView {
       if (next) this.#moveTo(next.op.id);
     } else if (event.key === 'Enter' || event.key === ' ') {
       this.#active = id;
-      this.emit('seekTime', event.shiftKey ? (op.returnedMs ?? op.calledMs) : op.calledMs);
+      this.#seek(event.shiftKey ? (op.returnedMs ?? op.calledMs) : op.calledMs);
     } else if (event.key === '+' || event.key === '=' || event.key === '-') {
       this.#zoom(event.key === '-' ? ZOOM : 1 / ZOOM, op.calledMs);
     } else if (event.key === '0') {
@@ -431,7 +426,7 @@ export class HistoryView extends WideView {
     const target = event.target instanceof Element ? event.target.closest<SVGElement>('[data-op]') : null;
     if (!target || Number(target.dataset.op) === this.#active) return;
     this.#active = Number(target.dataset.op);
-    this.redraw();
+    this.draw();
   }
 
   #timeAt(event: MouseEvent): number | null {
@@ -454,14 +449,14 @@ export class HistoryView extends WideView {
       if (this.#drag.moved)
         this.#choose(pan(span, (-moved / width) * (span.toMs - span.fromMs), this.#state?.endTimeMs ?? 1));
     }
-    this.redraw();
+    this.draw();
   };
 
   readonly #onLeave = (): void => {
     this.#drag = null;
     this.#hovered = null;
     this.#cursor = null;
-    this.redraw();
+    this.draw();
   };
 
   readonly #onDown = (event: PointerEvent): void => {
@@ -483,10 +478,11 @@ export class HistoryView extends WideView {
     }
     const op = target?.closest<SVGElement>('[data-op]');
     if (op) this.#active = Number(op.dataset.op);
-    this.emit('seekTime', time);
+    this.#seek(time);
+    this.draw();
   };
 
-  /** With Ctrl it zooms and sideways it pans; otherwise the page scrolls as ever. */
+  /** Ctrl+wheel zooms and a horizontal wheel pans. The plain wheel scrolls. */
   readonly #onWheel = (event: WheelEvent): void => {
     const { fromMs, toMs } = this.#span;
     if (event.ctrlKey) this.#zoom(event.deltaY > 0 ? 1.2 : 1 / 1.2, this.#timeAt(event) ?? undefined);

@@ -60,7 +60,7 @@ test('the whole of a long history is drawn as few clumps, which count every oper
   expect(drawn.length).toBeLessThan(100);
   const clumps = drawn.filter((item): item is Clump => item.kind === 'clump');
   expect(clumps.reduce((sum, { count }) => sum + count, 0) + drawn.length - clumps.length).toBe(10_000);
-  expect(clumps.reduce((sum, { troubled }) => sum + troubled, 0)).toBe(1);
+  expect(clumps.reduce((sum, { unsuccessful }) => sum + unsuccessful, 0)).toBe(1);
 });
 
 test('a clump is made without a look at each operation in it', () => {

@@ -7,20 +7,20 @@ export interface Placed {
   op: OperationView;
   lane: number;
   row: number;
-  /** When the client stopped to wait; infinite while it waits. */
+  /** The time of the response or timeout; infinite while it is pending. */
   endMs: number;
-  /** The latest end in its row, up to and with it. */
+  /** The latest end in its row, up to and including this operation. */
   reachMs: number;
-  /** How many of its row, up to and with it, were not carried out, or nobody knows. */
-  troubled: number;
+  /** The failed or unknown operations in its row, up to and including this one. */
+  unsuccessful: number;
 }
 
-/** Finds operations by when they were called, and by when their client stopped to wait. */
+/** Binary searches by invocation time and by end time. */
 const byCall = bisector<Placed, number>(({ op }) => op.calledMs);
 export const byEnd = bisector<Placed, number>(({ endMs }) => endMs);
 const byReach = bisector<Placed, number>(({ reachMs }) => reachMs);
 
-/** What one client asked for. Each row is sorted by time. */
+/** The operations of one client. Each row is sorted by time. */
 export interface Lane {
   client: string;
   rows: Placed[][];
@@ -32,8 +32,8 @@ export interface Lane {
 const MAX_ROWS = 6;
 
 /**
- * The lanes of a history. Those `laid` for the operations `before` are used up for it: of a hundred thousand operations only the last
- * ones change.
+ * Assigns operations to lanes. The lanes `laid` for the operations `before` are updated in place, because only the last few
+ * operations of a long history change.
  */
 export function lay(
   operations: readonly OperationView[],
@@ -60,8 +60,8 @@ export function lay(
     const endMs = op.returnedMs ?? Number.POSITIVE_INFINITY;
     const previous = lane.rows[row]?.at(-1);
     const reachMs = Math.max(endMs, previous?.reachMs ?? 0);
-    const troubled = (previous?.troubled ?? 0) + Number(isTroubled(op));
-    const placed = { op, lane: lane.all[0]?.lane ?? 0, row, endMs, reachMs, troubled };
+    const unsuccessful = (previous?.unsuccessful ?? 0) + Number(isUnsuccessful(op));
+    const placed = { op, lane: lane.all[0]?.lane ?? 0, row, endMs, reachMs, unsuccessful };
     if (!lane.rows[row]) lane.rows[row] = [];
     lane.rows[row].push(placed);
     lane.all.push(placed);
@@ -72,7 +72,7 @@ export function lay(
   return sorted;
 }
 
-/** By the letters, but `load-10` comes after `load-9`. By hand: a page's first `Intl.Collator` takes 30 ms. */
+/** A sort key in which `load-10` follows `load-9`. A page's first `Intl.Collator` would take 30 ms. */
 const placeOf = (name: string): string => name.toLowerCase().replaceAll(/\d+/g, (digits) => digits.padStart(24, '0'));
 
 /** One operation that is drawn. */
@@ -91,15 +91,15 @@ export interface Clump {
   x: number;
   width: number;
   count: number;
-  /** How many of them were not carried out, or nobody knows. */
-  troubled: number;
+  /** How many of them failed or have an unknown outcome. */
+  unsuccessful: number;
   fromMs: number;
   toMs: number;
 }
 
 /** An operation is at least this wide, so that it can be seen and hit. */
 export const MIN_WIDTH = 7;
-/** A clump is not wider, so that how dense they are can be seen, and each can be opened. */
+/** Limits the width of a clump, so that density stays visible and each clump can be zoomed into. */
 const MAX_CLUMP = 48;
 /** Space that keeps two narrow ones apart. */
 const GAP = 1;
@@ -136,7 +136,7 @@ export function draw(row: readonly Placed[], span: Span, width: number, whole: R
       if (upTo === at) continue;
       const end = row[upTo] as Placed;
       clump.count += upTo - at;
-      clump.troubled += end.troubled - placed.troubled;
+      clump.unsuccessful += end.unsuccessful - placed.unsuccessful;
       clump.toMs = end.reachMs;
       clump.width = x(end.op.calledMs) + MIN_WIDTH - clump.x;
       at = upTo;
@@ -165,7 +165,7 @@ function merge(last: Bar | Clump, placed: Placed, right: number): Clump {
   const clump = last.kind === 'clump' ? last : clumpOf(last);
   clump.width = right - clump.x;
   clump.count++;
-  clump.troubled += Number(isTroubled(placed.op));
+  clump.unsuccessful += Number(isUnsuccessful(placed.op));
   clump.toMs = Math.max(clump.toMs, endOf(placed));
   return clump;
 }
@@ -177,7 +177,7 @@ function clumpOf({ placed, x, width }: Bar): Clump {
     x,
     width,
     count: 1,
-    troubled: Number(isTroubled(op)),
+    unsuccessful: Number(isUnsuccessful(op)),
     fromMs: op.calledMs,
     toMs: endOf(placed),
   };
@@ -187,7 +187,7 @@ function endOf({ op, endMs }: Placed): number {
   return Number.isFinite(endMs) ? endMs : op.calledMs;
 }
 
-export function isTroubled({ outcome }: OperationView): boolean {
+export function isUnsuccessful({ outcome }: OperationView): boolean {
   return outcome === 'fail' || outcome === 'unknown';
 }
 

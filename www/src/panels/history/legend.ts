@@ -2,12 +2,12 @@ import { html, svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { shape } from './axis.js';
 
-/** A sample of each shape with its word. */
-export function legend(t: PanelStrings): TemplateResult {
+/** The legend. Only a run has cluster events, retries and redirects. */
+export function legend(t: PanelStrings, isRun: boolean): TemplateResult {
   const words = t.history.legend;
   const bar = (classes: string) =>
     svg`<g class="op ${classes}"><rect class="bar" x="1" y="2" width="16" height="11" rx="3"></rect></g>`;
-  const items: [TemplateResult, string][] = [
+  const operations: [TemplateResult, string][] = [
     [bar('write ok'), words.write],
     [bar('read ok'), words.read],
     [bar('write fail'), words.fail],
@@ -16,6 +16,8 @@ export function legend(t: PanelStrings): TemplateResult {
       words.unknown,
     ],
     [svg`<g class="point" transform="translate(9 7.5)"><circle r="3.6"></circle></g>`, words.point],
+  ];
+  const events: [TemplateResult, string][] = [
     [svg`<g class="world leader" transform="translate(9 7.5)"><path d=${shape('leader')}></path></g>`, words.leader],
     [
       svg`<g class="world election" transform="translate(9 7.5)"><path d=${shape('election')}></path></g>`,
@@ -27,6 +29,6 @@ export function legend(t: PanelStrings): TemplateResult {
     [svg`<path class="tick-mark redirected" d="M-3 -3H3L0 2z" transform="translate(9 8)"></path>`, words.redirect],
   ];
   return html`<ul class="history-legend quiet" aria-label=${t.history.legendLabel}>
-    ${items.map(([sample, word]) => html`<li><svg width="20" height="15" aria-hidden="true">${sample}</svg> ${word}</li>`)}
+    ${[...operations, ...(isRun ? events : [])].map(([sample, word]) => html`<li><svg width="20" height="15" aria-hidden="true">${sample}</svg> ${word}</li>`)}
   </ul>`;
 }

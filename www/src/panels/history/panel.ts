@@ -1,19 +1,22 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
-import type { Marker } from '../../model/index.js';
+import type { HistoryFile } from '../../model/history-file.js';
 import { whileAlive } from '../../state/failure.js';
-import { HistoryFeed } from '../../state/history-feed.js';
+import { judge, runCheck } from '../../state/judge.js';
+import { atHead } from '../../state/keep-position.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { having, orNull, span } from '../../state/stored-shapes.js';
-import type { Mount } from '../../ui/panel.js';
-import type { PanelHost } from '../../ui/view.js';
+import { pictured } from '../../ui/figure/portrait.js';
+import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
+import { Check } from './check.js';
+import { HistoryFeed } from './feed.js';
+import { fileHeader, filePicker } from './file-controls.js';
 import { HistoryView, type Outlook } from './history.js';
-import { Judging } from './judging.js';
+import { ImportedHistory, initialOption } from './imported.js';
 import { eventOf } from './operation-event.js';
-import { Hindsight } from './state-at-time.js';
-import type { Recalled } from './values.js';
+import { StateAtTime } from './state-at-time.js';
 
-/** What survives when the page is loaded again. Judges say the same again, so only that they were asked is kept. */
+/** What survives a reload. A check is deterministic, so it is repeated instead of stored. */
 interface HistoryNotes {
   outlook: Outlook;
   isJudged: boolean;
@@ -24,109 +27,136 @@ const historyNotes = having<HistoryNotes>({
   isJudged: is.boolean,
 });
 
-export const mount: Mount = (context) => {
-  const { store } = context;
-  const history = store.panels.attach('history', new HistoryPane(context, context.invalidate));
-  return {
-    update: (cluster) => history.update(cluster, store.summary.markers, store.state.playing),
-    commands: { judge: (on, cluster) => history.judge(cluster, on) },
-    figure: () => history.figure(),
-    dispose: () => history.dispose(),
-  };
-};
+export const mount: Mount = (context) => context.store.panels.attach('history', new HistoryPanel(context));
 
-/** What the panel of clients needs of the cluster and of the judges. */
-class HistoryPane implements Resumable {
+/** Shows and checks the client history of the run, or that of a file. */
+class HistoryPanel implements Panel, Resumable {
+  readonly #context: PanelContext;
   readonly #view: HistoryView;
   readonly #feed = new HistoryFeed();
-  readonly #judging: Judging;
-  readonly #hindsight: Hindsight;
-  readonly #onChange: () => void;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Part of the history is still to be read. */
-  #isBehind = false;
+  readonly #stateAtTime = new StateAtTime();
+  readonly #runCheck: Check;
+  readonly #fileCheck: Check;
   #cluster: Cluster | null = null;
-  /** The judges had looked at this run before the page was loaded again. */
-  #wasJudged = false;
+  /** The branch that `#runCheck` is about. */
+  #checkedBranch = -1;
+  /** The run had been checked before the page was reloaded. */
+  #wasChecked = false;
+  #shown: { file: HistoryFile; imported: ImportedHistory } | null = null;
 
-  constructor(host: PanelHost, onChange: () => void) {
-    this.#view = new HistoryView(host, {
-      recall: (timeMs) => this.#recall(timeMs),
+  readonly commands = {
+    judge: (on: boolean, cluster: Cluster) => {
+      if (!on) (this.#shown ? this.#fileCheck : this.#runCheck).cancel();
+      else if (this.#shown) this.#checkFile(this.#shown.file, this.#shown.imported);
+      else this.#checkRun(cluster);
+    },
+  };
+
+  constructor(context: PanelContext) {
+    this.#context = context;
+    this.#runCheck = new Check(context.invalidate);
+    this.#fileCheck = new Check(context.invalidate);
+    this.#view = new HistoryView(context, {
+      recall: (timeMs) => {
+        const holdings = whileAlive(() => this.#cluster && this.#stateAtTime.at(this.#cluster, timeMs));
+        return holdings && { holdings };
+      },
       eventOf: (operation) => this.#cluster && eventOf(this.#cluster, operation),
     });
-    this.#hindsight = new Hindsight(() => this.#view.recalled());
-    this.#judging = new Judging(onChange);
-    this.#onChange = onChange;
   }
 
-  update(cluster: Cluster, markers: readonly Marker[], playing: boolean): void {
-    const isNew = cluster !== this.#cluster;
-    if (isNew) {
-      this.#cluster = cluster;
-      this.#wasJudged = false;
-      this.#judging.cancel();
+  update(cluster: Cluster): void {
+    const file = this.#context.store.state.historyFile;
+    if (file?.history !== this.#shown?.file.history) {
       this.#view.reset();
+      this.#fileCheck.clear();
+      this.#shown = null;
     }
-    if (this.#wasJudged) {
-      this.#wasJudged = false;
-      this.#judging.start(cluster);
-    }
-    const { operations, ticks, complete } = (!playing && this.#feed.peek(cluster)) || this.#feed.read(cluster);
-    const { timeMs, endTimeMs } = cluster.frame().header;
-    const judgement = this.#judging.of(cluster);
-    clearTimeout(this.#timer);
-    this.#isBehind = !complete && !playing;
-    // The first part of a long history and the first picture each take their time.
-    if (isNew && !complete) {
-      this.#timer = setTimeout(this.#onChange);
-      return;
-    }
-    this.#view.update({ operations, isPartial: !complete, ticks, markers, timeMs, endTimeMs, playing, judgement });
-    if (this.#isBehind) this.#timer = setTimeout(() => this.#readOn(cluster, PARTS_UNSEEN));
+    if (file) this.#showFile(file);
+    else this.#showRun(cluster);
   }
 
-  /** Reads some parts, one at a time, and then has them drawn. A panel that is closed by then asks for no more. */
-  #readOn(cluster: Cluster, parts: number): void {
-    const isAll = whileAlive(() => this.#feed.read(cluster).complete) ?? true;
-    this.#timer = setTimeout(isAll || parts === 1 ? this.#onChange : () => this.#readOn(cluster, parts - 1));
-  }
-
-  judge(cluster: Cluster, on: boolean): void {
-    if (on) this.#judging.start(cluster);
-    else this.#judging.cancel();
-  }
-
-  /** The lanes of the clients; `undefined` if none has asked for anything, `null` until all is read. */
-  figure(): Element | null | undefined {
-    return this.#isBehind ? null : this.#view.figure();
-  }
-
-  /** What the servers held at a moment. */
-  #recall(timeMs: number): Recalled | null {
-    return whileAlive(() => this.#cluster && this.#hindsight.at(this.#cluster, timeMs));
+  /** The chart; `undefined` if there are no operations. */
+  figure() {
+    const chart = this.#view.figure();
+    const name = this.#shown?.file.name;
+    if (!chart || name === undefined) return chart;
+    const picture = pictured(chart);
+    const about = this.#context.t.panels.history;
+    return picture && { ...picture, about, instead: { id: name, title: name, rulesOff: 0 } };
   }
 
   notes(cluster: Cluster): Notes {
     if (cluster !== this.#cluster) return {};
-    const isJudged = this.#wasJudged || ['judging', 'judged'].includes(this.#judging.of(cluster).status);
-    return { ofRun: { outlook: this.#view.outlook, isJudged } satisfies HistoryNotes };
+    const { status } = this.#runCheck.state;
+    const isCurrent = cluster.frame().header.branch === this.#checkedBranch;
+    const isJudged = this.#wasChecked || (isCurrent && (status === 'judging' || status === 'judged'));
+    const outlook = this.#shown ? { span: null, follows: true } : this.#view.outlook;
+    return { ofRun: { outlook, isJudged } satisfies HistoryNotes };
   }
 
   resume({ ofRun }: Notes, cluster: Cluster): void {
     if (ofRun === undefined) return;
     const { outlook, isJudged } = historyNotes(ofRun, 'notes');
     this.#view.outlook = outlook;
-    this.#wasJudged = isJudged;
+    this.#wasChecked = isJudged;
     this.#cluster = cluster;
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
-    this.#judging.cancel();
-    this.#hindsight.dispose();
+    this.#runCheck.cancel();
+    this.#fileCheck.cancel();
     this.#view.dispose();
   }
-}
 
-/** So many parts of a long history are read for each picture of it, which takes longer than one of them. */
-const PARTS_UNSEEN = 10;
+  #showRun(cluster: Cluster): void {
+    const { root, store, t } = this.#context;
+    if (cluster !== this.#cluster) {
+      this.#cluster = cluster;
+      this.#wasChecked = false;
+      this.#runCheck.clear();
+      this.#view.reset();
+    }
+    if (this.#wasChecked) this.#checkRun(cluster);
+    const { branch, timeMs, endTimeMs } = cluster.frame().header;
+    this.#view.update({
+      ...this.#feed.read(cluster),
+      ...{ timeMs, endTimeMs, markers: store.summary.markers, playing: store.state.playing },
+      judgement: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },
+      tools: filePicker(root, t),
+    });
+  }
+
+  #showFile(file: HistoryFile): void {
+    const { root, t } = this.#context;
+    const imported = this.#shown?.imported ?? new ImportedHistory(file.history);
+    if (file !== this.#shown?.file) {
+      // The last result was for another initial value.
+      this.#fileCheck.clear();
+      this.#checkFile(file, imported);
+    }
+    this.#shown = { file, imported };
+    this.#view.update({
+      ...{ operations: imported.operations, ticks: new Map(), markers: [], playing: false },
+      ...{ timeMs: Number.POSITIVE_INFINITY, endTimeMs: imported.end, imported },
+      judgement: this.#fileCheck.state,
+      header: fileHeader(root, file, t),
+      tools: filePicker(root, t),
+    });
+  }
+
+  #checkRun(cluster: Cluster): void {
+    const { branch, endTimeMs } = cluster.frame().header;
+    if (branch !== this.#checkedBranch) this.#runCheck.clear();
+    this.#checkedBranch = branch;
+    this.#wasChecked = false;
+    const recording = atHead(cluster, () => cluster.pack());
+    this.#runCheck.start(endTimeMs, (hooks) => judge(recording, hooks));
+  }
+
+  #checkFile({ text, initial }: HistoryFile, imported: ImportedHistory): void {
+    this.#fileCheck.start(imported.end, async (hooks) =>
+      imported.renumber(await runCheck((workshop) => workshop.check(text, { ...initialOption(initial), ...hooks }))),
+    );
+  }
+}

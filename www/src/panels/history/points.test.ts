@@ -1,4 +1,4 @@
-// Where a judge's order is drawn: every point within its operation, and the points in that order.
+// Linearization points: every point within its operation, and the points in that order.
 
 import { expect, test } from 'vitest';
 import type { HistoryReport, OperationView } from '../../model/index.js';
@@ -23,13 +23,6 @@ function operation(
   return { id, calledMs, returnedMs, outcome, ...rest };
 }
 
-function all(placing: Generator<void, Points>): Points {
-  for (;;) {
-    const next = placing.next();
-    if (next.done) return next.value;
-  }
-}
-
 const OVERLAPPING = [
   operation(0, 0, 100, 'ok'),
   operation(1, 10, 50, 'ok'),
@@ -40,7 +33,7 @@ const OVERLAPPING = [
 test.each([[[0, 1, 2, 3]], [[1, 0, 2, 3]], [[1, 2, 0, 3]]])(
   'points of the order %j keep it and lie within their operations',
   (order) => {
-    const found = all(Points.of(OVERLAPPING, [{ operations: order }]));
+    const found = Points.of(OVERLAPPING, [{ operations: order }]);
     const times = order.map((id) => found.get(id)?.timeMs ?? Number.NaN);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     for (const [i, id] of order.entries()) {
@@ -83,11 +76,9 @@ test('of a broken promise the longest legal order is shown, of a kept one the or
     ],
   }).levels[0];
   if (!broken || !kept) throw new Error('there is no level');
-  expect([0, 1, 2, 3].filter((id) => all(pointsOf(OVERLAPPING, broken)).get(id))).toEqual([1]);
+  expect([0, 1, 2, 3].filter((id) => pointsOf(OVERLAPPING, broken).get(id))).toEqual([1]);
   expect(
-    [0, 1, 2, 3]
-      .flatMap((id) => all(pointsOf(OVERLAPPING, kept)).get(id) ?? [])
-      .map(({ number, key }) => [number, key]),
+    [0, 1, 2, 3].flatMap((id) => pointsOf(OVERLAPPING, kept).get(id) ?? []).map(({ number, key }) => [number, key]),
   ).toEqual([
     [1, 'x'],
     [2, 'x'],
@@ -104,11 +95,4 @@ test('the first error is what contradicts a promise, else what nobody knows, els
   expect(firstError([failed, ...OVERLAPPING], report({}))).toBe(2);
   expect(firstError([OVERLAPPING[0] as OperationView, failed], null)).toBe(4);
   expect(firstError([OVERLAPPING[0] as OperationView], null)).toBe(null);
-});
-
-test('a long history is placed in portions', () => {
-  const many = Array.from({ length: 12_000 }, (_, id) => operation(id, id * 10, id * 10 + 8, 'ok'));
-  const placing = Points.of(many, [{ operations: many.map(({ id }) => id) }]);
-  expect(placing.next().done).toBe(false);
-  expect(all(placing).get(11_999)).toEqual({ timeMs: 119_994, number: 12_000, key: null });
 });

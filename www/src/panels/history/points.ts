@@ -2,20 +2,17 @@ import type { HistoryReport, OperationView } from '../../model/index.js';
 
 type LevelReport = HistoryReport['levels'][number];
 
-/** Operations that are looked at in one go. */
-const PORTION = 5_000;
-
 interface Order {
   key?: string | null | undefined;
   operations: readonly number[];
 }
 
-/** The moment at which an operation took effect, as a judge has found. */
+/** A linearization point: a time at which the operation can have taken effect, by the checker's order. */
 export interface Point {
   timeMs: number;
   /** Its number in the order, from one on. */
   number: number;
-  /** Of which key the order is; null: of all. */
+  /** The key that the order is for. `null`: all keys. */
   key: string | null;
 }
 
@@ -23,12 +20,11 @@ export interface Point {
  * One moment for each operation of an order, within its call and return and not before the one that precedes it. Between the
  * earliest and the latest possible one the middle is taken, so that points do not crowd at the calls.
  */
-function* moments(operations: readonly OperationView[], order: readonly number[]): Generator<void, Float64Array> {
+function moments(operations: readonly OperationView[], order: readonly number[]): Float64Array {
   const times = new Float64Array(order.length);
   for (let at = 0, earliest = 0; at < order.length; at++) {
     earliest = Math.max(earliest, operations[order[at] as number]?.calledMs ?? 0);
     times[at] = earliest;
-    if (at % PORTION === PORTION - 1) yield;
   }
   let latest = Number.POSITIVE_INFINITY;
   for (let at = order.length - 1; at >= 0; at--) {
@@ -36,7 +32,6 @@ function* moments(operations: readonly OperationView[], order: readonly number[]
     // An operation without an answer may take effect at any later time; it is shown where its client waited for it.
     latest = Math.min(latest, Math.max(earliest, operations[order[at] as number]?.returnedMs ?? 0));
     times[at] = (earliest + latest) / 2;
-    if (at % PORTION === PORTION - 1) yield;
   }
   return times;
 }
@@ -49,22 +44,20 @@ export class Points {
   readonly #order: Uint32Array;
   readonly #number: Uint32Array;
 
-  /** None yet, of so many operations. */
   constructor(operations = 0) {
     this.#order = new Uint32Array(operations);
     this.#number = new Uint32Array(operations);
   }
 
-  /** Yields after each portion of a long history. */
-  static *of(operations: readonly OperationView[], orders: readonly Order[]): Generator<void, Points> {
+  static of(operations: readonly OperationView[], orders: readonly Order[]): Points {
     const points = new Points(operations.length);
     for (const { key = null, operations: named } of orders) {
       const ids = named.filter((id) => id < operations.length);
-      const order = points.#orders.push({ key, times: yield* moments(operations, ids) });
+      const order = points.#orders.push({ key, times: moments(operations, ids) });
       for (const [at, id] of ids.entries()) {
         points.#order[id] = order;
         points.#number[id] = at + 1;
-        if (++points.size % PORTION === 0) yield;
+        points.size++;
       }
     }
     return points;
@@ -78,10 +71,7 @@ export class Points {
 }
 
 /** Where all operations took effect at a level: the order that explains them, or the longest legal one that there is. */
-export function pointsOf(
-  operations: readonly OperationView[],
-  { verdict, key, prefix, witness }: LevelReport,
-): Generator<void, Points> {
+export function pointsOf(operations: readonly OperationView[], { verdict, key, prefix, witness }: LevelReport): Points {
   return Points.of(operations, verdict === 'violated' ? [{ key, operations: prefix }] : witness);
 }
 
@@ -92,7 +82,7 @@ export function unplaced({ verdict, operations, prefix }: LevelReport): number[]
   return left.length > 0 ? left : operations;
 }
 
-/** What a user would call the first error: what contradicts a promise, else what nobody knows, else what failed. */
+/** The first operation that violates a level; else the first with an unknown outcome; else the first that failed. */
 export function firstError(operations: readonly OperationView[], report: HistoryReport | null): number | null {
   const broken = report?.levels.find(({ verdict, operations: named }) => verdict === 'violated' && named.length > 0);
   if (broken) return unplaced(broken)[0] ?? null;

@@ -1,35 +1,19 @@
-// What the servers held at any moment: that of the engine at that moment, while the run that is shown stays where it is.
+// The state machines at any time, read without moving the run.
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { holdingsOf } from './past.js';
-import { Hindsight } from './state-at-time.js';
-import type { Recalled } from './values.js';
+import { holdingsOf, StateAtTime } from './state-at-time.js';
 
 let cluster: Cluster;
-let answered = (): void => {};
-let hindsight: Hindsight;
+let state: StateAtTime;
 beforeEach(async () => {
-  hindsight = new Hindsight(() => answered());
+  state = new StateAtTime();
   cluster = await Cluster.create({ servers: 3, seed: 1, load: { clients: 3, thinkMs: 5, keys: 2 } });
   cluster.advance(1_500);
 });
 afterEach(() => {
-  hindsight.dispose();
   cluster.dispose();
 });
-
-/** Asks until the answer is that of the moment. */
-async function recall(timeMs: number): Promise<Recalled | null> {
-  for (;;) {
-    const next = new Promise<void>((resolve) => {
-      answered = resolve;
-    });
-    const told = hindsight.at(cluster, timeMs);
-    if (told && !told.isStale) return told;
-    await next;
-  }
-}
 
 function truth(timeMs: number) {
   const { step } = cluster.frame().header;
@@ -39,53 +23,30 @@ function truth(timeMs: number) {
   return holdings;
 }
 
-test('any moment, in any order, is told as the engine has it, and the run does not move', async () => {
+test('any moment, in any order, is told as the engine has it, and the run does not move', () => {
   const { step } = cluster.frame().header;
   for (const timeMs of [1_400, 200, 900, 900.5, 0, 1_500]) {
-    const told = await recall(timeMs);
+    const told = state.at(cluster, timeMs);
     expect(cluster.frame().header.step).toBe(step);
-    expect(told?.holdings).toEqual(truth(timeMs));
+    expect(told).toEqual(truth(timeMs));
   }
-  expect((await recall(1_400))?.holdings.keys.length).toBe(2);
+  expect(state.at(cluster, 1_400)?.keys.length).toBe(2);
 });
 
-test('a run that has gone on, and another branch, are told as they are', async () => {
-  await recall(1_000);
+test('a run that has gone on, and another branch, are told as they are', () => {
+  state.at(cluster, 1_000);
   cluster.advance(1_000);
-  expect((await recall(2_400))?.holdings).toEqual(truth(2_400));
+  expect(state.at(cluster, 2_400)).toEqual(truth(2_400));
   cluster.seekTime(500);
   cluster.client('me').put('mine', 'yes');
   cluster.advance(500);
-  // Nothing of the branch before is shown meanwhile.
-  expect(hindsight.at(cluster, 900)).toBe(null);
-  const told = await recall(900);
-  expect(told?.holdings).toEqual(truth(900));
-  expect(told?.holdings.keys.map(({ key }) => key)).toContain('mine');
-});
-
-test('where a worker is refused only after it was started, the page does it', async () => {
-  const started = vi.fn();
-  class Refused {
-    onerror: (event: Event) => void = () => {};
-    postMessage() {
-      started();
-      queueMicrotask(() => this.onerror(new Event('error')));
-    }
-    terminate() {}
-  }
-  vi.stubGlobal('origin', new URL(import.meta.url).origin);
-  vi.stubGlobal('Worker', Refused);
-  try {
-    hindsight = new Hindsight(() => answered());
-    expect((await recall(700))?.holdings).toEqual(truth(700));
-    expect(started).toHaveBeenCalledOnce();
-  } finally {
-    vi.unstubAllGlobals();
-  }
+  const told = state.at(cluster, 900);
+  expect(told).toEqual(truth(900));
+  expect(told?.keys.map(({ key }) => key)).toContain('mine');
 });
 
 test('nothing is told of what has not happened yet', () => {
-  expect(hindsight.at(cluster, 1_501)).toBe(null);
+  expect(state.at(cluster, 1_501)).toBe(null);
 });
 
 test('whoever is behind has an older value, whoever is down or no member has none', async () => {

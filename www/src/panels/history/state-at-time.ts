@@ -1,104 +1,44 @@
 import type { Cluster } from '../../engine.js';
-import type { Failure } from '../../model/index.js';
-import { startWorker } from '../../trusted.js';
-import type { Past, PastRequest } from './past.js';
-import type { Holdings, Recalled } from './values.js';
+import { keepingPlace } from '../../state/keep-position.js';
+import type { Holding, Holdings } from './values.js';
 
-interface Moment {
-  cluster: Cluster;
-  branch: number;
-  step: number;
-}
+/** Reads the state machines at any time of the current branch, and leaves the run where it is. */
+export class StateAtTime {
+  #last: { cluster: Cluster; branch: number; step: number; holdings: Holdings } | null = null;
 
-type Answer = { report: Holdings } | { error: Failure };
-
-/** Tells what the servers held at any moment of the shown run, while the run stays where it is. */
-export class Hindsight {
-  readonly #onAnswer: () => void;
-  #worker: Worker | null = null;
-  #hasWorker = typeof Worker === 'function';
-  /** Does the same in the page, where there is no worker. */
-  #past: Past | null = null;
-  /** The run that can be looked back at, up to this step. */
-  #played: Moment | null = null;
-  #isBusy = false;
-  #known: (Moment & { holdings: Holdings }) | null = null;
-  /** A run that could not be played again. */
-  #lost: Cluster | null = null;
-
-  /** `onAnswer`: something has become known, and more can be asked. */
-  constructor(onAnswer: () => void) {
-    this.#onAnswer = onAnswer;
-  }
-
-  /** What is known of a moment; what is missing is on its way. `null` for what has not happened yet. */
-  at(cluster: Cluster, timeMs: number): Recalled | null {
+  /** `null`: the branch ends before that time. */
+  at(cluster: Cluster, timeMs: number): Holdings | null {
     const { branch, endTimeMs } = cluster.frame().header;
-    if (timeMs > endTimeMs || cluster === this.#lost) return null;
-    const moment = { cluster, branch, step: cluster.stepAt(timeMs) };
-    const known = isSameRun(this.#known, moment) ? this.#known : null;
-    const isStale = known?.step !== moment.step;
-    if (isStale && !this.#isBusy) void this.#ask(moment);
-    return known && { holdings: known.holdings, isStale };
-  }
-
-  dispose(): void {
-    this.#worker?.terminate();
-    this.#past?.dispose();
-    this.#worker = null;
-    this.#past = null;
-    this.#played = null;
-  }
-
-  async #ask(moment: Moment): Promise<void> {
-    const { cluster, step } = moment;
-    this.#isBusy = true;
-    try {
-      const isPlayed = isSameRun(this.#played, moment) && step <= (this.#played?.step ?? 0);
-      const recording = isPlayed ? null : cluster.pack();
-      if (!isPlayed) this.#played = { ...moment, step: cluster.frame().header.headStep };
-      const answer = await this.#look({ recording, step });
-      if (answer) this.#known = { ...moment, holdings: answer };
-    } catch {
-      // What it would have told is missing; all else goes on.
-      this.#lost = cluster;
-    }
-    this.#isBusy = false;
-    this.#onAnswer();
-  }
-
-  /** `null`: there is no worker after all, and it must be asked again. */
-  async #look(request: PastRequest): Promise<Holdings | null> {
-    const worker = this.#open();
-    if (!worker) {
-      this.#past ??= new (await import('./past.js')).Past();
-      return this.#past.look(request);
-    }
-    return new Promise((resolve, reject) => {
-      worker.onmessage = ({ data }: MessageEvent<Answer>) =>
-        'report' in data ? resolve(data.report) : reject(data.error);
-      worker.onerror = (event) => {
-        // A page on another origin may not have a worker from here: then it is done in the page.
-        event.preventDefault();
-        this.dispose();
-        this.#hasWorker = false;
-        resolve(null);
-      };
-      worker.postMessage({ id: 0, request });
+    if (timeMs > endTimeMs) return null;
+    const step = cluster.stepAt(timeMs);
+    const last = this.#last;
+    if (last?.cluster === cluster && last.branch === branch && last.step === step) return last.holdings;
+    const holdings = keepingPlace(cluster, () => {
+      cluster.seek(step);
+      return holdingsOf(cluster);
     });
-  }
-
-  #open(): Worker | null {
-    if (this.#worker || !this.#hasWorker) return this.#worker;
-    try {
-      this.#worker = startWorker('measure');
-    } catch {
-      this.#hasWorker = false;
-    }
-    return this.#worker;
+    this.#last = { cluster, branch, step, holdings };
+    return holdings;
   }
 }
 
-function isSameRun(known: Moment | null, { cluster, branch }: Moment): boolean {
-  return known?.cluster === cluster && known.branch === branch;
+/** The values in the state machines of the running members. For each key, that of the highest `lastApplied` comes first. */
+export function holdingsOf(cluster: Cluster): Holdings {
+  const running = cluster.frame().servers.filter(({ status, member }) => status !== 1 && member !== 0);
+  const views = running.map(({ id }) => cluster.inspect(id)).sort((a, b) => b.lastApplied - a.lastApplied);
+  const keys = [...new Set(views.flatMap(({ state }) => Object.keys(state)))].sort();
+  return {
+    servers: running.map(({ id }) => id),
+    keys: keys.map((key) => {
+      const held = new Map<string | null, number[]>();
+      for (const { id, state } of views) {
+        const value = Object.hasOwn(state, key) ? (state[key] as string) : null;
+        held.set(
+          value,
+          [...(held.get(value) ?? []), id].sort((a, b) => a - b),
+        );
+      }
+      return { key, held: [...held].map(([value, servers]): Holding => ({ value, servers })) };
+    }),
+  };
 }

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import { UNSET } from './words.js';
+import { UNSET } from './labels.js';
 
 /** What the state machines of the running servers held at a moment. */
 export interface Holdings {
@@ -16,11 +16,9 @@ export interface Holding {
   servers: readonly number[];
 }
 
-/** What is known of a moment that is looked back at. */
+/** The state machines at an earlier or later time. */
 export interface Recalled {
   holdings: Holdings;
-  /** They are still those of the moment before; the right ones are on their way. */
-  isStale: boolean;
 }
 
 /** More keys are only counted. */
@@ -28,12 +26,12 @@ const MAX_KEYS = 6;
 /** A longer value is shown from its end, where an append changes it. */
 const MAX_LETTERS = 32;
 
-/** The value of a key, or of every key, as the servers had applied it; who was behind is named. */
+/** The value of a key, or of every key, as the servers had applied it. Servers are named where they differ. */
 export function values(recalled: Recalled | null, key: string | null, t: PanelStrings): TemplateResult {
-  return html`<p class="held quiet ${recalled?.isStale ? 'stale' : ''}">${recalled ? said(recalled.holdings, key, t) : nothing}</p>`;
+  return html`<p class="held quiet">${recalled ? describe(recalled.holdings, key, t) : nothing}</p>`;
 }
 
-function said({ servers, keys }: Holdings, key: string | null, t: PanelStrings): TemplateResult {
+function describe({ servers, keys }: Holdings, key: string | null, t: PanelStrings): TemplateResult {
   const words = t.history.held;
   if (servers.length === 0) return html`${words.nobodyUp}`;
   const all = key === null ? keys : [keys.find((one) => one.key === key) ?? { key, held: [{ value: null, servers }] }];

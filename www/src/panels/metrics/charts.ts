@@ -13,9 +13,9 @@ export interface Line {
   unit: string;
   label: string;
   points: Points;
-  /** The same of the run that it is compared with. */
+  /** The same series in the compared run. */
   other: Points | null;
-  /** How long the windows of that one are. */
+  /** The window length of the compared run. */
   otherMs: number;
 }
 
@@ -29,7 +29,7 @@ export interface Chart {
   most: number;
 }
 
-/** About so many steps lead from the bottom of a scale to its top. */
+/** The approximate number of ticks on a value axis. */
 export const LEVELS = 3;
 
 /** What is drawn together. `messages.` stands for every kind of message. */

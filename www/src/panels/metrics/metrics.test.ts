@@ -72,7 +72,7 @@ test('every series is drawn somewhere, also one that nobody has placed; charts i
     'messages.PreVote',
     'throughput',
   ]);
-  expect(idle).toContain('Syncs of disks');
+  expect(idle).toContain('Disk syncs');
 });
 
 test('another run lies under the lines of the same name and server', () => {

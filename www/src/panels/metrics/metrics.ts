@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { Failure, MetricsReport } from '../../model/index.js';
+import type { MetricsReport } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { adopt } from '../../ui/sheet.js';
@@ -14,39 +14,34 @@ import css from './metrics.css?inline';
 import { PLOT, plot } from './plot.js';
 import { table, windows } from './table.js';
 
-/** The run that is laid under the shown one; its report may be on its way. */
+/** The run that the current one is compared with. */
 export interface Overlay {
   name: string;
-  report: MetricsReport | null;
+  report: MetricsReport;
 }
 
 export interface MetricsState {
-  report: MetricsReport | null;
-  /** The window that was asked for; 0: whatever fits. */
+  report: MetricsReport;
+  /** The chosen window; 0 is automatic. */
   windowMs: number;
   windows: readonly number[];
   timeMs: number;
-  endTimeMs: number;
-  error: Failure | null;
   overlay: Overlay | null;
-  /** The run stands still, and has gone further than the report tells: another one is on its way. */
-  isOutdated: boolean;
-  /** Id of what is laid under, or nothing. */
+  /** The id of the overlay; empty if there is none. */
   chosen: string;
   sources: readonly { id: string; kind: 'branch' | 'pin'; name: string }[];
-  /** What makes the shown run another protocol than Raft; empty if it is Raft. */
+  /** The "modified Raft" label of the run; empty if there is none. */
   modified: string;
-  /** What the numbers are called as a file. */
+  /** The name of the CSV file. */
   file: string;
 }
 
-const TWO_COLUMNS = 520;
+const MIN_PLOT_WIDTH = 300;
+const MAX_COLUMNS = 4;
 const GAP = 18;
-/** Charts that are added at once when they are first shown: together they would hold up the page. */
-const NEXT_CHARTS = 2;
 const COLOURS = ['follower', 'candidate', 'leader', 'paused', 'danger', 'precandidate', 'muted', 'ink'];
 
-/** What was measured over time, as small multiples or as tables. */
+/** The metrics over time, as small multiples or as tables. */
 export class MetricsView extends WideView {
   #state: MetricsState | null = null;
   #charts: Chart[] = [];
@@ -57,10 +52,6 @@ export class MetricsView extends WideView {
   asTable = false;
   #detail = '';
   #page = 0;
-  /** How many charts have been shown. */
-  #shown = 0;
-  /** How many plots are laid out. When the panel is opened again they come as they did at first, each into the room that it had. */
-  #laidOut = Number.POSITIVE_INFINITY;
 
   constructor(host: PanelHost) {
     super(host);
@@ -75,7 +66,7 @@ export class MetricsView extends WideView {
     this.#state = state;
     const drawn = { report: state.report, other: state.overlay?.report ?? null };
     if (drawn.report !== this.#drawn.report || drawn.other !== this.#drawn.other) {
-      const made = drawn.report ? charts(drawn.report, drawn.other, this.t) : { busy: [], idle: [] };
+      const made = charts(drawn.report, drawn.other, this.t);
       [this.#charts, this.#idle, this.#drawn] = [made.busy, made.idle, drawn];
     }
     this.#render(state);
@@ -83,13 +74,6 @@ export class MetricsView extends WideView {
 
   protected draw(): void {
     if (this.#state) this.#render(this.#state);
-  }
-
-  protected override onSight(isSeen: boolean): void {
-    if (!isSeen) this.#laidOut = 0;
-    else if (this.#laidOut === 0) this.#laidOut = NEXT_CHARTS;
-    else return;
-    this.redraw();
   }
 
   #render(state: MetricsState): void {
@@ -103,21 +87,20 @@ export class MetricsView extends WideView {
             <button type="button" class="small" data-do="as-table" aria-pressed=${this.asTable} @click=${() => this.#show(true)}>${words.asTable}</button>
           </span>
           <label>${words.window} <select name="window" @change=${(event: Event) => this.emit('metricsWindow', Number(chosen(event)))}>
-            <option value="0" .selected=${state.windowMs === 0}>${report ? words.windowValue(report.windowMs) : '–'}</option>
+            <option value="0" .selected=${state.windowMs === 0}>${state.windowMs === 0 ? words.windowAuto(report.windowMs) : words.auto}</option>
             ${state.windows.map((windowMs) => html`<option value=${windowMs} .selected=${windowMs === state.windowMs}>${words.windowValue(windowMs)}</option>`)}
           </select></label>
           <label>${words.overlay} <select name="overlay" @change=${(event: Event) => this.emit('overlay', chosen(event))}>
             <option value="" .selected=${state.chosen === ''}>${words.overlayNone}</option>
             ${state.sources.map(({ id, kind, name }) => html`<option value=${id} .selected=${id === state.chosen}>${kind === 'branch' ? words.overlayBranch(name) : words.overlayPin(name)}</option>`)}
           </select></label>
-          <button type="button" class="small" data-do="pin" title=${words.pinHint} ?disabled=${!report || state.isOutdated} @click=${() => this.emit('pin')}>${words.pin}</button>
+          <button type="button" class="small" data-do="pin" title=${words.pinHint} @click=${() => this.emit('pin')}>${words.pin}</button>
           <span class="group" role="group" aria-label=${words.exportLabel}>
-            <button type="button" class="small" data-export="csv" ?disabled=${!report || state.isOutdated} @click=${() => this.#saveTable()}>CSV</button>
-            ${figureButtons(this.t, 'metrics', (command) => this.emit('figure', command), !report)}
+            <button type="button" class="small" data-export="csv" @click=${() => this.#saveTable()}>CSV</button>
+            ${figureButtons(this.t, 'metrics', (command) => this.emit('figure', command))}
           </span>
         </div>
-        ${state.error === null ? nothing : html`<p class="problem" role="alert">${words.failed(this.t.error(state.error))}</p>`}
-        ${report ? this.#body(state, report) : html`<p class="quiet">${words.loading}</p>`}
+        ${this.#body(state, report)}
       `,
       this.root,
     );
@@ -131,23 +114,17 @@ export class MetricsView extends WideView {
     const note = overlay
       ? html`<p class="quiet overlay-note">${words.thisRun} · ${words.otherRun(overlay.name)}</p>`
       : nothing;
-    const isWhole = this.#shown >= this.#charts.length;
-    if (!isWhole) {
-      this.#shown += NEXT_CHARTS;
-      this.redraw();
-    }
-    const shown = this.#charts.slice(0, this.#shown);
     if (this.asTable) {
       const detail = this.#charts.find(({ id }) => id === this.#detail) ?? this.#charts[0];
       return html`
-        ${table(shown, report, overlay?.report ?? null, at, this.t)}
+        ${table(this.#charts, report, overlay?.report ?? null, at, this.t)}
         <label class="windows-of">${words.windowsOf} <select name="detail" @change=${(event: Event) => this.#choose(chosen(event))}>
           ${this.#charts.map(({ id, title }) => html`<option value=${id} .selected=${id === detail?.id}>${title}</option>`)}
         </select></label>
-        ${detail && isWhole ? windows(detail, report, { page: this.#page, turnTo: (page) => this.#choose(detail.id, page) }, this.t) : nothing}
+        ${detail ? windows(detail, report, { page: this.#page, turnTo: (page) => this.#choose(detail.id, page) }, this.t) : nothing}
         ${idle}`;
     }
-    const columns = this.width >= TWO_COLUMNS ? 2 : 1;
+    const columns = Math.max(1, Math.min(MAX_COLUMNS, Math.floor((this.width + GAP) / (MIN_PLOT_WIDTH + GAP))));
     const grid = {
       width: Math.floor((Math.max(this.width, 240) - (columns - 1) * GAP) / columns),
       endMs: this.#endMs(report),
@@ -156,22 +133,12 @@ export class MetricsView extends WideView {
       timeMs: state.timeMs,
       isChosen: this.#crosshair !== null,
     };
-    const plots = shown.map((chart, i) => plot(chart, grid, this.t, i >= this.#laidOut));
-    if (this.#laidOut > 0) this.#layOutMore(shown.length);
-    return html`${note}<div class="plots ${columns === 2 ? 'two' : ''}">${plots}</div>${idle}`;
-  }
-
-  #layOutMore(plots: number): void {
-    if (this.#laidOut >= plots) {
-      this.#laidOut = Number.POSITIVE_INFINITY;
-      return;
-    }
-    this.#laidOut += NEXT_CHARTS;
-    this.redraw();
+    const plots = this.#charts.map((chart) => plot(chart, grid, this.t));
+    return html`${note}<div class="plots" data-columns=${columns}>${plots}</div>${idle}`;
   }
 
   #endMs(report: MetricsReport): number {
-    return Math.max(report.spanMs, this.#state?.overlay?.report?.spanMs ?? 0);
+    return Math.max(report.spanMs, this.#state?.overlay?.report.spanMs ?? 0);
   }
 
   /** The window of the crosshair, or of the present moment. */
@@ -180,15 +147,14 @@ export class MetricsView extends WideView {
   }
 
   #show(asTable: boolean): void {
-    if (asTable !== this.asTable) this.#shown = 0;
     this.asTable = asTable;
-    this.redraw();
+    this.draw();
   }
 
   #choose(id: string, page = 0): void {
     this.#page = page;
     this.#detail = id;
-    this.redraw();
+    this.draw();
   }
 
   // ---------------------------------------------------------------- crosshair
@@ -196,7 +162,7 @@ export class MetricsView extends WideView {
   #point(timeMs: number | null): void {
     if (timeMs === this.#crosshair) return;
     this.#crosshair = timeMs;
-    this.redraw();
+    this.draw();
   }
 
   #timeAt(event: MouseEvent): number | null {
@@ -239,19 +205,19 @@ export class MetricsView extends WideView {
     if (!report || !file) return;
     const { thisRun } = this.t.metrics;
     const runs = [{ name: modified ? `${thisRun} (${modified})` : thisRun, report }];
-    if (overlay?.report) runs.push({ name: overlay.name, report: overlay.report });
+    if (overlay) runs.push({ name: overlay.name, report: overlay.report });
     download(new Blob([csv(runs)], { type: 'text/csv' }), file);
   }
 
   /** All plots as a figure; `null` as long as there are none. */
   figure(): Picture | null {
-    const { report, overlay, isOutdated } = this.#state ?? {};
-    if (!report || isOutdated) return null;
+    const { report, overlay } = this.#state ?? {};
+    if (!report) return null;
     const options = { windowMs: report.windowMs, endMs: this.#endMs(report), other: overlay?.name ?? null };
     return figure(this.#charts, this.#palette(), options, this.t);
   }
 
-  /** The colours of the theme as they are now: what a token is made of cannot be read, only what comes of it. */
+  /** The current colors of the theme. A token's color can only be read from an element that uses it. */
   #palette(): Palette {
     const probe = document.createElement('span');
     this.root.append(probe);

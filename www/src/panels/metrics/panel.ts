@@ -14,7 +14,7 @@ const own = having<{ measured: unknown; asTable: boolean }>({ measured: (value) 
 
 export const mount: Mount = (context) => {
   const { store, t } = context;
-  const metrics = store.panels.attach('metrics', new MetricsPane(context, context.invalidate));
+  const metrics = store.panels.attach('metrics', new MetricsPanel(context, context.invalidate));
   return {
     update(cluster) {
       const branches = store.branches.list(cluster).map((branch) => ({ ...branch, name: t.branchTitle(branch.name) }));
@@ -30,12 +30,12 @@ export const mount: Mount = (context) => {
   };
 };
 
-/** What the panel of metrics needs: the shown run, measured, and another one to compare it with. */
-class MetricsPane implements Resumable {
+/** Connects the measurer and the view, and keeps their state. */
+class MetricsPanel implements Resumable {
   readonly measurer: Measurer;
   readonly #view: MetricsView;
   readonly #t: PanelHost['t'];
-  /** What makes the shown branch, all of which is measured, another protocol than Raft; empty if it is Raft. */
+  /** The "modified Raft" label of the branch; empty if there is none. */
   #modified = '';
 
   constructor(host: PanelHost, onChange: () => void) {
@@ -44,7 +44,7 @@ class MetricsPane implements Resumable {
     this.measurer = new Measurer(onChange);
   }
 
-  /** `branches` are those to compare with, under the names that the user knows them by. */
+  /** `branches` have their display names. */
   update(
     cluster: Cluster,
     branches: readonly BranchView[],
@@ -57,7 +57,7 @@ class MetricsPane implements Resumable {
     this.#view.update({ ...this.measurer.read(cluster, branches, playing), modified: this.#modified, file });
   }
 
-  /** Keeps the metrics of the shown run, and says so; `null` if there are none yet. */
+  /** Pins the current metrics and returns a notice. `null` if there are none yet. */
   pin(name: string): string | null {
     const pinned = this.measurer.pin(this.#modified === '' ? name : `${name} (${this.#modified})`);
     return pinned && this.#t.metrics.pinned(pinned);
@@ -80,7 +80,6 @@ class MetricsPane implements Resumable {
   }
 
   dispose(): void {
-    this.measurer.dispose();
     this.#view.dispose();
   }
 }

@@ -6,10 +6,10 @@ import { DASHES } from './figure.js';
 import { trace } from './trace.js';
 
 export const PLOT = { left: 46, right: 20, top: 8, bottom: 20, height: 132 };
-/** Times on the axis stand about so far apart, in pixels. */
+/** The approximate distance between time ticks, in pixels. */
 const TIMES_APART = 110;
 
-/** Of more lines than these the dashes cannot be told apart, and a drawing for each would cost every picture of the page. */
+/** With more lines than this, dash patterns repeat, so the legend shows only colors. */
 const MOST_SWATCHES = 12;
 
 /** What all plots of a panel share. */
@@ -25,8 +25,8 @@ export interface Grid {
   isChosen: boolean;
 }
 
-/** One small multiple: title with unit, scales, lines, and the values at the crosshair. One that `waits` only keeps its room. */
-export function plot(chart: Chart, grid: Grid, t: PanelStrings, waits: boolean): TemplateResult {
+/** One small multiple: title with unit, scales, lines, and the values at the crosshair. */
+export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult {
   const { width, endMs, windowMs, at, timeMs } = grid;
   const words = t.metrics;
   const bottom = PLOT.height - PLOT.bottom;
@@ -37,7 +37,7 @@ export function plot(chart: Chart, grid: Grid, t: PanelStrings, waits: boolean):
   const spoken = chart.lines.map(({ label }, i) => `${label} ${words.short(values[i] ?? null)}`).join(', ');
   const isIn = timeMs <= endMs;
   return html`
-    <figure class="plot${waits ? ' waits' : ''}" data-chart=${chart.id}>
+    <figure class="plot" data-chart=${chart.id}>
       <figcaption><b>${chart.title}</b> <span class="quiet">${chart.unit}</span></figcaption>
       <svg width=${width} height=${PLOT.height} tabindex="0" role="slider" aria-label=${words.plotLabel(chart.title, chart.unit)}
         aria-valuemin="0" aria-valuemax=${Math.round(endMs)} aria-valuenow=${Math.round(at)} aria-valuetext="${words.at(at)}: ${spoken}">
@@ -63,7 +63,7 @@ export function plot(chart: Chart, grid: Grid, t: PanelStrings, waits: boolean):
   `;
 }
 
-/** How one of so many lines looks. */
+/** The legend sample of a line. */
 function swatch(line: number, lines: number): TemplateResult {
   const look = line % DASHES.length;
   if (lines > MOST_SWATCHES) return html`<i class="line-swatch line-${look}"></i>`;

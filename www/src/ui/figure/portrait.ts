@@ -12,47 +12,21 @@ interface Place extends Origin {
   clip: Rectangle | null;
 }
 
-/**
- * What an element and all in it look like just now: SVG and HTML, with the colours of the theme. Places are counted from
- * `origin`, a point of the window.
- */
+/** A snapshot of an SVG or HTML element and its descendants, in the theme's colors, relative to a point of the viewport. */
 export function portrait(root: Element, { left, top }: Origin): Mark[] {
   const marks: Mark[] = [];
-  atOnce(visit(root, { opacity: 1, clip: null }, () => ({ left, top }), marks));
+  visit(root, { left, top, opacity: 1, clip: null }, marks);
   return marks;
 }
 
-/** An element as a picture; `null` if it is not to be seen. */
-export const pictured = (element: Element): Picture | null => atOnce(picturing(element));
-
-/** The same, element by element. In between the page may scroll, but the element has to stay as it is. */
-export function* picturing(element: Element): Generator<void, Picture | null> {
-  const { width, height } = element.getBoundingClientRect();
-  if (width === 0 || height === 0) return null;
-  const origin = () => {
-    const { left, top } = element.getBoundingClientRect();
-    return { left, top };
-  };
-  const marks: Mark[] = [];
-  yield* visit(element, { opacity: 1, clip: null }, origin, marks);
-  return { width, height, marks };
+/** A snapshot with the size of the element. `null` if it is not displayed. */
+export function pictured(element: Element): Picture | null {
+  const bounds = element.getBoundingClientRect();
+  const { width, height } = bounds;
+  return width === 0 || height === 0 ? null : { width, height, marks: portrait(element, bounds) };
 }
 
-function atOnce<T>(work: Iterator<void, T>): T {
-  for (;;) {
-    const next = work.next();
-    if (next.done) return next.value;
-  }
-}
-
-function* visit(
-  element: Element,
-  around: Omit<Place, keyof Origin>,
-  origin: () => Origin,
-  marks: Mark[],
-): Generator<void> {
-  yield;
-  const place = { ...around, ...origin() };
+function visit(element: Element, place: Place, marks: Mark[]): void {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || element.classList.contains('visually-hidden'))
     return;
@@ -62,11 +36,10 @@ function* visit(
   const here = { ...place, opacity, clip: clipOf(element, style, place) };
   if (element instanceof SVGTextElement) return void letters(element, style, here, marks);
   if (element instanceof SVGGeometryElement) return void shape(element, style, here, marks);
-  if (element instanceof HTMLElement) plate(element.getBoundingClientRect(), style, here, marks);
+  if (element instanceof HTMLElement) background(element.getBoundingClientRect(), style, here, marks);
   for (const node of element.childNodes) {
-    if (node instanceof Element) yield* visit(node, here, origin, marks);
-    else if (node instanceof Text && element instanceof HTMLElement)
-      words(node, style, { ...here, ...origin() }, marks);
+    if (node instanceof Element) visit(node, here, marks);
+    else if (node instanceof Text && element instanceof HTMLElement) words(node, style, here, marks);
   }
 }
 
@@ -123,20 +96,20 @@ function letters(element: SVGTextElement, whole: CSSStyleDeclaration, place: Pla
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   let at = 0;
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-    const said = node.textContent ?? '';
-    // A title is shown by the pointer alone.
-    if (said.trim() === '' || node.parentElement instanceof SVGTitleElement) continue;
+    const content = node.textContent ?? '';
+    // A title is only a tooltip.
+    if (content.trim() === '' || node.parentElement instanceof SVGTitleElement) continue;
     const style = node.parentElement ? getComputedStyle(node.parentElement) : whole;
     const first = Math.min(at, element.getNumberOfChars() - 1);
     const { x, y } = element.getStartPositionOfChar(first);
-    // Where another font is at hand, a text in the middle stays there.
+    // Centered text must stay centered in another font.
     const isMiddle = style.textAnchor === 'middle';
-    const half = isMiddle ? element.getSubStringLength(first, said.length) / 2 : 0;
-    at += said.length;
+    const half = isMiddle ? element.getSubStringLength(first, content.length) / 2 : 0;
+    at += content.length;
     const central = ['central', 'middle'].includes(style.dominantBaseline);
     const stroke = Number.parseFloat(style.strokeWidth) > 0 ? colour(style.stroke) : null;
     marks.push(
-      text(said, x + half, y, {
+      text(content, x + half, y, {
         ...{ matrix, stroke, fill: colour(style.fill), opacity: place.opacity, clip: place.clip, ...fontOf(style) },
         fillOpacity: Number(style.fillOpacity),
         strokeWidth: Number.parseFloat(style.strokeWidth),
@@ -179,7 +152,7 @@ function common(a: Rectangle, b: Rectangle | null): Rectangle {
 // ---------------------------------------------------------------- HTML
 
 /** Background and border of a box. Borders are of one look all around. */
-function plate(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
+function background(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
   const [x, y] = [at.x - place.left, at.y - place.top];
   const fill = colour(style.backgroundColor);
   const width = style.borderTopStyle === 'none' ? 0 : Number.parseFloat(style.borderTopWidth);
@@ -196,13 +169,13 @@ function plate(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks: Mar
   marks.push(path(d, { fill, stroke, strokeWidth: width, dash, opacity: place.opacity, clip: place.clip }));
 }
 
-/** A text, line by line; what is cut off on the page is cut off here, and what is only to be heard is not there. */
+/** A text node, line by line, clipped as on the page. */
 function words(node: Text, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
   const [left, , width] = place.clip ?? [0, 0, Number.POSITIVE_INFINITY];
-  for (const { said, at } of lines(node)) {
+  for (const { content, at } of lines(node)) {
     if (at.x - place.left >= left + width) continue;
     marks.push(
-      text(said, at.x - place.left, at.y - place.top + at.height / 2, {
+      text(content, at.x - place.left, at.y - place.top + at.height / 2, {
         ...{ fill: colour(style.color), opacity: place.opacity, clip: place.clip, ...fontOf(style) },
         baseline: 'central',
       }),
@@ -210,16 +183,16 @@ function words(node: Text, style: CSSStyleDeclaration, place: Place, marks: Mark
   }
 }
 
-/** What stands beside each other, and where that begins. */
-function lines(node: Text): { said: string; at: DOMRect }[] {
+/** The rendered lines of a text node, with their positions. */
+function lines(node: Text): { content: string; at: DOMRect }[] {
   if (node.data.trim() === '') return [];
   const range = document.createRange();
   range.selectNodeContents(node);
   const whole = range.getClientRects();
   const [first] = whole;
   if (!first) return [];
-  if (whole.length === 1) return [{ said: node.data.replaceAll(/\s+/g, ' ').trim(), at: first }];
-  const found: { said: string; at: DOMRect }[] = [];
+  if (whole.length === 1) return [{ content: node.data.replaceAll(/\s+/g, ' ').trim(), at: first }];
+  const found: { content: string; at: DOMRect }[] = [];
   // Between some letters a line may end without a blank.
   for (const { 0: word, index } of node.data.matchAll(/[\p{Script=Han}\p{P}]|[^\s\p{Script=Han}\p{P}]+[\p{P}]*/gu)) {
     range.setStart(node, index);
@@ -227,8 +200,8 @@ function lines(node: Text): { said: string; at: DOMRect }[] {
     const at = range.getBoundingClientRect();
     const line = found.at(-1);
     const blank = /\s/.test(node.data[index - 1] ?? '') ? ' ' : '';
-    if (line && Math.abs(line.at.y - at.y) < line.at.height / 2) line.said += blank + word;
-    else found.push({ said: word, at });
+    if (line && Math.abs(line.at.y - at.y) < line.at.height / 2) line.content += blank + word;
+    else found.push({ content: word, at });
   }
   return found;
 }
@@ -247,15 +220,15 @@ function colour(value: string): string | null {
 
 const known = new Map<string, string>();
 
-/** What a browser mixes itself, such as `oklab(…)`, many drawing programs show as black. */
+/** Converts a color such as `oklab(…)` to RGB, because many drawing programs would show it as black. */
 function plain(value: string): string {
   const before = known.get(value);
   if (before) return before;
-  const brush = document.createElement('canvas').getContext('2d');
-  if (!brush) return value;
-  brush.fillStyle = value;
-  brush.fillRect(0, 0, 1, 1);
-  const [r, g, b, a = 255] = brush.getImageData(0, 0, 1, 1).data;
+  const context = document.createElement('canvas').getContext('2d');
+  if (!context) return value;
+  context.fillStyle = value;
+  context.fillRect(0, 0, 1, 1);
+  const [r, g, b, a = 255] = context.getImageData(0, 0, 1, 1).data;
   const found = a === 255 ? `rgb(${r}, ${g}, ${b})` : `rgba(${r}, ${g}, ${b}, ${Number((a / 255).toFixed(3))})`;
   known.set(value, found);
   return found;

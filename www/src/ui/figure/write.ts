@@ -2,21 +2,21 @@ import type { FigureCommand } from '../../model/figure-command.js';
 import { type Drawing, type Mark, n, type Rectangle } from './marks.js';
 import { paint } from './paint.js';
 
-/** Dots of a picture for each unit. */
+/** Pixels of a PNG per drawing unit. */
 export const PICTURE_SCALE = 2;
 
-/** A figure that is to become a file. */
-export interface Order {
+/** A drawing to be encoded. */
+interface Figure {
   drawing: Drawing;
   title: string;
   format: FigureCommand['format'];
 }
 
-export async function toFile({ drawing, title, format }: Order): Promise<Blob> {
+export async function toFile({ drawing, title, format }: Figure): Promise<Blob> {
   return format === 'png' ? toPng(drawing) : new Blob([toSvg(drawing, title)], { type: 'image/svg+xml' });
 }
 
-/** The figure as a document of its own, with a title for who cannot see it. */
+/** A standalone SVG document. The title is its accessible name. */
 export function toSvg({ width, height, background, marks }: Drawing, title: string): string {
   const clips: Rectangle[] = [];
   const drawn = marks.map((mark) => clipped(mark, element(mark), clips)).join('\n');
@@ -32,11 +32,10 @@ ${drawn}
 `;
 }
 
-/** The figure in dots. */
 async function toPng({ width, height, background, marks }: Drawing): Promise<Blob> {
   const canvas = new OffscreenCanvas(Math.ceil(width * PICTURE_SCALE), Math.ceil(height * PICTURE_SCALE));
   const pen = canvas.getContext('2d');
-  if (!pen) throw new Error('this browser paints no pictures');
+  if (!pen) throw new Error('this browser cannot draw a PNG');
   pen.scale(PICTURE_SCALE, PICTURE_SCALE);
   pen.fillStyle = background;
   pen.fillRect(0, 0, width, height);
@@ -93,7 +92,7 @@ function written(attributes: Record<string, string | number | null>): string {
     .join('');
 }
 
-/** What XML does not allow at all becomes a sign that says so. */
+/** Escapes text for XML. Characters that XML forbids become U+FFFD. */
 function escaped(words: string): string {
   return words
     .replace(/[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD')

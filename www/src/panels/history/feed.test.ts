@@ -1,34 +1,25 @@
-// The feed of the panel of clients: in parts, and never older than the cluster.
+// The history feed always agrees with the cluster.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { Cluster } from '../engine.js';
-import { lay } from '../panels/history/lanes.js';
-import { HistoryFeed } from './history-feed.js';
+import { Cluster } from '../../engine.js';
+import { HistoryFeed } from './feed.js';
+import { lay } from './lanes.js';
 
 let wasm: WebAssembly.Module;
 beforeAll(async () => {
-  wasm = await WebAssembly.compile(readFileSync(new URL('../generated/raft_wasm_bg.wasm', import.meta.url)));
+  wasm = await WebAssembly.compile(readFileSync(new URL('../../generated/raft_wasm_bg.wasm', import.meta.url)));
 });
 
 const LOAD = { clients: 10, thinkMs: 1, operations: { get: 1, put: 1 } };
 const all = (cluster: Cluster) => cluster.history({ limit: 100_000 });
 
-function readAll(feed: HistoryFeed, cluster: Cluster) {
-  for (let parts = 0; parts < 2_000; parts++) {
-    const read = feed.read(cluster);
-    if (read.complete) return read;
-  }
-  throw new Error('the history never became complete');
-}
-
-test('a long history arrives in parts and then is the whole', async () => {
+test('a long history is read whole', async () => {
   const cluster = await Cluster.create({ servers: 3, seed: 1, load: LOAD }, { wasm });
   cluster.advance(8_000);
   expect(all(cluster).length).toBeGreaterThan(1_600);
   const feed = new HistoryFeed();
-  expect(feed.read(cluster).complete).toBe(false);
-  expect(readAll(feed, cluster).operations).toEqual(all(cluster));
+  expect(feed.read(cluster).operations).toEqual(all(cluster));
 });
 
 test('answers that come late are seen, also those of operations long ago', async () => {
@@ -42,9 +33,9 @@ test('answers that come late are seen, also those of operations long ago', async
   for (let i = 0; i < 40; i++) {
     cluster.advance(250);
     if (i === 30) cluster.heal();
-    readAll(feed, cluster);
+    feed.read(cluster);
   }
-  expect(readAll(feed, cluster).operations).toEqual(all(cluster));
+  expect(feed.read(cluster).operations).toEqual(all(cluster));
 });
 
 test('going back keeps what comes later; acting there shows the history of the new branch', async () => {
@@ -54,11 +45,11 @@ test('going back keeps what comes later; acting there shows the history of the n
   const feed = new HistoryFeed();
   cluster.seekTime(1_000);
   const { step } = cluster.frame().header;
-  expect(readAll(feed, cluster).operations).toEqual(whole);
+  expect(feed.read(cluster).operations).toEqual(whole);
   expect(cluster.frame().header.step).toBe(step);
   cluster.crash(1);
   cluster.advance(100);
-  const branch = readAll(feed, cluster).operations;
+  const branch = feed.read(cluster).operations;
   expect(branch).toEqual(all(cluster));
   expect(branch.length).toBeLessThan(whole.length);
 });
@@ -72,7 +63,7 @@ test('requests that were sent again are ticks of their client', async () => {
   cluster.client('a b').put('x', '1', { server: cluster.frame().servers.find(({ role }) => role !== 3)?.id ?? 1 });
   cluster.crash(cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 1);
   cluster.advance(3_000);
-  const { ticks } = readAll(new HistoryFeed(), cluster);
+  const { ticks } = new HistoryFeed().read(cluster);
   const kinds = cluster.events({ limit: 100_000 }).filter(({ kind }) => kind === 'resent' || kind === 'redirected');
   expect(kinds.length).toBeGreaterThan(0);
   expect(ticks.get('a b')?.map(({ timeMs }) => timeMs)).toEqual(kinds.map(({ timeMs }) => timeMs));
@@ -88,11 +79,11 @@ test('a write of long ago that is sent once more gets its answer', async () => {
   cluster.heal();
   cluster.advance(4_000);
   const feed = new HistoryFeed();
-  expect(readAll(feed, cluster).operations[operation]?.outcome).toBe('unknown');
+  expect(feed.read(cluster).operations[operation]?.outcome).toBe('unknown');
   expect(all(cluster).length - operation).toBeGreaterThan(300);
   cluster.client('old').retry();
   cluster.advance(1_000);
-  expect(readAll(feed, cluster).operations[operation]?.outcome).toBe('ok');
+  expect(feed.read(cluster).operations[operation]?.outcome).toBe('ok');
 });
 
 test('lanes that are laid on from earlier ones are those that are laid anew, also on another branch', async () => {

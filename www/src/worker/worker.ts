@@ -1,10 +1,10 @@
-// The workshop in a thread of its own.
+// The entry point of the worker.
 
 import { pause } from '../engine/pause.js';
 import type { Reply, Request } from './protocol.js';
 import { Server } from './server.js';
 
-/** Long enough to work, short enough to tell how far it is and to hear that it should stop. */
+/** How long a task runs before it reports progress and can be cancelled. */
 const SLICE_MS = 30;
 
 const scope = globalThis as unknown as {

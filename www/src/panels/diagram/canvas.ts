@@ -7,8 +7,8 @@ import { Geometry, GUTTER } from './geometry.js';
 import { Gestures } from './gestures.js';
 import type { History } from './history.js';
 import { eventAt, foldAtPoint } from './hits.js';
-import { Overview } from './overview.js';
-import { Painter } from './painter.js';
+import { OVERVIEW_HEIGHT, Overview } from './overview.js';
+import { paint } from './paint.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
 import type { Palette, Scene } from './shapes.js';
@@ -25,14 +25,11 @@ import {
 } from './viewport.js';
 
 /** What the stage shows. */
-export interface StageState {
+export interface CanvasState {
   history: History;
   messages: readonly MessageView[];
   step: number;
   timeMs: number;
-  playing: boolean;
-  /** A long run is still being read. */
-  behind?: boolean;
 }
 
 /** Which part of a run is shown, so that it can be found again when the run has been read anew. */
@@ -47,33 +44,33 @@ export interface Place {
   open: readonly number[];
 }
 
-export interface StageHandlers {
+export interface CanvasHandlers {
   /** What happened, in the user's language. */
   say(event: EventView): string;
   /** An event was pointed at; -1: an empty place, and when that is. */
   pick(at: number, timeMs: number): void;
   /** What is shown was moved by hand, or folded. */
   moved(): void;
+  /** Asks for a call of `frame`. */
+  invalidate(): void;
 }
 
-const EMPTY: StageState = { history: null as unknown as History, messages: [], step: 0, timeMs: 0, playing: false };
+const EMPTY: CanvasState = { history: null as unknown as History, messages: [], step: 0, timeMs: 0 };
 const BEGINNING: Viewport = { fromU: -8, span: DEFAULT_SPAN };
 /** Events in view beyond which a playing run is not drawn in every frame. */
 const HEAVY_EVENTS = 2_500;
 /** Pixels at the edge of the window in the overview by which it is resized. */
 const HANDLE = 7;
 
-/** The canvas with the diagram and the strip with the whole run below it, and which part of the run is shown. */
-export class Stage {
+/** The diagram's canvas, the overview of the whole run below it, and the viewport. */
+export class DiagramCanvas {
   readonly canvas = document.createElement('canvas');
   readonly overview = document.createElement('canvas');
   readonly #root: HTMLElement;
   readonly #words: PictureWords;
-  readonly #handlers: StageHandlers;
+  readonly #handlers: CanvasHandlers;
   readonly #resize: ResizeObserver;
   readonly #strip = new Overview();
-  readonly #painter = new Painter(this.canvas);
-  readonly #stripPainter = new Painter(this.overview);
   readonly #open = new Set<number>();
   #state = EMPTY;
   #axis: Axis | null = null;
@@ -88,20 +85,18 @@ export class Stage {
   #brush: readonly [number, number] | null = null;
   #palette: Palette | null = null;
   #paletteKey = '';
-  #frame: number | undefined;
-  /** How far the first picture has come. */
-  #step = 0;
+  #isDirty = false;
   #grip: { move: boolean; anchorU: number; fromU: number } | null = null;
   /** The present is kept in sight. */
   follows = true;
   folding = true;
 
-  constructor(root: HTMLElement, words: PictureWords, handlers: StageHandlers) {
+  constructor(root: HTMLElement, words: PictureWords, handlers: CanvasHandlers) {
     this.#root = root;
     this.#words = words;
     this.#handlers = handlers;
     for (const canvas of [this.canvas, this.overview]) canvas.setAttribute('aria-hidden', 'true');
-    this.#resize = new ResizeObserver(() => this.#soon());
+    this.#resize = new ResizeObserver(() => this.#invalidate());
     this.#resize.observe(root);
     new Gestures(this.canvas, {
       pan: (byX) => this.pan((byX / this.#plotWidth) * this.#view.span),
@@ -111,8 +106,8 @@ export class Stage {
       hover: (at) => this.#onHover(at),
     });
     this.overview.addEventListener('pointerdown', this.#onGrip);
-    // A canvas keeps its colours when those of the page change: a transition, however short, tells of it.
-    root.addEventListener('transitionend', ({ target }) => target === root && this.#soon());
+    // A canvas does not follow a change of theme. The root's short color transition reports one.
+    root.addEventListener('transitionend', ({ target }) => target === root && this.#invalidate());
   }
 
   /** Shows another run from where it is. */
@@ -124,16 +119,11 @@ export class Stage {
     this.#moved();
   }
 
-  /** So much is in view that it takes long to draw, and that little would be seen to move. */
-  get isHeavy(): boolean {
+  /** Whether so many events are in view that moving the playhead is not worth a frame. */
+  get #isHeavy(): boolean {
     const { fromU, span } = this.#view;
     const [first, last] = this.#axis?.range(fromU, fromU + span) ?? [0, 0];
     return last - first > HEAVY_EVENTS;
-  }
-
-  /** Index of the chosen event; -1: none. */
-  get chosen(): number {
-    return this.#chosen;
   }
 
   get axis(): Axis | null {
@@ -163,26 +153,19 @@ export class Stage {
     this.#moved();
   }
 
-  update(state: StageState): void {
-    if (this.#state.history !== state.history) this.#light = null;
+  /** `chosen` is the index of the selected event in this history, or -1. */
+  update(state: CanvasState, chosen: number): void {
     this.#state = state;
+    this.#chosen = chosen;
     this.#rebuild();
-    // A run that plays is drawn once in each frame, whoever asks; one that is being read has had its time.
-    if (state.playing || state.behind) this.#soon();
-    else this.draw();
+    this.draw();
   }
 
-  /** Moves the present on before anything new is known. */
-  glide(step: number, timeMs: number): void {
-    if (!this.#axis) return;
+  /** Moves the playhead between two updates, and draws if anything has changed. */
+  frame(step: number, timeMs: number): void {
+    const hasMoved = step !== this.#state.step || timeMs !== this.#state.timeMs;
     this.#state = { ...this.#state, step, timeMs };
-    if (!this.isHeavy) this.#soon();
-  }
-
-  /** The chosen event goes by another index now, or by none. */
-  rename(at: number): void {
-    this.#chosen = at;
-    this.#soon();
+    if (this.#isDirty || (hasMoved && !this.#isHeavy)) this.draw();
   }
 
   choose(at: number): void {
@@ -194,7 +177,7 @@ export class Stage {
       if (fold && !fold.open) this.toggleFold(fold.key);
       this.#view = revealing(this.#view, (this.#axis as Axis).eventU[at] as number);
     }
-    this.#soon();
+    this.#invalidate();
   }
 
   zoom(factor: number, x = GUTTER + this.#plotWidth / 2): void {
@@ -203,7 +186,7 @@ export class Stage {
     const anchor = this.follows && x === GUTTER + this.#plotWidth / 2 ? picture.presentU : picture.geometry.u(x);
     const inside = Math.min(Math.max(anchor, this.#view.fromU), this.#view.fromU + this.#view.span);
     this.#view = zoomed(this.#view, factor, inside, axis.endU);
-    this.#soon();
+    this.#invalidate();
   }
 
   pan(byU: number): void {
@@ -287,14 +270,10 @@ export class Stage {
 
   dispose(): void {
     this.#resize.disconnect();
-    this.#painter.dispose();
-    this.#stripPainter.dispose();
-    if (this.#frame !== undefined) cancelAnimationFrame(this.#frame);
   }
 
   draw(): void {
-    if (this.#frame !== undefined) cancelAnimationFrame(this.#frame);
-    this.#frame = undefined;
+    this.#isDirty = false;
     const { history, step, timeMs } = this.#state;
     const width = this.#root.clientWidth;
     if (!history || width === 0) return;
@@ -302,7 +281,7 @@ export class Stage {
     const axis = this.#axis as Axis;
     const presentU = axis.presentU(step, timeMs);
     if (this.follows) this.#view = following(this.#view, presentU);
-    const geometry = new Geometry(history, axis, this.#view, width);
+    const geometry = new Geometry(history, axis, this.#view, width, this.#root.clientHeight - OVERVIEW_HEIGHT - 1);
     const chosen = this.#chosen < history.events.length ? this.#chosen : -1;
     const light = this.#lightOf(chosen);
     const endU = Math.max(axis.endU, presentU);
@@ -319,32 +298,23 @@ export class Stage {
       hovered: this.#hovered,
       words: this.#words,
     };
-    const scene = sceneOf(this.#picture);
-    if (this.#isFirst(1)) return;
-    this.#painter.show(scene, this.#colours(), this.#font());
-    if (this.#isFirst(2)) return;
+    const [palette, font] = [this.#colours(), this.#font()];
+    paint(this.canvas, sceneOf(this.#picture), palette, font);
     const strip = { history, axis, view: this.#view, presentU, width, brush: this.#brush };
-    this.#stripPainter.show(this.#strip.scene(strip), this.#colours(), this.#font());
-  }
-
-  /** Everything takes longest the first time. The first picture is thus made in steps, with a frame for each. */
-  #isFirst(step: number): boolean {
-    if (this.#step >= step) return false;
-    this.#step = step;
-    this.#soon();
-    return true;
+    paint(this.overview, this.#strip.scene(strip), palette, font);
   }
 
   get #plotWidth(): number {
     return Math.max(40, this.#root.clientWidth - GUTTER);
   }
 
-  #soon(): void {
-    this.#frame ??= requestAnimationFrame(() => this.draw());
+  #invalidate(): void {
+    this.#isDirty = true;
+    this.#handlers.invalidate();
   }
 
   #moved(): void {
-    this.#soon();
+    this.#invalidate();
     this.#handlers.moved();
   }
 
@@ -392,11 +362,6 @@ export class Stage {
     );
   }
 
-  /** Reads the colours of the page, once for as long as they stay. */
-  mixColours(): void {
-    this.#colours();
-  }
-
   #colours(): Palette {
     const { color, backgroundColor } = getComputedStyle(this.#root);
     const key = `${color} ${backgroundColor}`;
@@ -409,11 +374,11 @@ export class Stage {
     return getComputedStyle(this.#root).fontFamily;
   }
 
-  // ---------------------------------------------------------------- hands
+  // ---------------------------------------------------------------- pointer
 
   #onClick(x: number, y: number): void {
     const { picture, axis } = this;
-    // The names of the lanes are at no time.
+    // The gutter has no time.
     if (!picture || !axis || x < GUTTER) return;
     const fold = foldAtPoint(picture, axis, x, y);
     const at = fold && !fold.open ? -1 : eventAt(picture, x, y);
@@ -432,7 +397,7 @@ export class Stage {
     this.canvas.title = event ? this.#handlers.say(event) : '';
     if (hovered === this.#hovered) return;
     this.#hovered = hovered;
-    this.#soon();
+    this.#invalidate();
   }
 
   #onBrush(range: [number, number] | null, done: boolean): void {
@@ -440,7 +405,7 @@ export class Stage {
     if (!picture) return;
     this.#brush = range && !done ? [picture.geometry.u(range[0]), picture.geometry.u(range[1])] : null;
     if (range && done) this.#show(picture.geometry.u(range[0]), picture.geometry.u(range[1]));
-    this.#soon();
+    this.#invalidate();
   }
 
   /** In the strip, the window is moved by its middle and resized by its edges; anywhere else a new one is drawn. */
@@ -476,7 +441,7 @@ export class Stage {
     this.#grip = null;
     if (brush) this.#show(brush[0], brush[1]);
     else if (grip && !grip.move) this.#show(grip.anchorU - this.#view.span / 2, grip.anchorU + this.#view.span / 2);
-    this.#soon();
+    this.#invalidate();
   };
 
   #overviewU(event: MouseEvent): number {

@@ -3,10 +3,10 @@ import { type Happening, happeningOf, type Marker, type MessageKind } from '../.
 import { Links } from './links.js';
 
 /** As much of an event as it takes. */
-type Told = Happening & { term: number | null };
+type EventFacts = Happening & { term: number | null };
 
 /** What a server is at a moment. */
-export interface Post {
+export interface ServerState {
   /** `null`: not known yet, where a run is not known from its start. */
   term: number | null;
   /** 0 follower, 1 pre-candidate, 2 candidate, 3 leader. */
@@ -20,45 +20,45 @@ const ROLES: Record<string, number> = { becomeFollower: 0, becomePreCandidate: 1
 const SENDERS: Partial<Record<MessageKind, number>> = { RequestVote: 2, AppendEntries: 3, InstallSnapshot: 3 };
 
 /** What holds for servers and links after some events. */
-export class Standing {
-  readonly #posts: Post[];
+export class ClusterState {
+  readonly #servers: ServerState[];
   readonly #links: Links;
   /** Which links are cut, in a few letters. */
   cuts: string;
 
-  constructor(posts: readonly Post[], links: Links) {
-    this.#posts = [...posts];
+  constructor(servers: readonly ServerState[], links: Links) {
+    this.#servers = [...servers];
     this.#links = links;
     this.cuts = links.label();
   }
 
-  static atStart(servers: number): Standing {
-    return new Standing(Array(servers).fill({ term: 0, role: 0, status: 0 }), new Links(servers));
+  static atStart(servers: number): ClusterState {
+    return new ClusterState(Array(servers).fill({ term: 0, role: 0, status: 0 }), new Links(servers));
   }
 
   /** What holds at an event of which only the markers before it are known: they do not tell terms, nor who follows again. */
-  static from(markers: readonly Marker[], firstId: number, servers: number): Standing {
+  static from(markers: readonly Marker[], firstId: number, servers: number): ClusterState {
     const past = markers.filter(({ id, kind }) => id < firstId && kind !== 'commit');
-    const standing = new Standing(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
+    const state = new ClusterState(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
     const leader = past.findLast(({ event }) => event === 'becomeLeader');
     for (const marker of past) {
       const isElection = marker.event === 'becomeCandidate' || marker.event === 'becomeLeader';
-      if (!isElection || marker === leader) standing.follow({ ...happeningOf(marker), term: marker.term }, null);
+      if (!isElection || marker === leader) state.follow({ ...happeningOf(marker), term: marker.term }, null);
     }
-    for (const [i, post] of standing.#posts.entries()) standing.#posts[i] = { ...post, term: null };
-    return standing;
+    for (const [i, server] of state.#servers.entries()) state.#servers[i] = { ...server, term: null };
+    return state;
   }
 
-  copy(): Standing {
-    return new Standing(this.#posts, this.#links.copy());
+  copy(): ClusterState {
+    return new ClusterState(this.#servers, this.#links.copy());
   }
 
   /** The same object as long as it is the same. */
-  of(server: number): Post | undefined {
-    return this.#posts[server - 1];
+  of(server: number): ServerState | undefined {
+    return this.#servers[server - 1];
   }
 
-  follow(event: Told, envelope: Envelope | null): void {
+  follow(event: EventFacts, envelope: Envelope | null): void {
     const links = linkChangeOf(event);
     if (links) {
       this.#links.change(links);
@@ -68,11 +68,11 @@ export class Standing {
     if (!now) return;
     const next = after(event, envelope, now);
     const isSame = next.term === now.term && next.role === now.role && next.status === now.status;
-    if (!isSame) this.#posts[(event.server as number) - 1] = next;
+    if (!isSame) this.#servers[(event.server as number) - 1] = next;
   }
 }
 
-function after(event: Told, envelope: Envelope | null, now: Post): Post {
+function after(event: EventFacts, envelope: Envelope | null, now: ServerState): ServerState {
   const role = ROLES[event.kind];
   // Who only asks whether it would be elected has not begun that term.
   if (role !== undefined) return { ...now, role, term: role === 1 ? now.term : event.term };

@@ -3,17 +3,17 @@ import type { OperationView } from '../../model/index.js';
 /** A value that a key does not have. */
 export const UNSET = '∅';
 
-/** What an operation asks and what it was told, as short as on a bar; the same in every language. */
+/** The short form of an operation and its result. It is the same in every language. */
 export function brief({ kind, key, value, expected, matched, outcome }: OperationView): string {
   switch (kind) {
     case 'get':
       return `${key} → ${outcome === 'ok' ? (value ?? UNSET) : '?'}`;
     case 'put':
-      return `${key} = ${value}`;
+      return `${key} = ${value ?? UNSET}`;
     case 'append':
       return `${key} += ${value}`;
     case 'cas':
-      return `${key}: ${expected ?? UNSET} ⇒ ${value}${matched === null ? '' : matched ? ' ✓' : ' ✗'}`;
+      return `${key}: ${expected ?? UNSET} ⇒ ${value ?? UNSET}${matched === null ? '' : matched ? ' ✓' : ' ✗'}`;
     case 'delete':
       return `${key} = ${UNSET}`;
     case 'sync':
@@ -31,4 +31,4 @@ export function shorten(text: string, width: number): string {
 /** Fewer letters than that say nothing. */
 const LEGIBLE = 4;
 /** Width of a letter of a label. */
-const LETTER = 6.2;
+const LETTER = 6.7;

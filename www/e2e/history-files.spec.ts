@@ -1,0 +1,110 @@
+// Client histories from files, in the Lab's history tab.
+
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { faultsIn } from './axe.js';
+import { openPanel, position, ready, shownPanel } from './element.js';
+import { useSite } from './harness.js';
+import { saved } from './saving.js';
+
+type Element = HTMLElementTagNameMap['raft-playground'];
+
+const site = useSite();
+let page: Page;
+let problems: string[];
+let element: Locator;
+
+const fixture = (name: string) => readFileSync(new URL(`../../raft-sim/tests/histories/${name}`, import.meta.url));
+const el = (selector: string) => element.locator(`.panel.history ${selector}`);
+const status = () => el('.judged').textContent();
+const clients = () => el('.lane-name title').allTextContents();
+
+/** A run with one write by the client `me`. */
+async function open(options = {}): Promise<void> {
+  ({ page, problems } = await site.visit('#servers=3&seed=11', { reducedMotion: 'reduce', ...options }));
+  element = await ready(page);
+  await element.evaluate((node: Element) => {
+    node.cluster?.runUntil({ type: 'leader' });
+    node.cluster?.client('me').put('x', '1');
+    node.cluster?.advance(200);
+    node.refresh();
+  });
+}
+
+function drop(name: string, text: string): Promise<void> {
+  return element.evaluate(
+    (node: Element, { name, text }) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      const event = new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer });
+      node.shadowRoot?.querySelector('.playground')?.dispatchEvent(event);
+    },
+    { name, text },
+  );
+}
+
+async function pick(name: string, buffer: Buffer): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), el('[data-do="open-history"]').click()]);
+  await chooser.setFiles({ name, mimeType: 'text/plain', buffer });
+  await expect.poll(() => el('.history-file b').textContent()).toBe(name);
+}
+
+test('a dropped Jepsen history is drawn and checked, a broken one is refused, and the run is kept', {
+  tags: 'quick',
+}, async () => {
+  await open();
+  const before = await position(element);
+  await drop('history.edn', fixture('named-processes.edn').toString());
+  await expect.poll(status).toContain('Not linearizable. Checked 3 operations on 1 key');
+  expect(await clients()).toEqual(['alice', 'bob']);
+  expect(await el('[data-level="linearizable"] [data-show]').allTextContents()).toEqual([
+    expect.stringContaining('lines 3 and 4, :index 21 · alice: r = 1'),
+    expect.stringContaining('lines 5 and 6, :index 23 · alice: r = 2'),
+    expect.stringContaining('lines 7 and 8, :index 25 · bob: r → 1'),
+  ]);
+  expect(await el('.op.active.unplaced').count()).toBe(1);
+  await el('[data-op="0"] .bar').click();
+  expect(await el('.op-details').textContent()).toContain('lines 3 and 4');
+
+  await drop('cut.edn', '{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type');
+  await expect.poll(() => element.locator('.notice.problem').textContent()).toMatch(/cut\.edn.*line 2/);
+  expect(await el('.history-file b').textContent()).toBe('history.edn');
+
+  await el('[data-do="close-history"]').click();
+  await expect.poll(clients).toEqual(['me']);
+  expect(await el('.rung').count()).toBe(0);
+  expect(await position(element)).toEqual(before);
+  expect(problems).toEqual([]);
+});
+
+test('the picker opens every format, also in UTF-16', async () => {
+  await open();
+  await openPanel(element, 'history');
+  for (const name of ['jepsen.edn', 'jepsen.json', 'history.txt', 'jepsen-log.txt', 'stale-read.jsonl']) {
+    await pick(name, fixture(name));
+    await expect.poll(status, { message: name }).toMatch(/linearizable\. Checked \d+ operations/i);
+    expect(await el('[data-op]').count(), name).toBeGreaterThan(0);
+  }
+  await pick('wide.edn', Buffer.from(`\ufeff${fixture('named-processes.edn')}`, 'utf16le'));
+  await expect.poll(clients).toEqual(['alice', 'bob']);
+  expect(problems).toEqual([]);
+});
+
+test('the initial value changes the verdict, and survives a change of language', async () => {
+  await open({ viewport: { width: 360, height: 800 } });
+  const name = '<img src=x>.edn';
+  await drop(name, fixture('starts-at-zero.edn').toString());
+  await expect.poll(status).toContain('Not linearizable.');
+  expect(await el('.history-file b').textContent()).toBe(name);
+  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await el('[name="initial"]').fill('0');
+  await el('[name="initial"]').press('Enter');
+  await expect.poll(status).toMatch(/^Linearizable\./);
+  expect((await saved(el('[data-figure="history.svg"]'))).bytes.toString()).toContain('img src=x');
+  await page.locator('#language').selectOption('zh');
+  await expect.poll(status).toMatch(/^满足线性一致性/);
+  expect(await el('[name="initial"]').inputValue()).toBe('0');
+  expect(problems).toEqual([]);
+});

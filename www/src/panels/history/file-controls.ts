@@ -1,0 +1,43 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { HistoryFile } from '../../model/history-file.js';
+import { dispatch } from '../../ui/view.js';
+
+/** The button that picks a history file. */
+export function filePicker(root: HTMLElement, t: PanelStrings): TemplateResult {
+  const words = t.history.file;
+  const onPick = (event: Event) => {
+    const input = event.target as HTMLInputElement;
+    dispatch(root, 'openFiles', [...(input.files ?? [])]);
+    // Otherwise picking the same file again fires no event.
+    input.value = '';
+  };
+  return html`
+    <button type="button" class="small" data-do="open-history" title=${words.openHint} @click=${() => root.querySelector<HTMLElement>('input[type="file"]')?.click()}>${words.open}</button>
+    <input type="file" hidden aria-label=${words.open} @change=${onPick} />`;
+}
+
+/** Names the file that is shown, with its initial value, the reader's warnings and the way back to the run's history. */
+export function fileHeader(root: HTMLElement, file: HistoryFile, t: PanelStrings): TemplateResult {
+  const words = t.history.file;
+  const { format, model, initial, warnings } = file.history;
+  const onInitial = ({ target }: Event) =>
+    dispatch(root, 'historyFile', { ...file, initial: (target as HTMLInputElement).value });
+  const close = () => {
+    root.querySelector<HTMLElement>('[data-do="open-history"]')?.focus();
+    dispatch(root, 'historyFile', null);
+  };
+  return html`
+    <div class="history-file">
+      <p><b>${file.name}</b> <span class="quiet">${format} · ${model}</span></p>
+      <label title=${words.initialHint}>${words.initial}
+        <input type="text" name="initial" size="8" autocomplete="off" spellcheck="false" placeholder=${initial === null ? 'nil' : JSON.stringify(initial)} .value=${file.initial} @change=${onInitial} />
+      </label>
+      <button type="button" class="small" data-do="close-history" @click=${close}>${words.close}</button>
+      ${
+        warnings.length === 0
+          ? nothing
+          : html`<details><summary>${words.warnings(warnings.length)}</summary><ul lang="en">${warnings.map((warning) => html`<li>${warning}</li>`)}</ul></details>`
+      }
+    </div>`;
+}
