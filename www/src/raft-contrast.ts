@@ -1,21 +1,29 @@
-import type { Contrast } from './contrast/contrast.js';
 import type { ContrastCluster } from './engine/contrast.js';
+import type { Baseline } from './shell/baseline.js';
 
 /**
- * Servers that keep copies in another way than Raft, for contrast.
+ * A cluster that replicates data without Raft, for comparison.
  *
- * This file is only the façade, as for `<raft-playground>`: the engine and the views are fetched when the element comes into use.
+ * This file is only the façade, as for `<raft-playground>`: the engine and the views are fetched when the element is connected.
  *
  * @attr scenario - `write-all`, `async-primary` or `read-write-quorums`.
- * @attr theme - `light`, `dark` or `auto`; without it the page's colour scheme counts.
- * @attr lang - Language of the interface, `en` or `zh`; without it that of the page around it.
- * @attr speed - Simulated time per real time, 0.04 unless told.
- * @event ready - The servers can be used.
+ * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
+ * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
+ * @attr speed - Initial ratio of simulated time to real time. Default: 0.04.
+ * @event ready - A scenario or a variant has been opened, and `cluster` can be used.
  * @event error - `{ code, message }`.
- * @slot - What is shown until they are there.
+ * @slot - Shown until the cluster is ready.
+ * @csspart playground - The outer box.
+ * @csspart stage - The drawing of the cluster.
+ * @csspart node - A server on the stage.
+ * @csspart message - A message on the stage.
+ * @csspart link - The link between two servers.
+ * @csspart toolbar - The playback controls.
+ * @csspart title - The scenario's title.
+ * @csspart caption - The current caption.
  */
 
-/** Servers can import this file too: there it defines nothing. */
+/** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 const DEFAULT_SPEED = 0.04;
@@ -25,112 +33,81 @@ export class RaftContrast extends Base {
   static readonly observedAttributes = ['scenario', 'lang'];
 
   readonly #id = `raft-contrast-${++instances}`;
-  #contrast: Contrast | null = null;
-  /** Counts what was asked for: the latest wins over what is still under way. */
-  #turn = 0;
-  #asked = false;
-  /** Which course of the experiment is shown, and whether another experiment is wanted. */
-  #course = 0;
-  #isOther = false;
-  #seen: IntersectionObserver | undefined;
+  #baseline: Baseline | null = null;
+  /** Aborted when attributes change or the element is removed, so that the latest request wins. */
+  #request = new AbortController();
+  #observer: IntersectionObserver | undefined;
+  #visible = true;
 
   connectedCallback(): void {
-    this.#seen = new IntersectionObserver((entries) => {
-      this.#contrast?.suspend(!(entries.at(-1)?.isIntersecting ?? true));
+    this.#observer = new IntersectionObserver((entries) => {
+      this.#visible = entries.at(-1)?.isIntersecting ?? true;
+      this.#baseline?.store.suspend(!this.#visible);
     });
-    this.#seen.observe(this);
-    this.#isOther = true;
-    this.#ask();
+    this.#observer.observe(this);
+    void this.#show();
   }
 
   disconnectedCallback(): void {
-    this.#turn++;
-    this.#seen?.disconnect();
-    this.#contrast?.dispose();
-    this.#contrast = null;
+    this.#request.abort();
+    this.#observer?.disconnect();
+    this.#baseline?.dispose();
+    this.#baseline = null;
     this.shadowRoot?.replaceChildren(document.createElement('slot'));
   }
 
-  attributeChangedCallback(name: string, before: string | null, after: string | null): void {
-    if (before === after || !this.isConnected) return;
-    this.#isOther ||= name === 'scenario';
-    this.#ask();
+  attributeChangedCallback(_name: string, before: string | null, after: string | null): void {
+    if (before !== after && this.isConnected) void this.#show();
   }
 
-  /** The servers, for the console and for scripts; `null` until `ready`. */
+  /** The headless cluster, for the console and for scripts; `null` until `ready`. Acting on it redraws the element. */
   get cluster(): ContrastCluster | null {
-    return this.#contrast?.cluster ?? null;
+    return this.#baseline?.store.open?.cluster ?? null;
   }
 
   get playing(): boolean {
-    return this.#contrast?.playing ?? false;
+    return this.#baseline?.store.open?.player.playing ?? false;
   }
 
   play(): void {
-    this.#contrast?.play();
+    this.#baseline?.store.open?.player.play();
   }
 
-  /** Shows the state again after the page has acted on the servers itself. */
+  pause(): void {
+    this.#baseline?.store.open?.player.pause();
+  }
+
+  /** Redraws at once instead of in the next frame. */
   refresh(): void {
-    this.#contrast?.refresh();
+    this.#baseline?.refresh();
   }
 
-  /** Several attributes changed at once mean one run. */
-  #ask(): void {
-    if (this.#asked) return;
-    this.#asked = true;
-    queueMicrotask(() => {
-      this.#asked = false;
-      if (!this.isConnected) return;
-      if (this.#isOther) this.#course = 0;
-      void this.#open();
-    });
-  }
-
-  /** Shows the course that is wanted. Where only the language is another one, the run goes on. */
-  async #open(): Promise<void> {
-    const turn = ++this.#turn;
-    const name = this.getAttribute('scenario');
-    if (name === null) return;
+  async #show(): Promise<void> {
+    this.#request.abort();
+    this.#baseline?.store.cancelLoad();
+    this.#request = new AbortController();
+    const { signal } = this.#request;
+    const scenario = this.getAttribute('scenario');
+    if (scenario === null) return;
     try {
-      const [{ Contrast }, { ContrastCluster }, { contrastJson }, { loadStrings, withPanelWords }] = await Promise.all([
-        import('./contrast/contrast.js'),
-        import('./engine/contrast.js'),
-        import('./contrast/scenarios.js'),
-        import('./i18n/index.js'),
-      ]);
-      const strings = await loadStrings(this.#language());
-      const [t, words, courses] = await Promise.all([
-        withPanelWords(strings),
-        strings.contrast(),
-        contrastJson(name).then((json) => ContrastCluster.courses(json)),
-      ]);
-      if (turn !== this.#turn) return;
-      const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
-      const before = this.#contrast;
-      const speed = Number(this.getAttribute('speed')) || DEFAULT_SPEED;
-      const course = this.#course;
-      const onCourse = (other: number) => {
-        this.#course = other;
-        this.#isOther = true;
-        void this.#open();
-      };
-      const used = root.activeElement?.getAttribute('data-do');
-      const contrast = new Contrast(root, this.#id, { t, words, speed, courses, course, onCourse });
-      this.#contrast = contrast;
-      if (used) root.querySelector<HTMLElement>(`[data-do="${used}"]`)?.focus({ preventScroll: true });
-      const goesOn = !this.#isOther && before?.cluster;
-      this.#isOther = false;
-      if (goesOn) contrast.take(before);
-      before?.dispose();
-      if (goesOn) return;
-      await contrast.open();
-      if (turn === this.#turn) this.dispatchEvent(new CustomEvent('ready', { bubbles: true, composed: true }));
+      const { Baseline } = await import('./shell/baseline.js');
+      if (signal.aborted) return;
+      const speed = Number(this.getAttribute('speed'));
+      this.#baseline ??= new Baseline(this, this.#id, {
+        speed: speed > 0 ? speed : DEFAULT_SPEED,
+        onReady: () => this.#notify('ready'),
+      });
+      this.#baseline.store.suspend(!this.#visible);
+      await this.#baseline.show(scenario, this.#language(), signal);
     } catch (error) {
-      if (turn !== this.#turn) return;
+      if (signal.aborted) return;
       const { code = 'internal', message = String(error) } = error as { code?: string; message?: string };
-      this.dispatchEvent(new CustomEvent('error', { detail: { code, message }, bubbles: true, composed: true }));
+      this.#notify('error', { code, message });
     }
+  }
+
+  #notify(type: 'ready' | 'error', detail?: unknown): void {
+    this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
 
   #language(): string {
@@ -138,7 +115,7 @@ export class RaftContrast extends Base {
   }
 }
 
-/** Two versions on one page: the first one stays. */
+/** If a page loads two versions, the first one defines the element. */
 if (globalThis.customElements && !customElements.get('raft-contrast')) {
   customElements.define('raft-contrast', RaftContrast);
 }

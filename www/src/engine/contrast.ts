@@ -13,13 +13,14 @@ import { isErrorShape, RaftError } from './error.js';
 import { arriving, instantiate, type WasmSource, workshopModule } from './module.js';
 
 /**
- * Servers that follow another design than Raft, with a timeline: what `Cluster` is for Raft, as far as they have the same.
+ * A cluster of a baseline design (one that is not Raft), with a timeline. It has the parts of `Cluster` that apply to it.
  *
- * The engine of other designs is in the workshop; here it runs in the page itself, since its runs are short.
+ * Its engine is in the workshop module. It runs on the main thread, because its runs are short.
  */
 export class ContrastCluster {
   readonly scenario: Scenario;
   readonly #simulation: ContrastSimulation;
+  readonly #listeners = new Set<() => void>();
   #view: ContrastView | null = null;
 
   private constructor(simulation: ContrastSimulation) {
@@ -32,31 +33,31 @@ export class ContrastCluster {
     return guard(() => new ContrastCluster(Simulation.fromScenario(is.json(scenario, 'scenario'))));
   }
 
-  /** An experiment and its variants, each as a scenario of its own, under its own title. */
-  static async courses(json: string, source: WasmSource = {}): Promise<Scenario[]> {
+  /** A scenario, then its variants, each as a complete scenario with its own title. */
+  static async variants(json: string, source: WasmSource = {}): Promise<Scenario[]> {
     const { scenarioRuns } = await engine(source);
     const runs = guard(() => scenarioRuns(json));
     const { variants = [] } = JSON.parse(json) as Scenario;
     return runs.map(({ scenario }, i) => ({ ...scenario, title: variants[i - 1]?.title ?? scenario.title }));
   }
 
-  /** The present moment. */
+  /** The current state. */
   view(): ContrastView {
     this.#view ??= this.#simulation.view();
     return this.#view;
   }
 
-  /** What happened up to the present moment, from an event on. */
+  /** The events up to the current step, starting at index `since`. */
   events(since = 0, limit = 10_000): ContrastEventView[] {
     return guard(() => this.#simulation.events(since, limit));
   }
 
-  /** What clients have asked for, as it is at the present moment, from an operation on. */
+  /** The client operations as of the current step, starting at index `since`. */
   history(since = 0, limit = 10_000): OperationView[] {
     return guard(() => this.#simulation.history(since, limit));
   }
 
-  /** What the run has cost so far and what it gave. Repeats the run: not for every frame. */
+  /** The metrics of the run so far. This replays the run, so do not call it in every frame. */
   metrics(windowMs = 100): MetricsReport {
     return guard(() => this.#simulation.metrics(windowMs));
   }
@@ -82,9 +83,15 @@ export class ContrastCluster {
     this.#change(() => this.#simulation.act(action));
   }
 
-  /** The run as JSON, for the workshop's judges and exports. */
+  /** The run as JSON, for the workshop's consistency checkers and exports. */
   save(): string {
     return guard(() => this.#simulation.save());
+  }
+
+  /** Calls `listener` after each call that may have changed the run. Returns a function that removes it. */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
   }
 
   dispose(): void {
@@ -93,7 +100,9 @@ export class ContrastCluster {
 
   #change<T>(call: () => T): T {
     this.#view = null;
-    return guard(call);
+    const result = guard(call);
+    for (const listener of this.#listeners) listener();
+    return result;
   }
 }
 

@@ -1,59 +1,90 @@
-import type { ContrastEventView } from '../generated/workshop-glue.js';
+import type { ContrastEventView, ContrastFact } from '../generated/workshop-glue.js';
 
-/** The words of what is shown of other designs than Raft. */
+/** The strings of `<raft-contrast>`. */
 export const contrast = {
-  loading: 'Loading …',
+  notRaft: 'Not Raft',
   about: {
-    writeAll: 'Not Raft: a fixed primary answers a write when every server has it.',
-    asyncPrimary: 'Not Raft: a primary answers at once and copies later.',
-    quorum: 'Not Raft: without a leader, any server coordinates reads and writes.',
+    writeAll: 'A fixed primary acknowledges a write once every server has stored it.',
+    asyncPrimary: 'The primary acknowledges a write at once and replicates it later.',
+    quorum: 'There is no leader. Any server coordinates reads and writes.',
   },
-  course: 'Variant',
-  itself: 'the experiment itself',
-  role: { primary: 'primary', backup: 'backup', replica: 'replica', crashed: 'crashed', paused: 'paused' },
+  variant: 'Variant',
+  original: 'Original scenario',
+  role: { primary: 'Primary', backup: 'Backup', replica: 'Replica', crashed: 'Crashed', paused: 'Paused' },
   epoch: (epoch: number): string => `epoch ${epoch}`,
-  nothing: 'no copy',
-  differs: 'Another server has something else',
-  server: (id: number, role: string, copies: string): string => `S${id}, ${role}, ${copies}`,
+  noData: 'no data',
+  differs: 'The servers disagree on this key',
+  server: (id: number, role: string, values: string): string => `S${id}, ${role}, ${values}`,
   staleReads: 'Stale reads',
   conflicts: 'Lost writes',
-  dials: 'Quorums',
-  copies: 'N, servers with a copy',
-  reads: 'R, heard by a read',
-  writes: 'W, confirm a write',
-  writeBack: 'A read makes sure that W servers keep what it answers',
+  quorums: 'Quorum sizes',
+  quorum: { n: 'N (replicas)', r: 'R (read quorum)', w: 'W (write quorum)' },
+  writeBack: 'Write back before a read returns',
+  writeBackHint: 'A read stores its result on W replicas before it returns.',
   overlap: (n: number, r: number, w: number): string =>
     r + w > n
-      ? `R + W = ${r + w} > N = ${n}: a read hears at least one server that confirmed the latest write.`
-      : `R + W = ${r + w} ≤ N = ${n}: a read can miss the latest write.`,
+      ? `R + W = ${r + w} > N = ${n}: every read reaches a replica that has the latest acknowledged write.`
+      : `R + W = ${r + w} ≤ N = ${n}: a read can miss the latest acknowledged write.`,
   servers: 'Servers',
   crash: 'Crash',
   restart: 'Restart',
   pause: 'Pause',
   resume: 'Resume',
   promote: 'Promote',
-  copy: 'Copy now',
-  act: (what: string, id: number): string => `${what} S${id}`,
+  replicate: 'Replicate',
   links: 'Links',
-  link: (a: number, b: number, whole: boolean): string => `S${a}–S${b}: ${whole ? 'whole; cut it' : 'cut; mend it'}`,
-  clients: 'Clients',
+  link: (a: number, b: number, isCut: boolean): string => `${isCut ? 'Reconnect' : 'Disconnect'} S${a} and S${b}`,
+  request: 'Client request',
   client: 'Client',
   key: 'Key',
   value: 'Value',
-  asks: 'Server that is asked',
-  anyone: 'any',
-  expected: 'Only if it holds',
-  expectedHint: 'Compare and set: “Write” changes the key only if it has this value. Empty: whatever it has.',
+  sendTo: 'Send to',
+  anyServer: 'Any',
+  expected: 'If equal to',
+  expectedHint: 'Compare-and-set: Write changes the key only if it has this value. Leave empty for a plain write.',
   write: 'Write',
   append: 'Append',
   delete: 'Delete',
   read: 'Read',
-  busy: 'Five more clients ask all the time',
-  happened: 'What happened',
-  quiet: 'Nothing yet.',
-  /** The engine tells it in English. */
-  event: ({ sentence }: ContrastEventView): string => sentence,
-  forked: 'You acted in the past: from here on the run is another one.',
+  traffic: 'Auto traffic',
+  trafficHint: 'Repeats the run with five more clients that read and write continuously.',
+  noEvents: 'No events yet.',
+  event: ({ fact, server, sentence }: ContrastEventView): string => (fact ? describe(fact, server) : sentence),
+  forked: 'You acted in the past, so the run continues on a new branch.',
 };
 
 export type ContrastWords = typeof contrast;
+
+const REFUSED: Record<Extract<ContrastFact, { type: 'refused' }>['why'], string> = {
+  backup: 'it is a backup, and only the primary serves clients',
+  notPrimary: 'only the primary, S1, accepts writes',
+  nobody: 'no running server can accept it',
+  crashed: 'the server has crashed',
+  paused: 'the server is paused',
+};
+
+function describe(fact: ContrastFact, server: ContrastEventView['server']): string {
+  const who = `S${server}`;
+  switch (fact.type) {
+    case 'keeps':
+      return fact.value === null ? `${who} deletes ${fact.key}` : `${who} stores ${fact.key} = ${fact.value}`;
+    case 'conflict':
+      return `${who} finds two concurrent versions of ${fact.key}. The last writer wins, and the other write is lost`;
+    case 'mirrored':
+      return `${who} copies the state of S${fact.primary} (epoch ${fact.epoch})`;
+    case 'tookOver':
+      return `${who} becomes primary in epoch ${fact.epoch}`;
+    case 'steppedDown': {
+      const lost = fact.lost === 0 ? '' : `. ${fact.lost === 1 ? '1 key is' : `${fact.lost} keys are`} overwritten`;
+      return `${who} steps down because S${fact.primary} is primary in epoch ${fact.epoch}${lost}`;
+    }
+    case 'staleRead':
+      return 'Stale read: a newer write had completed before this read began';
+    case 'refused':
+      return `${server === null ? 'Request refused' : `${who} refuses the request`}: ${REFUSED[fact.why]}`;
+    case 'crashed':
+      return `${who} crashes`;
+    case 'restarted':
+      return `${who} restarts from its disk`;
+  }
+}

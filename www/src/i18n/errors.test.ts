@@ -19,29 +19,30 @@ test('every code of the engine has words', () => {
 });
 
 test.each([
-  ['serverCrashed', 'S3 is crashed; restart it first', 'S3 已崩溃；请先重启它'],
-  ['unknownServer', 'there is no server 9; they are 1 to 5', '没有服务器 9；编号为 1 到 5'],
+  ['serverCrashed', 'S3 is crashed; restart it first', 'S3 已宕机，请先重启'],
+  ['unknownServer', 'there is no server 9; they are 1 to 5', '节点 9 不存在，有效编号为 1 到 5'],
   ['badLink', 'this link is damaged: it may have been cut off when it was copied', '链接已损坏：复制时可能被截断'],
-  ['invalidScenario', 'script[2].do: a new mistake', '场景写得不对：script[2].do: a new mistake'],
+  ['invalidScenario', 'script[2].do: a new mistake', '场景无效：script[2].do: a new mistake'],
   ['invalidScenario', 'rule must be on or off, got "maybe"', 'rule 须为 on 或 off，而不是 "maybe"'],
+  ['unknownScenario', 'there is no scenario "x"', '场景 "x" 不存在'],
   [
     'unknownScenario',
-    'there is no scenario "x"; there are figure-7, figure-8',
-    '没有场景 "x"；现有：figure-7、figure-8',
+    'there is no scenario "figure8"; did you mean "figure-8"?',
+    '场景 "figure8" 不存在；是否想写 "figure-8"？',
   ],
-  ['unknownScenario', 'figure-8 has no variant "x"; it has: a, b', 'figure-8 没有变体 "x"；现有：a、b'],
-  ['unknownScenario', 'figure-8 has no variant "x"; it has: none', 'figure-8 没有变体 "x"，也没有别的变体'],
+  ['unknownScenario', 'figure-8 has no variant "x"; it has: a, b', 'figure-8 没有变体 "x"，可用的变体：a、b'],
+  ['unknownScenario', 'figure-8 has no variant "x"; it has: none', 'figure-8 没有任何变体，无法打开 "x"'],
   ['loadFailed', 'run.json could not be loaded: 404', '无法加载 run.json：服务器返回 404'],
   [
     'panic',
     'the engine of this cluster has failed, which is a bug in raft-playground (RuntimeError: unreachable)',
-    '引擎停止了，这是 raft-playground 的缺陷（RuntimeError: unreachable）',
+    '引擎异常终止，这是 raft-playground 的 bug（RuntimeError: unreachable）',
   ],
   ['somethingNew', 'as it is', 'as it is'],
-  ['', 'line 3: S2 is crashed; restart it first', '第 3 行：S2 已崩溃；请先重启它'],
-  ['', 'line 4: what the line waits for did not come true in time', '第 4 行：这一行等待的条件没有及时成立'],
-  ['', 'the script is not over after line 7', '第 7 行之后脚本还没有结束'],
-  ['', 'I1 is not broken without the rule', '关掉规则后 I1 并没有被破坏'],
+  ['', 'line 3: S2 is crashed; restart it first', '第 3 行：S2 已宕机，请先重启'],
+  ['', 'line 4: what the line waits for did not come true in time', '第 4 行：等待条件成立超时'],
+  ['', 'the script is not over after line 7', '第 7 行之后脚本仍未结束'],
+  ['', 'I1 is not broken without the rule', '关闭规则后并未违反 I1'],
 ])('%s: %s', (code, message, said) => {
   expect(chineseError({ code, message })).toBe(said);
 });
@@ -59,17 +60,17 @@ function refusal(check: is.Check<unknown>, value: unknown): string {
 test('what an argument must be is said in Chinese, with all numbers and names', () => {
   expect(refusal(is.integer(1, 25), 99)).toBe('x 须为 1 到 25 的整数，而不是 99');
   expect(refusal(is.integer(0, 7), 'y, got z')).toBe('x 须为 0 到 7 的整数，而不是 "y, got z"');
-  expect(refusal(is.longText(3), 'long')).toBe('x 须为不超过 3 个字符的文字，而不是 "long"');
+  expect(refusal(is.longText(3), 'long')).toBe('x 须为不超过 3 个字符的字符串，而不是 "long"');
   expect(refusal(is.oneOf('a', 'b'), 'c')).toBe('x 须为以下之一：a、b，而不是 "c"');
   expect(refusal(is.pair(is.integer(0)), [2, 1])).toBe('x 的第一个数不能大于第二个');
-  expect(refusal(is.object({ a: is.boolean }, 'a'), {})).toBe('x.a 必须给出');
-  expect(refusal(is.object({ a: is.boolean }), { b: 1 })).toBe('x.b 须去掉（已知的字段：a），而不是 1');
+  expect(refusal(is.object({ a: is.boolean }, 'a'), {})).toBe('x.a 是必填项');
+  expect(refusal(is.object({ a: is.boolean }), { b: 1 })).toBe('x.b 是未知字段（可用字段：a）');
 });
 
 test('every error that is thrown in a page has a sentence in Chinese', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' });
   const own = files.filter(
-    (file) => /^(workshop|(engine|state|shell|panels|contrast)\/.*)\.ts$/.test(file) && !/\.test\./.test(file),
+    (file) => /^(workshop|(engine|state|shell|panels)\/.*)\.ts$/.test(file) && !/\.test\./.test(file),
   );
   const sources = own.map((file) => readFileSync(new URL(file, SRC), 'utf8'));
   const thrown = sources.flatMap((source) => [

@@ -78,8 +78,10 @@ function corner({ t, state, dispatch }: FrameProps): TemplateResult {
 }
 
 /** The tabs of the current layout. Left and right move between them. */
-function tabList({ t, id, state, dispatch }: FrameProps): TemplateResult {
-  const tabs: readonly Tab[] = TABS[layoutOf(state.tab)];
+export function tabList(
+  { t, id, state, dispatch }: Pick<FrameProps, 't' | 'id' | 'dispatch'> & { state: { tab: Tab } },
+  tabs: readonly Tab[] = TABS[layoutOf(state.tab)],
+): TemplateResult {
   const onKey = (event: KeyboardEvent) => {
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (!move) return;

@@ -56,7 +56,8 @@ function withModifier(key: string, isShifted: boolean): Command[] | null {
   return key === 'z' ? [command('undo', undefined)] : null;
 }
 
-function playback(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
+/** The keys of the transport's buttons. */
+export function transportCommands(key: string, steps: number): Command[] | null {
   switch (key) {
     case ' ':
     case 'k':
@@ -69,6 +70,13 @@ function playback(key: string, steps: number, { frame, quorums }: Situation): Co
       return [command('seekStep', 0)];
     case 'end':
       return [command('end', undefined)];
+    default:
+      return null;
+  }
+}
+
+function playback(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
+  switch (key) {
     case '.':
     case ',':
       return [command('mark', key === '.' ? 1 : -1)];
@@ -77,7 +85,7 @@ function playback(key: string, steps: number, { frame, quorums }: Situation): Co
     case '?':
       return [command('help', true)];
     default:
-      return /^[1-9]$/.test(key) && Number(key) > frame.header.servers ? [] : null;
+      return /^[1-9]$/.test(key) && Number(key) > frame.header.servers ? [] : transportCommands(key, steps);
   }
 }
 

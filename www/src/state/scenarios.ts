@@ -1,31 +1,51 @@
-import { RaftError } from '../engine.js';
+import { RaftError } from '../engine/error.js';
+import { closestName } from '../engine/spelling.js';
 import { part } from './failure.js';
 
-/** The built-in scenarios that follow Raft, each fetched only when it is asked for; the element draws no other design. */
-const FILES = import.meta.glob<string>(
-  [
-    '../../../scenarios/*.json',
-    '!../../../scenarios/{expected-hashes,write-all,async-primary,read-write-quorums}.json',
-  ],
-  { query: '?raw', import: 'default' },
-);
+/** The built-in scenarios. Each is fetched on first use. */
+const FILES = import.meta.glob<string>(['../../../scenarios/*.json', '!../../../scenarios/expected-hashes.json'], {
+  query: '?raw',
+  import: 'default',
+});
 
-/** Names that are given to who asks for another one. */
-const NAMED = 5;
+/** The scenarios of designs other than Raft, which `<raft-contrast>` shows. */
+const BASELINES = ['async-primary', 'read-write-quorums', 'write-all'];
+/** A shorter text is part of too many names to suggest one. */
+const MIN_FRAGMENT = 3;
 
 const loaders = new Map(Object.entries(FILES).map(([path, load]) => [path.replace(/^.*\/|\.json$/g, ''), load]));
 
+/** The names of the built-in Raft scenarios. */
 export function scenarioNames(): string[] {
-  return [...loaders.keys()].sort();
+  return [...loaders.keys()].filter((name) => !BASELINES.includes(name)).sort();
 }
 
-/** The JSON of a built-in scenario. */
+/** The JSON of a built-in Raft scenario. */
 export async function scenarioJson(name: string): Promise<string> {
-  const load = loaders.get(name);
-  if (!load) {
-    // All of them would fill a small screen.
-    const known = [...scenarioNames().slice(0, NAMED), '…'].join(', ');
-    throw new RaftError('unknownScenario', `there is no scenario ${JSON.stringify(name)}; there are ${known}`);
-  }
-  return part(load());
+  if (BASELINES.includes(name))
+    throw new RaftError('unknownScenario', `scenario ${JSON.stringify(name)} needs the <raft-contrast> element`);
+  return load(name);
+}
+
+/** The JSON of a built-in scenario of another design. */
+export async function baselineJson(name: string): Promise<string> {
+  if (scenarioNames().includes(name))
+    throw new RaftError('unknownScenario', `scenario ${JSON.stringify(name)} needs the <raft-playground> element`);
+  return load(name);
+}
+
+function load(name: string): Promise<string> {
+  const loader = loaders.get(name);
+  if (loader) return part(loader());
+  const nearest = nearestName(name);
+  const hint = nearest ? `; did you mean "${nearest}"?` : '';
+  throw new RaftError('unknownScenario', `there is no scenario ${JSON.stringify(name)}`.concat(hint));
+}
+
+/** The name that `typed` is a misspelling of, or else one that contains it or that it contains. */
+function nearestName(typed: string): string | undefined {
+  const names = [...loaders.keys()].sort();
+  const fragment = typed.toLowerCase();
+  const overlaps = (name: string) => name.includes(fragment) || fragment.includes(name);
+  return closestName(typed, names) ?? (fragment.length >= MIN_FRAGMENT ? names.find(overlaps) : undefined);
 }

@@ -1,103 +1,135 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import type { ContrastWords } from '../../i18n/en-contrast.js';
 import type { ContrastMessage, ContrastServer, ContrastView } from '../../model/index.js';
-import { between, lane, type RingGeometry, ringGeometry } from './geometry.js';
+import { linksOf, roleOf, valuesOf } from './props.js';
 
-/** The drawing's own units; it is scaled as a whole. */
-const WIDTH = 480;
-const HEIGHT = 350;
-/** Copies written under a server; of more keys the first ones. */
-const MAX_COPIES = 3;
-const LINE = 17;
+interface Point {
+  x: number;
+  y: number;
+}
 
-/** Servers of another design in a ring, each with its copies, and what they tell each other. */
-export class ContrastStage {
+/** Sizes in CSS pixels: a server's radius, a line of its label, and a message's distance from its link. */
+const RADIUS = 26;
+const LINE = 16;
+const LANE = 10;
+/** How many keys a server's label shows. */
+const MAX_KEYS = 3;
+/** On a stage at least this wide, labels are beside the servers instead of below them. */
+const WIDE = 600;
+
+/** The servers of a baseline design with their values, the links, and the messages in flight. */
+export class BaselineStage {
   readonly #root: HTMLElement;
-  readonly #t: ContrastWords;
-  #geometry: RingGeometry | null = null;
+  readonly #words: ContrastWords;
+  readonly #observer: ResizeObserver;
+  #size: { width: number; height: number };
 
-  constructor(root: HTMLElement, t: ContrastWords) {
+  /** `invalidate` asks for another `update`. */
+  constructor(root: HTMLElement, words: ContrastWords, invalidate: () => void) {
     this.#root = root;
-    this.#t = t;
+    this.#words = words;
+    const measure = () => ({ width: root.clientWidth, height: root.clientHeight });
+    this.#size = measure();
+    this.#observer = new ResizeObserver(() => {
+      this.#size = measure();
+      invalidate();
+    });
+    this.#observer.observe(root);
   }
 
   update(view: ContrastView): void {
-    const { servers, messages, cut } = view;
-    if (this.#geometry?.places.length !== servers.length)
-      this.#geometry = ringGeometry(servers.length, WIDTH, HEIGHT - MAX_COPIES * LINE);
-    const geometry = this.#geometry;
-    const isCut = new Set(cut.map(([from, to]) => `${Math.min(from, to)} ${Math.max(from, to)}`));
-    const pairs = servers.flatMap(({ id: a }) =>
-      servers.filter(({ id }) => id > a).map(({ id: b }) => [a, b] as const),
-    );
+    const { servers, messages, timeMs } = view;
+    const places = this.#places(servers.length);
+    const at = (id: number) => places[id - 1] as Point;
     render(
       html`
-        <svg class="contrast-ring" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label=${servers.map((server) => this.#inWords(server)).join('; ')}>
-          ${pairs.map(([a, b]) => link(geometry, a, b, isCut.has(`${a} ${b}`)))}
-          ${servers.map((server) => this.#server(server, servers, geometry))}
-          ${messages.map((message) => letter(message, view.timeMs, geometry))}
+        <svg class="baseline-stage" part="stage" role="img" aria-label=${servers.map((server) => this.#describe(server)).join('; ')}>
+          ${linksOf(view).map(({ a, b, isCut }) => link(at(a), at(b), isCut))}
+          ${servers.map((server) => this.#server(server, servers, at(server.id)))}
+          ${messages.map((one) => message(one, at(one.from), at(one.to), timeMs))}
         </svg>`,
       this.#root,
     );
   }
 
-  #inWords(server: ContrastServer): string {
-    const copies = Object.entries(server.state).map(([key, value]) => `${key} = ${value}`);
-    return this.#t.server(server.id, this.#t.role[roleOf(server)], copies.join(', ') || this.#t.nothing);
+  dispose(): void {
+    this.#observer.disconnect();
   }
 
-  #server(server: ContrastServer, all: readonly ContrastServer[], { places, radius: r }: RingGeometry): TemplateResult {
-    const { x, y } = places[server.id - 1] ?? { x: 0, y: 0 };
+  /** The corners of a regular polygon with S1 on top, stretched to fill the stage. */
+  #places(count: number): Point[] {
+    const { width, height } = this.#size;
+    const isWide = width >= WIDE;
+    const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count);
+    const depth = Math.max(1, ...angles.map((angle) => 1 - Math.cos(angle)));
+    const top = RADIUS + 16;
+    const bottom = height - RADIUS - (isWide ? 12 : 3 * LINE);
+    const rx = Math.min(width / 2 - (isWide ? 150 : 45), height);
+    return angles.map((angle) => ({
+      x: width / 2 + rx * Math.sin(angle),
+      y: top + ((bottom - top) * (1 - Math.cos(angle))) / depth,
+    }));
+  }
+
+  #describe(server: ContrastServer): string {
+    const words = this.#words;
+    return words.server(server.id, words.role[roleOf(server)], valuesOf(server).join(', ') || words.noData);
+  }
+
+  #server(server: ContrastServer, all: readonly ContrastServer[], { x, y }: Point): TemplateResult {
+    const words = this.#words;
+    const { width } = this.#size;
     const role = roleOf(server);
-    const epoch = server.epoch === null || role === 'crashed' ? '' : ` · ${this.#t.epoch(server.epoch)}`;
+    const epoch = server.epoch === null || role === 'crashed' ? '' : ` · ${words.epoch(server.epoch)}`;
+    const entries = Object.entries(server.state).slice(0, MAX_KEYS);
+    const side = width < WIDE && server.id > 1 ? 0 : x < width / 2 - 1 ? -1 : 1;
+    const labelY = side === 0 ? RADIUS + LINE : 4 - (entries.length * LINE) / 2 - (server.id === 1 ? 10 : 0);
+    const values = entries.map(([key, value], i) => {
+      const differs = all.some((other) => other.state[key] !== value);
+      return svg`<text class="value ${differs ? 'differs' : ''}" y=${LINE * (i + 1)}>${differs ? svg`<title>${words.differs}</title>⚠ ` : nothing}${key} = ${value}</text>`;
+    });
     return svg`
-      <g class="server ${role}" transform="translate(${x} ${y})">
-        ${role === 'primary' ? svg`<path class="shape" d=${hexagon(r * 1.08)}></path>` : svg`<circle class="shape" r=${r}></circle>`}
-        <text class="name" y=${r * 0.18}>S${server.id}</text>
-        <text class="role" y=${r + 18}>${this.#t.role[role]}${epoch}</text>
-        ${Object.entries(server.state)
-          .slice(0, MAX_COPIES)
-          .map(([key, value], i) => {
-            const differs = all.some((other) => other.state[key] !== value);
-            return svg`<text class="copy ${differs ? 'differs' : ''}" y=${r + 18 + LINE * (i + 1)}>${differs ? svg`<title>${this.#t.differs}</title>` : nothing}${differs ? '⚠ ' : ''}${key} = ${value}</text>`;
-          })}
+      <g class="replica-mark ${role}" part="node" transform="translate(${x} ${y})">
+        ${role === 'primary' ? svg`<path class="shape" d=${hexagon(RADIUS * 1.15)}></path>` : svg`<circle class="shape" r=${RADIUS}></circle>`}
+        <text class="id" y="5" text-anchor="middle">S${server.id}</text>
+        <g class="label" text-anchor=${['end', 'middle', 'start'][side + 1]} transform="translate(${side * (RADIUS + 12)} ${labelY})">
+          <text class="role">${words.role[role]}${epoch}</text>${values}
+        </g>
       </g>`;
   }
 }
 
-export type ContrastRole = keyof ContrastWords['role'];
-
-export function roleOf({ status, isPrimary, epoch }: ContrastServer): ContrastRole {
-  if (status !== 'up') return status;
-  if (isPrimary) return 'primary';
-  return epoch === null ? 'replica' : 'backup';
+function link(a: Point, b: Point, isCut: boolean): TemplateResult {
+  return svg`
+    <line class="wire ${isCut ? 'cut' : ''}" part="link" x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>
+    ${isCut ? svg`<path class="cross" transform="translate(${(a.x + b.x) / 2} ${(a.y + b.y) / 2})" d="M-7 -7 7 7M-7 7 7 -7"></path>` : nothing}`;
 }
 
-function link({ places }: RingGeometry, a: number, b: number, cut: boolean): TemplateResult {
-  const [from, to] = [places[a - 1] ?? { x: 0, y: 0 }, places[b - 1] ?? { x: 0, y: 0 }];
-  const middle = between(from, to, 0.5);
+/** A message travels from edge to edge, on the right of its link. One that is held back waits halfway. */
+function message(
+  { kind, about, sentMs, arrivesMs }: ContrastMessage,
+  from: Point,
+  to: Point,
+  nowMs: number,
+): TemplateResult {
+  const progress = arrivesMs === null ? 0.5 : (nowMs - sentMs) / Math.max(arrivesMs - sentMs, Number.EPSILON);
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const margin = RADIUS + 12;
+  const along = margin + (length - 2 * margin) * Math.min(1, Math.max(0, progress));
+  const [x, y] = [from.x + ux * along - uy * LANE, from.y + uy * along + ux * LANE];
+  const isReply = kind === 'Stored' || kind === 'Fetched';
   return svg`
-    <line class="line ${cut ? 'cut' : ''}" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}></line>
-    ${cut ? svg`<path class="cross" transform="translate(${middle.x} ${middle.y})" d="M-7 -7 7 7M-7 7 7 -7"></path>` : nothing}`;
-}
-
-/** A message where it is: what it is, and what it is about. */
-function letter({ kind, about, from, to, sentMs, arrivesMs }: ContrastMessage, now: number, geometry: RingGeometry) {
-  const { start, end } = lane(geometry, from, to);
-  const way = arrivesMs === null ? 0.5 : (now - sentMs) / Math.max(arrivesMs - sentMs, Number.EPSILON);
-  const { x, y } = between(start, end, Math.min(1, Math.max(0, way)));
-  const isAnswer = kind === 'Stored' || kind === 'Fetched';
-  return svg`
-    <g class="letter ${isAnswer ? 'answer' : ''}" transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
-      <path class="shape" d="M-8 -6H8V6H-8Z${isAnswer ? 'M-3.5 0 -1 2.5 3.5 -2.5' : ''}"></path>
-      <text y="-10">${kind} ${about}</text>
+    <g class="packet ${isReply ? 'reply' : ''}" part="message" transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
+      <rect class="shape" x="-9" y="-6" width="18" height="12" rx="3"></rect>
+      <text y=${ux > 0 ? 19 : -11} text-anchor="middle">${kind} ${about}</text>
     </g>`;
 }
 
-function hexagon(r: number): string {
+function hexagon(radius: number): string {
   const corners = Array.from({ length: 6 }, (_, i) => {
-    const angle = (Math.PI / 3) * i - Math.PI / 2;
-    return `${(r * Math.cos(angle)).toFixed(1)} ${(r * Math.sin(angle)).toFixed(1)}`;
+    const angle = (Math.PI / 3) * i;
+    return `${(radius * Math.cos(angle)).toFixed(1)} ${(radius * Math.sin(angle)).toFixed(1)}`;
   });
   return `M${corners.join('L')}Z`;
 }

@@ -1,14 +1,14 @@
-import type { ContrastCluster } from '../engine/contrast.js';
-import type { ContrastEvent, Marker, OperationView } from '../model/index.js';
-import type { Playable } from '../player.js';
+import type { ContrastCluster } from '../../engine/contrast.js';
+import type { ContrastEvent, ContrastServer, Marker, OperationView } from '../../model/index.js';
+import type { Playable } from '../../player.js';
 
-/** Servers of another design as the player sees them: they only move in time. Remembers what has been seen to happen. */
-export class ContrastRun implements Playable {
+/** A baseline cluster as the player and the views see it. It caches the events and operations that it has read. */
+export class BaselineRun implements Playable {
   readonly #cluster: ContrastCluster;
   #events: ContrastEvent[] = [];
   #branch = 0;
   #operations: readonly OperationView[] = [];
-  /** When they were looked at. */
+  /** Where `#operations` was read. */
   #seen = { branch: 0, step: -1 };
 
   constructor(cluster: ContrastCluster) {
@@ -25,6 +25,12 @@ export class ContrastRun implements Playable {
 
   get headStep(): number {
     return this.#cluster.view().headStep;
+  }
+
+  /** Differs whenever the views would show something else. */
+  get position(): string {
+    const { branch, step, headStep, timeMs, endMs } = this.#cluster.view();
+    return [branch, step, headStep, timeMs, endMs].join();
   }
 
   get nextTimeMs(): number {
@@ -47,17 +53,16 @@ export class ContrastRun implements Playable {
     this.#cluster.seek(step);
   }
 
-  /** All that has been seen of the present branch, also what happens after the present moment. */
+  /** The events of the current branch that have been read, including those after the current step. */
   get events(): readonly ContrastEvent[] {
     const { branch, events } = this.#cluster.view();
-    // A branch that has left another has other events from then on.
     if (branch !== this.#branch) this.#events = [];
     this.#branch = branch;
     if (events > this.#events.length) this.#events.push(...this.#cluster.events(this.#events.length, events));
     return this.#events;
   }
 
-  /** What clients have asked for, as it is at the present moment. What had ended before is not asked for again. */
+  /** The client operations as of the current step. Completed ones are not read again. */
   get operations(): readonly OperationView[] {
     const { branch, step } = this.#cluster.view();
     const seen = this.#seen;
@@ -70,13 +75,36 @@ export class ContrastRun implements Playable {
     return this.#operations;
   }
 
-  /** What a user may want to jump to. */
+  /** The faults and anomalies that the timeline marks. */
   get markers(): Marker[] {
     return this.events.flatMap((event) => {
       const kind = MARKED[event.name];
       return kind ? [mark(event, kind)] : [];
     });
   }
+
+  /** The values that the running servers held at a time. These runs are short, so it seeks there and back. */
+  stateAt(timeMs: number) {
+    const cluster = this.#cluster;
+    const { timeMs: present, endMs, step } = cluster.view();
+    if (timeMs > endMs) return null;
+    cluster.seekTime(timeMs);
+    const running = cluster.view().servers.filter(({ status }) => status === 'up');
+    cluster.seekTime(present);
+    // Several steps may share that time.
+    if (cluster.view().step !== step) cluster.seek(step);
+    const keys = [...new Set(running.flatMap(({ state }) => Object.keys(state)))].sort().map((key) => {
+      const values = new Set(running.map((server) => storedValue(server, key)));
+      const holders = (value: string | null) => running.filter((server) => storedValue(server, key) === value);
+      return { key, held: [...values].map((value) => ({ value, servers: holders(value).map(({ id }) => id) })) };
+    });
+    return { holdings: { servers: running.map(({ id }) => id), keys }, isStale: false };
+  }
+}
+
+/** A key may be named like a method of objects, such as `constructor`. */
+function storedValue({ state }: ContrastServer, key: string): string | null {
+  return Object.hasOwn(state, key) ? (state[key] ?? null) : null;
 }
 
 const MARKED: Partial<Record<string, Marker['kind']>> = {

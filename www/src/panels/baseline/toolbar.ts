@@ -1,0 +1,41 @@
+import { html, type TemplateResult } from 'lit';
+import type { Action } from '../../model/index.js';
+import type { BaselineProps } from './props.js';
+
+/** One row with a client's request and the switch for automatic traffic. */
+export function toolbar({ words, view, dispatch }: BaselineProps, traffic: boolean): TemplateResult {
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    dispatch({ name: 'act', detail: requestOf(new FormData(event.target as HTMLFormElement, event.submitter)) });
+  };
+  return html`
+    <form class="tool-row request" aria-label=${words.request} @submit=${submit}>
+      <button name="kind" value="write" class="primary">${words.write}</button>
+      ${(['read', 'append', 'delete'] as const).map((kind) => html`<button name="kind" value=${kind}>${words[kind]}</button>`)}
+      <label>${words.key}<input name="key" value="x" required maxlength="20" /></label>
+      <label>${words.value}<input name="value" value="9" maxlength="40" /></label>
+      <label title=${words.expectedHint}>${words.expected}<input name="expected" maxlength="40" /></label>
+      <label>${words.client}<input name="client" value="me" required maxlength="20" /></label>
+      <label>${words.sendTo}<select name="server"><option value="0">${words.anyServer}</option>${view.servers.map(({ id }) => html`<option value=${id}>S${id}</option>`)}</select></label>
+      <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${() => dispatch({ name: 'configure', detail: { traffic: !traffic } })}>${words.traffic}</button>
+    </form>`;
+}
+
+function requestOf(form: FormData): Action {
+  const text = (name: string) => String(form.get(name) ?? '');
+  const server = Number(text('server'));
+  const target = { client: text('client'), key: text('key'), ...(server > 0 && { server }) };
+  const [value, expected] = [text('value'), text('expected')];
+  switch (text('kind')) {
+    case 'read':
+      return { type: 'clientRead', ...target };
+    case 'append':
+      return { type: 'clientAppend', value, ...target };
+    case 'delete':
+      return { type: 'clientDelete', ...target };
+    default:
+      return expected === ''
+        ? { type: 'clientWrite', value, ...target }
+        : { type: 'clientCas', expected, value, ...target };
+  }
+}
