@@ -33,7 +33,7 @@ async function embed() {
 test('it is as light or dark as the page around it, unless it has a theme', { tags: 'quick' }, async () => {
   const [light, dark] = ['rgb(255, 255, 255)', 'rgb(26, 29, 35)'];
   const { page, element } = await embed();
-  const paper = () => element.locator('.playground').evaluate((node) => getComputedStyle(node).backgroundColor);
+  const paper = () => element.locator('.side').evaluate((node) => getComputedStyle(node).backgroundColor);
   expect(await paper()).toBe(light);
   await page.addStyleTag({ content: 'body { color-scheme: dark }' });
   expect(await paper()).toBe(dark);

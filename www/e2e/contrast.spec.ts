@@ -1,9 +1,12 @@
-// Other designs than Raft: the same network, clients and judges, and what each of them costs.
+// <raft-contrast>: designs other than Raft, with the same network, clients and consistency checkers.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { contrast as zh } from '../src/i18n/zh-contrast.js';
 import { faultsIn } from './axe.js';
 import { useSite } from './harness.js';
+
+type Contrast = HTMLElementTagNameMap['raft-contrast'];
 
 const site = useSite();
 
@@ -14,38 +17,38 @@ async function open(scenario: string, options = {}): Promise<{ page: Page; eleme
   return { page, element, problems };
 }
 
-/** Lets simulated time pass up to a moment, and shows it. */
+/** Advances to a simulated time and redraws. */
 const advance = (element: Locator, timeMs: number) =>
-  element.evaluate(async (node: HTMLElementTagNameMap['raft-contrast'], time) => {
+  element.evaluate(async (node: Contrast, time) => {
     node.cluster?.advanceTo(time, 100_000);
     node.refresh();
   }, timeMs);
 
-const tally = (element: Locator, name: string) => element.locator(`[data-tally="${name}"]`).textContent();
+const count = (element: Locator, name: string) => element.locator(`[data-count="${name}"]`).textContent();
 
-test('with R + W > N a read sees the latest write; with smaller quorums it does not, and the judges say so', async () => {
+test('with R + W > N a read sees the latest write; with smaller quorums it does not, and the checker says so', {
+  tags: 'quick',
+}, async () => {
   const { page, element, problems } = await open('read-write-quorums');
   expect(await page.locator('raft-playground').isVisible()).toBe(false);
   await advance(element, 400);
-  expect(await tally(element, 'staleReads')).toBe('0');
+  expect(await count(element, 'staleReads')).toBe('0');
   expect(await element.locator('.overlap').textContent()).toContain('R + W = 4 > N = 3');
-  // What the servers had at a moment is told where the pointer is, and they stay where they are.
+  // Pointing at the history shows the servers' values at that time, and does not move the run.
   const told = async () => {
     await element.locator('.history .chart').hover({ position: { x: 200, y: 20 } });
     return (await element.locator('.history .held').allTextContents()).join();
   };
   await expect.poll(told).toContain('x = ');
-  expect(await element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().timeMs)).toBe(
-    400,
-  );
+  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(400);
   // The same script with other quorums, up to the same moment.
   for (const name of ['r', 'w']) {
-    const before = await element.evaluateHandle((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster);
+    const before = await element.evaluateHandle((node: Contrast) => node.cluster);
     await element.locator(`[data-quorum="${name}"]`).fill('1');
     await page.waitForFunction((old) => document.querySelector('raft-contrast')?.cluster !== old, before);
   }
   await expect.poll(() => element.locator('.overlap').textContent()).toContain('R + W = 2 ≤ N = 3');
-  await expect.poll(() => tally(element, 'staleReads')).toBe('1');
+  await expect.poll(() => count(element, 'staleReads')).toBe('1');
   await element.locator('[data-do="judge"]').click();
   await element.locator('.rung[data-level="linearizable"].violated').waitFor();
   expect(problems).toEqual([]);
@@ -53,31 +56,33 @@ test('with R + W > N a read sees the latest write; with smaller quorums it does 
 
 test('a primary that answers first loses a write when it dies: by hand, with the keyboard', async () => {
   const { page, element, problems } = await open('async-primary');
-  await element.locator('[data-do="course"]').selectOption({ index: 1 });
+  await element.locator('[data-do="variant"]').selectOption({ index: 1 });
   await expect.poll(() => element.locator('h2').textContent()).toContain('Without fail-over');
   await advance(element, 165);
   await element.locator('[data-act="crash 1"]').press('Enter');
   await element.locator('[data-act="timeout 2"]').press('Enter');
-  await element.locator('.contrast-client button[value="read"]').press('Enter');
-  await expect.poll(() => tally(element, 'staleReads')).toBe('1');
-  expect(await element.locator('.happened').textContent()).toContain('S2 takes over as primary of epoch 2');
-  // Its moment can be visited again.
-  const step = await element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().step);
-  await element.locator('.happened .crashed button').last().press('Enter');
-  const past = () => element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().step);
+  await element.locator('.request button[value="read"]').press('Enter');
+  await expect.poll(() => count(element, 'staleReads')).toBe('1');
+  await element.locator('[data-panel="inspect"]').press('ArrowRight');
+  expect(await element.locator('.baseline-events').textContent()).toContain('S2 becomes primary in epoch 2');
+  // An event leads back to its step.
+  const step = await element.evaluate((node: Contrast) => node.cluster?.view().step);
+  await element.locator('.baseline-events .crashed button').last().press('Enter');
+  const past = () => element.evaluate((node: Contrast) => node.cluster?.view().step);
   expect(await past()).toBeLessThan(step ?? 0);
-  await page.keyboard.press('Tab');
+  await page.keyboard.press('End');
+  expect(await past()).toBe(step);
   expect(problems).toEqual([]);
 });
 
 test('one server down stops all writes where all must have them, and says so in Chinese', async () => {
   const { page, element, problems } = await open('write-all');
   await page.locator('#language').selectOption('zh');
-  await expect.poll(() => element.locator('.design').textContent()).toContain('不是 Raft');
+  await expect.poll(() => element.locator('.design').textContent()).toBe(zh.about.writeAll);
   await element.locator('[data-act="crash 3"]').click();
-  await element.locator('.contrast-client button[value="write"]').click();
+  await element.locator('.request button[value="write"]').click();
   await advance(element, 400);
-  const { operations } = await element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => {
+  const { operations } = await element.evaluate((node: Contrast) => {
     const outcomes = node.cluster?.history().map(({ client, outcome }) => [client, outcome]);
     return { operations: outcomes };
   });
@@ -85,9 +90,9 @@ test('one server down stops all writes where all must have them, and says so in 
   expect(problems).toEqual([]);
 });
 
-test('clients append, delete, and set a key only if it holds something; five more ask all the time', async () => {
+test('clients append, delete, and set a key only if it holds something; auto traffic adds clients', async () => {
   const { page, element, problems } = await open('write-all');
-  const form = element.locator('.contrast-client');
+  const form = element.locator('.request');
   const say = async (expected: string, value: string, button: string) => {
     await form.locator('[name="expected"]').fill(expected);
     await form.locator('[name="value"]').fill(value);
@@ -101,7 +106,7 @@ test('clients append, delete, and set a key only if it holds something; five mor
   await say('', '', 'read');
   await say('', '', 'delete');
   const told = () =>
-    element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) =>
+    element.evaluate((node: Contrast) =>
       node.cluster?.history().flatMap(({ key, kind, value, matched }) => (key === 'k' ? [[kind, value, matched]] : [])),
     );
   await advance(element, 500);
@@ -114,20 +119,18 @@ test('clients append, delete, and set a key only if it holds something; five mor
     ['delete', null, null],
   ]);
 
-  const before = await element.evaluateHandle((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster);
-  await element.locator('[data-do="busy"]').check();
+  const before = await element.evaluateHandle((node: Contrast) => node.cluster);
+  await element.locator('[data-do="traffic"]').click();
   await page.waitForFunction((old) => document.querySelector('raft-contrast')?.cluster !== old, before);
   await advance(element, 3_000);
-  const asked = await element.evaluate(
-    (node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().operations,
-  );
+  const asked = await element.evaluate((node: Contrast) => node.cluster?.view().operations);
   expect(asked).toBeGreaterThan(20);
   await element.locator('[data-do="judge"]').click();
   await element.locator('.rung[data-level="linearizable"].holds').waitFor();
   expect(problems).toEqual([]);
 });
 
-test('it is legible for everybody, in both themes and on a narrow screen', async () => {
+test('axe finds no fault, and a narrow page does not scroll sideways', async () => {
   const { page, element } = await open('read-write-quorums', { viewport: { width: 360, height: 780 } });
   await advance(element, 300);
   expect(await faultsIn(element)).toEqual([]);
@@ -136,31 +139,29 @@ test('it is legible for everybody, in both themes and on a narrow screen', async
 
 test('another language goes on with the run, and another experiment brings the playground back', async () => {
   const { page, element, problems } = await open('read-write-quorums');
-  const first = await element.evaluateHandle((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster);
-  await element.locator('[data-do="course"]').focus();
+  const first = await element.evaluateHandle((node: Contrast) => node.cluster);
+  await element.locator('[data-do="variant"]').focus();
   await page.keyboard.press('ArrowDown');
   await page.waitForFunction((old) => {
     const now = document.querySelector('raft-contrast')?.cluster;
     return now && now !== old;
   }, first);
-  // The keyboard goes on where it was.
-  expect(await element.evaluate((node) => node.shadowRoot?.activeElement?.getAttribute('data-do'))).toBe('course');
+  // The focus stays where it was.
+  expect(await element.evaluate((node) => node.shadowRoot?.activeElement?.getAttribute('data-do'))).toBe('variant');
   await advance(element, 300);
-  const before = await tally(element, 'staleReads');
+  const before = await count(element, 'staleReads');
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="judge"]').textContent()).toMatch(/\p{Script=Han}/u);
-  expect(await element.locator('[data-do="course"]').inputValue()).toBe('1');
-  expect(await element.evaluate((node: HTMLElementTagNameMap['raft-contrast']) => node.cluster?.view().timeMs)).toBe(
-    300,
-  );
-  expect(await tally(element, 'staleReads')).toBe(before);
+  expect(await element.locator('[data-do="variant"]').inputValue()).toBe('1');
+  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(300);
+  expect(await count(element, 'staleReads')).toBe(before);
   await page.locator('#experiments').selectOption('scenario=split-brain');
   await expect.poll(() => page.locator('raft-playground').isVisible()).toBe(true);
   expect(await page.locator('raft-contrast').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
-test('a design that cannot be loaded is told of, and leaves room for another experiment', async () => {
+test('a design that cannot be loaded is reported, and another experiment still opens', async () => {
   const { page } = await site.visit('#servers=3', { reducedMotion: 'reduce' });
   await page.route(/raft-contrast\.js/, (route) => route.abort());
   await page.locator('#experiments').selectOption('scenario=write-all');
@@ -168,4 +169,20 @@ test('a design that cannot be loaded is told of, and leaves room for another exp
   await page.locator('#experiments').selectOption('scenario=split-brain');
   await expect.poll(() => page.locator('raft-playground').isVisible()).toBe(true);
   expect(await page.locator('#missing').isVisible()).toBe(false);
+});
+
+test('on a laptop everything is visible without scrolling, and nothing moves the stage', async () => {
+  for (const scenario of ['write-all', 'async-primary', 'read-write-quorums']) {
+    const { page, element, problems } = await open(scenario, { viewport: { width: 1366, height: 660 } });
+    const stage = await element.locator('.stage').boundingBox();
+    await advance(element, 2_000);
+    await element.locator('[data-do="judge"]').click();
+    await element.locator('.rung').first().waitFor();
+    expect(await element.locator('.stage').boundingBox()).toEqual(stage);
+    const overflows = (node: Element) => node.scrollHeight > node.clientHeight || node.scrollWidth > node.clientWidth;
+    for (const box of ['html', 'body > main', 'raft-contrast .main', 'raft-contrast .request'])
+      expect(await page.locator(box).evaluate(overflows), `${scenario} ${box}`).toBe(false);
+    expect(problems).toEqual([]);
+    await page.goto('about:blank');
+  }
 });

@@ -190,6 +190,8 @@ test('a scenario that does not exist is explained in words, with the fallback st
   await element.evaluate((node) => node.setAttribute('scenario', 'no-such-thing'));
   await expect.poll(() => element.locator('.fatal-card').isVisible()).toBe(true);
   expect(await element.locator('.fatal-card').textContent()).toContain('no-such-thing');
+  await element.evaluate((node) => node.setAttribute('scenario', 'split-brian'));
+  await expect.poll(() => element.locator('.fatal-card').textContent()).toContain('did you mean "split-brain"?');
 });
 
 test('a link to a run opens that run', async () => {

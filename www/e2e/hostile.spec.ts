@@ -3,6 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { en } from '../src/i18n/en.js';
+import { zh } from '../src/i18n/zh.js';
 import { openPanel, ready } from './element.js';
 import { useSite, type Visit } from './harness.js';
 import { type Planted, planted, replaced } from './planting.js';
@@ -140,8 +142,8 @@ test('hostile text in any place of a recording stays text', async () => {
 });
 
 for (const [locale, title] of [
-  ['en', 'Branches'],
-  ['zh-CN', '分支'],
+  ['en', en.panels.branches],
+  ['zh-CN', zh.panels.branches],
 ] as const) {
   test(`any hostile text stays text, in all places at once and in a link (${locale})`, async () => {
     const { page, problems, element } = await warm({ locale });
@@ -185,7 +187,7 @@ for (const [locale, title] of [
 
 test('hostile addresses are refused in words, and the next good one opens', async () => {
   const { page, problems, element } = await warm();
-  const names = ['scenario', 'servers', 'seed', 'rule', 'variant', 'src'];
+  const names = ['scenario', 'servers', 'seed', 'rule', 'variant', 'preset', 'src'];
   const hashes = Object.values(PAYLOADS).flatMap((payload) => {
     const text = encodeURIComponent(payload.replace('\ud800', '%d800'));
     return [

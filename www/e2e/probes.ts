@@ -47,6 +47,8 @@ export function installProbes(): void {
       node.step(STEPS);
     }
     for (const tab of node.shadowRoot?.querySelectorAll<HTMLElement>('[data-panel]') ?? []) tab.click();
+    for (const name of ['share', 'closeShare'])
+      node.shadowRoot?.querySelector<HTMLElement>(`[data-do="${name}"]`)?.click();
     return null;
   }
 

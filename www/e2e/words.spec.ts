@@ -1,7 +1,11 @@
 // The site speaks English and Chinese: all of it, at once, and without losing the run.
 
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { parts, zh as siteZh } from '../app/zh.js';
+import { en } from '../src/i18n/en.js';
+import { zh } from '../src/i18n/zh.js';
 import { faults } from './axe.js';
 import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
@@ -15,23 +19,24 @@ const speaks = (element: Locator, name: string) =>
 
 const language = (page: Page) => page.evaluate(() => document.documentElement.lang);
 
-test('the language follows the browser, then the reader, and the choice is kept but goes into no link', async () => {
+test('the language follows the browser, then the user, and the choice is kept but goes into no link', async () => {
   const { page, problems } = await site.visit('', { locale: 'zh-CN' });
   const element = await ready(page);
-  await speaks(element, '检视');
+  await speaks(element, zh.panels.inspect);
   expect(await language(page)).toBe('zh-Hans');
-  expect(await page.locator('h1').textContent()).toBe('Raft 演示台');
+  expect(await page.locator('h1').textContent()).toBe(siteZh.brand);
 
   await page.locator('#language').selectOption('en');
-  await speaks(element, 'Inspect');
+  await speaks(element, en.panels.inspect);
   expect(await language(page)).toBe('en');
   await page.reload();
-  await speaks(await ready(page), 'Inspect');
+  await speaks(await ready(page), en.panels.inspect);
   expect(await page.locator('h1').textContent()).toBe('Raft playground');
 
   await page.locator('#language').selectOption('zh');
-  await speaks(element, '检视');
-  await page.locator('#chooser input').first().check({ force: true });
+  await speaks(element, zh.panels.inspect);
+  await page.locator('#experiments').selectOption('scenario=figure-8');
+  expect(page.url()).toContain('figure-8');
   expect(page.url()).not.toMatch(/zh|lang/);
   expect(problems).toEqual([]);
 });
@@ -44,11 +49,12 @@ test('a run goes on in the other language: same step, same selection, same panel
     node.refresh();
   });
   await element.locator('[data-server="3"]').click();
+  await page.keyboard.press('Escape');
   await openPanel(element, 'rules');
   const before = await position(element);
   await page.locator('#language').focus();
   await page.keyboard.press('ArrowDown');
-  await speaks(element, '检视');
+  await speaks(element, zh.panels.inspect);
   expect(await position(element)).toEqual(before);
   expect(await element.locator('[data-panel="rules"]').getAttribute('aria-selected')).toBe('true');
   expect(await element.locator('[data-server="3"]').getAttribute('class')).toContain('selected');
@@ -62,17 +68,18 @@ test('the whole page changes, and changes back word for word', async () => {
   const words = () => page.locator('body').evaluate((body) => (body as HTMLElement).innerText);
   const english = await words();
   await page.locator('#language').selectOption('zh');
-  await speaks(element, '检视');
-  await expect.poll(words).toContain('怎么玩');
+  await speaks(element, zh.panels.inspect);
+  await expect.poll(words).toContain(siteZh.sandbox);
   const text = await words();
   // What stays in Latin letters are names: of the protocol, of servers, of keys, and of the languages.
   const latin = text.match(/[A-Za-z]{4,}/g) ?? [];
   expect([...new Set(latin)].filter((word) => !NAMES.has(word))).toEqual([]);
-  expect(await element.locator('h2').first().textContent()).toBe('图 8：为什么数副本还不够');
+  const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));
+  expect(await element.locator('[part="title"]').textContent()).toBe(title.zh);
   expect(await page.locator('#experiments').inputValue()).toBe('scenario=figure-8');
-  expect(await page.locator('#experiments optgroup').first().getAttribute('label')).toBe('为什么要有日志和副本');
+  expect(await page.locator('#experiments optgroup').first().getAttribute('label')).toBe(parts[0]);
   await page.locator('#language').selectOption('en');
-  await speaks(element, 'Inspect');
+  await speaks(element, en.panels.inspect);
   await expect.poll(words).toBe(english);
 });
 
@@ -95,7 +102,9 @@ test('in Chinese the claims of an experiment and what is refused are said in Chi
   });
   await element.locator('[data-server="1"]').click();
   await page.keyboard.press('t');
-  expect(await element.locator('.notice').textContent()).toBe('S1 已崩溃；请先重启它');
+  expect(await element.locator('.notice').textContent()).toBe(
+    zh.error({ code: 'serverCrashed', message: 'S1 is crashed; restart it first' }),
+  );
   expect(problems).toEqual([]);
 });
 
@@ -117,17 +126,18 @@ test('the words of the other language are fetched only when they are asked for',
 
 test('in Chinese there is no accessibility fault that axe can find', async () => {
   const { page } = await site.visit('', { locale: 'zh-CN', reducedMotion: 'reduce' });
-  await speaks(await ready(page), '检视');
+  await speaks(await ready(page), zh.panels.inspect);
   expect(await faults(page)).toEqual([]);
 });
 
 test('in Chinese the page fits into 360 px', async () => {
   const { page } = await site.visit('', { locale: 'zh-CN', viewport: { width: 360, height: 800 } });
-  await speaks(await ready(page), '检视');
+  await speaks(await ready(page), zh.panels.inspect);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
 const NAMES = new Set([
   ...['Raft', 'Rust', 'WebAssembly', 'English', 'RequestVote', 'PreVote', 'AppendEntries', 'InstallSnapshot'],
+  ...['Leader', 'Follower', 'Candidate', 'Learner'],
   ...['TimeoutNow', 'ReadIndex', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'matchIndex', 'nextIndex'],
 ]);

@@ -7,6 +7,7 @@ import type { Baseline } from './shell/baseline.js';
  * This file is only the façade, as for `<raft-playground>`: the engine and the views are fetched when the element is connected.
  *
  * @attr scenario - `write-all`, `async-primary` or `read-write-quorums`.
+ * @attr variant - The id of one of the scenario's variants.
  * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
  * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
  * @attr speed - Initial ratio of simulated time to real time. Default: 0.04.
@@ -30,7 +31,7 @@ const DEFAULT_SPEED = 0.04;
 let instances = 0;
 
 export class RaftContrast extends Base {
-  static readonly observedAttributes = ['scenario', 'lang'];
+  static readonly observedAttributes = ['scenario', 'variant', 'lang'];
 
   readonly #id = `raft-contrast-${++instances}`;
   #baseline: Baseline | null = null;
@@ -98,7 +99,7 @@ export class RaftContrast extends Base {
         onReady: () => this.#notify('ready'),
       });
       this.#baseline.store.suspend(!this.#visible);
-      await this.#baseline.show(scenario, this.#language(), signal);
+      await this.#baseline.show({ scenario, variant: this.getAttribute('variant') }, this.#language(), signal);
     } catch (error) {
       if (signal.aborted) return;
       const { code = 'internal', message = String(error) } = error as { code?: string; message?: string };

@@ -1,10 +1,18 @@
 import { ContrastCluster } from '../engine/contrast.js';
+import { RaftError } from '../engine/error.js';
 import { loadStrings, withPanelWords } from '../i18n/index.js';
+import type { Scenario } from '../model/index.js';
 import { part } from '../state/failure.js';
 import { baselineJson } from '../state/scenarios.js';
 import { type BaselineHost, BaselineShell } from './baseline-shell.js';
 import { type BaselineOptions, BaselineStore } from './baseline-store.js';
 import { RenderScheduler } from './scheduler.js';
+
+/** The element's attributes that name a run. */
+export interface BaselineSource {
+  scenario: string;
+  variant: string | null;
+}
 
 /** What stands behind one `<raft-contrast>`: a store, a render scheduler, and the shell that shows them. */
 export class Baseline {
@@ -14,6 +22,7 @@ export class Baseline {
   readonly #scheduler = new RenderScheduler();
   #shell: BaselineShell | null = null;
   #strings: Pick<BaselineHost, 't' | 'words'> | null = null;
+  #source: BaselineSource | null = null;
 
   constructor(element: HTMLElement, id: string, { speed, onReady }: BaselineOptions) {
     this.#element = element;
@@ -28,19 +37,21 @@ export class Baseline {
     });
   }
 
-  /** Shows a scenario in a language. If it is the scenario that is shown, its run goes on. */
-  async show(scenario: string, language: string, signal: AbortSignal): Promise<void> {
-    const isShown = scenario === this.store.open?.variants[0]?.id;
+  /** Shows a scenario in a language. If only the language has changed, the run goes on. */
+  async show(source: BaselineSource, language: string, signal: AbortSignal): Promise<void> {
+    const isShown = source.scenario === this.#source?.scenario && source.variant === this.#source.variant;
     const strings = await part(loadStrings(language));
-    const [[t, words], variants] = await Promise.all([
+    const [[t, words], found] = await Promise.all([
       part(Promise.all([withPanelWords(strings), strings.contrast()])),
-      isShown ? null : baselineJson(scenario).then((json) => ContrastCluster.variants(json)),
+      isShown ? null : find(source),
     ]);
     if (signal.aborted) return;
     const isOtherLanguage = words !== this.#strings?.words;
     this.#strings = { t, words };
     if (this.#shell && isOtherLanguage) this.#mount();
-    if (variants) await this.store.load(variants, 0);
+    if (!found) return;
+    await this.store.load(found.variants, found.index);
+    if (this.store.open?.variants === found.variants) this.#source = source;
   }
 
   /** Redraws the run at once. */
@@ -61,4 +72,15 @@ export class Baseline {
     const root = this.#element.shadowRoot ?? this.#element.attachShadow({ mode: 'open' });
     this.#shell = new BaselineShell({ root, id: this.#id, ...this.#strings }, this.store, this.#scheduler);
   }
+}
+
+/** A scenario with its variants, and the index of the one that `source` names. */
+async function find({ scenario, variant }: BaselineSource): Promise<{ variants: Scenario[]; index: number }> {
+  const json = await baselineJson(scenario);
+  const ids = ((JSON.parse(json) as Scenario).variants ?? []).map(({ id }) => id);
+  if (variant !== null && !ids.includes(variant)) {
+    const known = ids.join(', ') || 'none';
+    throw new RaftError('unknownScenario', `${scenario} has no variant ${JSON.stringify(variant)}; it has: ${known}`);
+  }
+  return { variants: await ContrastCluster.variants(json), index: variant === null ? 0 : ids.indexOf(variant) + 1 };
 }
