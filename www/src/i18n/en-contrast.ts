@@ -33,7 +33,7 @@ export const contrast = {
   promote: 'Promote',
   replicate: 'Replicate',
   links: 'Links',
-  link: (a: number, b: number, isCut: boolean): string => `${isCut ? 'Reconnect' : 'Disconnect'} S${a} and S${b}`,
+  link: (a: number, b: number, isCut: boolean): string => `${isCut ? 'Reconnect' : 'Disconnect'} S${a}–S${b}`,
   request: 'Client request',
   client: 'Client',
   key: 'Key',

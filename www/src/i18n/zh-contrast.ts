@@ -33,7 +33,7 @@ export const contrast: ContrastWords = {
   promote: '提升为主',
   replicate: '立即复制',
   links: '链路',
-  link: (a, b, isCut) => `${isCut ? '恢复' : '断开'} S${a} 与 S${b} 之间的链路`,
+  link: (a, b, isCut) => `${isCut ? '恢复' : '断开'}链路 S${a}–S${b}`,
   request: '客户端请求',
   client: '客户端',
   key: '键',

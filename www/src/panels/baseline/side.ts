@@ -33,7 +33,7 @@ export function inspector(props: BaselineProps): TemplateResult {
   const links = linksOf(view).map(
     ({ a, b, isCut }) => html`
       <button type="button" class="small ${isCut ? 'cut' : ''}" data-act="link ${a} ${b}" aria-label=${words.link(a, b, isCut)} title=${words.link(a, b, isCut)}
-        @click=${() => dispatch({ name: 'act', detail: { type: isCut ? 'mend' : 'cut', a, b } })}>S${a} ${isCut ? '✕' : '—'} S${b}</button>`,
+        @click=${() => dispatch({ name: 'act', detail: { type: isCut ? 'mend' : 'cut', a, b } })}>S${a}–S${b}</button>`,
   );
   return html`
     ${design.type === 'quorum' ? quorums(props, design) : nothing}
