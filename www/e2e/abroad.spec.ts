@@ -69,7 +69,7 @@ test('what workers do on the site is done without them', async () => {
   await element.locator('[data-do="start-chaos"]').click();
   await element.locator('.panel.chaos .lab-verdict').waitFor();
   await openPanel(element, 'share');
-  const { bytes } = await saved(element.locator('[data-figure="diagram.png"]'));
+  const { bytes } = await saved(element.locator('.share-sheet [data-figure="diagram.png"]'));
   expect(bytes.toString('latin1', 1, 4)).toBe('PNG');
   expect(problems.filter((problem) => problem.startsWith('exception'))).toEqual([]);
 });

@@ -95,6 +95,7 @@ test('in Chinese the claims of an experiment and what is refused are said in Chi
     // Names of servers and keys are all that is left of Latin letters.
     expect(claim.replaceAll(/[A-Z]\d+|\b\w=?\b|"[^"]*"/g, '')).not.toMatch(/[A-Za-z]{3}/);
   }
+  await page.keyboard.press('Enter');
   await element.evaluate((node: Node) => {
     node.pause();
     node.cluster?.crash(1);

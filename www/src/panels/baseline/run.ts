@@ -98,7 +98,7 @@ export class BaselineRun implements Playable {
       const holders = (value: string | null) => running.filter((server) => storedValue(server, key) === value);
       return { key, held: [...values].map((value) => ({ value, servers: holders(value).map(({ id }) => id) })) };
     });
-    return { holdings: { servers: running.map(({ id }) => id), keys }, isStale: false };
+    return { holdings: { servers: running.map(({ id }) => id), keys } };
   }
 }
 
