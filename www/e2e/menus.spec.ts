@@ -149,3 +149,11 @@ test('with motion, an isolated server moves to its side of the wall and back', a
   await expect.poll(place).toBe(before);
   expect(problems).toEqual([]);
 });
+
+test('a write at a follower fails, and the stage shows where it went', async () => {
+  const follower = ((await open()) % 3) + 1;
+  await element.locator('[data-do="play"]').click();
+  await choose(follower, 'write');
+  const said = await element.locator('[data-client-mark="A"]').getAttribute('aria-label');
+  expect(said).toBe(`Client A at S${follower}: put x = 1 → failed`);
+});

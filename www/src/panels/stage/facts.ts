@@ -44,10 +44,16 @@ export function readData(cluster: Cluster, violations: readonly ViolationView[])
 }
 
 /** Where a request went that no server has accepted. */
-function serverAsked(cluster: Cluster, { id }: OperationView): number | null {
+function serverAsked(cluster: Cluster, { id, client, calledMs }: OperationView): number | null {
   const since = Math.max(0, cluster.frame().header.events - RECENT_EVENTS);
-  const asked = cluster.lastEvents({ since, kinds: ['asked'], limit: 2 * MAX_CLIENTS });
-  return asked.find((event) => event.kind === 'asked' && event.data.operation === id)?.server ?? null;
+  const events = cluster.lastEvents({ since, kinds: ['asked', 'acted'], limit: 4 * MAX_CLIENTS });
+  const request = events.find((event) => {
+    if (event.kind === 'asked') return event.data.operation === id;
+    return (
+      event.kind === 'acted' && event.timeMs === calledMs && 'client' in event.data && event.data.client === client
+    );
+  });
+  return request?.server ?? null;
 }
 
 /** Whether the checker reports this read as not linearizable. */
