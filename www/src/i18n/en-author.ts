@@ -44,7 +44,7 @@ export const author = {
   title: 'Title',
   titleZh: '标题',
   question: 'Question it answers',
-  questionZh: '它回答的问题',
+  questionZh: '要回答的问题',
   firstTitle: { en: 'My experiment', zh: '我的实验' },
   steps: 'Steps',
   noSteps: 'No steps yet. Act on the cluster in the Sandbox, or add a caption.',

@@ -91,7 +91,7 @@ export const chaos = {
   } as Record<string, string>,
   guided: 'Coverage-guided',
   guidedHint:
-    'Every other fault is picked from several candidates to reach new states. Each seed covers more, but takes several times as long.',
+    'Half of the faults are picked from several candidates to reach new states. Each seed covers more, but takes several times as long.',
   wasGuided: 'Faults were chosen by coverage.',
   dials: {
     title: 'Fault rates',
@@ -153,7 +153,7 @@ export const chaos = {
     `Shrunk from ${number(before)} to ${counted(actions, 'action')} in ${counted(runs, 'attempt')}.`,
   noActions: 'This failure needs no injected fault or client request.',
   cluster: (servers: number, seed: number | null): string =>
-    `${counted(servers, 'server')}${seed === null ? '' : `, seed ${seed}`}`,
+    `${counted(servers, 'server')}${seed === null ? '' : `, seed ${seed}`}.`,
   saysStarted: (total: number): string => `Started ${counted(total, 'trial')}.`,
   saysProgress: (done: number, total: number, failed: number): string =>
     `${number(done)} of ${counted(total, 'trial')}, ${counted(failed, 'failure')}.`,

@@ -173,7 +173,7 @@ export const chaos: PanelWords['chaos'] = {
     `经过 ${number(runs)} 次尝试，从 ${number(before)} 个操作缩减到 ${number(actions)} 个。`,
   noActions: '无需注入故障或发送请求即可复现。',
   cluster: (servers: number, seed: number | null): string =>
-    `${number(servers)} 个节点${seed === null ? '' : `，种子 ${seed}`}`,
+    `${number(servers)} 个节点${seed === null ? '' : `，种子 ${seed}`}。`,
   saysStarted: (total) => `开始测试，共 ${number(total)} 次试验。`,
   saysProgress: (done, total, failed) => `已完成 ${number(done)} / ${number(total)} 次试验，${number(failed)} 次失败。`,
   saysFailure: (seed: number, what: string): string => `第一次失败：种子 ${seed}，${what}。`,

@@ -37,7 +37,12 @@ export class Comparer {
       const since = Math.max(0, events - BEFORE);
       const later = ({ id, headStep }: BranchView) => {
         cluster.switchBranch(id, Math.min(headStep, steps + STEPS_AFTER));
-        return cluster.events({ since, limit: events - since + AFTER });
+        const spares = cluster
+          .frame()
+          .servers.filter(isSpare)
+          .map((server) => server.id);
+        const all = cluster.events({ since, limit: events - since + AFTER });
+        return all.filter(({ server }) => server === null || !spares.includes(server));
       };
       const statesAt = ({ id, headStep }: BranchView, step: number) => {
         cluster.switchBranch(id, Math.min(headStep, step));

@@ -17,7 +17,7 @@ export const HEIGHT = 200;
 const TOP = 14;
 const FOOT = 16;
 /** Maximum width of a bar. */
-const WIDEST = 34;
+const WIDEST = 48;
 /** Minimum height of a bar that is not empty. */
 const LEAST = 1;
 /** Approximate distance between axis labels. */

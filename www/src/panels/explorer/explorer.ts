@@ -136,8 +136,8 @@ export class ExplorerView extends PanelView {
         ${numberField(host, 'servers', words.servers, form.servers, (servers) => change({ servers }))}
         ${numberField(host, 'spares', words.spares, form.spares, (spares) => change({ spares }))}
         ${choiceField(host, 'begin', words.begin, Object.entries(words.begins) as [ExplorerForm['begin'], string][], form.begin, (begin) => change({ begin }))}
-        ${choiceField(host, 'promise', words.promise, [['', words.anyPromise], ...invariants], form.promise, (promise) => change({ promise }))}
       </div>
+      <div class="fields">${choiceField(host, 'promise', words.promise, [['', words.anyPromise], ...invariants], form.promise, (promise) => change({ promise }))}</div>
       ${rulesField(host, rules, form.without, (without) => change({ without }))}
       <fieldset>
         <legend>${words.often}</legend>
