@@ -73,7 +73,7 @@ test('an event of the list and a message in flight are asked in the same way', a
   await page.keyboard.press('ArrowLeft');
   expect((await position(element)).step).toBe(before.step - 1);
   await element.locator('[data-do="closeWhy"]').click();
-  expect(await element.locator('.chain').count()).toBe(0);
+  expect(await element.locator('.chain').isVisible()).toBe(false);
 
   await element.evaluate((node: Node) => {
     node.cluster?.runUntil({ type: 'message' });

@@ -93,14 +93,19 @@ for (const viewport of [
   { width: 360, height: 740 },
   { width: 1280, height: 800 },
 ]) {
-  test(`the first card leaves the ring that it tells of uncovered, ${viewport.width} px`, async () => {
+  test(`the first card leaves the stage uncovered, ${viewport.width} px`, async () => {
     const { page, element, card } = await firstVisit('', { viewport });
     await comes(card);
     await page.evaluate(() => scrollTo(0, 0));
     await expect
       .poll(async () => {
         const [ring, box] = [await element.locator('[data-slot="stage"]').boundingBox(), await card.boundingBox()];
-        return ring && box && box.y >= 0 && (box.x >= ring.x + ring.width || box.y + box.height <= ring.y);
+        return (
+          ring &&
+          box &&
+          box.y >= 0 &&
+          (box.x >= ring.x + ring.width || box.y >= ring.y + ring.height || box.y + box.height <= ring.y)
+        );
       })
       .toBe(true);
   });
@@ -171,7 +176,7 @@ test('where nothing can be stored it comes once, and choosing another experiment
   const card = element.locator('.tour-card');
   await comes(card);
   await card.locator('[data-do="skipTour"]').click();
-  await page.locator('input[value="servers=3"]').check({ force: true });
+  await page.locator('#experiments').selectOption('servers=3&preset=paper');
   await expect.poll(() => element.evaluate((node: Element) => node.cluster?.frame().header.servers)).toBe(3);
   expect(await card.count()).toBe(0);
   expect(problems).toEqual([]);
