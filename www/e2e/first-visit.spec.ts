@@ -177,7 +177,7 @@ test('where nothing can be stored it comes once, and choosing another experiment
   await comes(card);
   await card.locator('[data-do="skipTour"]').click();
   await page.locator('#experiments').selectOption('servers=3&preset=paper');
-  await expect.poll(() => element.evaluate((node: Element) => node.cluster?.frame().header.servers)).toBe(3);
+  await expect.poll(() => element.evaluate((node: Element) => node.cluster?.scenario().cluster.servers)).toBe(3);
   expect(await card.count()).toBe(0);
   expect(problems).toEqual([]);
 });
