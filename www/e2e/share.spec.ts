@@ -332,7 +332,7 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
       {
         ring: />S5</,
         timeline: />new leader</,
-        logs: />Logs</,
+        logs: />no-op</,
         diagram: />S5</,
         history: /ms</,
         metrics: />Throughput/,

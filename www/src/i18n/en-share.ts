@@ -58,7 +58,8 @@ export const share = {
   noFigure: (view: string): string => `${view}: nothing to export yet.`,
   open: 'Open',
   openFile: 'Open a file…',
-  openText: 'Open a recording, scenario or trace, or drop it anywhere on the playground. Your current run is kept.',
+  openText:
+    'Open a recording, scenario, trace or client history, or drop it anywhere on the playground. Your current run is kept.',
   opened: (name: string): string => `Opened ${name}.`,
   replayed: (name: string, events: number): string => `Replayed ${name}: all ${decimal(events)} events match.`,
   diverged: (name: string, event: number, expected: string, got: string): string =>

@@ -49,7 +49,7 @@ export const share: PanelWords['share'] = {
   noFigure: (view) => `${view}：暂无可导出的内容。`,
   open: '打开',
   openFile: '打开文件…',
-  openText: '可以打开录制文件、场景或轨迹，也可以直接拖放到页面上。当前的运行会保留。',
+  openText: '可以打开录制文件、场景、轨迹或客户端历史，也可以直接拖放到页面上。当前的运行会保留。',
   opened: (name: string): string => `已打开 ${name}。`,
   replayed: (name, events) => `已重放 ${name}，${n(events)} 个事件全部一致。`,
   diverged: (name, event, expected, got) =>

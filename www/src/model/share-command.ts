@@ -6,5 +6,4 @@ export type ShareCommand =
   | { do: 'recording' }
   /** The recording is being dragged out of the browser. */
   | { do: 'drag'; data: DataTransfer }
-  | { do: 'export'; format: ExportFormat }
-  | { do: 'open'; files: readonly File[] };
+  | { do: 'export'; format: ExportFormat };

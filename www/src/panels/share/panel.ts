@@ -84,9 +84,6 @@ export const mount: Mount = (context) => {
         return '';
       case 'export':
         return exportFile(cluster, command.format);
-      case 'open':
-        await store.loader.openFile(command.files);
-        return '';
     }
   }
 

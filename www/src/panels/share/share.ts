@@ -53,7 +53,7 @@ export class ShareView extends PanelView {
           <h3 id="${this.id}-open">${words.open}</h3>
           <div class="share-row">
             <button type="button" data-do="open-file" @click=${() => this.root.querySelector<HTMLInputElement>('input[type="file"]')?.click()}>${words.openFile}</button>
-            <input type="file" hidden accept=".json,application/json" aria-label=${words.openFile} @change=${this.#onFile} />
+            <input type="file" hidden aria-label=${words.openFile} @change=${this.#onFile} />
           </div>
           <p class="quiet">${words.openText}</p>
         </section>
@@ -131,7 +131,7 @@ export class ShareView extends PanelView {
     const files = [...(input.files ?? [])];
     // The same file may be chosen again.
     input.value = '';
-    if (files.length > 0) this.emit('share', { do: 'open', files });
+    if (files.length > 0) this.emit('openFiles', files);
   };
 }
 

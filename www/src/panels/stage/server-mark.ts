@@ -86,7 +86,7 @@ export function serverLabels(
   const badge = (name: keyof typeof BADGES, dx: number) =>
     svg`<path class="badge ${name}" d=${BADGES[name]} transform=${translate({ x: side * (x + 5 + dx), y })}></path>`;
   return svg`<g class="${classOf(server, notes)} labels" transform=${translate(placeOf(geometry, server.id))}>
-    <text class="name" y=${lines ? r * 0.21 : 0} font-size=${Math.max(r * 0.6, lines ? 11 : 7)}>S${server.id}</text>
+    <text class="name" y=${lines ? r * 0.21 : 0} font-size=${Math.max(r * 0.6, lines ? 11 : 7)}>${`S${server.id}`}</text>
     ${
       lines
         ? svg`${pill(`term ${termTint(server.term)}`, term, side * x, -y, size, side)}${half('old', -y)}${half('new', y)}
