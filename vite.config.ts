@@ -79,7 +79,7 @@ export default defineConfig({
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
-            { name: 'pause', test: /\/engine\/pause\.ts$|after-picture|preload-helper/ },
+            { name: 'pause', test: /\/engine\/pause\.ts$|preload-helper/ },
             { name: 'boundary', test: /\/engine\/(error|load|arguments)\.ts$/ },
             { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },

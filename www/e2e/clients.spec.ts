@@ -242,7 +242,7 @@ test('what was not done or is unknown looks different, also without colours, and
   const mark = element.locator(`[data-op="${unknown?.id}"]`);
   await expect.poll(() => mark.locator('.mark').textContent()).toBe('?');
   await expect.poll(() => mark.locator('.tail').count()).toBe(1);
-  await element.locator('[data-do="zoom-in"]').click();
+  await element.locator('.history-bar [data-do="zoom-in"]').click();
   await expect.poll(() => element.locator('.op.fail .mark').first().textContent()).toBe('✕');
   await expect.poll(() => element.locator('.world.fault').count()).toBeGreaterThan(0);
   await element.locator('[data-do="zoom-all"]').click();

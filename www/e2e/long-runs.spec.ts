@@ -85,7 +85,7 @@ test('a figure of 25 logs has all of them', async () => {
   await openBusy(25, 800);
   await openPanel(element, 'share');
   const svg = (await saved(el('.share-sheet [data-figure="logs.svg"]'))).bytes.toString();
-  expect(new Set(svg.match(/>S\d+</g)).size).toBe(25);
+  expect(svg.match(/>S\d*<\/text>/g)).toHaveLength(25);
   expect(problems).toEqual([]);
 });
 

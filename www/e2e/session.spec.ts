@@ -433,8 +433,8 @@ test('the judges say again what they said, and the reader looks at the same stre
   await show('history', '[data-do="judge"]');
   await element.locator('[data-do="judge"]').click();
   await expect.poll(() => element.locator('.rung').count()).toBe(6);
-  await element.locator('[data-do="zoom-in"]').click();
-  await element.locator('[data-do="zoom-in"]').click();
+  await element.locator('.history-bar [data-do="zoom-in"]').click();
+  await element.locator('.history-bar [data-do="zoom-in"]').click();
   await drawn(page);
   const seen = async () => [await text('.ladder'), await text('.time-axis')];
   const before = await seen();

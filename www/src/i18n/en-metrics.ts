@@ -14,7 +14,7 @@ export const metrics = {
     throughput: 'Throughput',
     latency: 'Latency',
     messages: 'Messages by type',
-    perCommit: 'Messages per committed entry',
+    perCommit: 'Messages per commit',
     hops: 'Message hops per write',
     commits: 'Committed entries',
     syncs: 'Disk syncs',

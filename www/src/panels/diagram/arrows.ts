@@ -4,14 +4,14 @@ import type { Arrow } from './history.js';
 import { FADED, type Picture } from './picture.js';
 import { Batch, type Colour, type Lines, type Shape } from './shapes.js';
 
-/** Beyond this many arrows in view, heads and dashes would be a grey mass. */
+/** With more arrows in view than this, heads and dashes are left out. */
 const MOST_HEADS = 900;
-/** Beyond this many, letters would. */
+/** With more than this, labels are left out. */
 const MOST_LABELS = 70;
 const LABEL_LENGTH = 56;
-/** A steep arrow has no room beside it for a word. */
+/** A steep arrow has no room for a label. */
 const LABEL_WIDTH = 26;
-/** Beyond this many, even those in the light are thin. */
+/** With more than this, even highlighted arrows are thin. */
 const MANY = 150;
 const HEAD = 7;
 const QUIET = 0.6;
@@ -51,7 +51,7 @@ export function arrowShapes(picture: Picture): Shape[] {
   return [...batch.shapes(), ...lit.shapes(), ...labels];
 }
 
-/** A filled head for what has arrived, an open one for what has not, a cross for what never will. */
+/** A filled head for a delivered message, an open one for a message in flight, a cross for a lost one. */
 function headOf(into: Batch, { fate, quiet }: Arrow, start: Point, end: Point, look: Look): void {
   const length = Math.hypot(end.x - start.x, end.y - start.y);
   if (length < 4) return;
@@ -71,12 +71,12 @@ function headOf(into: Batch, { fate, quiet }: Arrow, start: Point, end: Point, l
   else into.polygon({ fill: look.stroke, ...alpha }, figure);
 }
 
-/** Arrows of which anything is in view. */
+/** The arrows that are at least partly in view. */
 export function visibleArrows({ history, axis, geometry, presentU }: Picture): Arrow[] {
   const { fromU, span } = geometry.view;
   const place = axis.eventU;
   return history.arrows.filter(({ from, to }) => {
-    // What begins and ends in a closed fold would be one dark strip.
+    // Arrows within a closed fold would merge into one dark strip.
     if (to >= 0 && axis.hides(from) && axis.hides(to)) return false;
     const end = to < 0 ? Math.max(presentU, place[from] as number) : (place[to] as number);
     return (place[from] as number) <= fromU + span && end >= fromU;
@@ -125,7 +125,7 @@ function lookOf(arrow: Arrow, its: number, fades: boolean, crowd: number): Look 
   };
 }
 
-/** A request says what it is, a reply says yes or no. */
+/** A request is labelled with its type, a reply with its result. */
 function label(arrow: Arrow, start: Point, end: Point, labels: Shape[], taken: Point[]): void {
   const text = textOf(arrow);
   const length = Math.hypot(end.x - start.x, end.y - start.y);

@@ -1,9 +1,9 @@
 import { bisectLeft, bisector, bisectRight } from 'd3-array';
 import type { History, Step } from './history.js';
 
-/** A quiet stretch: nothing but heartbeats, or nothing at all. Closed, it takes next to no room. */
+/** An idle period: only heartbeats, or no events at all. It is collapsed unless it is open. */
 export interface Fold {
-  /** Number of the last step before it, which stays as it grows. */
+  /** The last step before it, which stays the same as the fold grows. */
   key: number;
   fromMs: number;
   toMs: number;
@@ -21,20 +21,20 @@ export interface AxisOptions {
   open: ReadonlySet<number>;
 }
 
-/** Quiet for shorter than this is shown as it is. */
+/** Shorter idle periods are not collapsed. */
 const MIN_FOLD_MS = 200;
-/** What is kept on either side of a fold, so that messages on their way are seen to arrive. */
+/** The time kept on each side of a fold, so that messages in flight are seen to arrive. */
 const MARGIN_MS = 30;
-/** The present is never folded away. */
+/** The time before the end that is never collapsed. */
 const TAIL_MS = 120;
-/** What a closed fold is on the axis. */
+/** The width of a closed fold, in axis units. */
 const FOLD_U = 36;
-/** What happens at the same moment stands at least this far apart, in the order in which it happened. */
+/** The least distance between things that happen at the same time. They keep their order. */
 const STEP_U = 1;
-/** How much of that the events of one step share. */
+/** The part of that distance that the events of one step share. */
 const SPREAD = 0.8;
 
-/** A closed fold, with what those before it have taken away. */
+/** A closed fold, with the time that earlier folds have removed. */
 interface Closed {
   fold: Fold;
   gone: number;
@@ -100,7 +100,7 @@ export class Axis {
     this.endU = this.toU(options.endMs);
   }
 
-  /** Where a moment lies, after everything that happened until then. */
+  /** The position of a time, after all events up to then. */
   toU(timeMs: number): number {
     const i = byTime.right(this.#steps, timeMs) - 1;
     if (i < 0) return this.#foldedTime(timeMs);
@@ -109,7 +109,7 @@ export class Axis {
     return i + 1 < this.#stepU.length ? Math.min(u, this.#stepU[i + 1] as number) : u;
   }
 
-  /** The moment at a place. */
+  /** The time at a position. */
   toTime(u: number): number {
     const i = bisectRight(this.#stepU, u) - 1;
     const step = this.#steps[i];
@@ -150,7 +150,7 @@ export class Axis {
     return last !== undefined && timeMs < last.fold.toMs;
   }
 
-  /** Time less what closed folds take away, from the beginning on. */
+  /** The time minus what closed folds have removed before it. */
   #foldedTime(timeMs: number): number {
     const last = this.#lastClosed(timeMs);
     if (!last) return timeMs - this.#startMs;
@@ -161,7 +161,7 @@ export class Axis {
 
   #lastClosed(timeMs: number): Closed | undefined {
     const after = byBeginning.left(this.#closed, timeMs);
-    // To ask a list for what is before its beginning is slow, and most steps come before the first fold.
+    // A negative array index is slow, and most steps come before the first fold.
     return after > 0 ? this.#closed[after - 1] : undefined;
   }
 
@@ -178,7 +178,7 @@ export class Axis {
   }
 }
 
-/** The quiet stretches between one loud step and the next. */
+/** The idle periods between steps that are not idle. */
 function foldsOf(steps: readonly Step[], startMs: number, { endMs, folding, open }: AxisOptions): Fold[] {
   if (!folding) return [];
   const folds: Fold[] = [];

@@ -24,7 +24,7 @@ import {
   zoomed,
 } from './viewport.js';
 
-/** What the stage shows. */
+/** What the canvas shows. */
 export interface CanvasState {
   history: History;
   messages: readonly MessageView[];
@@ -32,9 +32,9 @@ export interface CanvasState {
   timeMs: number;
 }
 
-/** Which part of a run is shown, so that it can be found again when the run has been read anew. */
+/** The viewport in a form that stays valid when the run is read again. */
 export interface Place {
-  /** The moment at the left edge, and how far into its crowd of events. */
+  /** The time at the left edge, and the offset within the events at that time. */
   fromMs: number;
   offsetU: number;
   span: number;
@@ -45,11 +45,11 @@ export interface Place {
 }
 
 export interface CanvasHandlers {
-  /** What happened, in the user's language. */
+  /** Describes an event in the user's language. */
   say(event: EventView): string;
-  /** An event was pointed at; -1: an empty place, and when that is. */
+  /** A click on the event `at`, or on no event (-1) at a time. */
   pick(at: number, timeMs: number): void;
-  /** What is shown was moved by hand, or folded. */
+  /** The viewport or the folds have changed. */
   moved(): void;
   /** Asks for a call of `frame`. */
   invalidate(): void;
@@ -87,7 +87,7 @@ export class DiagramCanvas {
   #paletteKey = '';
   #isDirty = false;
   #grip: { move: boolean; anchorU: number; fromU: number } | null = null;
-  /** The present is kept in sight. */
+  /** The viewport follows the playhead. */
   follows = true;
   folding = true;
 
@@ -110,7 +110,7 @@ export class DiagramCanvas {
     root.addEventListener('transitionend', ({ target }) => target === root && this.#invalidate());
   }
 
-  /** Shows another run from where it is. */
+  /** Resets the viewport for another run. */
   begin(): void {
     this.follows = true;
     this.#open.clear();
@@ -143,7 +143,7 @@ export class DiagramCanvas {
     return { fromMs, offsetU: fromU - axis.toU(fromMs), span, follows, folding, open: [...this.#open] };
   }
 
-  /** Goes to a place of the run that was last told of. */
+  /** Restores a viewport. Call it after `update`. */
   goTo({ fromMs, offsetU, span, follows, folding, open }: Place): void {
     Object.assign(this, { follows, folding });
     this.#open.clear();
@@ -196,7 +196,7 @@ export class DiagramCanvas {
     this.#moved();
   }
 
-  /** Pans by a part of what is shown. */
+  /** Pans by a fraction of the viewport. */
   panBy(part: number): void {
     this.pan(this.#view.span * part);
   }
@@ -208,7 +208,7 @@ export class DiagramCanvas {
     this.#moved();
   }
 
-  /** Lets what is shown begin or end at a place. */
+  /** Moves one edge of the viewport. */
   setEdge(side: 'from' | 'to', u: number): void {
     const { fromU, span } = this.#view;
     const other = side === 'from' ? fromU + span : fromU;
@@ -230,7 +230,7 @@ export class DiagramCanvas {
     if (!this.#open.delete(key)) this.#open.add(key);
     const { axis } = this;
     const fold = axis?.folds.find((its) => its.key === key);
-    // What is left of it stays where it is.
+    // What is to the left of the fold stays in place.
     const fixed = fold && { timeMs: fold.fromMs, x: fold.fromU - this.#view.fromU };
     this.#rebuild();
     if (fixed && this.#axis) this.#view = { ...this.#view, fromU: this.#axis.toU(fixed.timeMs) - fixed.x };
@@ -238,7 +238,7 @@ export class DiagramCanvas {
     this.#moved();
   }
 
-  /** Opens or closes the quiet stretch nearest to a place. */
+  /** Opens or closes the fold nearest to a position. */
   toggleNearestFold(u: number): void {
     const away = ({ fromU, toU }: { fromU: number; toU: number }) => Math.max(fromU - u, u - toU, 0);
     const nearest = this.#axis?.folds.reduce<Axis['folds'][number] | null>(
@@ -333,7 +333,7 @@ export class DiagramCanvas {
     const endMs = Math.max(timeMs, last);
     const key = `${history.events.length} ${history.firstId} ${endMs} ${this.folding} ${[...this.#open]}`;
     if (key === this.#axisKey && this.#drawnHistory === history) return;
-    // A long run that has lost its beginning stays where it is.
+    // Keep the viewport when a long run drops its oldest events.
     const kept = this.#drawnHistory && this.#drawnHistory.firstId !== history.firstId ? this.place : null;
     this.#drawnHistory = history;
     this.#axisKey = key;
@@ -351,7 +351,7 @@ export class DiagramCanvas {
     return this.#light.light;
   }
 
-  /** How far messages have come. One that is held has come half way. */
+  /** The progress of each message in flight. A held message is drawn halfway. */
   #progress(): Map<number, number> {
     const { messages, timeMs } = this.#state;
     return new Map(

@@ -2,12 +2,12 @@ import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js
 import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
 import { Links } from './links.js';
 
-/** As much of an event as it takes. */
+/** The fields of an event that are needed here. */
 type EventFacts = Happening & { term: number | null };
 
-/** What a server is at a moment. */
+/** The term, role and status of a server. */
 export interface ServerState {
-  /** `null`: not known yet, where a run is not known from its start. */
+  /** `null`: unknown, because the start of the run is not kept. */
   term: number | null;
   /** 0 follower, 1 pre-candidate, 2 candidate, 3 leader. */
   role: number;
@@ -16,14 +16,14 @@ export interface ServerState {
 }
 
 const ROLES: Record<string, number> = { becomeFollower: 0, becomePreCandidate: 1, becomeCandidate: 2, becomeLeader: 3 };
-/** What somebody sends tells what they are. */
+/** The role that the sender of a message must have. */
 const SENDERS: Partial<Record<MessageKind, number>> = { RequestVote: 2, AppendEntries: 3, InstallSnapshot: 3 };
 
-/** What holds for servers and links after some events. */
+/** The state of servers and links, derived from events. */
 export class ClusterState {
   readonly #servers: ServerState[];
   readonly #links: Links;
-  /** Which links are cut, in a few letters. */
+  /** A short label for the cut links. */
   cuts: string;
 
   constructor(servers: readonly ServerState[], links: Links) {
@@ -36,7 +36,7 @@ export class ClusterState {
     return new ClusterState(Array(servers).fill({ term: 0, role: 0, status: 0 }), new Links(servers));
   }
 
-  /** What holds at an event of which only the markers before it are known: they do not tell terms, nor who follows again. */
+  /** The state before an event, from markers alone. They give neither terms nor step-downs. */
   static from(markers: readonly Marker[], firstId: number, servers: number): ClusterState {
     const past = markers.filter(({ id, kind }) => id < firstId && kind !== 'commit');
     const state = new ClusterState(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
@@ -53,7 +53,7 @@ export class ClusterState {
     return new ClusterState(this.#servers, this.#links.copy());
   }
 
-  /** The same object as long as it is the same. */
+  /** Returns the same object until the state changes. */
   of(server: number): ServerState | undefined {
     return this.#servers[server - 1];
   }
@@ -74,7 +74,7 @@ export class ClusterState {
 
 function after(event: EventFacts, envelope: Envelope | null, now: ServerState): ServerState {
   const role = ROLES[event.kind];
-  // Who only asks whether it would be elected has not begun that term.
+  // A pre-candidate has not incremented its term.
   if (role !== undefined) return { ...now, role, term: role === 1 ? now.term : event.term };
   if (event.kind === 'crashed') return { ...now, status: 1, role: 0 };
   if (event.kind === 'restarted') return { ...now, status: 0, role: 0 };

@@ -1,6 +1,6 @@
 import type { Arrow, History } from './history.js';
 
-/** How an event stands to the chosen one. */
+/** The causal relation of an event to the selected one. */
 export const LIGHT = { none: 0, past: 1, future: 2, self: 3 } as const;
 export type Light = (typeof LIGHT)[keyof typeof LIGHT];
 
@@ -29,7 +29,7 @@ export function cone({ events, lanes, lane, before, cause }: History, chosen: nu
   return light;
 }
 
-/** Whether an arrow carries what led to the chosen event, or what came of it. */
+/** Whether an arrow belongs to the causal past or future of the selected event. */
 export function arrowLight(arrow: Arrow, light: Uint8Array): Light {
   const [from, to] = [light[arrow.from] ?? 0, arrow.to < 0 ? 0 : (light[arrow.to] ?? 0)];
   if (to === LIGHT.past || to === LIGHT.self) return LIGHT.past;

@@ -5,7 +5,7 @@ import { countLight, LIGHT } from './cone.js';
 import type { Picture } from './picture.js';
 import { type Direction, walk } from './walk.js';
 
-/** The ways from an event to its neighbours, in the order in which they are listed. */
+/** The directions from an event to its neighbors, in the order in which they are listed. */
 const WAYS = ['back', 'along', 'before', 'after'] as const satisfies readonly Direction[];
 
 export interface DetailHandlers {
@@ -15,7 +15,7 @@ export interface DetailHandlers {
   close(): void;
 }
 
-/** The chosen event in words, with its neighbours to go to: what the picture shows, for who does not see it. */
+/** The selected event as text, with buttons to its neighbors. It is also the diagram's text alternative. */
 export function detail(picture: Picture, t: PanelStrings, handlers: DetailHandlers): TemplateResult {
   const { history, axis, chosen, light } = picture;
   const event = history.events[chosen];
@@ -42,7 +42,7 @@ export function detail(picture: Picture, t: PanelStrings, handlers: DetailHandle
   `;
 }
 
-/** The same in one breath, for the live region. */
+/** The same as one string, for the live region. */
 export function spoken(picture: Picture, t: PanelStrings): string {
   const { history, axis, chosen, light } = picture;
   const event = history.events[chosen];

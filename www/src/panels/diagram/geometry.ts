@@ -5,7 +5,7 @@ import { WORLD } from './history.js';
 import type { Viewport } from './viewport.js';
 
 /** Where the names of the lanes stand. */
-export const GUTTER = 52;
+export const GUTTER = 58;
 /** Height of the scale above the lanes. */
 export const SCALE = 24;
 /** The heights of the rows for actions and for partitions. */

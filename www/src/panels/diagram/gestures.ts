@@ -1,8 +1,8 @@
-/** What hands do on the diagram, in pixels from its left and top. */
+/** Pointer gestures on the diagram, in pixels from its top left corner. */
 export interface GestureHandlers {
   pan(byX: number): void;
   zoom(factor: number, x: number): void;
-  /** A range is being drawn; `done` when it is let go, with `null` if it was given up. */
+  /** A range is being dragged. `done` is set on release; the range is `null` if it was cancelled. */
   brush(range: [number, number] | null, done: boolean): void;
   click(x: number, y: number): void;
   /** `null`: the pointer has left. */
@@ -11,7 +11,7 @@ export interface GestureHandlers {
 
 /** Less than this is a click. */
 const CLICK_DISTANCE = 5;
-/** Pixels of a wheel for twice the size. */
+/** The wheel distance, in pixels, that doubles the zoom. */
 const WHEEL_DOUBLE = 180;
 const LINE_PIXELS = 16;
 

@@ -3,10 +3,10 @@ import { visibleArrows } from './arrows.js';
 import type { Axis, Fold } from './axis.js';
 import type { Picture } from './picture.js';
 
-/** How near is near enough, in pixels. */
+/** The hit radius, in pixels. */
 const REACH = 13;
 const ARROW_REACH = 6;
-/** Where much lies in one place, what has the larger sign is meant. */
+/** Among overlapping marks, the larger one wins. */
 const BONUS: Partial<Record<EventView['level'], number>> = { normal: 2, important: 5, violation: 6 };
 
 /** The event at a place: its own mark, or the end of the arrow there; -1: none. */

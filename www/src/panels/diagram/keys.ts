@@ -20,7 +20,7 @@ const WALKS: Record<string, Direction> = {
   End: 'last',
 };
 
-/** What a key means on the diagram; `null` leaves it to the playground. */
+/** The diagram's command for a key. `null` leaves the key to the playground. */
 export function commandFor({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): KeyCommand | null {
   if (altKey || ctrlKey || metaKey) return null;
   if (shiftKey && (key === 'ArrowLeft' || key === 'ArrowRight'))

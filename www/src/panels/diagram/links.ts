@@ -1,6 +1,6 @@
 import type { LinkChange } from '../../model/event-facts.js';
 
-/** Which links are cut, and how that is said in a few letters. */
+/** The cut links, and a short label for them. */
 export class Links {
   readonly #servers: number;
   readonly #cut = new Set<number>();
@@ -59,7 +59,7 @@ export class Links {
     }
   }
 
-  /** Servers that reach each other over some way. */
+  /** The connected components. */
   #groups(): number[][] {
     const groups: number[][] = [];
     const seen = new Set<number>();

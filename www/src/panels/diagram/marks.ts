@@ -2,9 +2,9 @@ import { LIGHT } from './cone.js';
 import { FADED, type Picture } from './picture.js';
 import type { Colour, Shape } from './shapes.js';
 
-/** Beyond this many events in view, only the turns of the story are marked. */
+/** With more events in view than this, only the major ones are marked. */
 const MOST_DOTS = 1_500;
-/** Pixels for each unit of the axis from which on every detail has its dot. */
+/** From this many pixels per axis unit, every event gets a dot. */
 const DETAIL_SCALE = 6;
 
 const TURNS = new Set([
@@ -47,7 +47,7 @@ export function markShapes(picture: Picture): Shape[] {
     const { x, y } = geometry.event(at);
     const alpha = light && light[at] === LIGHT.none ? FADED * 1.5 : 1;
     if (!isTurn) {
-      // Of marks in one place the first is enough.
+      // Of overlapping marks, only the first is drawn.
       if (x - (lastX[lane] ?? Number.NEGATIVE_INFINITY) < 4) continue;
       lastX[lane] = x;
     }
@@ -56,7 +56,7 @@ export function markShapes(picture: Picture): Shape[] {
   return [...dots, ...signs];
 }
 
-/** Rings around what is chosen and what the pointer is on. */
+/** Rings around the selected and the hovered event. */
 export function ringShapes({ geometry, chosen, hovered }: Picture): Shape[] {
   const shapes: Shape[] = [];
   if (hovered >= 0 && hovered !== chosen)

@@ -50,7 +50,7 @@ export class Overview {
   }
 }
 
-/** Terms, folds and the turns of the story, which stay where they are. */
+/** The terms, folds and major events, which do not depend on the viewport. */
 function runShapes(history: History, axis: Axis, width: number): Shape[] {
   const x = scaleLinear([0, Math.max(axis.endU, 1)], [0, width]);
   const shapes: Shape[] = [{ kind: 'box', x: 0, y: 0, width, height: OVERVIEW_HEIGHT, fill: 'sunken' }];

@@ -2,7 +2,7 @@ import type { Axis } from './axis.js';
 import type { Geometry, Progress } from './geometry.js';
 import type { History } from './history.js';
 
-/** The few words in a picture. */
+/** The strings in the drawing. */
 export interface PictureWords {
   termShort: (term: number) => string;
   roleLetter: { preCandidate: string; candidate: string; leader: string };
@@ -12,22 +12,22 @@ export interface PictureWords {
   foldShort: (ms: number) => string;
 }
 
-/** All that a picture shows. */
+/** Everything that one frame of the diagram shows. */
 export interface Picture {
   history: History;
   axis: Axis;
   geometry: Geometry;
-  /** Where the present is. */
+  /** The position of the playhead. */
   presentU: number;
   /** Where lanes end: with the last event that is known, or with the present. */
   endU: number;
   progress: Progress;
-  /** How each event stands to the chosen one; `null` if none is chosen. */
+  /** The causal relation of each event to the selected one; `null` if none is selected. */
   light: Uint8Array | null;
   chosen: number;
   hovered: number;
   words: PictureWords;
 }
 
-/** What does not belong to the chosen event's past or future. */
+/** The opacity of what is outside the selected event's causal past and future. */
 export const FADED = 0.13;

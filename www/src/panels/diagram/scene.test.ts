@@ -5,6 +5,7 @@ import { Cluster } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import type { Scenario } from '../../model/index.js';
 import { captioned } from '../../ui/figure/caption.js';
+import { COLOURS, type Palette } from '../../ui/figure/palette.js';
 import { toSvg } from '../../ui/figure/write.js';
 import type { Axis } from './axis.js';
 import { cone } from './cone.js';
@@ -14,7 +15,7 @@ import type { History } from './history.js';
 import { eventAt } from './hits.js';
 import type { Picture } from './picture.js';
 import { sceneOf } from './scene.js';
-import { COLOURS, type Palette, type Scene, type Shape } from './shapes.js';
+import type { Scene, Shape } from './shapes.js';
 import { axisOf, busyRun, historyOf, scenario } from './testing.js';
 import { fitted, type Viewport } from './viewport.js';
 

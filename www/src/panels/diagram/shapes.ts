@@ -1,32 +1,6 @@
-const PLAIN = [
-  'surface',
-  'sunken',
-  'ink',
-  'muted',
-  'line',
-  'line-strong',
-  'accent',
-  'danger',
-  'danger-soft',
-  'warn-soft',
-  'follower',
-  'precandidate',
-  'candidate',
-  'leader',
-  'crashed',
-  'paused',
-  'on-role',
-] as const;
-const TINTS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
+import type { Colour } from '../../ui/figure/palette.js';
 
-type Tint = `term-${(typeof TINTS)[number]}`;
-/** A colour of a picture, by the name of its token in `tokens.css`. */
-export type Colour = (typeof PLAIN)[number] | Tint | `${Tint}-edge`;
-export const COLOURS: readonly Colour[] = [
-  ...PLAIN,
-  ...TINTS.flatMap((tint) => [`term-${tint}`, `term-${tint}-edge`] as const),
-];
-export type Palette = Record<Colour, string>;
+export type { Colour, Palette } from '../../ui/figure/palette.js';
 
 /** What a picture is made of; one list is painted on a canvas and written as SVG. Later shapes lie above earlier ones. */
 export type Shape = Lines | Polygons | Box | Disc | Label;
@@ -86,7 +60,7 @@ export interface Label {
   fill: Colour;
   bold?: boolean;
   anchor?: 'start' | 'middle' | 'end';
-  /** Colour around the letters, where they stand on something. */
+  /** The color of an outline that keeps the text legible. */
   halo?: Colour;
   alpha?: number;
 }
@@ -94,19 +68,19 @@ export interface Label {
 export interface Scene {
   width: number;
   height: number;
-  /** What moves with time, cut off where the names of the lanes begin. */
+  /** The shapes that scroll with time, clipped at the gutter. */
   plot: Shape[];
   plotLeft: number;
   /** Names and scale. */
   frame: Shape[];
 }
 
-/** Collects lines and figures of the same look, so that a thousand arrows are a few strokes. */
+/** Batches shapes of the same style, so that a thousand arrows take a few draw calls. */
 export class Batch {
   readonly #lines = new Map<object, Lines>();
   readonly #polygons = new Map<string, Polygons>();
 
-  /** The same object is the same look. */
+  /** Styles are compared by identity. */
   line(look: Omit<Lines, 'kind' | 'points'>, x1: number, y1: number, x2: number, y2: number): void {
     let lines = this.#lines.get(look);
     if (!lines) {

@@ -11,7 +11,7 @@ import { commandFor, type KeyCommand } from './keys.js';
 import css from './space-time.css?inline';
 import { walk } from './walk.js';
 
-/** Which part of a run is shown, and which event is chosen in it: its id, or -1. */
+/** The viewport, and the id of the selected event or -1. */
 export interface ViewState extends Place {
   chosen: number;
 }
@@ -89,7 +89,7 @@ export class SpaceTimeView extends PanelView {
     this.#awaited = viewState;
   }
 
-  /** Another run is shown from now on. */
+  /** Clears the viewport and the selection, for another run. */
   reset(): void {
     this.#awaited = null;
     this.#chosen = null;
@@ -106,7 +106,7 @@ export class SpaceTimeView extends PanelView {
     this.#stage.dispose();
   }
 
-  /** On another branch the event of that number may be another one. */
+  /** On another branch, the same id may belong to another event. */
   #chosenAt(): number {
     const chosen = this.#chosen;
     const history = this.#state?.history;
@@ -183,7 +183,7 @@ export class SpaceTimeView extends PanelView {
     }
   }
 
-  /** Where a walk begins: the last event of a lane up to the present. */
+  /** Where keyboard navigation starts: the last event on a lane before the playhead. */
   #nearestEvent(): number {
     const { picture, axis } = this.#stage;
     if (!picture || !axis) return -1;

@@ -6,7 +6,7 @@ export interface Viewport {
 
 export const DEFAULT_SPAN = 400;
 const MIN_SPAN = 4;
-/** While following, the present stands at this part of the width. */
+/** While following, the playhead is at this fraction of the width. */
 const PRESENT_AT = 0.86;
 
 export function zoomed({ fromU, span }: Viewport, factor: number, anchorU: number, endU: number): Viewport {
@@ -18,7 +18,7 @@ export function panned({ fromU, span }: Viewport, byU: number, endU: number): Vi
   return clamped({ fromU: fromU + byU, span }, endU);
 }
 
-/** Shows so much from a place on. */
+/** A viewport with a given start and span. */
 export function placed(fromU: number, span: number, endU: number): Viewport {
   return clamped({ fromU, span: Math.min(Math.max(span, MIN_SPAN), widest(endU)) }, endU);
 }
@@ -34,7 +34,7 @@ export function fitted(endU: number): Viewport {
   return { fromU: -span * 0.02, span };
 }
 
-/** Moves only as far as it must to keep the present in sight. */
+/** Pans just enough to keep the playhead in view. */
 export function following({ fromU, span }: Viewport, presentU: number): Viewport {
   if (presentU > fromU + span * PRESENT_AT) return { fromU: presentU - span * PRESENT_AT, span };
   if (presentU < fromU) return { fromU: Math.max(-span * 0.02, presentU - span * (1 - PRESENT_AT)), span };

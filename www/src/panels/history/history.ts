@@ -1,3 +1,4 @@
+import { extent } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import type { Failure, HistoryReport, Level, Marker, OperationView } from '../../model/index.js';
@@ -55,8 +56,10 @@ const MIN_DEFAULT_MS = 100;
 /** The share of the window that is left free on each side. */
 const MARGIN = 0.08;
 /** From this width on, the verdicts stand beside the chart. Their column and its gap are as wide as in history.css. */
-const BESIDE_FROM = 960;
+const BESIDE_FROM = 800;
 const BESIDE_WIDTH = 396;
+/** The least context on each side of a violation in a file, in the file's time units. */
+const VIOLATION_MARGIN = 8;
 const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
@@ -140,8 +143,7 @@ export class HistoryView extends WideView {
     if (!this.#chosen) this.#span = this.#defaultSpan(state);
     if (this.#following && !state.imported) this.#keepInView(state);
     this.#render(state);
-    // A file has no playhead to follow, so the window goes to its violation.
-    if (isNew && state.imported && report?.levels.some(({ verdict }) => verdict === 'violated')) this.#toFirstError();
+    if (isNew && state.imported) this.#showViolation(state);
   }
 
   /** Draws the order of the strongest level that has one. */
@@ -359,6 +361,17 @@ export class HistoryView extends WideView {
     this.#foundNoError = found === null;
     if (found === null) this.draw();
     else this.#goTo(found);
+  }
+
+  /** A file has no playhead to follow, so the window zooms to the operations of its violation. */
+  #showViolation({ operations, endTimeMs }: HistoryState): void {
+    const ids = this.#report?.levels.find(({ verdict }) => verdict === 'violated')?.operations ?? [];
+    const times = ids.flatMap((id) => [operations[id]?.calledMs, operations[id]?.returnedMs]);
+    const [fromMs, toMs] = extent(times, (time) => time);
+    if (fromMs === undefined) return;
+    const margin = Math.max(VIOLATION_MARGIN, (toMs - fromMs) / 4);
+    this.#span = pan({ fromMs: fromMs - margin, toMs: toMs + margin }, 0, endTimeMs);
+    this.#toFirstError();
   }
 
   #seek(timeMs: number): void {

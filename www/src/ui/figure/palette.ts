@@ -1,6 +1,34 @@
-import { COLOURS, type Palette } from '../../panels/diagram/shapes.js';
+const PLAIN = [
+  'surface',
+  'sunken',
+  'ink',
+  'muted',
+  'line',
+  'line-strong',
+  'accent',
+  'danger',
+  'danger-soft',
+  'warn-soft',
+  'follower',
+  'precandidate',
+  'candidate',
+  'leader',
+  'crashed',
+  'paused',
+  'on-role',
+] as const;
+const TINTS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 
-/** The colours of the page as they are now, in plain form: a canvas and a file know no custom properties. */
+type Tint = `term-${(typeof TINTS)[number]}`;
+/** A colour of a picture, by the name of its token in `tokens.css`. */
+export type Colour = (typeof PLAIN)[number] | Tint | `${Tint}-edge`;
+export const COLOURS: readonly Colour[] = [
+  ...PLAIN,
+  ...TINTS.flatMap((tint) => [`term-${tint}`, `term-${tint}-edge`] as const),
+];
+export type Palette = Record<Colour, string>;
+
+/** Resolves the theme's tokens to plain colors, because a canvas or an exported file has no custom properties. */
 export function readPalette(root: HTMLElement): Palette {
   const probe = document.createElement('span');
   probe.hidden = true;
