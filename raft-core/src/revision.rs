@@ -33,6 +33,11 @@ impl Revision {
         self >= Self::V2
     }
 
+    /// Whether check-quorum gives the followers of a new leader a whole timeout from its first heartbeat.
+    pub(crate) fn counts_silence_from_first_heartbeat(self) -> bool {
+        self >= Self::V2
+    }
+
     /// Whether a leader applies committed entries that are not durable on its own disk.
     pub(crate) fn leader_applies_before_persisting(self) -> bool {
         self >= Self::V2

@@ -100,6 +100,10 @@ impl Node {
 
     /// Sends a heartbeat to every follower, and repeats what seems lost.
     pub(super) fn heartbeat(&mut self) {
+        // A follower answers the first request only when its disk has stored the no-op, but a repeated one at once. So that a
+        // slow disk does not depose every new leader, silence counts from the first heartbeat.
+        let is_new = self.round() == Round(0) && !self.has_committed_in_term();
+        let restarts_silence = is_new && self.revision.0.counts_silence_from_first_heartbeat();
         self.begin_round();
         self.trim_retained();
         let last_index = self.log.last_index();
@@ -108,6 +112,9 @@ impl Node {
         };
         let mut progress = core::mem::take(&mut leadership.progress);
         for peer in &mut progress {
+            if restarts_silence && peer.state == ProgressState::Probe {
+                peer.silence = Ticks(0);
+            }
             if let Some(catch_up) = peer.catch_up.as_mut().filter(|round| round.target <= peer.match_index) {
                 catch_up.target = last_index;
             }

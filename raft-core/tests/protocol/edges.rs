@@ -224,7 +224,7 @@ fn a_deadline_between_two_heartbeats_is_announced() {
         waits.push(wait);
         leader.tick(wait);
     }
-    assert_eq!(waits, [50, 50, 20]);
+    assert_eq!(waits, [50, 50, 50, 20]);
 }
 
 /// Goal: without drift a lease lasts exactly until two ticks before the shortest election timeout.

@@ -4,7 +4,7 @@ use raft_core::{
     Event, IgnoreReason, LogIndex, MembershipChange, MessageKind, NodeId, ProgressState, ReadMode, Role, Timer,
 };
 
-use crate::harness::{Cluster, Server, ids, is, on_link, pre_vote};
+use crate::harness::{Cluster, Server, ids, is, on_link, pre_vote, vote};
 
 fn led_by_1(size: u64) -> Cluster {
     let mut cluster = Cluster::new(size);
@@ -34,6 +34,19 @@ fn a_candidate_gets_a_whole_timeout_after_its_pre_vote() {
     server.step(pre_vote(2, 1, 1, true));
     assert_eq!(server.node().role(), Role::Candidate);
     assert!(matches!(server.node().timer(), Timer::Election { left, total } if left == total));
+}
+
+/// Goal: a new leader waits a whole timeout for replies to its first heartbeat, which do not depend on a disk, and no longer.
+#[test]
+fn a_new_leader_counts_silence_from_its_first_heartbeat() {
+    let mut server = Server::new(1, 3);
+    server.campaign();
+    server.step(pre_vote(2, 1, 1, true));
+    server.step(vote(2, 1, 1, true));
+    server.tick(50 + 149);
+    assert_eq!(server.node().role(), Role::Leader);
+    server.tick(1);
+    assert_eq!(server.node().role(), Role::Follower);
 }
 
 /// Goal: a leader whose disk hangs serves writes and reads, and what it applied survives its power loss.

@@ -51,6 +51,20 @@ fn the_documented_share_of_seeds_catches_version_1() {
     assert_eq!(Stress::ALL.iter().map(caught).collect::<Vec<_>>(), [15, 60, 26, 95, 22]);
 }
 
+/// Goal: with 50 ms of latency and 60 ms disks, an election takes most of a timeout, and every cluster still commits.
+#[test]
+fn slow_disks_and_pre_vote_do_not_prevent_a_commit() {
+    let commits = |&seed: &u64| {
+        let mut cluster = ClusterConfig::of(3, seed);
+        cluster.network.latency_ms = (Time::of_ticks(50), Time::of_ticks(50));
+        cluster.disk.latency_ms = Time::of_ticks(60);
+        let mut run = Timeline::of_cluster(cluster).unwrap();
+        run.advance_to(Time::of_ticks(20_000), usize::MAX);
+        run.world().committed_by_majority().0 > 0
+    };
+    assert_eq!((1..=20).filter(commits).count(), 20);
+}
+
 /// Goal: the leader says that a follower with an emptied disk has lost acknowledged entries, and its advice works.
 #[test]
 fn a_follower_that_lost_its_disk_is_explained() {

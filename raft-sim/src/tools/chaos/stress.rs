@@ -118,10 +118,10 @@ impl Stress {
         let options = &mut cluster.options;
         match self {
             Self::SlowElection => {
-                // A round trip and a heartbeat interval still fit into the shortest timeout, or no leader could stay.
+                // A round trip still fits into the shortest timeout, or no leader could stay.
                 let timeout = draw.one_of(&[100, 150, 300]);
                 options.election_timeout_ms = Some((timeout, 2 * timeout));
-                options.heartbeat_ms = Some(timeout / 4);
+                options.heartbeat_ms = Some(timeout / 3);
                 let mut percent = |min, max| u64::from(timeout) * draw.0.between(min, max) / 100;
                 let slowest = percent(25, 35);
                 latency = (slowest - percent(0, 4), slowest);

@@ -5,7 +5,7 @@
 //! faults.
 
 use litemap::LiteMap;
-use raft_core::{Event as NodeEvent, LogIndex, MessageKind, Node, NodeId, ProgressState, QuorumRule, Term};
+use raft_core::{Event as NodeEvent, LogIndex, MessageKind, Node, NodeId, ProgressState, QuorumRule, Revision, Term};
 
 use crate::base::time::Time;
 use crate::check::health::Habit;
@@ -313,7 +313,10 @@ impl Conduct {
         };
         let quorum =
             Time(node.configuration().reached(QuorumRule::Majority, |voter| answered(voter).0).min(world.now().0));
-        let ticks = world.config().options().election_timeout_min.0 + 1;
+        // A new leader counts from its first heartbeat.
+        let is_new = node.revision() > Revision::V1 && !node.has_committed_in_term();
+        let grace = if is_new { node.options().heartbeat_interval.0 } else { 0 };
+        let ticks = node.options().election_timeout_min.0 + grace + 1;
         let timeout = Time(ticks * Time::TICK_US * 1_000 / u64::from(server.clock_rate_permille()));
         if world.now() > quorum.after(timeout) {
             let fact = format!("S{} leads, but no quorum has answered since {quorum}", node.id());
