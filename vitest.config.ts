@@ -31,7 +31,10 @@ export default defineConfig({
   test: {
     tags: [
       { name: 'quick', description: 'Runs in `npm test`: one path through each feature.' },
-      { name: 'full', description: 'A unit test for `npm run test:full` only: it is slow, or needs the release build.' },
+      {
+        name: 'full',
+        description: 'A unit test for `npm run test:full` only: it is slow, or needs the release build.',
+      },
       { name: 'chromium', description: 'Needs Chromium, for example its DevTools protocol.' },
     ],
     projects: [

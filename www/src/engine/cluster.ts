@@ -27,7 +27,6 @@ import { type ActOutcome, outcomeOf } from './outcome.js';
 import { type BranchRef, branchId, type EventRef, eventId, type ServerRef, serverId } from './references.js';
 import { replay } from './replay.js';
 import * as shapes from './shapes.js';
-import { inSlices } from './slices.js';
 import { textOf } from './streams.js';
 import { tellEvent, tellMarker, tellMessage, tellServer, tellViolation } from './telling.js';
 import { type Outline, type Packed, type RecordedAction, Transcript } from './transcript.js';
@@ -78,11 +77,9 @@ export class Cluster extends Acting {
   static async load(recording: Packed, source: EngineSource = {}): Promise<Cluster> {
     const text = recording instanceof Blob ? await textOf(recording.slice(0, is.MAX_JSON)) : recording;
     is.longText(is.MAX_JSON)(text, 'recording');
-    const cluster = new Cluster(
+    return new Cluster(
       await Instance.make(source, ['load', text], ({ Replaying }) => replay(Replaying.create(false), text)),
     );
-    await inSlices(cluster.#transcript.catchUp());
-    return cluster;
   }
 
   /** What `link()` returned, with or without the `#`. */

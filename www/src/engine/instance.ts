@@ -4,7 +4,6 @@ import { refuse } from './arguments.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { Frame } from './frame.js';
 import { arriving, engineModule, instantiate, type WasmSource, workshopModule } from './module.js';
-import { pause } from './pause.js';
 import { CallRecorder } from './recording.js';
 
 /** Where the engine of a cluster comes from. */
@@ -22,9 +21,6 @@ export interface EngineSource extends WasmSource {
 
 /** Makes a simulation with the classes of a module, whichever it is. */
 type Make = (glue: Glue) => Simulation | Promise<Simulation>;
-
-/** Before and after a text of so many characters is read, a page has its turn. */
-const LONG_TEXT = 100_000;
 
 /** One instance of the compiled engine with one simulation in it. Keeps what is needed to tell how it died, if it does. */
 export class Instance {
@@ -51,15 +47,9 @@ export class Instance {
   static async #of(glue: Glue, made: RecordedCall, make: Make): Promise<Instance> {
     const calls = new CallRecorder();
     calls.add(made);
-    const between = () => String(made[1]).length > LONG_TEXT && pause();
     try {
-      await between();
       const simulation = await make(glue);
-      const scenario = simulation.writtenScenario();
-      await between();
-      const instance = new Instance(glue, simulation, JSON.parse(scenario), calls);
-      await between();
-      return instance;
+      return new Instance(glue, simulation, JSON.parse(simulation.writtenScenario()), calls);
     } catch (error) {
       throw translate(error, calls, null);
     }

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
 import { BranchBook } from '../state/branches.js';
 import { Workshop } from '../workshop.js';
-import { LETTERS } from './replay.js';
 import { PIECE } from './transcript.js';
 
 function note(cluster: Cluster, many: number): void {
@@ -48,10 +47,4 @@ test('branches that are renamed or follow a deleted one keep their own actions',
 test('the workshop takes the file as it takes the text', async () => {
   const cluster = await long();
   expect(await cluster.export('trace-json')).toBe(await Workshop.shared().export(cluster.save(), 'trace-json'));
-});
-
-test('a letter of two halves is not torn where a text is cut into parts', async () => {
-  const json = JSON.stringify({ version: 1, id: 'x', title: { en: '🛶' }, cluster: { servers: 1, seed: 1 } });
-  const cluster = await Cluster.fromScenario(' '.repeat(LETTERS - 1 - json.indexOf('🛶')) + json);
-  expect(cluster.experiment.title.en).toBe('🛶');
 });

@@ -46,19 +46,18 @@ export class Transcript {
   }
 
   /** Writes the pieces that have become full. */
-  *catchUp(): Generator<void, void> {
+  #catchUp(): void {
     for (const { id, actions } of this.#look((s) => s.branches())) {
       const pieces = this.#pieces[id] ?? [];
       this.#pieces[id] = pieces;
       while ((pieces.length + 1) * PIECE <= actions) {
         pieces.push(new Blob([this.#next(id)]));
-        yield;
       }
     }
   }
 
   file(revise: (outline: Outline) => Outline): Blob {
-    for (const _ of this.catchUp());
+    this.#catchUp();
     this.#scenario ??= new Blob([this.#look((s) => s.writtenScenario())]);
     const outline = JSON.parse(this.#look((s) => s.outline())) as Outline;
     for (const [id, branch] of outline.branches.entries()) Object.assign(branch, { actions: [id] });

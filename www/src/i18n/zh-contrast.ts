@@ -11,7 +11,7 @@ export const contrast: ContrastWords = {
   variant: '变体',
   original: '原始场景',
   role: { primary: '主节点', backup: '备节点', replica: '副本', crashed: '已宕机', paused: '已暂停' },
-  epoch: (epoch) => `epoch ${epoch}`,
+  epoch: (epoch) => `纪元 ${epoch}`,
   noData: '无数据',
   differs: '各节点上这个键的值不一致',
   server: (id, role, values) => `节点 S${id}：${role}，${values}`,

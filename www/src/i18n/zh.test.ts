@@ -37,6 +37,7 @@ const SAME = new Set([
   'roleLetter.paused',
   ...['role.follower', 'role.preCandidate', 'role.candidate', 'role.leader', 'form.anyServer', 'logs.noop'],
   ...['toolbar.range'],
+  ...['ms', 'delay'],
   'termShort',
   'cluster.learner',
   'proposal',

@@ -68,7 +68,7 @@ export const zh: Strings = {
   deliver: '送达',
   drop: '丢弃',
   duplicate: '复制',
-  delay: (ms: number): string => `+${ms} 毫秒`,
+  delay: (ms: number): string => `+${ms} ms`,
   hold: '扣留',
   release: '放行',
   cut: '切断',
@@ -119,7 +119,7 @@ export const zh: Strings = {
     return speed < 1.05 ? '实时' : `实时的 ${Math.round(speed)} 倍`;
   },
   hurryHint: '没有传输中的消息：这一段以六倍速度播放',
-  ms: (timeMs: number): string => `${tenths(timeMs)} 毫秒`,
+  ms: (timeMs: number): string => `${tenths(timeMs)} ms`,
   fork: '新建分支',
   markName: ({ kind, term, server, broken }: Mark): string =>
     `${MARKS[kind]}${broken ? `：${zh.invariantName(broken.invariant, broken.name)}` : ''}${kind === 'election' || kind === 'leader' ? `，任期 ${term}` : ''}${server === null ? '' : `，S${server}`}`,

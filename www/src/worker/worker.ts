@@ -1,6 +1,6 @@
 // The entry point of the worker.
 
-import { pause } from '../engine/pause.js';
+import { pause } from '../util/yield.js';
 import type { Reply, Request } from './protocol.js';
 import { Server } from './server.js';
 
