@@ -203,6 +203,12 @@ test('<raft-playground>: controls, layouts, language, parts and custom propertie
   expect(await next(page, 'viewchange')).toEqual({ layout: 'lab', tab: 'diagram' });
   await set(element, { tab: 'rules' });
   expect(await next(page, 'viewchange')).toEqual({ layout: 'sandbox', tab: 'rules' });
+  const reported = await element.evaluate(async (node) => {
+    for (const tab of ['inspect', 'events']) node.setAttribute('tab', tab);
+    await new Promise((resolve) => setTimeout(resolve));
+    return heard.viewchange;
+  });
+  expect(reported).toEqual([{ layout: 'sandbox', tab: 'events' }]);
   expect(await element.locator('.layout-switch').isVisible()).toBe(true);
   await set(element, { 'page-nav': '' });
   expect(await element.locator('.layout-switch').isVisible()).toBe(false);

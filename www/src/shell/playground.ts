@@ -51,10 +51,15 @@ export class Playground {
     );
     this.#shell = new Shell(root, this.store, this.#scheduler, id, controls);
     let reported = this.store.state.tab;
-    const stop = effect(() => {
+    // Only the latest tab is reported: a page that copies each event into `tab` would reopen an earlier one, without end.
+    const report = () => {
       const { tab } = this.store.state;
-      if (tab !== reported) queueMicrotask(() => notify('viewchange', { layout: layoutOf(tab), tab }));
+      if (tab === reported) return;
       reported = tab;
+      notify('viewchange', { layout: layoutOf(tab), tab });
+    };
+    const stop = effect(() => {
+      if (this.store.state.tab !== reported) queueMicrotask(report);
     });
     signal.addEventListener('abort', stop);
   }
