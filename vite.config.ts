@@ -24,7 +24,7 @@ const STABLE_ASSETS = new Set([
 ]);
 
 /** The words that every page begins with; what they import goes with them. */
-const WORDS = /\/(i18n\/(index|en)|model\/(invariants|breakpoints))\.ts$/;
+const WORDS = /\/(i18n\/(en\/)?index|model\/(invariants|breakpoints))\.ts$/;
 
 export default defineConfig({
   root: 'www',
@@ -79,7 +79,7 @@ export default defineConfig({
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
-            { name: 'pause', test: /\/engine\/pause\.ts$|preload-helper/ },
+            { name: 'pause', test: /\/util\/yield\.ts$|preload-helper/ },
             { name: 'boundary', test: /\/engine\/(error|load|arguments)\.ts$/ },
             { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },

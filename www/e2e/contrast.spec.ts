@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { contrast as zh } from '../src/i18n/zh-contrast.js';
+import { contrast as zh } from '../src/i18n/zh/contrast.js';
 import { faultsIn } from './axe.js';
 import { useSite } from './harness.js';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { contrast as zhContrast } from '../src/i18n/zh-contrast.js';
+import { contrast as zhContrast } from '../src/i18n/zh/contrast.js';
 import { position } from './element.js';
 import { useSite } from './harness.js';
 import { keeps } from './kept.js';

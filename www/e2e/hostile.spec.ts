@@ -3,8 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { en } from '../src/i18n/en.js';
-import { zh } from '../src/i18n/zh.js';
+import { en } from '../src/i18n/en/index.js';
+import { zh } from '../src/i18n/zh/index.js';
 import { openPanel, ready } from './element.js';
 import { useSite, type Visit } from './harness.js';
 import { type Planted, planted, replaced } from './planting.js';

@@ -14,7 +14,7 @@ import type {
   Simulation,
   Vocabularies,
 } from '../generated/glue.js';
-import { SENTENCES } from '../i18n/en-events.js';
+import { SENTENCES } from '../i18n/en/events.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { ExportFormat } from './export.js';

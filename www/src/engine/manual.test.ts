@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster, type ClusterConfig, RaftError, type RpcView } from '../engine.js';
-import { chineseEvent } from '../i18n/zh-events.js';
+import { chineseEvent } from '../i18n/zh/events.js';
 
 /** A cluster with manual delivery in which S1 leads term 1 and has committed its no-op. */
 async function led(config: Partial<ClusterConfig> = {}): Promise<Cluster> {

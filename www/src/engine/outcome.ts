@@ -2,7 +2,7 @@
 // recorded and the trace hash does not depend on it.
 
 import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
-import { REFUSED } from '../i18n/en-events.js';
+import { REFUSED } from '../i18n/en/events.js';
 import type { EventKind, EventView, IgnoreReason, LossReason, Refusal } from './happenings.js';
 
 /** The result of an action. If it has none of `refused`, `lost`, `ignored` and `waiting`, the action took effect. */

@@ -1,6 +1,6 @@
 import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
-import { englishBlock, englishEvent, englishMessage, englishViolation } from '../i18n/en-events.js';
-import { englishFact } from '../i18n/en-facts.js';
+import { englishBlock, englishEvent, englishMessage, englishViolation } from '../i18n/en/events.js';
+import { englishFact } from '../i18n/en/facts.js';
 import type { Fact } from './facts.js';
 import type {
   CommitBlock,

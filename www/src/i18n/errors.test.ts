@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as is from '../engine/arguments.js';
 import { RaftError } from '../engine/error.js';
-import { CODES, chineseError } from './zh-errors.js';
+import { CODES, chineseError } from './zh/errors.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const SRC = new URL('../', import.meta.url);

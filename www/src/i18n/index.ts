@@ -1,5 +1,5 @@
-import { en } from './en.js';
-import type { panelWords } from './en-panels.js';
+import { en } from './en/index.js';
+import type { panelWords } from './en/panels.js';
 
 /** The words of what a reader sees at first. A language is one module of this type, and knows where its other words are. */
 export type Strings = typeof en;
@@ -12,7 +12,7 @@ export type Language = 'en' | 'zh';
 /** English comes with the playground; any other language is fetched when it is asked for. */
 const LANGUAGES: Record<Language, () => Promise<Strings>> = {
   en: async () => en,
-  zh: async () => (await import('./zh.js')).zh,
+  zh: async () => (await import('./zh/index.js')).zh,
 };
 
 /** The words for a BCP 47 tag; English where a language is not there yet. */

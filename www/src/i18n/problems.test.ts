@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { lab } from './zh-lab.js';
-import { STATEMENTS } from './zh-statements.js';
+import { lab } from './zh/lab.js';
+import { STATEMENTS } from './zh/statements.js';
 
 const source = (path: string) => readFileSync(new URL(`../../../raft-sim/src/${path}`, import.meta.url), 'utf8');
 

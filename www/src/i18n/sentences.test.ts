@@ -3,14 +3,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Cluster, type EventView, type Fact, type ServerView } from '../engine.js';
-import { SENTENCES as EN_ACTIONS } from './en-actions.js';
-import { SENTENCES as EN_EVENTS, REFUSED as EN_REFUSED, englishEvent } from './en-events.js';
-import { FACTS as EN_FACTS, englishFact } from './en-facts.js';
-import { SENTENCES as ZH_ACTIONS } from './zh-actions.js';
-import { CONDITIONS, chineseCondition } from './zh-conditions.js';
-import { chineseBlock, chineseEvent, chineseMessage, SENTENCES as ZH_EVENTS } from './zh-events.js';
-import { chineseFact, FACTS as ZH_FACTS } from './zh-facts.js';
-import { REFUSED as ZH_REFUSED } from './zh-refusals.js';
+import { SENTENCES as EN_ACTIONS } from './en/actions.js';
+import { SENTENCES as EN_EVENTS, REFUSED as EN_REFUSED, englishEvent } from './en/events.js';
+import { FACTS as EN_FACTS, englishFact } from './en/facts.js';
+import { SENTENCES as ZH_ACTIONS } from './zh/actions.js';
+import { CONDITIONS, chineseCondition } from './zh/conditions.js';
+import { chineseBlock, chineseEvent, chineseMessage, SENTENCES as ZH_EVENTS } from './zh/events.js';
+import { chineseFact, FACTS as ZH_FACTS } from './zh/facts.js';
+import { REFUSED as ZH_REFUSED } from './zh/refusals.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 /** Designs that are not Raft have an engine of their own. */

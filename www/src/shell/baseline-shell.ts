@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { ContrastWords } from '../i18n/en-contrast.js';
+import type { ContrastWords } from '../i18n/en/contrast.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { BaselineCommand } from '../model/baseline.js';
 import { captionOf } from '../model/caption.js';

@@ -7,8 +7,8 @@ import type { Tab } from '../model/tabs.js';
 import { BaselineRun } from '../panels/baseline/run.js';
 import type { Judgement } from '../panels/history/history.js';
 import { Player, type Scheduler } from '../player.js';
+import { judge } from '../state/consistency-check.js';
 import { failureOf } from '../state/failure.js';
-import { judge } from '../state/judge.js';
 
 const TRAFFIC: Partial<LoadConfig> = { clients: 5, thinkMs: 40, keys: 2, operations: { get: 2, put: 1 } };
 const MAX_STEPS = 1_000_000;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Cluster } from '../engine.js';
-import { en } from '../i18n/en.js';
+import { en } from '../i18n/en/index.js';
 import { Announcer } from '../shell/announcer.js';
 import { RunMonitor } from './run-monitor.js';
 

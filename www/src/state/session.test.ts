@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { en } from '../i18n/en.js';
+import { en } from '../i18n/en/index.js';
 import { MAX_SESSION, type Session, sessionOf } from './session.js';
 import { restore } from './session-restore.js';
 import { Store } from './store.js';

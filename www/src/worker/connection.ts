@@ -1,7 +1,7 @@
 // The client's connection to the server, which runs in a worker or, if the page cannot start one, inline.
 
-import { startWorker } from '../trusted.js';
 import type { Reply, Request } from './protocol.js';
+import { startWorker } from './start.js';
 
 export interface Connection {
   /** Whether closing it stops a running task immediately. */

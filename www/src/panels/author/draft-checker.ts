@@ -1,5 +1,5 @@
 import { RaftError } from '../../engine.js';
-import type { AuthorWords } from '../../i18n/en-author.js';
+import type { AuthorWords } from '../../i18n/en/author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Scenario } from '../../model/index.js';
 import type { Problem } from '../../model/scenario-problem.js';

@@ -1,4 +1,4 @@
-import type { ContrastWords } from '../../i18n/en-contrast.js';
+import type { ContrastWords } from '../../i18n/en/contrast.js';
 import type { BaselineCommand } from '../../model/baseline.js';
 import type { ContrastServer, ContrastView, Design } from '../../model/index.js';
 

@@ -1,5 +1,5 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
-import type { ContrastWords } from '../../i18n/en-contrast.js';
+import type { ContrastWords } from '../../i18n/en/contrast.js';
 import type { ContrastMessage, ContrastServer, ContrastView } from '../../model/index.js';
 import { linksOf, roleOf, valuesOf } from './props.js';
 

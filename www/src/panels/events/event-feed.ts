@@ -1,5 +1,5 @@
 import type { Cluster } from '../../engine.js';
-import { SENTENCES } from '../../i18n/en-events.js';
+import { SENTENCES } from '../../i18n/en/events.js';
 import { withoutRepeatedCalls } from '../../model/event-rows.js';
 import type { EventView } from '../../model/index.js';
 

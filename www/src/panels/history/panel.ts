@@ -1,8 +1,8 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { HistoryFile } from '../../model/history-file.js';
+import { judge, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
-import { judge, runCheck } from '../../state/judge.js';
 import { atHead } from '../../state/keep-position.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { having, orNull, span } from '../../state/stored-shapes.js';

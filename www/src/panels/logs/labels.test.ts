@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { en } from '../../i18n/en.js';
+import { en } from '../../i18n/en/index.js';
 import { labelsOf } from './labels.js';
 
 test('a configuration entry says what it changes', async () => {

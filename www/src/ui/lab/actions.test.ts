@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { en } from '../../i18n/en.js';
-import { zh } from '../../i18n/zh.js';
+import { en } from '../../i18n/en/index.js';
+import { zh } from '../../i18n/zh/index.js';
 import type { Action } from '../../model/index.js';
 import { stepsOf } from './actions.js';
 

@@ -1,0 +1,55 @@
+import type { Absence, Finding, Missing } from '../../model/findings.js';
+import { englishBlock } from './events.js';
+
+/** Why a cluster makes no progress, in English. */
+export function findingInEnglish(found: Finding): string {
+  switch (found.kind) {
+    case 'nobodyUp':
+      return `No server is up: ${missing(found.missing)}.`;
+    case 'noQuorum':
+      return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.`;
+    case 'partitioned':
+      return `The network is partitioned: ${found.sides.map(({ servers, enough }) => `${list(servers)} ${enough ? '(a majority)' : '(no majority)'}`).join('; ')}.`;
+    case 'oneWay':
+      return `The link from S${found.from} to S${found.to} is cut in that direction only.`;
+    case 'held':
+      return `${found.count === 1 ? 'The only message in flight is' : `All ${found.count} messages in flight are`} held until you deliver ${found.count === 1 ? 'it' : 'them'}.`;
+    case 'pausedLeader':
+      return `S${found.server}, the leader of term ${found.term}, is paused. It sends no heartbeats, so the followers will time out.`;
+    case 'staleLeader':
+      return `S${found.server} still acts as the leader of term ${found.term}, but S${found.newer} is the leader of term ${found.newerTerm}.`;
+    case 'electing':
+      return `S${found.server} ${found.pre ? `runs a pre-vote for term ${found.term}` : `is a candidate in term ${found.term}`} and has ${found.have} of the ${found.need} votes needed.`;
+    case 'leaderless':
+      return `There is no leader. S${found.next} will time out first, in ${Math.round(found.ms)} ms.`;
+    case 'notCommitted':
+      return `Leader S${found.leader} cannot commit entry ${found.index} yet: it is stored on ${found.have} of the ${found.need} voters needed. Waiting for ${missing(found.missing)}.`;
+    case 'olderTerm':
+      return `Leader S${found.leader} cannot commit entry ${found.index} just because a majority stores it: it is from the earlier term ${found.term} (§5.4.2). Committing an entry of term ${found.current} would commit it too.`;
+    case 'transferring':
+      return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} has ${found.match} of ${found.last} entries.`;
+    case 'readWaits':
+      return `${englishBlock.read(found.server, found.block)}.`;
+    case 'idle':
+      return `S${found.leader} is the leader of term ${found.term}, and every entry is committed. The cluster is waiting for a client request.`;
+    case 'nothingScheduled':
+      return 'Nothing is scheduled: no timer, disk write or message is pending.';
+  }
+}
+
+const WHY: Record<Absence, string> = {
+  crashed: 'crashed',
+  paused: 'paused',
+  cut: 'unreachable',
+  held: 'link held',
+  disk: 'writing to disk',
+  underway: 'no reply yet',
+};
+
+function missing(servers: readonly Missing[]): string {
+  return servers.map(({ server, why }) => `S${server} (${WHY[why]})`).join(', ');
+}
+
+function list(servers: readonly number[]): string {
+  return servers.map((id) => `S${id}`).join(' ');
+}

@@ -1,0 +1,80 @@
+import type { Cell, Mark, Reference } from '../../model/log-cells.js';
+
+/** Strings of the logs panel. */
+export const logs = {
+  title: 'Logs',
+  label: 'Logs of all servers, aligned by index',
+  noop: 'no-op',
+  configuration: 'config',
+  joint: 'joint',
+  voter: (name: string): string => `+ voter ${name}`,
+  learner: (name: string): string => `+ learner ${name}`,
+  members: (voters: string[], learners: string[]): string =>
+    `${voters.join(' ')}${learners.length > 0 ? `, learner ${learners.join(' ')}` : ''}`,
+  snapshotThrough: (index: number): string => `snapshot through ${index}`,
+  details: 'Details',
+  detailsHint: 'Show nextIndex, matchIndex, lastApplied and what is on disk',
+  mark: {
+    commit: 'commitIndex',
+    applied: 'lastApplied',
+    durable: 'last on disk (fsynced)',
+    match: 'matchIndex at the leader',
+    next: 'nextIndex at the leader',
+  } as Record<Mark, string>,
+  legend: 'Filled: committed. Dashed: not known to be committed. Dotted: not on disk yet.',
+  legendConflict: ({ id }: Reference): string => `not in the log of S${id}`,
+  place: (server: number, first: number, last: number): string =>
+    `S${server}, ${first === last ? `index ${first}` : `indexes ${first} to ${last}`}:`,
+  /** Everything about a cell that stands at a known place. */
+  cell: (cell: Cell, reference: Reference): string => {
+    const marks = cell.marks.map((mark) => MARKS[mark](reference.id));
+    return [...facts(cell, reference), ...marks].join(', ');
+  },
+  whyNot: 'Why is it not committed?',
+  jumps: 'Go to a part of the logs',
+  index: 'Index',
+  go: 'Go',
+  toCommit: 'Commit',
+  toEnd: 'End',
+  toConflict: (servers: number): string => (servers === 0 ? 'No conflict' : 'First conflict'),
+  /** Follows the button that goes to the first conflict. */
+  comparedWith: (reference: Reference): string =>
+    leads(reference) ? `with leader S${reference.id}` : `with S${reference.id}, latest log`,
+  comparison: (reference: Reference): string =>
+    leads(reference)
+      ? `The logs are compared with that of S${reference.id}: a follower deletes entries that conflict with the leader’s log (§5.3).`
+      : `There is no leader. Among the servers that can be elected, S${reference.id} has the most up-to-date log: the highest last term, then the longest (§5.4.1). The others are compared with it.`,
+  noIndex: (first: number, last: number): string => `The logs go from index ${first} to ${last}.`,
+};
+
+const leads = ({ look }: Reference): boolean => look === 'leader';
+const nameOf = (reference: Reference): string => `${leads(reference) ? 'leader ' : ''}S${reference.id}`;
+
+function facts(cell: Cell, reference: Reference): string[] {
+  switch (cell.kind) {
+    case 'empty':
+      return ['no entry'];
+    case 'snapshot':
+      return [`in the snapshot up to index ${cell.lastIncludedIndex}, term ${cell.lastIncludedTerm}`];
+    case 'entry': {
+      const { entry, committed, applied, durable, conflict } = cell;
+      return [
+        `term ${entry.term}`,
+        entry.kind === 'noop' ? logs.noop : entry.text,
+        committed ? 'committed' : 'not known committed',
+        applied ? 'applied' : 'not applied',
+        durable ? 'on disk' : 'not yet on disk',
+        ...(conflict?.kind === 'differs' ? [`conflict: ${nameOf(reference)} has term ${conflict.term} here`] : []),
+        ...(conflict?.kind === 'extra' ? [`extra: the log of ${nameOf(reference)} ends at ${conflict.lastIndex}`] : []),
+      ];
+    }
+  }
+}
+
+const MARKS: Record<Mark, (leader: number) => string> = {
+  commit: () => 'its commitIndex',
+  applied: () => 'its lastApplied',
+  durable: () => 'last on its disk',
+  match: (leader) => `its matchIndex at leader S${leader}`,
+  next: (leader) => `its nextIndex at leader S${leader}`,
+};

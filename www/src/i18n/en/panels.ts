@@ -1,0 +1,118 @@
+import type { Finding } from '../../model/findings.js';
+import type { Fact } from '../../model/index.js';
+import { branches } from './branches.js';
+import { breakpoints } from './breakpoints.js';
+import { diagram } from './diagram.js';
+import { englishFact } from './facts.js';
+import { findingInEnglish } from './findings.js';
+import { givenLogs } from './given-logs.js';
+import { shortcuts } from './help.js';
+import { history } from './history.js';
+import { chaos, explorer, lab } from './lab.js';
+import { metrics } from './metrics.js';
+import { share } from './share.js';
+import { violations } from './violations.js';
+
+/** Strings of the lazily loaded panels. They are downloaded with the first such panel. */
+export const panelWords = {
+  givenLogs,
+  // ------------------------------------------------------------ messages and events
+  messagesLabel: 'Messages in flight',
+  noMessages: 'No message is in flight.',
+  eventsLabel: 'Events, newest first',
+  noEvents: 'Nothing has happened yet.',
+  showDetails: 'Disk and timers',
+  showMessages: 'Messages',
+  whyTitle: 'Why did this happen?',
+  debugThis: 'Debug this',
+  debugLoading: 'Loading the debug engine…',
+  debugDone: (step: number) =>
+    `Step ${step} was repeated in the debug engine. Open the browser's developer tools first to pause in it.`,
+  whyHint: 'Oldest first. Click a line to go there.',
+
+  // ------------------------------------------------------------ why
+  whyHow: 'To see the causes of something, click an event below, or select a server or link and press “Why?”.',
+  earlierCauses: (count: number): string => `${count} earlier ${count === 1 ? 'cause' : 'causes'}`,
+  youAreHere: 'now',
+  sinceStart: (id: number): string => `S${id} has been a follower since the start.`,
+  overLink: {
+    title: (a: number, b: number): string => `The last messages between S${a} and S${b}`,
+    untouched: (a: number, b: number): string => `The link between S${a} and S${b} has not been changed.`,
+    silent: 'It has carried no message recently.',
+  },
+  nothingStuck: 'Nothing is stuck.',
+  stopsAll: 'This blocks all progress: ',
+  sinceStep: (step: number): string => `since step ${step}`,
+  finding: (found: Finding): string => findingInEnglish(found),
+
+  background: 'context',
+  clusterNow: 'The cluster now',
+
+  // ------------------------------------------------------------ inspector
+  inspect: {
+    onDisk: 'On disk',
+    inMemory: 'In memory',
+    lastEntry: 'last log entry',
+    index: (index: number): string => `index ${index}`,
+    notOnDisk: 'not on disk',
+    unreliable: 'unreliable',
+    lost: 'Lost in the crash. The server restarts from what is on disk.',
+    rpcFields: 'RPC fields',
+    delivery: 'Delivery',
+    noEntries: 'none (heartbeat)',
+    bytes: (count: number): string => (count === 1 ? '1 byte' : `${count} bytes`),
+  },
+  moreActions: {
+    action: 'Action',
+    value: 'Value',
+    apply: 'Apply',
+    nothing: 'Select a server or a link.',
+    names: {
+      snapshot: 'Take a snapshot',
+      transfer: 'Make leader',
+      addLearner: 'Add as learner',
+      addVoter: 'Promote to voter',
+      demote: 'Demote to learner',
+      remove: 'Remove from the cluster',
+      cleanCrash: 'Crash after pending writes finish',
+      tear: 'Crash during a write, keeping N entries',
+      clockRate: 'Set the clock speed',
+      jumpClock: 'Move the clock forward or back',
+      diskLatency: 'Set the disk latency',
+      unreliableFsync: 'Make fsync unreliable',
+      reliableFsync: 'Make fsync reliable',
+      applyLatency: 'Set the time to apply an entry',
+      holdLink: 'Hold all messages',
+      releaseLink: 'Release held messages',
+      flap: 'Flap up and down at an interval',
+      duplication: 'Duplicate messages',
+    },
+  },
+
+  // ------------------------------------------------------------ rules and violations
+  ruleGroups: {
+    scenario: ['This scenario’s rule', 'Compare the run with it on and off.'],
+    safety: [
+      'Safety rules',
+      'Without one of these, Raft can lose or corrupt data. A checker reports it when it happens.',
+    ],
+    other: [
+      'Other rules',
+      'These affect availability, speed and client sessions. The replicated log stays consistent without them.',
+    ],
+  } satisfies Record<string, [title: string, hint: string]>,
+  /** One of the two facts that contradict each other. */
+  fact: (fact: Fact): string => englishFact(fact),
+  violations,
+
+  shortcuts,
+  diagram,
+  history,
+  metrics,
+  lab,
+  chaos,
+  explorer,
+  branches,
+  breakpoints,
+  share,
+};

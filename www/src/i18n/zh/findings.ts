@@ -1,0 +1,55 @@
+import type { Absence, Finding, Missing } from '../../model/findings.js';
+import { chineseBlock } from './events.js';
+
+/** Why a cluster makes no progress, in Chinese. */
+export function findingInChinese(found: Finding): string {
+  switch (found.kind) {
+    case 'nobodyUp':
+      return `没有节点在运行：${missing(found.missing)}。`;
+    case 'noQuorum':
+      return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。`;
+    case 'partitioned':
+      return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
+    case 'oneWay':
+      return `从 S${found.from} 到 S${found.to} 的链路被单向切断。`;
+    case 'held':
+      return `传输中的 ${found.count} 条消息都已暂扣，等待手动投递。`;
+    case 'pausedLeader':
+      return `任期 ${found.term} 的 Leader S${found.server} 已暂停，不再发送心跳，Follower 将会选举超时。`;
+    case 'staleLeader':
+      return `S${found.server} 仍自认为是任期 ${found.term} 的 Leader，但 S${found.newer} 已是任期 ${found.newerTerm} 的 Leader。`;
+    case 'electing':
+      return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
+    case 'leaderless':
+      return `目前没有 Leader。S${found.next} 将在 ${Math.round(found.ms)} ms 后最先选举超时。`;
+    case 'notCommitted':
+      return `Leader S${found.leader} 还不能提交条目 ${found.index}：已复制到 ${found.have} 个投票成员，需要 ${found.need} 个。正在等待 ${missing(found.missing)}。`;
+    case 'olderTerm':
+      return `Leader S${found.leader} 不能仅凭“已复制到多数派”就提交条目 ${found.index}：它属于旧任期 ${found.term}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
+    case 'transferring':
+      return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。S${found.target} 已复制到索引 ${found.match}，日志到 ${found.last}。`;
+    case 'readWaits':
+      return `${chineseBlock.read(found.server, found.block)}。`;
+    case 'idle':
+      return `S${found.leader} 是任期 ${found.term} 的 Leader，所有日志都已提交。集群在等待客户端请求。`;
+    case 'nothingScheduled':
+      return '没有待处理的事件：定时器、写盘和在途消息都没有。';
+  }
+}
+
+const WHY: Record<Absence, string> = {
+  crashed: '已宕机',
+  paused: '已暂停',
+  cut: '不可达',
+  held: '链路已暂扣',
+  disk: '正在写盘',
+  underway: '尚未响应',
+};
+
+function missing(servers: readonly Missing[]): string {
+  return servers.map(({ server, why }) => `S${server}（${WHY[why]}）`).join('、');
+}
+
+function list(servers: readonly number[]): string {
+  return servers.map((id) => `S${id}`).join(' ');
+}

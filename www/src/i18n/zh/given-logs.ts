@@ -1,0 +1,67 @@
+import type { LogsErrorDetails, VoteReason } from '../../workshop.js';
+import type { PanelWords } from '../index.js';
+
+/** 对给定日志的分析。 */
+export const givenLogs: PanelWords['givenLogs'] = {
+  hint: '每行一个节点，依次写出各日志条目的任期。最多 7 个节点，每个节点最多 16 条。',
+  field: '日志',
+  analyze: '分析',
+  analyzing: '正在分析……',
+  whoCanWin: (majority) => `谁能赢得下一次选举？当选需要 ${majority} 票。`,
+  wins: (name, votes) => `${name} 可以当选：${votes} 票`,
+  loses: (name, votes) => `${name} 无法当选：${votes} 票`,
+  vote: (voter, granted, reason) => `${voter} ${granted ? '同意' : '拒绝'}：${REASONS[reason]}`,
+  overwrites: (name, from, terms) => `当选后会从索引 ${from} 起覆盖 ${name} 的日志（任期 ${terms.join(' ')}）。`,
+  survives: (entries) =>
+    entries === 0 ? '没有哪条日志一定会保留。' : `之后的每个 Leader 都有索引 ${entries} 及之前的日志，它们一定会保留。`,
+  reachable: 'Raft 可以产生这组日志。',
+  withoutNoOp: '这段历史要求 Leader 当选后不追加 no-op，与论文图 2 一致。',
+  open: '打开这段历史',
+  impossible(found, name) {
+    switch (found.property) {
+      case 'monotoneLog':
+        return `不可能出现：同一份日志中任期不会变小，但 ${name(found.server)} 在索引 ${found.index} 处变小了。`;
+      case 'logMatching':
+        return `违反日志匹配（Log Matching）：${found.servers.map(name).join(' 和 ')} 在索引 ${found.index} 处任期都是 ${found.term}，索引 ${found.differsAt} 处却不同。`;
+      case 'electionSafety':
+        return `违反选举安全性（Election Safety）：任期 ${found.term} 在 ${found.servers.map(name).join(' 和 ')} 上分别从索引 ${found.firstIndexes.join(' 和 ')} 开始，这意味着同一任期有两个 Leader。`;
+      case 'electionRestriction':
+        return `违反选举限制：任期 ${found.term} 的 Leader 参选时日志是 [${found.candidateLog.join(' ')}]，日志比它新的节点太多，它得不到多数派的选票。`;
+    }
+  },
+  undecided: (reason, budget) =>
+    reason === 'budgetExhausted'
+      ? `无法判定：搜索了 ${budget} 个状态，既没有找到历史，也没有发现矛盾。`
+      : '无法判定：既没有找到历史，也没有发现矛盾。',
+  unreadable: (details) => `第 ${details.line} 行：${problem(details)}`,
+};
+
+const REASONS: Record<VoteReason, string> = {
+  ownVote: '投给自己',
+  higherLastTerm: 'Candidate 最后一条日志的任期更大',
+  longerLog: '最后任期相同，Candidate 的日志更长',
+  equalLog: '最后任期和日志长度都相同',
+  shorterLog: '最后任期相同，但 Candidate 的日志更短',
+  lowerLastTerm: 'Candidate 最后一条日志的任期更小',
+};
+
+function problem(details: LogsErrorDetails): string {
+  switch (details.reason) {
+    case 'noLogs':
+      return '没有日志。请每行写一个节点，例如“S1: 1 1 2”。';
+    case 'textTooLong':
+      return `文本超过 ${details.limit} 字节。`;
+    case 'tooManyServers':
+      return `节点超过 ${details.limit} 个。`;
+    case 'tooManyEntries':
+      return `日志超过 ${details.limit} 条。`;
+    case 'notATerm':
+      return `“${details.found}”不是任期。请每行写一个节点，例如“S1: 1 1 2”。`;
+    case 'termOutOfRange':
+      return `任期的范围是 1 到 ${details.limit}，不能是 ${details.found}。请用空格或逗号分隔任期。`;
+    case 'invalidName':
+      return `“${details.found}”不能作为节点名，请用不超过 ${details.limit} 个字母、数字或空格。`;
+    case 'duplicateName':
+      return `有两个节点都叫 ${details.name}。`;
+  }
+}

@@ -1,0 +1,79 @@
+import type { Cell, Mark, Reference } from '../../model/log-cells.js';
+import type { Strings } from '../index.js';
+
+/** 日志。 */
+export const logs: Strings['logs'] = {
+  title: '日志',
+  label: '所有节点的日志，按索引对齐',
+  noop: 'no-op',
+  configuration: '配置',
+  joint: '联合',
+  voter: (name: string): string => `${name} 可投票`,
+  learner: (name: string): string => `加入 Learner ${name}`,
+  members: (voters: string[], learners: string[]): string =>
+    `${voters.join(' ')}${learners.length > 0 ? `，不投票：${learners.join(' ')}` : ''}`,
+  snapshotThrough: (index: number): string => `快照（至索引 ${index}）`,
+  details: '详情',
+  detailsHint: '显示 nextIndex、matchIndex、lastApplied 和已持久化的位置',
+  mark: {
+    commit: 'commitIndex：已知提交到此',
+    applied: 'lastApplied：已应用到此',
+    durable: '磁盘上的最后一条（已 fsync）',
+    match: 'Leader 记录的 matchIndex',
+    next: 'Leader 记录的 nextIndex',
+  },
+  legend: '实心：已提交。虚线：尚不确定是否已提交。点线：尚未持久化。',
+  legendConflict: ({ id }: Reference): string => `不在 S${id} 的日志中`,
+  place: (server: number, first: number, last: number): string =>
+    `S${server}，索引 ${first === last ? first : `${first} 至 ${last}`}：`,
+  cell: (cell: Cell, reference: Reference): string => {
+    const marks = cell.marks.map((mark) => MARKS[mark](reference.id));
+    return [...facts(cell, reference), ...marks].join('，');
+  },
+  whyNot: '为什么还没有提交？',
+  jumps: '跳到日志的某一处',
+  index: '索引',
+  go: '跳转',
+  toCommit: '提交处',
+  toEnd: '末尾',
+  toConflict: (servers: number): string => (servers === 0 ? '没有冲突' : '首个冲突'),
+  comparedWith: (reference: Reference): string =>
+    leads(reference) ? `对照 Leader S${reference.id}` : `对照日志最新的 S${reference.id}`,
+  comparison: (reference: Reference): string =>
+    leads(reference)
+      ? `各日志与 S${reference.id} 的日志对照：Follower 会截断与 Leader 冲突的日志条目（§5.3）。`
+      : `目前没有 Leader。在可能当选的节点中，S${reference.id} 的日志最新：最后一条的任期最高，其次是最长（§5.4.1）。其他日志与它对照。`,
+  noIndex: (first: number, last: number): string => `日志的索引从 ${first} 到 ${last}。`,
+};
+
+const leads = ({ look }: Reference): boolean => look === 'leader';
+const nameOf = (reference: Reference): string => `${leads(reference) ? 'Leader' : '节点'} S${reference.id}`;
+
+function facts(cell: Cell, reference: Reference): string[] {
+  switch (cell.kind) {
+    case 'empty':
+      return ['没有条目'];
+    case 'snapshot':
+      return [`已压缩进快照，直到索引 ${cell.lastIncludedIndex}，任期 ${cell.lastIncludedTerm}`];
+    case 'entry': {
+      const { entry, committed, applied, durable, conflict } = cell;
+      return [
+        `任期 ${entry.term}`,
+        entry.kind === 'noop' ? logs.noop : entry.text,
+        committed ? '已提交' : '尚不知已提交',
+        applied ? '已应用' : '未应用',
+        durable ? '已持久化' : '尚未持久化',
+        ...(conflict?.kind === 'differs' ? [`冲突：${nameOf(reference)} 此处的任期是 ${conflict.term}`] : []),
+        ...(conflict?.kind === 'extra' ? [`多余：${nameOf(reference)} 的日志到 ${conflict.lastIndex} 为止`] : []),
+      ];
+    }
+  }
+}
+
+const MARKS: Record<Mark, (leader: number) => string> = {
+  commit: () => '它的 commitIndex',
+  applied: () => '它的 lastApplied',
+  durable: () => '它磁盘上的最后一条',
+  match: (leader) => `Leader S${leader} 记录的 matchIndex`,
+  next: (leader) => `Leader S${leader} 记录的 nextIndex`,
+};

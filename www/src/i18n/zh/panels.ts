@@ -1,0 +1,111 @@
+import type { Finding } from '../../model/findings.js';
+import type { Fact } from '../../model/index.js';
+import type { PanelWords } from '../index.js';
+import { branches } from './branches.js';
+import { breakpoints } from './breakpoints.js';
+import { diagram } from './diagram.js';
+import { chineseFact } from './facts.js';
+import { findingInChinese } from './findings.js';
+import { givenLogs } from './given-logs.js';
+import { shortcuts } from './help.js';
+import { history } from './history.js';
+import { chaos, explorer, lab } from './lab.js';
+import { metrics } from './metrics.js';
+import { share } from './share.js';
+import { violations } from './violations.js';
+
+/** 面板、帮助和文件所用的文字，首次打开其中之一时才加载。 */
+export const panelWords: PanelWords = {
+  givenLogs,
+  // ------------------------------------------------------------ messages and events
+  messagesLabel: '在途消息',
+  noMessages: '没有在途消息。',
+  eventsLabel: '事件，最新的在前',
+  noEvents: '还没有事件。',
+  showDetails: '磁盘与定时器',
+  showMessages: '消息与心跳',
+  whyTitle: '为什么会这样？',
+  debugThis: '调试此事件',
+  debugLoading: '正在加载调试版引擎…',
+  debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。先打开浏览器的开发者工具，即可在这一步暂停。`,
+  whyHint: '按时间排序。点击一行可跳到该时刻。',
+
+  // ------------------------------------------------------------ why
+  whyHow: '点击下方的事件，或选中节点、链路后点击“为什么？”，即可查看因果链。',
+  earlierCauses: (count: number): string => `更早的 ${count} 个原因`,
+  youAreHere: '此刻',
+  sinceStart: (id: number): string => `S${id} 从一开始就是 Follower。`,
+  overLink: {
+    title: (a: number, b: number): string => `S${a} 与 S${b} 之间最近的消息`,
+    untouched: (a: number, b: number): string => `S${a} 与 S${b} 之间的链路没有被修改过。`,
+    silent: '这条链路上最近没有消息。',
+  },
+  nothingStuck: '集群没有阻塞。',
+  stopsAll: '集群因此无法推进：',
+  sinceStep: (step: number): string => `自第 ${step} 步起`,
+  finding: (found: Finding): string => findingInChinese(found),
+
+  background: '背景',
+  clusterNow: '集群现状',
+
+  // ------------------------------------------------------------ inspector
+  inspect: {
+    onDisk: '磁盘上',
+    inMemory: '内存中',
+    lastEntry: '最后一条日志',
+    index: (index) => `索引 ${index}`,
+    notOnDisk: '未持久化',
+    unreliable: '不可靠',
+    lost: '已随宕机丢失。节点重启时从磁盘恢复。',
+    rpcFields: 'RPC 字段',
+    delivery: '投递',
+    noEntries: '无（心跳）',
+    bytes: (count) => `${count} 字节`,
+  },
+  moreActions: {
+    action: '操作',
+    value: '数值',
+    apply: '执行',
+    nothing: '请选择一个节点或一条链路。',
+    names: {
+      snapshot: '生成快照',
+      transfer: '转移 Leader 到此节点',
+      addLearner: '添加为 Learner',
+      addVoter: '提升为投票成员',
+      demote: '降级为 Learner',
+      remove: '移出集群',
+      cleanCrash: '写完磁盘后宕机',
+      tear: '写盘途中宕机，保留 N 条日志',
+      clockRate: '设置时钟速率',
+      jumpClock: '拨快或回拨时钟',
+      diskLatency: '设置磁盘延迟',
+      unreliableFsync: '让 fsync 不可靠',
+      reliableFsync: '让 fsync 恢复可靠',
+      applyLatency: '设置应用每条日志的耗时',
+      holdLink: '暂扣所有消息',
+      releaseLink: '放行暂扣的消息',
+      flap: '按固定间隔反复通断',
+      duplication: '设置消息重复率',
+    },
+  },
+
+  // ------------------------------------------------------------ rules and violations
+  ruleGroups: {
+    scenario: ['本场景的规则', '对比打开和关闭时的运行结果。'],
+    safety: ['安全性规则', '缺少其中任何一条，Raft 都可能丢失或损坏数据。一旦发生，检查器会报告。'],
+    other: ['其他规则', '这些规则影响可用性、性能和客户端会话。关闭后各节点的日志仍然一致。'],
+  },
+  fact: (fact: Fact): string => chineseFact(fact),
+  violations,
+
+  shortcuts,
+  diagram,
+  history,
+  metrics,
+  lab,
+  chaos,
+  explorer,
+  branches,
+  breakpoints,
+  share,
+};

@@ -1,0 +1,37 @@
+import type { Strings } from '../index.js';
+
+/** 沙盒的工具栏。 */
+export const toolbar: Strings['toolbar'] = {
+  label: '操作',
+  write: '写入',
+  read: '读取',
+  request: '客户端请求',
+  requestHint: '选择客户端、操作、键和节点',
+  traffic: '自动请求',
+  trafficHint: '播放期间，由一个客户端持续读写 x',
+  addServer: '+ 添加节点',
+  addServerHint: '先作为 Learner 加入，追上日志后成为投票成员',
+  joining: (server: number): string => `S${server} 作为 Learner 加入，追上日志后成为投票成员。`,
+  snapshot: '快照',
+  snapshotHint: 'Leader 生成快照并压缩日志',
+  membership: '成员变更',
+  membershipHint: '勾选新配置的投票成员。新节点先作为 Learner 追赶日志，随后集群通过联合共识完成变更。',
+  change: '变更成员',
+  changing: (voters: readonly number[]): string => `正在等待 ${voters.map((id) => `S${id}`).join('、')} 成为投票成员。`,
+  stopChange: '停止',
+  noSpare: '本次运行没有可添加的节点了。',
+  restartWithSpares: '带备用节点重新开始',
+  setLogs: '指定日志',
+  network: '网络',
+  latency: '延迟',
+  loss: '丢包率',
+  timeout: '选举超时',
+  timeoutHint: '节点在启动时读取超时配置，因此修改后会开始新的运行。',
+  range: (from: number, to: number): string => `${from}–${to} ms`,
+  preset: '预设',
+  presets: { paper: '论文版', production: '生产版' },
+  presetHints: {
+    paper: '与 Raft 论文一致：被隔离的 Leader 不会退位',
+    production: '加上 pre-vote 和 check-quorum',
+  },
+};
