@@ -49,7 +49,7 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
     ['rules', '[data-rule]'],
   ] as const) {
     await openPanel(element, panel);
-    await axe(panel === 'messages' ? '.messages' : `.panel.${panel}`, has);
+    await axe(panel === 'messages' ? 'details.messages' : `.panel.${panel}`, has);
   }
   await openPanel(element, 'inspect');
   await element.locator('.more-deeds summary').click();

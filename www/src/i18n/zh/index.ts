@@ -110,7 +110,7 @@ export const zh: Strings = {
   toEnd: '跳到最新一步',
   stepBack: '后退一步',
   stepForward: '前进一步',
-  stepOf: (step: number, head: number): string => `第 ${step} 步，共 ${head} 步`,
+  stepOf: (step: number, head: number): string => `第 ${step} / ${head} 步`,
   scrubber: '时间轴',
   speed: '速度',
   speedValue: (speed: number): string => {
