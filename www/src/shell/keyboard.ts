@@ -95,7 +95,7 @@ function action(key: string, { frame, selection, picked }: Situation, focused: n
     case 'c':
       return server ? [command('act', { type: server.status === 1 ? 'restart' : 'crash', server: server.id })] : [];
     case 't':
-      // Who leads does not campaign.
+      // A leader has no election timer.
       return server && server.role !== 3 ? [command('act', { type: 'timeout', server: server.id })] : [];
     case 'h':
       return frame.hasBadLink ? [command('act', { type: 'heal' })] : [];

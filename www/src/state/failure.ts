@@ -13,7 +13,7 @@ export function errorText(error: unknown, t: Strings): string {
   return t.error(failureOf(error));
 }
 
-/** Code or data of this page that is on its way: if it does not come, that is told as a download that has failed. */
+/** Turns a failed download of code or data into a `loadFailed` error. */
 export async function part<T>(coming: Promise<T>): Promise<T> {
   try {
     return await coming;
@@ -26,7 +26,7 @@ export async function part<T>(coming: Promise<T>): Promise<T> {
 /** Whether something went wrong only because a download did: it may work the next time. */
 export const isMissing = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
 
-/** Asks a cluster that can still be seen, but may be gone; `null` if it is. Whoever steers it says what has happened. */
+/** Calls a cluster that may have been disposed of or have panicked; `null` if so. The store reports that. */
 export function whileAlive<T>(ask: () => T): T | null {
   try {
     return ask();

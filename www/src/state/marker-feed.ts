@@ -25,7 +25,7 @@ export class MarkerFeed {
     const isSame = cluster === this.#cluster && branch === this.#branch && headStep >= this.#headStep;
     if (isSame && headStep === this.#headStep) return this.#markers;
     const known = isSame ? this.#markers : this.#before(cluster, branch);
-    // A violation that was recorded before the moment that is looked at knew it is told then.
+    // A violation's marker names its invariant only once the run has reached it, so it is fetched again.
     const kept = this.#settled < known.length ? known.slice(0, this.#settled) : known;
     const fresh = cluster.markers({ since: (kept.at(-1)?.id ?? -1) + 1, commits: false });
     this.#cluster = cluster;

@@ -4,7 +4,7 @@ import type { Hit } from '../model/breakpoints.js';
 import { leaderOf } from '../model/index.js';
 import type { Layout, Tab } from '../model/tabs.js';
 
-/** What the page is told about. The detail is always plain data. */
+/** The events of the element. Each detail is plain data. */
 export interface PlaygroundEvents {
   ready: { servers: number; seed: number | null; scenario: string };
   step: { step: number; headStep: number; timeMs: number };
@@ -23,9 +23,9 @@ interface Listener {
   announce(kind: string, text: string): void;
 }
 
-/** A run records all that happens. After this many steps it asks before it goes on, since at full speed that is a second. */
+/** Playback stops after this many steps, because every step is recorded and full speed makes them in a second. */
 const STRETCH_STEPS = 100_000;
-/** Beyond this a run would take memory that a page should leave to others. */
+/** The limit for one run, to bound the page's memory. */
 const MAX_STEPS = 1_000_000;
 
 /** Follows one cluster: says what changes, and knows where a user would want the run to stop. */
@@ -43,7 +43,7 @@ export class RunMonitor {
   #commitIndex = 0;
   /** It has stopped at a violation once; after that the user knows that something is broken. */
   #stoppedAtViolation = false;
-  /** The claims of the scenario had all been decided when it last looked. */
+  /** At the last check, all expectations of the scenario were decided. */
   #ended = false;
   #stepLimit = STRETCH_STEPS;
 
@@ -98,7 +98,7 @@ export class RunMonitor {
     this.#violations = count;
   }
 
-  /** The user plays on: another stretch may be recorded. */
+  /** The user has pressed Play: raises the step limit. */
   allowMore(): void {
     const { step } = this.#cluster.frame().header;
     while (this.#stepLimit <= step && this.#stepLimit < MAX_STEPS) this.#stepLimit += STRETCH_STEPS;
@@ -115,7 +115,7 @@ export class RunMonitor {
     return this.#ended && !before && how === 'play' ? this.#t().ended : null;
   }
 
-  /** Of an experiment that breaks a named invariant, that one is the point. */
+  /** If the scenario names the invariant that it violates, playback stops only at that one. */
   #stopAtViolation(): boolean {
     const breaks = this.#cluster.experiment.breaks ?? this.#breaks;
     const violations = this.#cluster.violations().slice(this.#violations);

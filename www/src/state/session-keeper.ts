@@ -4,7 +4,7 @@ import type { SessionStore } from './session-store.js';
 import type { Source } from './source.js';
 import { readTab } from './tab.js';
 
-/** Keeps the session of a playground, if the page wants that; what it takes is fetched only then. */
+/** Stores the session if the page asks for that, and only then downloads the code for it. */
 export class SessionKeeper {
   readonly #read: () => Session | null;
   #keeping: Promise<SessionStore | null> | null = null;
@@ -15,7 +15,7 @@ export class SessionKeeper {
     this.#read = read;
   }
 
-  /** From now on the session is kept under this name. What was kept of it before, if it is to be gone on with. */
+  /** Starts storing under this name. Resolves to the stored session, if it should be restored. */
   async begin(name: string, source: Source): Promise<Session | null> {
     // A tab that has kept nothing yet need not wait.
     const mayHave = readTab() !== null && !isFollowed(source);
@@ -28,28 +28,20 @@ export class SessionKeeper {
     return session?.origin === originOf(source) ? session : null;
   }
 
-  /** What was written in this tab about another run; to be asked for before anything else is kept. */
+  /** The author's draft that this tab stored with another run. Call it before the first write. */
   async left(): Promise<AuthorNotes | null> {
     if (readTab() === null) return null;
     const { author } = (await (await this.#keeping)?.take()) ?? {};
     return author && (author.draft !== null || author.text !== null) ? author : null;
   }
 
-  /** Something has changed. */
+  /** Schedules a write. */
   ask(): void {
     this.#keeper?.ask();
   }
 
   forget(): void {
     void this.#keeper?.forget();
-  }
-
-  /** Goes on for another playground. */
-  take(other: SessionKeeper): void {
-    const keeping = other.#keeping;
-    other.#keeping = null;
-    other.#keeper = null;
-    if (keeping) this.#use(keeping);
   }
 
   dispose(): void {
@@ -62,14 +54,13 @@ export class SessionKeeper {
     this.#keeping = keeping;
     void keeping.then((keeper) => {
       if (this.#keeping !== keeping) return;
-      keeper?.readFrom(this.#read);
       this.#keeper = keeper;
       this.ask();
     });
   }
 }
 
-/** A link that somebody follows wins over what was kept; one that is only loaded again is what was gone on from. */
+/** Following a link opens that link. Reloading it restores the session that began with it. */
 function isFollowed({ src }: Source): boolean {
   const [entry] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return (src?.startsWith('#') ?? false) && entry?.type === 'navigate';

@@ -7,20 +7,20 @@ const DATABASE = 'raft-playground';
 export const MAX_SESSIONS = 20;
 /** Older sessions are dropped. */
 export const MAX_AGE_MS = 30 * 24 * 3_600_000;
-/** So long nothing more is asked to be kept before it is written. */
+/** A change is written once nothing else has changed for this long. */
 const QUIET_MS = 300;
-/** While a run plays, it is written at this distance. */
+/** During playback, the interval between two writes. */
 const LONGEST_MS = 2_000;
-/** After it was written it rests for so many times as long as that took, so that a very long run does not stutter all the time. */
+/** After a write, the store waits this many times its duration, so that a very long run does not stutter. */
 const REST = 20;
 const LONGEST_REST_MS = 10_000;
-/** A browser that says nothing for so long keeps nothing. */
+/** If IndexedDB does not answer within this time, nothing is stored. */
 const PATIENCE_MS = 4_000;
-/** A page that is loaded again may find its former self still going. */
+/** After a reload, the previous page may still hold the tab's lock for this long. */
 const HANDOVER_MS = 400;
 
 interface Stored extends Session {
-  /** That of the author, as JSON: a browser takes its time to copy the objects of a long script. */
+  /** The author's draft as JSON, because cloning the objects of a long script is slow. */
   draft?: string;
   key: string;
   at: number;
@@ -41,12 +41,12 @@ export class SessionStore {
   #isOver = false;
   readonly #key: string;
   readonly #cameFrom: string;
-  #read: () => Session | null;
+  readonly #read: () => Session | null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #dueAt = 0;
   #restsUntil = 0;
   #isDirty = false;
-  /** What was to be written last. */
+  /** The latest session that was to be written. */
   #latest: Session | null = null;
 
   private constructor(key: string, cameFrom: string, read: () => Session | null) {
@@ -74,7 +74,7 @@ export class SessionStore {
     }
   }
 
-  /** What was kept for this tab, or for the one that it is a copy of, whatever it began with. */
+  /** The stored session of this tab, or of the tab that it was duplicated from. */
   async take(): Promise<Session | null> {
     try {
       const own = await this.#db?.get('sessions', this.#key);
@@ -86,7 +86,7 @@ export class SessionStore {
     }
   }
 
-  /** Something has changed. It is written when it has been quiet for a while. */
+  /** Schedules a write. */
   ask(): void {
     const now = performance.now();
     if (!this.#isDirty) this.#dueAt = now + LONGEST_MS;
@@ -100,11 +100,6 @@ export class SessionStore {
     this.#latest = null;
     this.#settle();
     await this.#db?.delete('sessions', this.#key).catch(() => {});
-  }
-
-  /** Goes on for another playground. */
-  readFrom(read: () => Session | null): void {
-    this.#read = read;
   }
 
   dispose(): void {
@@ -132,7 +127,7 @@ export class SessionStore {
     return this.#db !== null;
   }
 
-  /** Tries again after a while, and if need be after twice as long. */
+  /** Reconnects with exponential backoff. */
   #reconnect(waitMs: number): void {
     setTimeout(async () => {
       if (this.#isOver) return;
@@ -145,7 +140,7 @@ export class SessionStore {
     if (this.#isDirty) this.#write();
   };
 
-  /** What somebody looks at may have moved since, of which nobody is told. */
+  /** Panels scroll and zoom without telling the store, so leaving the page always writes. */
   readonly #onLeave = (): void => this.#write();
 
   #settle(): void {
@@ -153,7 +148,7 @@ export class SessionStore {
     this.#isDirty = false;
   }
 
-  /** Everything up to the commit happens at once, since the page may be gone the next moment. */
+  /** Runs synchronously up to the commit, because the page may be unloading. */
   #write(): void {
     this.#settle();
     if (!this.#db) return;
@@ -219,7 +214,7 @@ function withWrittenDraft({ author }: Session): Partial<Stored> {
 
 let shared: Promise<{ own: string; cameFrom: string }> | undefined;
 
-/** The name of this tab. A copy of a tab comes with its name, and gets one of its own as long as the other is there. */
+/** The id of this tab. A duplicated tab inherits it, and takes a new one while the original is open. */
 function tab(): Promise<{ own: string; cameFrom: string }> {
   shared ??= (async () => {
     const before = readTab();

@@ -17,9 +17,9 @@ export interface KeptRun {
   recording: Packed | null;
   source: Source;
   notes: BranchNotes;
-  /** What was said about its moments while it was recorded. */
+  /** The author's captions and expectations. */
   marks?: Mark[];
-  /** What was done to it, to be taken back. */
+  /** The undo stack. */
   trail?: UndoNotes;
   selection: Selection | null;
   explained: readonly [branch: number, event: number] | null;
@@ -41,11 +41,11 @@ export interface Session {
   playing: boolean;
   breakpoints: { when: BreakWhen; enabled: boolean; hits?: number }[];
   author?: AuthorNotes;
-  /** What the panels are at. */
+  /** The state of the panels. */
   panels?: Record<string, Notes>;
 }
 
-/** Recordings that are kept are together no longer than this, in characters or bytes. */
+/** The most that the stored recordings may take together, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
 
 /** The session to store, and the runs that are too long for it. The current run has the first claim to space, then the oldest. */

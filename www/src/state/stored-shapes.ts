@@ -5,9 +5,9 @@ import { action, condition, MAX_LINES, rule } from '../engine/shapes.js';
 import type { Scenario, Selection, Words } from '../model/index.js';
 
 export const count = is.integer(0);
-/** Whatever unit it has. */
+/** A non-negative number of any unit. */
 export const amount = is.milliseconds;
-/** What the page says is shorter. */
+/** No text that the page stores is longer. */
 export const text = is.longText(100_000);
 export const rules = is.list(rule);
 

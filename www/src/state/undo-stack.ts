@@ -6,13 +6,13 @@ export interface Moment {
   step: number;
 }
 
-/** A action: the moment before it, and the branch on which it is. */
+/** An action: the moment before it, and the branch that it is on. */
 export interface Done {
   before: Moment;
   branch: number;
 }
 
-/** One that was taken back, and where the run was then. */
+/** An undone action, and where the run was when it was undone. */
 export interface Undone extends Done {
   after: Moment;
 }
@@ -23,7 +23,7 @@ export interface UndoNotes {
   undone: Undone[];
 }
 
-/** Actions that can be taken back. */
+/** How many actions can be undone. */
 export const MAX_UNDO = 200;
 
 /**
@@ -43,7 +43,7 @@ export class UndoStack {
     return { done: this.#done, undone: this.#undone };
   }
 
-  /** Does something to a run. What is refused is not noted. */
+  /** Carries out an action. A refused one is not recorded. */
   act<T>(cluster: Cluster, action: () => T): T {
     this.follow(cluster);
     const before = momentOf(cluster);
@@ -54,7 +54,7 @@ export class UndoStack {
     return outcome;
   }
 
-  /** The run has gone on: past a action that was taken back it has happened again, and can be taken back again. */
+  /** An undone action that playback has passed again can be undone again. */
   follow(cluster: Cluster): void {
     const { branch, step } = momentOf(cluster);
     while (true) {

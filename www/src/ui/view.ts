@@ -1,14 +1,14 @@
 import type { PanelStrings, Strings } from '../i18n/index.js';
 import { COMMAND_EVENT, type Commands } from '../model/commands.js';
 
-/** Which part of the page a view owns, its words, and the prefix that keeps its ids unique. */
+/** The element that a view owns, its strings, and the prefix that keeps its ids unique. */
 export interface ViewHost<T extends Strings = Strings> {
   root: HTMLElement;
   t: T;
   id: string;
 }
 
-/** The same for a view that is opened by hand. */
+/** The same for a lazy panel. */
 export type PanelHost = ViewHost<PanelStrings>;
 
 /** Sends a command from an element up to the shell. */
@@ -40,5 +40,5 @@ export abstract class View<T extends Strings = Strings> {
   }
 }
 
-/** A view that is fetched when it is first opened, with words of its own. */
+/** A view of a lazy panel, with the strings that are loaded with it. */
 export abstract class PanelView extends View<PanelStrings> {}

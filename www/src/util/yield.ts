@@ -1,8 +1,8 @@
-/** One for all: a channel is much work for the garbage collector. */
+/** Shared, because a channel is costly to collect. */
 let channel: MessageChannel | undefined;
 const waiting: (() => void)[] = [];
 
-/** Lets whatever else waits have its turn. By a message: timers come late in a page that nobody looks at. */
+/** Yields to the event loop. It uses a message, because hidden pages throttle timers. */
 export const pause = (): Promise<void> =>
   new Promise((resolve) => {
     // Node empties a port before it does anything else, and does not end while one is listened to.

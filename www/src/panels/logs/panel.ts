@@ -54,7 +54,7 @@ class LogsPane {
       this.#view.reset();
     }
     this.#selection = selection;
-    // Between two writes there is nothing new to be read, however much is sent about.
+    // Messages alone change nothing here.
     if (keyOf(cluster.frame(), selection) !== this.#shown) this.#show(cluster);
   }
 
@@ -62,7 +62,7 @@ class LogsPane {
     this.#view.dispose();
   }
 
-  /** Another part is to be seen, or the first one, if there was no room before. */
+  /** The visible indexes or the width have changed. */
   #move(): void {
     whileAlive(() => this.#cluster && this.#show(this.#cluster));
   }
@@ -94,7 +94,7 @@ class LogsPane {
       lastApplied,
       durableIndex,
       lastIndex,
-      // Of a server that the leader does not know it knows nothing.
+      // The leader tracks no progress for a server outside its configuration.
       progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
       firstConflict: this.#conflicts.get(id) ?? null,
       log,
@@ -111,7 +111,7 @@ class LogsPane {
     if (key === this.#conflictsOf) return;
     this.#conflictsOf = key;
     this.#conflicts = new Map();
-    // Of the last entry that it has compacted it still knows the term.
+    // A log still knows the term of its last compacted entry.
     const compared = { ...comparable(cluster, reference), first: reference.lastIncludedIndex || 1 };
     for (const server of frame.servers) {
       if (server.id === reference.id) continue;
