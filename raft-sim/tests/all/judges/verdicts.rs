@@ -140,7 +140,9 @@ fn dead_ends_show_how_far_it_went_well() {
     let conflict = verdict.conflict().unwrap();
     assert_eq!(conflict.prefix, [0, 1]);
     assert!(
-        conflict.words.contains("x holds 2, and none of these can come next: 2 (client 2 swaps 1 for 3 in x)"),
+        conflict
+            .words
+            .contains("x holds 2, and none of these can come next: operation 2 (client 2 swaps 1 for 3 in x)"),
         "{}",
         conflict.words
     );
