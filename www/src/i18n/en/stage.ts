@@ -24,7 +24,7 @@ export const cluster = {
   outsider: 'not a member',
   /** The halves of a joint configuration. */
   half: { old: 'old', new: 'new' },
-  writingSnapshot: 'writing snapshot',
+  writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
   receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,
   serverNotes: (notes: {
     elected: boolean;

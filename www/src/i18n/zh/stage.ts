@@ -23,7 +23,7 @@ export const cluster: typeof english = {
   learner: 'Learner',
   outsider: '非成员',
   half: { old: '旧', new: '新' },
-  writingSnapshot: '正在写快照',
+  writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,
   serverNotes: ({ elected, commits, member, picked }) => [
     ...(picked ? ['已选入分区的一侧'] : []),

@@ -16,6 +16,8 @@ export interface Data {
   values: ReadonlyMap<number, readonly string[]>;
   /** The client with the latest request first. */
   clients: readonly ClientFact[];
+  /** By server id: the part of its snapshot that it has written, from 0 to 1. */
+  written: ReadonlyMap<number, number>;
 }
 
 export function recentOperations(cluster: Cluster): OperationView[] {
@@ -40,7 +42,18 @@ export function readData(cluster: Cluster, violations: readonly ViolationView[])
     const stale = isStale(operation, operations) || violations.some((violation) => isAbout(violation, operation));
     clients.set(operation.client, { operation, server: operation.server ?? serverAsked(cluster, operation), stale });
   }
-  return { values, clients: [...clients.values()] };
+  return { values, clients: [...clients.values()], written: snapshotsWritten(cluster) };
+}
+
+/** Writing a snapshot takes the time that the cluster's options name. */
+export function snapshotsWritten(cluster: Cluster): Map<number, number> {
+  const { header, servers } = cluster.frame();
+  const durationMs = cluster.experiment.cluster.options?.snapshotMs || 1;
+  const progress = (server: number) => {
+    const [begun] = cluster.lastEvents({ server, kinds: ['snapshotBegun'] });
+    return Math.min(1, (header.timeMs - (begun?.timeMs ?? header.timeMs)) / durationMs);
+  };
+  return new Map(servers.filter(({ takingSnapshot }) => takingSnapshot).map(({ id }) => [id, progress(id)]));
 }
 
 /** Where a request went that no server has accepted. */

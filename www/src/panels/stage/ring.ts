@@ -283,7 +283,10 @@ export class RingView extends View {
   }
 }
 
-function notesOf(id: number, { frame, selection, picked, quorums, values, clients, compact }: RingState): ServerNotes {
+function notesOf(
+  id: number,
+  { frame, written, selection, picked, quorums, values, clients, compact }: RingState,
+): ServerNotes {
   const server = frame.servers[id - 1];
   const own = values.get(id) ?? [];
   return {
@@ -296,6 +299,7 @@ function notesOf(id: number, { frame, selection, picked, quorums, values, client
     stale: clients.some(
       ({ stale, operation: read }) => stale && read.server === id && entryText(read.key, read.value) === own[0],
     ),
+    written: written.get(id) ?? 0,
     receiving: server?.status === 1 ? null : snapshotProgress(frame, id),
     showsVote: quorums !== null,
     hasMenu: !compact,

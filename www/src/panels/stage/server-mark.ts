@@ -23,6 +23,8 @@ export interface ServerNotes {
   stale: boolean;
   /** The fraction of a snapshot that the leader has sent it. */
   receiving: number | null;
+  /** The part of its own snapshot that it has written. */
+  written: number;
   showsVote: boolean;
   hasMenu: boolean;
 }
@@ -97,7 +99,7 @@ export function serverLabels(
     ${
       lines && (receiving !== null || server.takingSnapshot)
         ? svg`<path class="progress-track ${receiving === null ? 'writing' : ''}" d="M${-r / 2} ${r * 0.5}h${r}"></path>
-          <path class="progress" d="M${-r / 2} ${r * 0.5}h${r * (receiving ?? 0)}"></path>`
+          <path class="progress" d="M${-r / 2} ${r * 0.5}h${r * (receiving ?? notes.written)}"></path>`
         : nothing
     }
   </g>`;
@@ -139,12 +141,12 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
 }
 
 /** Snapshots and votes. */
-function activity(server: FrameServer, { receiving, showsVote }: ServerNotes, t: Strings): string[] {
+function activity(server: FrameServer, { receiving, written, showsVote }: ServerNotes, t: Strings): string[] {
   const { id, status, role, votesGranted, voters, votedFor } = server;
   if (status === 1) return [];
   const texts: string[] = [];
   if (receiving !== null) texts.push(t.cluster.receivingSnapshot(Math.round(receiving * 100)));
-  if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot);
+  if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot(Math.round(written * 100)));
   // In a joint configuration the voters of C_old answer too; the count is that of C_new.
   if (role === 1 || role === 2) texts.push(t.votes(countBits(votesGranted & voters), countBits(voters)));
   else if (showsVote && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
