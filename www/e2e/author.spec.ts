@@ -53,11 +53,17 @@ function act(): Promise<void> {
   });
 }
 
+/** A new caption field is rendered, and takes the focus, in the next frame. */
+async function typeCaption(text: string) {
+  await el('textarea:focus').waitFor();
+  await page.keyboard.type(text);
+}
+
 /** A scenario of a run with a caption in it. */
 async function record(): Promise<void> {
   await el('[data-do="record"]').click();
   await el('[data-do="bar-caption"]').click();
-  await page.keyboard.type('A leader is there.');
+  await typeCaption('A leader is there.');
   await act();
   await el('[data-do="bar-stop"]').click();
   await tried();
@@ -109,7 +115,7 @@ test('what was recorded is saved, and what is opened from it ends in the same st
   await expect.poll(() => el('.author-trial.fine').textContent()).toContain('Runs for 871.1 ms');
   await el('input[name="title-en"]').fill('The leader falls');
   await el('[data-step="2"] [data-do="caption"]').click();
-  await page.keyboard.type('It crashes.');
+  await typeCaption('It crashes.');
   await el('[data-step="2"] [data-caption="zh"]').fill('它崩溃了。');
   await tried();
   const { name, text } = await save();
@@ -159,7 +165,7 @@ test('R records in the Sandbox, where a bar counts the steps, takes a caption an
   await shownPanel(element).press('r');
   await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 0 steps');
   await page.keyboard.press('a');
-  await page.keyboard.type('crash it');
+  await typeCaption('crash it');
   await page.keyboard.press('Enter');
   expect((await position(element)).statuses).not.toContain(1);
   await page.keyboard.press('c');

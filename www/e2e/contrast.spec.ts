@@ -42,11 +42,9 @@ test('with R + W > N a read sees the latest write; with smaller quorums it does 
   await expect.poll(told).toContain('x = ');
   expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(400);
   // The same script with other quorums, up to the same moment.
-  for (const name of ['r', 'w']) {
-    const before = await element.evaluateHandle((node: Contrast) => node.cluster);
-    await element.locator(`[data-quorum="${name}"]`).fill('1');
-    await page.waitForFunction((old) => document.querySelector('raft-contrast')?.cluster !== old, before);
-  }
+  await element.locator('[data-quorum="r"]').fill('1');
+  await expect.poll(() => element.locator('.overlap').textContent()).toContain('R + W = 3 ≤ N = 3');
+  await element.locator('[data-quorum="w"]').fill('1');
   await expect.poll(() => element.locator('.overlap').textContent()).toContain('R + W = 2 ≤ N = 3');
   await expect.poll(() => count(element, 'staleReads')).toBe('1');
   await element.locator('[data-do="judge"]').click();
