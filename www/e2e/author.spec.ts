@@ -420,7 +420,9 @@ test.runIf(browserName === 'chromium')('after another tab, the editor continues 
   await el('.cm-content').press('Control+End');
   await page.keyboard.type('one');
   await el('[data-panel="breakpoints"]').press('Enter');
+  await el('.cm-content').waitFor({ state: 'hidden' });
   await el('[data-panel="author"]').press('Enter');
+  await el('.cm-content').waitFor();
   await el('.cm-content').focus();
   await page.keyboard.type('two', { delay: 50 });
   expect(await el('.cm-content').textContent()).toContain('onetwo');
