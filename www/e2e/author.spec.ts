@@ -80,6 +80,7 @@ async function save(): Promise<{ name: string; text: string }> {
 }
 
 async function type(text: string): Promise<void> {
+  await el('.cm-content').waitFor();
   await el('.cm-content').focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText(text);
@@ -417,7 +418,7 @@ test.runIf(browserName === 'chromium')('after another tab, the editor continues 
   await open();
   await record();
   await el('[data-do="edit-json"]').click();
-  await el('.cm-content').press('Control+End');
+  await el('.cm-content:focus').press('Control+End');
   await page.keyboard.type('one');
   await el('[data-panel="breakpoints"]').press('Enter');
   await el('.cm-content').waitFor({ state: 'hidden' });
