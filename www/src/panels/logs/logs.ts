@@ -295,7 +295,7 @@ export class LogsView extends View {
     this.#draw();
   };
 
-  /** On its own moves only: what a jump brings under a pointer that stands still is not what the user asks for. */
+  /** Reacts to pointer movement only, so content that moves under a stationary pointer does not count as hovered. */
   readonly #onPointer = (event: Event): void => {
     const at = event.type === 'pointerleave' ? null : indexOfCell(event.target);
     if (at?.server === this.#hover?.server && at?.index === this.#hover?.index) return;
