@@ -7,6 +7,8 @@ import { part } from './failure.js';
 export interface Source {
   /** JSON of a scenario or a recording, or a link (`#v1:…`). */
   text?: string | undefined;
+  /** A scenario written in place, in the text form or as JSON. */
+  script?: string | undefined;
   /** Such a text that is too long to be copied whenever the session is kept. */
   file?: Blob | undefined;
   /** URL of such a text, or a link (`#v1:…`). */
