@@ -38,18 +38,29 @@ const bundle = () =>
   });
 
 /**
- * Serves dist/ until the process ends.
+ * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name.
  *
- * @param {{ port: number, base?: string, host?: string, headers?: Record<string, string> }} options
+ * @param {{ port: number, base?: string, host?: string, headers?: Record<string, string>, pages?: Record<string, string> }} options
  * @returns {Promise<{ url: string, close(): Promise<void> }>}
  */
-export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {} }) {
+export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {}, pages = {} }) {
   const { preview } = await import('vite');
   const server = await preview({
     root: join(root, 'www'),
     configFile: join(root, 'vite.config.ts'),
     base,
     logLevel: 'silent',
+    plugins: [
+      {
+        name: 'extra-pages',
+        configurePreviewServer({ middlewares }) {
+          for (const [name, html] of Object.entries(pages))
+            middlewares.use(base + name, (_, response) =>
+              response.writeHead(200, { ...headers, 'Content-Type': 'text/html' }).end(html),
+            );
+        },
+      },
+    ],
     preview: { port, host, strictPort: port !== 0, headers, open: false },
   });
   // Clients close what they no longer need. If the server did, a request that is just on its way would be lost: browsers

@@ -391,7 +391,7 @@ test('what was written is still there when the tab comes back by another address
   await open();
   await record();
   await keeps(page);
-  await page.goto(new URL('blog-post.html', site.url).href, { waitUntil: 'networkidle' });
+  await page.goto(new URL('host-page.html', site.url).href, { waitUntil: 'networkidle' });
   await page.goto(new URL('#scenario=split-brain', site.url).href);
   element = await ready(page);
   await openPanel(element, 'author');

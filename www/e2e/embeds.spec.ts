@@ -6,8 +6,8 @@ import { useSite } from './harness.js';
 
 const site = useSite();
 
-test('what is done in one embed of the blog post leaves the other alone', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+test('what is done in one embed of a page leaves the other alone', async () => {
+  const { page, problems } = await site.visit('host-page.html');
   const first = await ready(page, '#split-brain');
   const second = await ready(page, '#figure-8');
   const untouched = await position(second);
@@ -19,7 +19,7 @@ test('what is done in one embed of the blog post leaves the other alone', async 
 });
 
 test('ids are unique across embeds, and one engine serves both', async () => {
-  const { page } = await site.visit('blog-post.html');
+  const { page } = await site.visit('host-page.html');
   await ready(page, '#split-brain');
   await ready(page, '#figure-8');
   const ids = await page.evaluate(() =>
@@ -36,7 +36,7 @@ test('ids are unique across embeds, and one engine serves both', async () => {
 });
 
 test('an element that is moved keeps its cluster, one that is removed gives it up', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   const element = await ready(page, '#split-brain');
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(7));
   await element.evaluate((node) => document.body.append(node));
@@ -57,7 +57,7 @@ test('an element that is moved keeps its cluster, one that is removed gives it u
 });
 
 test('an element that leaves and comes back while its code is on its way is there once', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   await ready(page, '#split-brain');
   const seen = await page.evaluate(async () => {
     const node = document.createElement('raft-playground');
@@ -117,7 +117,7 @@ test('what is asked for right after another run is about that one', async () => 
 });
 
 test('an element that comes back begins afresh, one that is given other controls goes on', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   const element = await ready(page, '#split-brain');
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(7));
   await element.evaluate(async (node) => {
@@ -153,7 +153,7 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
       }
     };
   });
-  await page.goto(new URL('blog-post.html', site.url).href);
+  await page.goto(new URL('host-page.html', site.url).href);
   const broken = await ready(page, '#split-brain');
   const healthy = await ready(page, '#figure-8');
   await broken.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(3));
@@ -185,7 +185,7 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
 });
 
 test('a scenario that does not exist is explained in words, with the fallback still readable', async () => {
-  const { page } = await site.visit('blog-post.html');
+  const { page } = await site.visit('host-page.html');
   const element = await ready(page, '#split-brain');
   await element.evaluate((node) => node.setAttribute('scenario', 'no-such-thing'));
   await expect.poll(() => element.locator('.fatal-card').isVisible()).toBe(true);
@@ -215,7 +215,7 @@ test('a link to a run opens that run', async () => {
 });
 
 test('a link that is copied in an article leads to the playground, which shows the run', async () => {
-  const { page } = await site.visit('blog-post.html', { permissions: ['clipboard-read', 'clipboard-write'] });
+  const { page } = await site.visit('host-page.html', { permissions: ['clipboard-read', 'clipboard-write'] });
   const element = await ready(page, '#split-brain');
   await element.locator('[data-do="copyLink"]').click();
   // What an earlier test has copied may still be there.

@@ -1,5 +1,6 @@
 // What the test files of a worker share: the built site as its strictest host would serve it, and one browser.
 
+import { readFile } from 'node:fs/promises';
 import type { Environment } from 'vitest/runtime';
 import { POLICY } from '../../scripts/lib/policy.mjs';
 import { serveSite } from '../../scripts/lib/site.mjs';
@@ -23,7 +24,8 @@ declare global {
 }
 
 async function start(name: BrowserName): Promise<Shared> {
-  const server = await serveSite({ port: 0, base: SUB_PATH, headers: { 'Content-Security-Policy': POLICY } });
+  const pages = { 'host-page.html': await readFile(new URL('host-page.html', import.meta.url), 'utf8') };
+  const server = await serveSite({ port: 0, base: SUB_PATH, headers: { 'Content-Security-Policy': POLICY }, pages });
   const launched = await launch(name);
   return {
     ...launched,

@@ -183,7 +183,7 @@ test('where nothing can be stored it comes once, and choosing another experiment
 });
 
 test('it stays away from links and from articles', async () => {
-  for (const path of ['#servers=3&seed=5', '#scenario=figure-8', 'blog-post.html']) {
+  for (const path of ['#servers=3&seed=5', '#scenario=figure-8', 'host-page.html']) {
     const { page, card } = await firstVisit(path);
     await page.waitForLoadState('networkidle');
     expect(await card.count(), path).toBe(0);

@@ -16,7 +16,7 @@ export interface Site {
   browser: Browser;
   /**
    * Opens a page of the site, as in a new tab of somebody who has chosen and kept nothing so far.
-   * `path` is relative to the site ("blog-post.html", "#s=…").
+   * `path` is relative to the site ("#s=…"). "host-page.html" is a plain page with two embeds.
    */
   visit(path?: string, options?: VisitOptions): Promise<Visit>;
 }

@@ -130,7 +130,7 @@ test('buttons, tabs, sliders and the scrubber can all be reached', async () => {
 });
 
 test('in an article, shortcuts work only while the focus is inside', async () => {
-  const { page } = await site.visit('blog-post.html');
+  const { page } = await site.visit('host-page.html');
   const element = await ready(page, '#split-brain');
   const before = await position(element);
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());

@@ -7,7 +7,7 @@ import { useSite } from './harness.js';
 
 const site = useSite();
 
-for (const path of ['', 'blog-post.html']) {
+for (const path of ['', 'host-page.html']) {
   for (const width of [320, 360, 720, 1280]) {
     test(`/${path} fits into ${width} px without scrolling sideways`, async () => {
       const { page, problems } = await site.visit(path, { viewport: { width, height: 800 } });

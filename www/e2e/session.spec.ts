@@ -599,7 +599,7 @@ test('old sessions are dropped', async () => {
 });
 
 test('an article keeps nothing', async () => {
-  ({ page } = await site.visit('blog-post.html', ALONE));
+  ({ page } = await site.visit('host-page.html', ALONE));
   element = await ready(page, '#split-brain');
   await advance(element, 200);
   await page.waitForLoadState('networkidle');

@@ -27,7 +27,7 @@ const native = async (...args: string[]) => {
 test('the first load of the playground and of an article fetches nothing of the workshop', async () => {
   for (const [path, element] of [
     ['', '#playground'],
-    ['blog-post.html', '#split-brain'],
+    ['host-page.html', '#split-brain'],
   ] as const) {
     const context = await site.browser.newContext();
     const page = await context.newPage();
@@ -43,7 +43,7 @@ test('the first load of the playground and of an article fetches nothing of the 
 });
 
 test('a history of ten thousand operations is judged in a worker, and the page draws meanwhile', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   const library = await modules(page);
   const history = busyHistory(10_000, 50);
   const judged = await library.evaluate(async ({ Workshop }, history) => {
@@ -69,7 +69,7 @@ test('a history of ten thousand operations is judged in a worker, and the page d
 test('a sweep tells how far it is while frames are drawn, is the native sweep, and stops when it is told to', {
   tags: 'quick',
 }, async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   const library = await modules(page);
   const swept = await library.evaluate(async ({ Workshop }) => {
     const workshop = new Workshop();
@@ -108,7 +108,7 @@ test('a sweep tells how far it is while frames are drawn, is the native sweep, a
 });
 
 test('a search finds its counterexample, which opens in a cluster; a broken trial shrinks', async () => {
-  const { page, problems } = await site.visit('blog-post.html');
+  const { page, problems } = await site.visit('host-page.html');
   const library = await modules(page);
   const found = await library.evaluate(async ({ Workshop, Cluster }) => {
     const workshop = new Workshop();
@@ -132,7 +132,7 @@ test('a search finds its counterexample, which opens in a cluster; a broken tria
 });
 
 test('where a page may have no worker, the same is done in slices', async () => {
-  const { page } = await site.visit('blog-post.html');
+  const { page } = await site.visit('host-page.html');
   const library = await modules(page);
   const done = await library.evaluate(async ({ Workshop }) => {
     const workshop = new Workshop({ worker: false });
