@@ -1,4 +1,5 @@
 import type { Cluster } from '../engine.js';
+import { type Highlight, NO_HIGHLIGHT } from '../model/highlight.js';
 import type { HistoryFile } from '../model/history-file.js';
 import type { Selection } from '../model/index.js';
 import type { MembershipGoal, Sheet } from '../model/sandbox.js';
@@ -46,6 +47,8 @@ export interface UiState extends RunView {
   asksWhy: boolean;
   /** The stage shows the quorums of the last election and commit. */
   quorums: boolean;
+  /** What the views point out. */
+  highlight: Highlight;
   sheet: Sheet | null;
   /** A client makes requests while the run plays. */
   traffic: boolean;
@@ -86,6 +89,7 @@ export function initialState(): UiState {
     lastTabs: { sandbox: 'inspect', lab: 'diagram' },
     asksWhy: false,
     quorums: false,
+    highlight: NO_HIGHLIGHT,
     sheet: null,
     traffic: false,
     goal: null,

@@ -1,0 +1,85 @@
+// Links and mentions in the text around figures. This file is in the first load, so it imports nothing.
+
+interface Figure extends Element {
+  goTo(moment: string): unknown;
+  highlight(targets: string | null): unknown;
+}
+
+/** What a link or a mention asks of its figure. */
+interface Reference {
+  figure: Figure;
+  moment: string | undefined;
+  targets: string;
+}
+
+const TAG = 'raft-playground';
+const MARKED = '[data-raft-moment],[data-raft-highlight]';
+
+const figureIn = (element: Element | null | undefined): Element | null | undefined =>
+  element?.matches(TAG) ? element : element?.querySelector(TAG);
+
+/** The figure with the fewest blocks between it and `element`. Of two that are equally near, the following one wins. */
+function nearestFigure(element: Element | null): Element | null | undefined {
+  if (!element) return null;
+  let after = element.nextElementSibling;
+  let before = element.previousElementSibling;
+  while (after || before) {
+    const figure = figureIn(after) ?? figureIn(before);
+    if (figure) return figure;
+    after = after?.nextElementSibling ?? null;
+    before = before?.previousElementSibling ?? null;
+  }
+  return nearestFigure(element.parentElement);
+}
+
+function referenceAt(target: EventTarget | null): Reference | undefined {
+  const element = (target as Element | null)?.closest?.<HTMLElement>(`a[href^="#"],${MARKED}`);
+  if (!element) return;
+  const { raftMoment, raftHighlight, raftFigure } = element.dataset;
+  // Markdown renderers escape `>`, non-ASCII ids and sometimes `#`. Unlike decodeURIComponent, this never throws.
+  const hash = /^#(.*)/.exec(element.getAttribute('href') ?? '')?.[1] ?? '';
+  const [name, ...rest] = (new URLSearchParams(`=${hash}`).get('') ?? '').split(':');
+  const words = rest.join(':').match(/[^\s,]+/g) ?? [];
+  const moment = raftMoment ?? words.find((word) => /^\d/.test(word));
+  const targets = raftHighlight ?? words.filter((word) => word !== moment).join(' ');
+  if (!moment && !targets) return;
+  const id = raftFigure ?? name;
+  const figure = id && id !== 'raft' ? figureIn(element.ownerDocument.getElementById(id)) : nearestFigure(element);
+  return figure ? { figure: figure as Figure, moment, targets } : undefined;
+}
+
+/** Makes links to moments and mentions of servers or entries drive the figures of a page, including those added later. */
+export function followProse(page: Document): void {
+  let shown: Reference | undefined;
+  const show = (reference?: Reference) => {
+    const next = reference?.targets ? reference : undefined;
+    if (shown?.figure !== next?.figure) shown?.figure.highlight(null);
+    shown = next;
+    next?.figure.highlight(next.targets);
+  };
+  const makeFocusable = () => {
+    for (const element of page.querySelectorAll<HTMLElement>(MARKED))
+      if (!element.matches('[href],[tabindex]')) element.tabIndex = 0;
+  };
+  const activate = (event: MouseEvent | KeyboardEvent) => {
+    const reference = referenceAt(event.target);
+    show(reference);
+    if (!reference || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    if (reference.moment) reference.figure.goTo(reference.moment);
+    reference.figure.scrollIntoView({ block: 'nearest' });
+  };
+  // A finger leaves at once, so a tapped mention stays highlighted until the next tap.
+  for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout'])
+    page.addEventListener(type, (event) => {
+      const reference = (event as PointerEvent).pointerType !== 'touch' && referenceAt(event.target);
+      if (reference) show(type.endsWith('out') ? undefined : reference);
+    });
+  page.addEventListener('click', activate);
+  page.addEventListener('keydown', (event) => {
+    if (event.key === 'Tab') makeFocusable();
+    if (event.key === 'Escape') show();
+    if (event.key === 'Enter') activate(event);
+  });
+  makeFocusable();
+}

@@ -1,0 +1,114 @@
+import { RaftError } from '../engine/error.js';
+import { closestName } from '../engine/spelling.js';
+import { KIND_NAMES } from './index.js';
+
+/** What the views leave out or keep quiet unless a highlight names it. */
+export const DETAILS = ['quorums', 'progress', 'durable', 'timeouts', 'votes', 'commit', 'state', 'snapshot'] as const;
+export type Detail = (typeof DETAILS)[number];
+
+/** The charts of the metrics view. */
+export const CHART_IDS = [
+  'throughput',
+  'latency',
+  'messages',
+  'perCommit',
+  'hops',
+  'commits',
+  'syncs',
+  'batches',
+  'elections',
+  'downtime',
+  'retries',
+  'logEntries',
+  'logBytes',
+  'snapshotBytes',
+  'stateBytes',
+  'unapplied',
+  'uncommitted',
+] as const;
+export type ChartId = (typeof CHART_IDS)[number];
+
+/** One thing to point out. `null` stands for any server. */
+export type Target =
+  | { kind: 'server'; id: number }
+  | { kind: 'entries'; server: number | null; first: number; last: number }
+  | { kind: 'messages'; name: (typeof KIND_NAMES)[number]; from: number | null; to: number | null }
+  | { kind: 'link'; a: number; b: number }
+  | { kind: 'client'; name: string }
+  | { kind: 'chart'; id: ChartId }
+  | { kind: 'detail'; name: Detail };
+
+export type Highlight = readonly Target[];
+export const NO_HIGHLIGHT: Highlight = [];
+
+const NAMES = [...DETAILS, ...KIND_NAMES, ...CHART_IDS.map((id) => `chart:${id}`)];
+const MAX_LENGTH = 1000;
+
+/**
+ * Reads targets separated by spaces or commas, such as `S2 #3 quorums`.
+ *
+ * @throws {RaftError} `unknownHighlight`, with `details.name` and, if one is close, `details.suggestion`.
+ */
+export function parseHighlight(text: string): Highlight {
+  if (text.length > MAX_LENGTH)
+    throw new RaftError('invalidArgument', `A highlight has at most ${MAX_LENGTH} characters.`);
+  return (text.match(/[^\s,]+/g) ?? []).map((word) => {
+    const target = targetOf(word);
+    if (target) return target;
+    const suggestion = suggestionFor(word);
+    const hint = suggestion ? `Did you mean "${suggestion}"?` : 'Targets look like S2, #3, S1-S2 or quorums.';
+    throw new RaftError('unknownHighlight', `Unknown highlight "${word}". ${hint}`, { name: word, suggestion });
+  });
+}
+
+function targetOf(word: string): Target | null {
+  const match = (pattern: RegExp) => pattern.exec(word)?.slice(1) ?? [];
+  const numberOrAny = (digits: string | undefined) => (digits ? Number(digits) : null);
+
+  const [a, b] = match(/^S([1-9]\d?)(?:-S([1-9]\d?))?$/).map(numberOrAny);
+  if (a && !b) return { kind: 'server', id: a };
+  if (a && b && a !== b) return { kind: 'link', a: Math.min(a, b), b: Math.max(a, b) };
+
+  const [server = null, first, last] = match(/^(?:S([1-9]\d?))?#(\d{1,15})(?:-(\d{1,15}))?$/).map(numberOrAny);
+  if (first && first <= (last ?? first)) return { kind: 'entries', server, first, last: last ?? first };
+
+  const [kind, from, to] = match(/^(\w+)(?::S([1-9]\d?)>S([1-9]\d?))?$/);
+  const name = KIND_NAMES.find((known) => known === kind);
+  if (name) return { kind: 'messages', name, from: numberOrAny(from), to: numberOrAny(to) };
+
+  const [client] = match(/^client:(.+)$/);
+  if (client) return { kind: 'client', name: client };
+  const id = CHART_IDS.find((known) => word === `chart:${known}`);
+  if (id) return { kind: 'chart', id };
+  const detail = DETAILS.find((known) => known === word);
+  return detail ? { kind: 'detail', name: detail } : null;
+}
+
+function suggestionFor(word: string): string | undefined {
+  const [head = '', ...rest] = word.split(':');
+  const corrected = [closestName(head, [...KIND_NAMES, 'client']), ...rest].join(':');
+  const guesses = [word.toUpperCase(), `#${word}`, `chart:${word}`, corrected, closestName(word, NAMES)];
+  return guesses.find((guess) => guess && targetOf(guess));
+}
+
+export function targetsOf<K extends Target['kind']>(highlight: Highlight, kind: K): Extract<Target, { kind: K }>[] {
+  return highlight.filter((target): target is Extract<Target, { kind: K }> => target.kind === kind);
+}
+
+export const reveals = (highlight: Highlight, detail: Detail): boolean =>
+  targetsOf(highlight, 'detail').some(({ name }) => name === detail);
+
+export const hasServer = (highlight: Highlight, server: number): boolean =>
+  targetsOf(highlight, 'server').some(({ id }) => id === server);
+
+export const hasClient = (highlight: Highlight, client: string): boolean =>
+  targetsOf(highlight, 'client').some(({ name }) => name.toLowerCase() === client.toLowerCase());
+
+/** Whether any of the indexes `first` to `last` of a server's log is highlighted. */
+export const hasEntry = (highlight: Highlight, server: number, first: number, last: number): boolean =>
+  targetsOf(highlight, 'entries').some(
+    (it) => (it.server ?? server) === server && it.first <= last && first <= it.last,
+  );
+
+export const hasMessage = (highlight: Highlight, kind: string | undefined, from: number, to: number): boolean =>
+  targetsOf(highlight, 'messages').some((it) => it.name === kind && (it.from ?? from) === from && (it.to ?? to) === to);
