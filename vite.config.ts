@@ -3,6 +3,7 @@ import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
+import { sitePages } from './scripts/lib/site-pages.mjs';
 
 const page = (name: string) => `${import.meta.dirname}/www/${name}.html`;
 const library = (name: string) => `${import.meta.dirname}/www/src/${name}.ts`;
@@ -15,12 +16,13 @@ const plainImports: Plugin = {
 };
 
 /** Files that embedders name in their own pages keep their names; all others carry a hash. */
-const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools', 'node']);
+const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools', 'node', 'page']);
 const STABLE_ASSETS = new Set([
   'raft_wasm_bg.wasm',
   'raft_workshop_bg.wasm',
   'raft_debug_bg.wasm',
   'raft_node_bg.wasm',
+  'page-styles.css',
 ]);
 
 /** The words that every page begins with; what they import goes with them. */
@@ -32,7 +34,7 @@ export default defineConfig({
   base: './',
   appType: 'mpa',
   cacheDir: '../node_modules/.vite',
-  plugins: [policyInPages, leanSchema, scenarioTitles, plainImports, debugModule],
+  plugins: [policyInPages, sitePages, leanSchema, scenarioTitles, plainImports, debugModule],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
   build: {
@@ -56,6 +58,9 @@ export default defineConfig({
         index: page('index'),
         'blog-post': page('blog-post'),
         tabs: page('tabs'),
+        // For pages that are generated after this build.
+        page: `${import.meta.dirname}/www/app/page.ts`,
+        'page-styles': `${import.meta.dirname}/www/app/page-styles.css`,
         'raft-playground': library('raft-playground'),
         'raft-contrast': library('raft-contrast'),
         engine: library('engine'),

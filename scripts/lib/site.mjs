@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { buildFonts } from './fonts.mjs';
+import { siteUrl } from './page.mjs';
 import { dist, root } from './paths.mjs';
 import { runTool } from './run.mjs';
 import { fingerprint, isCurrent, remember } from './stamp.mjs';
@@ -18,6 +19,8 @@ const INPUTS = [
   'scripts/lib/fonts.mjs',
   'scripts/lib/lean-schema.mjs',
   'scripts/lib/scenario-titles.mjs',
+  'scripts/lib/page.mjs',
+  'scripts/lib/site-pages.mjs',
   'tsconfig.json',
   'package.json',
   'package-lock.json',
@@ -30,7 +33,7 @@ export async function buildSite() {
 
 const bundle = () =>
   step('site', async (note) => {
-    const print = fingerprint(INPUTS);
+    const print = fingerprint(INPUTS, [siteUrl()]);
     if (isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')])) return note('ready');
     await runTool('vite', ['build', '--logLevel', 'warn']);
     remember('site', print);

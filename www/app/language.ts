@@ -1,4 +1,5 @@
 import type { Language } from '../src/i18n/index.js';
+import barStrings from './bar-strings.json';
 
 /** The user's choice is stored in this browser, and goes into no link. */
 const KEY = 'raft-playground-language';
@@ -16,25 +17,27 @@ const WORDS: Record<Language, () => Promise<SiteWords>> = {
   zh: async () => (await import('./zh.js')).zh,
 };
 
-/** Shows the page in the chosen language, and calls `onChange` with the first one and each later one. */
+/** `isWanted` tells whether the language is still the chosen one. */
+export type LanguageListener = (language: Language, tag: string, isWanted: () => boolean) => void;
+
+/** Shows `scope` in the chosen language, and calls `onChange` with the first one and each later one. */
 export function followLanguage(
   select: HTMLSelectElement | null,
-  onChange: (language: Language, tag: string, isWanted: () => boolean) => void,
+  onChange: LanguageListener,
+  scope: HTMLElement = document.documentElement,
 ): void {
-  const texts = [...document.querySelectorAll<HTMLElement>('[data-t]')].map(
-    (node) => [node, node.textContent] as const,
-  );
-  const labels = [...document.querySelectorAll<HTMLElement>('[data-t-label]')].map(
+  const texts = [...scope.querySelectorAll<HTMLElement>('[data-t]')].map((node) => [node, node.textContent] as const);
+  const labels = [...scope.querySelectorAll<HTMLElement>('[data-t-label]')].map(
     (node) => [node, node.ariaLabel] as const,
   );
   let latest: Language;
   const show = async (language: Language) => {
     latest = language;
     if (select) select.value = language;
-    document.documentElement.lang = TAGS[language];
+    scope.lang = TAGS[language];
     onChange(language, TAGS[language], () => language === latest);
     // If the download fails, the page keeps its English.
-    const words = await WORDS[language]().catch((): SiteWords => ({}));
+    const words: SiteWords = { ...barStrings[language], ...(await WORDS[language]().catch(() => ({}))) };
     if (language !== latest) return;
     for (const [node, english] of texts) node.textContent = words[node.dataset.t ?? ''] ?? english;
     for (const [node, english] of labels) node.ariaLabel = words[node.dataset.tLabel ?? ''] ?? english;

@@ -5,9 +5,8 @@ import '../src/raft-playground.js';
 import type { Language } from '../src/i18n/index.js';
 import { type Layout, layoutOf, TABS, type Tab } from '../src/model/tabs.js';
 import { type Address, formatAddress, parseAddress } from './address.js';
+import { startSiteBar } from './bar.js';
 import { CONTRASTS, PARTS, titlesIn } from './experiments.js';
-import { followLanguage } from './language.js';
-import { followTheme } from './theme.js';
 
 const DEFAULT_RUN = 'servers=5&preset=paper';
 const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'servers', 'seed', 'preset', 'src'];
@@ -25,6 +24,7 @@ const chooser = document.querySelector('#experiments') as HTMLSelectElement;
 const missing = document.querySelector('#missing') as HTMLElement;
 const unknown = document.querySelector('#unknown') as HTMLElement;
 const layoutLinks = [...document.querySelectorAll<HTMLAnchorElement>('.site-bar [data-layout]')];
+const embedLink = document.querySelector('.site-bar [data-t="embed"]') as HTMLAnchorElement;
 
 let shown: Address = { run: '', tab: null };
 /** The run of the playground, also while it is hidden behind another design. The history entry keeps it for a reload. */
@@ -81,6 +81,7 @@ function updateBar(): void {
   const parts = (shown.run || DEFAULT_RUN).split('&');
   chooser.value = [...chooser.options].find(({ value }) => parts.includes(value.split('&')[0] ?? ''))?.value ?? '';
   const current = isContrast(shown.run) ? null : layoutOf(shown.tab ?? lastTabs.sandbox);
+  embedLink.hash = raftRun;
   for (const link of layoutLinks) {
     const layout = link.dataset.layout as Layout;
     link.hash = formatAddress({ run: raftRun, tab: lastTabs[layout] });
@@ -148,8 +149,7 @@ document.querySelector('.skip')?.addEventListener('click', (event) => {
 
 follow(true);
 playground.toggleAttribute('tour', location.hash === '');
-followTheme(document.querySelector('#theme'));
-followLanguage(document.querySelector('#language'), (language, tag, isWanted) => {
+startSiteBar((language, tag, isWanted) => {
   void listExperiments(language, tag, isWanted);
   playground.lang = contrast.lang = tag;
 });

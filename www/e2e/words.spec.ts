@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { parts, zh as siteZh } from '../app/zh.js';
+import barStrings from '../app/bar-strings.json';
+import { parts } from '../app/zh.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
 import { faults } from './axe.js';
@@ -24,7 +25,7 @@ test('the language follows the browser, then the user, and the choice is kept bu
   const element = await ready(page);
   await speaks(element, zh.panels.inspect);
   expect(await language(page)).toBe('zh-Hans');
-  expect(await page.locator('h1').textContent()).toBe(siteZh.brand);
+  expect(await page.locator('h1').textContent()).toBe(barStrings.zh.brand);
 
   await page.locator('#language').selectOption('en');
   await speaks(element, en.panels.inspect);
@@ -69,7 +70,7 @@ test('the whole page changes, and changes back word for word', async () => {
   const english = await words();
   await page.locator('#language').selectOption('zh');
   await speaks(element, zh.panels.inspect);
-  await expect.poll(words).toContain(siteZh.sandbox);
+  await expect.poll(words).toContain(barStrings.zh.sandbox);
   const text = await words();
   // What stays in Latin letters are names: of the protocol, of servers, of keys, and of the languages.
   const latin = text.match(/[A-Za-z]{4,}/g) ?? [];

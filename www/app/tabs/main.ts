@@ -1,7 +1,7 @@
 // tabs.html: claims a node id, runs that node and draws the cluster. `#node=2` asks for a particular id.
 
 import { render } from 'lit';
-import { followTheme } from '../theme.js';
+import { startSiteBar } from '../bar.js';
 import { claim, runningNodes, VOTERS } from './identity.js';
 import { Replica } from './replica.js';
 import { openStorage, resetCluster } from './storage.js';
@@ -60,6 +60,6 @@ async function start(): Promise<void> {
   draw();
 }
 
-followTheme(null);
+startSiteBar();
 addEventListener('hashchange', () => location.reload());
 start().catch(fail);

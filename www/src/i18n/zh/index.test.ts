@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import barStrings from '../../../app/bar-strings.json';
 import { PARTS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
 import { author as authorEn } from '../en/author.js';
@@ -165,6 +166,11 @@ describe('the page', () => {
   test('has a Chinese version of each of its texts, and no other', () => {
     expect([...new Set(named)].sort()).toEqual(Object.keys(site).sort());
     for (const [name, text] of Object.entries(site)) expect(text, name).toMatch(CHINESE);
+  });
+
+  test('has its bar in Chinese', () => {
+    expect(Object.keys(barStrings.zh)).toEqual(Object.keys(barStrings.en));
+    for (const [name, text] of Object.entries(barStrings.zh)) expect(text, name).toMatch(CHINESE);
   });
 
   test('names every text that it shows', () => {

@@ -1,0 +1,131 @@
+// The head and the bar that all pages of the site share, as HTML text. `root` is always the relative path from the page to the
+// site's root, ending in a slash: `./` or `../`.
+
+import { readFileSync } from 'node:fs';
+import { at } from './paths.mjs';
+import { POLICY } from './policy.mjs';
+import { Missing } from './step.mjs';
+
+/** @typedef {'en' | 'zh'} Language */
+/** @typedef {{ root: string, path: string, title: string, description: string, language?: Language }} Page `path` is relative to the site's root. */
+
+/** @type {Record<Language, Record<string, string>>} */
+const STRINGS = JSON.parse(readFileSync(at('www/app/bar-strings.json'), 'utf8'));
+const LOCALES = { en: 'en_US', zh: 'zh_CN' };
+/** The value of `<html lang>` for each language. */
+export const LANGUAGE_TAGS = { en: 'en', zh: 'zh-Hans' };
+export const SOCIAL_IMAGE = { file: 'social.png', width: 1200, height: 630 };
+
+const MAIN_LINKS = { sandbox: '#sandbox', lab: '#lab', embed: 'embed-builder.html', docs: 'docs/' };
+const MORE_LINKS = { article: 'blog-post.html', tabs: 'tabs.html' };
+
+/** @param {string} text */
+export const escapeHtml = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+
+/**
+ * Where the site will be published, ending in a slash, or `null` if the build is not told.
+ *
+ * @param {string | undefined} value
+ * @returns {URL | null}
+ */
+export function siteUrl(value = process.env.SITE_URL) {
+  if (!value) return null;
+  if (!/^https?:\/\/[^?#]+$/.test(value) || !URL.canParse(value))
+    throw new Missing(
+      `SITE_URL must be an http(s) URL without query or hash, such as https://example.org/raft/: ${value}`,
+    );
+  return new URL(value.replace(/\/?$/, '/'));
+}
+
+/**
+ * The tags for browsers, link previews and figures that follow from a page's title and description.
+ *
+ * @param {Page} page
+ * @param {URL | null} site
+ */
+export function sharedTags({ root, path, title, description, language = 'en' }, site = siteUrl()) {
+  const url = site && new URL(path.replace(/(^|\/)index\.html$/, '$1'), site).href;
+  const image = `${site ?? root}${SOCIAL_IMAGE.file}`;
+  const meta = {
+    'color-scheme': 'light dark',
+    'raft-playground-home': `${root}index.html`,
+    'og:type': 'website',
+    'og:site_name': STRINGS[language].brand,
+    'og:locale': LOCALES[language],
+    'og:title': title,
+    'og:description': description,
+    ...(url && { 'og:url': url }),
+    'og:image': image,
+    'og:image:width': String(SOCIAL_IMAGE.width),
+    'og:image:height': String(SOCIAL_IMAGE.height),
+    'twitter:card': 'summary_large_image',
+    'twitter:title': title,
+    'twitter:description': description,
+    'twitter:image': image,
+  };
+  return [
+    ...Object.entries(meta).map(
+      ([key, value]) =>
+        `<meta ${key.startsWith('og:') ? 'property' : 'name'}="${key}" content="${escapeHtml(value)}" />`,
+    ),
+    ...(url ? [`<link rel="canonical" href="${escapeHtml(url)}" />`] : []),
+    `<link rel="icon" href="${root}icon.svg" type="image/svg+xml" />`,
+    `<script defer src="${root}file-notice.js"></script>`,
+  ].join('\n');
+}
+
+/**
+ * The whole content of `<head>` for a page that is generated after the Vite build. It loads the shared styles and the bar's script.
+ *
+ * @param {Page} page
+ */
+export function pageHead(page) {
+  return `<meta charset="utf-8" />
+<meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+<meta name="viewport" content="width=device-width, initial-scale=1" />
+<title>${escapeHtml(page.title)}</title>
+<meta name="description" content="${escapeHtml(page.description)}" />
+${sharedTags(page)}
+<link rel="stylesheet" href="${page.root}page-styles.css" />
+<script type="module" src="${page.root}page.js"></script>`;
+}
+
+/**
+ * The site bar. `current` names the page's own link, and `controls` is HTML that belongs to this page only.
+ * With `heading`, the brand is the page's `<h1>` instead of a link.
+ *
+ * @param {{ root: string, language?: Language, current?: string, controls?: string, heading?: boolean }} options
+ */
+export function siteBar({ root, language = 'en', current, controls = '', heading = false }) {
+  const t = STRINGS[language];
+  const text = (/** @type {string} */ name) => `data-t="${name}">${t[name]}`;
+  const label = (/** @type {string} */ name) => `aria-label="${t[name]}" data-t-label="${name}"`;
+  const links = (/** @type {Record<string, string>} */ targets) =>
+    Object.entries(targets)
+      .map(([name, target]) => {
+        const layout = target.startsWith('#') ? ` data-layout="${name}"` : '';
+        // On the home page, only the hash may change: `./` would load the page again if it was opened as `index.html`.
+        const href = layout && heading ? target : root + target;
+        return `<a href="${href}"${layout}${name === current ? ' aria-current="page"' : ''} ${text(name)}</a>`;
+      })
+      .join('\n');
+  return `<header class="site-bar">
+${heading ? `<h1 class="brand" ${text('brand')}</h1>` : `<a class="brand" href="${root}" ${text('brand')}</a>`}
+<nav ${label('site')}>
+${links(MAIN_LINKS)}
+<details><summary ${text('more')}</summary><div>
+${links(MORE_LINKS)}
+</div></details>
+</nav>
+<div class="page-controls">${controls}</div>
+<select id="language" ${label('language')}>
+<option value="en" lang="en">English</option>
+<option value="zh" lang="zh-Hans"${language === 'zh' ? ' selected' : ''}>中文</option>
+</select>
+<select id="theme" ${label('theme')}>
+<option value="auto" ${text('themeAuto')}</option>
+<option value="light" ${text('themeLight')}</option>
+<option value="dark" ${text('themeDark')}</option>
+</select>
+</header>`;
+}

@@ -1,0 +1,51 @@
+// The Vite plugin that gives the hand-written pages in www/ the shared tags and the site bar.
+
+import { pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
+
+const SITE_BAR = /<site-bar(?: current="(\w+)")?( heading)?>([\s\S]*?)<\/site-bar>/;
+const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"' };
+
+/** @type {(html: string, pattern: RegExp) => string | undefined} */
+const textOf = (html, pattern) => pattern.exec(html)?.[1].replace(/&(amp|lt|gt|quot);/g, (_, name) => ENTITIES[name]);
+
+/** @type {(html: string, path: string) => string} */
+function completePage(html, path) {
+  const title = textOf(html, /<title[^>]*>([^<]+)</);
+  const description = textOf(html, /<meta\s+name="description"[^>]*?\scontent="([^"]+)"/);
+  if (!title || !description) throw new Error(`www/${path} needs a <title> and a <meta name="description">`);
+  const root = '../'.repeat(path.split('/').length - 1) || './';
+  return html
+    .replace('</head>', () => `${sharedTags({ root, path, title, description })}\n</head>`)
+    .replace(SITE_BAR, (_, current, heading, controls) => siteBar({ root, current, controls, heading: !!heading }));
+}
+
+/** A host serves this page at any depth, so its links are certain only if the build knows the site's URL. */
+function notFoundPage() {
+  const root = siteUrl()?.pathname ?? './';
+  const description = 'There is no page at this address.';
+  return `<!doctype html>
+<html lang="en">
+<head>
+${pageHead({ root, path: '404.html', title: 'Page not found · Raft playground', description })}
+<meta name="robots" content="noindex" />
+</head>
+<body>
+${siteBar({ root })}
+<main class="message-page">
+<h1>Page not found</h1>
+<p>${description} Run a cluster in the <a href="${root}">Sandbox</a>, look for the topic in the <a href="${root}docs/">docs</a>, or go to <a href="/">this host's home page</a>.</p>
+<p lang="zh-Hans">页面不存在。可以到<a href="${root}">沙盒</a>里运行集群，或查阅<a href="${root}docs/">文档</a>。</p>
+</main>
+</body>
+</html>
+`;
+}
+
+/** @type {import('vite').Plugin} */
+export const sitePages = {
+  name: 'site-pages',
+  transformIndexHtml: (html, { path }) => completePage(html, path.slice(1)),
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: '404.html', source: notFoundPage() });
+  },
+};
