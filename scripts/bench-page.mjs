@@ -95,7 +95,7 @@ main(async () => {
   const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args });
   console.log(`\nChromium ${browser.version()}, headless, no GPU; load of the machine ${loadavg()[0].toFixed(1)}\n`);
   try {
-    const page = await browser.newPage({ viewport: { width: 1366, height: 660 } });
+    const page = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 1366, height: 660 } });
     await firstLoad(page, site.url);
     await frames(page);
     await clicks(page);

@@ -49,7 +49,7 @@ async function compare(name, native, wasm) {
 
 /** A page that can judge and explore, and tells how many milliseconds it took. */
 async function workshop(browser) {
-  const page = await browser.newPage();
+  const page = await browser.newPage({ serviceWorkers: 'block' });
   await page.route(`${ORIGIN}**`, (route) => {
     const name = new URL(route.request().url()).pathname.slice(1);
     return name

@@ -8,6 +8,7 @@ import { screenshotDevtools } from './lib/devtools-screenshot.mjs';
 import { root } from './lib/paths.mjs';
 import { setUp } from './lib/setup.mjs';
 import { buildSite, serveSite } from './lib/site.mjs';
+import { screenshotSocialImage } from './lib/social-image.mjs';
 import { main, step } from './lib/step.mjs';
 
 const OUT = join(root, 'docs');
@@ -92,9 +93,10 @@ main(async () => {
       if (await found.count()) await found.scrollIntoViewIfNeeded();
       await playground.locator('.panels').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
+    await screenshotSocialImage(browser, site.url);
     await browser.close();
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
-    note(`the Sandbox, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
+    note(`the Sandbox, the link preview, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
   });
 });

@@ -8,7 +8,7 @@ export const POLICY = [
   "base-uri 'none'",
   "form-action 'none'",
   "require-trusted-types-for 'script'",
-  'trusted-types lit-html raft-playground',
+  'trusted-types lit-html raft-playground raft-playground-site',
 ].join('; ');
 
 /** A static host may send no headers, so each built page says it itself; Vite's development server could not work under it. */

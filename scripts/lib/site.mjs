@@ -5,6 +5,7 @@ import { buildFonts } from './fonts.mjs';
 import { siteUrl } from './page.mjs';
 import { dist, root } from './paths.mjs';
 import { runTool } from './run.mjs';
+import { writeServiceWorker } from './service-worker.mjs';
 import { fingerprint, isCurrent, remember } from './stamp.mjs';
 import { step } from './step.mjs';
 
@@ -29,6 +30,7 @@ const INPUTS = [
 export async function buildSite() {
   await buildFonts();
   await bundle();
+  await step('service worker', () => writeServiceWorker());
 }
 
 const bundle = () =>

@@ -1,6 +1,7 @@
 // The behaviour of the site bar, whose markup comes from scripts/lib/page.mjs.
 
 import { followLanguage, type LanguageListener } from './language.js';
+import { enableOffline } from './offline/register.js';
 import { followTheme } from './theme.js';
 
 /** A page that exists in every language passes `onLanguage`. On any other page only the bar is translated. */
@@ -9,6 +10,7 @@ export function startSiteBar(onLanguage?: LanguageListener): void {
   followTheme(bar.querySelector('#theme'));
   followLanguage(bar.querySelector('#language'), onLanguage ?? (() => {}), onLanguage ? document.documentElement : bar);
   dismissLikeMenu(bar.querySelector('details') as HTMLDetailsElement);
+  enableOffline();
 }
 
 function dismissLikeMenu(menu: HTMLDetailsElement): void {

@@ -139,6 +139,16 @@ playground.addEventListener('error', (event) => {
   playground.addEventListener('ready', () => follow(), { once: true });
 });
 contrast.addEventListener('error', sayMissing);
+// The address describes a scenario only until the user changes the run. Any other run goes to the builder as a link.
+embedLink.addEventListener('click', async (event) => {
+  const { cluster } = playground;
+  if (!cluster || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  const isUnchanged = cluster.frame().header.branch === 0 && cluster.actions(0, 0, 1).length === 0;
+  if (isUnchanged && raftRun.startsWith('scenario=')) return;
+  event.preventDefault();
+  embedLink.hash = await cluster.link().catch(() => raftRun);
+  location.assign(embedLink.href);
+});
 // The skip link must not replace the run in the address.
 document.querySelector('.skip')?.addEventListener('click', (event) => {
   event.preventDefault();

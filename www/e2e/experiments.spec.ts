@@ -148,7 +148,7 @@ test('an experiment is chosen from the list, also after a reload, and a variant 
 });
 
 test('an experiment that is chosen while the engine is still on its way is the one that is shown', async () => {
-  const page = await (await site.browser.newContext()).newPage();
+  const page = await (await site.newContext()).newPage();
   const release = await holdBack(page, '**/*.wasm');
   const asked = page.waitForRequest('**/*.wasm');
   await page.goto(site.url);

@@ -1,7 +1,7 @@
 // The site for the tests of a file, and what goes wrong on its pages.
 
 import { setTimeout } from 'node:timers/promises';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll } from 'vitest';
 
 export interface Visit {
@@ -14,6 +14,8 @@ export interface Site {
   /** Address of the site, ending in a slash. */
   url: string;
   browser: Browser;
+  /** A context of its own. Unlike `browser.newContext`, it has no service workers unless it asks for them. */
+  newContext(options?: BrowserContextOptions): Promise<BrowserContext>;
   /**
    * Opens a page of the site, as in a new tab of somebody who has chosen and kept nothing so far.
    * `path` is relative to the site ("#s=…"). "host-page.html" is a plain page with two embeds.
@@ -49,10 +51,11 @@ export function useSite(): Site {
 }
 
 async function openSite(): Promise<Site> {
-  const { url, browser, home } = await shared();
+  const { url, browser, home, newContext } = await shared();
   return {
     url,
     browser,
+    newContext: (options = {}) => newContext(options),
     async visit(path = '', { returning = true, alone = !returning, ...options } = {}) {
       const page = await home.newPage(options, alone);
       if (process.env.E2E_TIMEOUT) page.setDefaultTimeout(Number(process.env.E2E_TIMEOUT));
@@ -60,7 +63,7 @@ async function openSite(): Promise<Site> {
         await page.addInitScript(() => {
           if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
         });
-      const problems = watch(page, new URL(url).origin);
+      const problems = watch(page, new URL(path, url).origin);
       reports.push(reporter(page, problems));
       await page.goto(new URL(path, url).href);
       return { page, problems };

@@ -32,9 +32,20 @@ export function launch(name: BrowserName): Promise<Launched> {
   return name === 'firefox' ? launchFirefox(executablePath) : launchChromium(executablePath);
 }
 
+/**
+ * A context has no service workers unless it asks for `serviceWorkers: 'allow'`: the site's would download every file and hide
+ * requests from the tests' routes. Playwright's own `'block'` would log a warning in each page.
+ */
+async function openContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext(options);
+  if (options.serviceWorkers !== 'allow')
+    await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  return context;
+}
+
 async function launchChromium(executablePath: string): Promise<Launched> {
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
-  return { browser, canShare: true, newContext: (options) => browser.newContext(options) };
+  return { browser, canShare: true, newContext: (options) => openContext(browser, options) };
 }
 
 /**
@@ -60,7 +71,7 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
     canShare: false,
     async newContext({ permissions: _, reducedMotion, ...options }) {
       await prefer('ui.prefersReducedMotion', reducedMotion === 'reduce' ? 1 : 0);
-      const context = await browser.newContext(options);
+      const context = await openContext(browser, options);
       await context.addInitScript(typeAsReadersDo);
       return context;
     },

@@ -552,7 +552,7 @@ async function reloadWith(change: object): Promise<void> {
 }
 
 test('without storage everything works, and nothing is said', async () => {
-  const context: BrowserContext = await site.browser.newContext(STILL);
+  const context: BrowserContext = await site.newContext(STILL);
   await context.addInitScript(() => {
     const forbidden = {
       get: () => {

@@ -241,7 +241,7 @@ test('what is no run gives a readable message, and the page keeps its state', as
 });
 
 test('what is no run, dropped before there is one, is told, and the page opens', async () => {
-  page = await (await site.browser.newContext()).newPage();
+  page = await (await site.newContext()).newPage();
   const release = await holdBack(page, '**/*.wasm');
   await page.goto(site.url);
   element = page.locator('raft-playground');

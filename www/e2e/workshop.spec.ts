@@ -29,7 +29,7 @@ test('the first load of the playground and of an article fetches nothing of the 
     ['', '#playground'],
     ['host-page.html', '#split-brain'],
   ] as const) {
-    const context = await site.browser.newContext();
+    const context = await site.newContext();
     const page = await context.newPage();
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));

@@ -1,0 +1,60 @@
+// Writes sw.js and build-id.txt for a finished site. It lists every file, so it is the last step of a build.
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { at, dist } from './paths.mjs';
+
+/** What a visitor does not need: source maps, the debug engine, link previews, the package's files, and files for the host. */
+const NOT_PRECACHED =
+  /\.(map|d\.ts|md)$|raft_debug|^(sw\.js|build-id\.txt|social\.png|404\.html|custom-elements\.json)$|(^|\/)\.|^_/;
+
+/** @type {(content: string | Buffer) => Buffer} */
+const sha256 = (content) => createHash('sha256').update(content).digest();
+
+/**
+ * The files to keep offline, as Workbox's precache entries.
+ *
+ * @param {string} folder
+ * @returns {{ url: string, revision: string, integrity?: string }[]}
+ */
+export function precacheEntries(folder) {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((name) => name.replaceAll(sep, '/'))
+    .filter((url) => !NOT_PRECACHED.test(url) && statSync(join(folder, url)).isFile())
+    .sort()
+    .map((url) => {
+      const hash = sha256(readFileSync(join(folder, url)));
+      // A host that is halfway through an upload must not get another build's code into the cache. Other files are not
+      // checked, because some hosts rewrite HTML and recompress images.
+      const integrity = /\.(js|wasm)$/.test(url) ? { integrity: `sha256-${hash.toString('base64')}` } : {};
+      return { url, revision: hash.toString('hex', 0, 8), ...integrity };
+    });
+}
+
+/** @param {string} folder */
+export async function writeServiceWorker(folder = dist) {
+  const { build } = await import('vite');
+  const files = precacheEntries(folder);
+  const id = sha256(JSON.stringify(files)).toString('hex', 0, 8);
+  // One classic script: `importScripts` would need a Trusted Types policy in the worker.
+  await build({
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    define: { 'process.env.NODE_ENV': '"production"' },
+    build: {
+      outDir: folder,
+      emptyOutDir: false,
+      rolldownOptions: {
+        input: at('www/app/offline/service-worker.ts'),
+        output: {
+          format: 'iife',
+          entryFileNames: 'sw.js',
+          postBanner: `const BUILD = ${JSON.stringify({ id, files })};`,
+        },
+      },
+    },
+  });
+  writeFileSync(join(folder, 'build-id.txt'), `${id}\n`);
+}

@@ -1,0 +1,237 @@
+// The built site on a plain static host: sub-path, offline, updates, `file:` and the tags of its pages.
+
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { sharedTags, siteBar, siteUrl } from '../../scripts/lib/page.mjs';
+import { dist } from '../../scripts/lib/paths.mjs';
+import { POLICY } from '../../scripts/lib/policy.mjs';
+import { writeServiceWorker } from '../../scripts/lib/service-worker.mjs';
+import { openPanel, position, ready } from './element.js';
+import { useSite } from './harness.js';
+import { type StaticHost, startStaticHost } from './static-host.js';
+
+const site = useSite();
+
+const WITH_WORKER = { serviceWorkers: 'allow', reducedMotion: 'reduce' } as const;
+const pages = () => readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html'));
+
+/** Visits the host, and waits until the site is stored. */
+async function install(host: StaticHost) {
+  const visit = await site.visit(host.url, WITH_WORKER);
+  await visit.page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  return visit;
+}
+
+const buildId = (host: StaticHost) => readFileSync(join(host.folder, 'build-id.txt'), 'utf8').trim();
+const fetchText = (page: Page, path: string) => page.evaluate(async (url) => (await fetch(url)).text(), path);
+const storedBuilds = (page: Page) =>
+  page.evaluate(async () => (await caches.keys()).flatMap((name) => / build (\w+)$/.exec(name)?.[1] ?? []));
+const registrations = (page: Page) =>
+  page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+
+/** Replaces the site by a build in which every chunk has another name, and the page and `engine.js` say `name`. */
+async function deploy({ folder }: StaticHost, name: string): Promise<void> {
+  const rename = (text: string) =>
+    text.replace(/(-[\w-]{8})(\.[A-Z])?\.js\b/g, (all, hash) => (chunks.has(hash) ? `${hash}.${name}.js` : all));
+  const assets = readdirSync(join(folder, 'assets'));
+  const chunks = new Set(assets.map((file) => /(-[\w-]{8})(\.[A-Z])?\.js$/.exec(file)?.[1]));
+  for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    if (!/\.(js|html)$/.test(file)) continue;
+    const text = readFileSync(join(folder, file), 'utf8');
+    rmSync(join(folder, file));
+    writeFileSync(join(folder, rename(file)), rename(text).replace(/<body[^>]*>/, `<body data-build="${name}">`));
+  }
+  appendFileSync(join(folder, 'engine.js'), `\n// build ${name}`);
+  await writeServiceWorker(folder);
+}
+
+/** Resolves when the next service worker has taken over the page. */
+async function expectTakeover(page: Page): Promise<() => Promise<unknown>> {
+  const before = await page.evaluateHandle(() => navigator.serviceWorker.controller);
+  return () =>
+    page.waitForFunction((old) => {
+      const { controller } = navigator.serviceWorker;
+      return controller !== old && controller?.state === 'activated';
+    }, before);
+}
+
+test('the site runs in a sub-folder of a host with no special headers and no MIME type for wasm', async () => {
+  const host = await startStaticHost();
+  const { page, problems } = await site.visit(`${host.url}#scenario=figure-8`);
+  await openPanel(await ready(page), 'chaos');
+  const targets = await page
+    .locator('.site-bar a')
+    .evaluateAll((links) => links.map((link) => (link as HTMLAnchorElement).href));
+  expect(targets.length).toBeGreaterThanOrEqual(6);
+  for (const target of targets) expect((await fetch(target)).status, target).toBe(200);
+
+  expect(problems).toEqual([]);
+  await page.goto(`${host.url}no-such-page.html`);
+  await page.locator('main').getByRole('link', { name: 'Sandbox' }).click();
+  await ready(page);
+  expect(page.url()).toBe(host.url);
+});
+
+test('after one visit, the site reloads offline and opens what was not opened before', {
+  tags: ['quick', 'chromium'],
+}, async () => {
+  const host = await startStaticHost({ 'Content-Security-Policy': POLICY });
+  const { page, problems } = await install(host);
+  expect(host.requests.filter((path) => /\.map$|raft_debug/.test(path))).toEqual([]);
+  host.isUp = false;
+
+  await page.goto(`${host.url}?from=bookmark#scenario=figure-8`);
+  await page.reload();
+  const element = await ready(page);
+  await openPanel(element, 'chaos');
+  await element.locator('.panel.chaos [name="count"]').fill('1');
+  await element.locator('[data-do="start-chaos"]').click();
+  await element.locator('.panel.chaos .lab-verdict').waitFor();
+  await page.locator('.site-bar').getByRole('link', { name: 'Docs' }).click();
+  await page.locator('.site-bar [data-t="docs"][aria-current]').waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('a new page gets a new build at once, and an open tab keeps its build and its run', {
+  tags: 'chromium',
+}, async () => {
+  // The worst case for files that keep their names.
+  const host = await startStaticHost({ 'Cache-Control': 'max-age=3600' });
+  const { page: old, problems } = await install(host);
+  const element = await ready(old);
+  await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
+    node.pause();
+    node.cluster?.runUntil({ type: 'leader' });
+  });
+  const before = await position(element);
+  const takeover = await expectTakeover(old);
+
+  await deploy(host, 'B');
+  const fresh = await old.context().newPage();
+  await fresh.goto(`${host.url}#servers=3`);
+  expect(await fresh.locator('body').getAttribute('data-build')).toBe('B');
+  expect(await fetchText(fresh, 'engine.js')).toContain('// build B');
+  await ready(fresh);
+  await takeover();
+
+  // The pins must outlast the worker, which the browser stops when it is idle.
+  const devtools = await old.context().newCDPSession(old);
+  await devtools.send('ServiceWorker.enable');
+  await devtools.send('ServiceWorker.stopAllWorkers');
+  await old.bringToFront();
+  expect(await fetchText(old, 'engine.js')).not.toContain('// build B');
+  expect(await position(element)).toEqual(before);
+  await openPanel(element, 'chaos');
+  await element.locator('.panel.chaos [name="count"]').fill('1');
+  await element.locator('[data-do="start-chaos"]').click();
+  await element.locator('.panel.chaos .lab-verdict').waitFor();
+  expect(problems).toEqual([]);
+
+  host.isUp = false;
+  await old.reload();
+  await ready(old);
+  expect(await old.locator('body').getAttribute('data-build')).toBe('B');
+
+  // A build that no tab uses is deleted with the next update.
+  const b = buildId(host);
+  await deploy(host, 'C');
+  host.isUp = true;
+  await fresh.reload();
+  expect(await fresh.locator('body').getAttribute('data-build')).toBe('C');
+  await expect.poll(() => storedBuilds(fresh)).toEqual([b, buildId(host)]);
+});
+
+test('a host that no longer names a build is served as it is, and the worker removes itself', {
+  tags: 'chromium',
+}, async () => {
+  const host = await startStaticHost();
+  const { page } = await install(host);
+  rmSync(join(host.folder, 'build-id.txt'));
+  writeFileSync(join(host.folder, 'index.html'), '<title>Another site</title>');
+  await page.reload();
+  expect(await page.title()).toBe('Another site');
+  expect([await registrations(page), await storedBuilds(page)]).toEqual([0, []]);
+});
+
+test('an embedded figure registers no service worker', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const { page } = await site.visit(`${host.url}embed.html#scenario=figure-8`, WITH_WORKER);
+  await ready(page, 'raft-playground');
+  await page.waitForLoadState('networkidle');
+  expect(host.requests).not.toContain('sw.js');
+  expect(await registrations(page)).toBe(0);
+});
+
+test('opened as a file, each page says what to do, in both languages', async () => {
+  const page = await (await site.newContext()).newPage();
+  for (const name of pages().filter((name) => /^[^/]+$|index\.html$/.test(name))) {
+    await page.goto(pathToFileURL(join(dist, name)).href);
+    expect(await page.locator('body').innerText(), name).toMatch(/needs a web server.*http\.server.*Web 服务器/s);
+  }
+});
+
+test('every page has a title, a description, link previews and the way home', async () => {
+  const page = await (await site.newContext()).newPage();
+  const titles: string[] = [];
+  for (const name of pages()) {
+    const tags = await page.evaluate(
+      (html) => {
+        const { head, title } = new DOMParser().parseFromString(html, 'text/html');
+        const metas = [...head.querySelectorAll('meta')];
+        return { title, ...Object.fromEntries(metas.map((m) => [m.name || m.getAttribute('property'), m.content])) };
+      },
+      readFileSync(join(dist, name), 'utf8'),
+    );
+    const resolve = (path: string) => new URL(path, site.url + name).href;
+    expect(tags, name).toMatchObject({
+      description: expect.stringMatching(/.{20}/),
+      'og:title': tags.title,
+      'og:description': tags.description,
+      'twitter:card': 'summary_large_image',
+    });
+    expect(resolve(tags['raft-playground-home']), name).toBe(`${site.url}index.html`);
+    expect(resolve(tags['og:image']), name).toBe(`${site.url}social.png`);
+    titles.push(tags.title);
+  }
+  expect(titles.filter((title, i) => !title || titles.indexOf(title) !== i)).toEqual([]);
+  const png = readFileSync(join(dist, 'social.png'));
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630]);
+});
+
+test('with SITE_URL the tags are absolute, and a title stays text', () => {
+  const page = { root: '../', path: 'docs/index.html', title: '"><b>', description: 'About' };
+  const tags = sharedTags(page, siteUrl('https://example.org/raft'));
+  expect(tags).toContain('<link rel="canonical" href="https://example.org/raft/docs/" />');
+  expect(tags).toContain('"og:image" content="https://example.org/raft/social.png"');
+  expect(tags).not.toContain('<b>');
+  expect(sharedTags(page, null)).not.toMatch(/canonical|og:url/);
+  expect(() => siteUrl('example.org')).toThrow(/SITE_URL must be/);
+  expect(siteBar({ root: '../../', language: 'zh' })).toContain('<a href="../../docs/" data-t="docs">文档</a>');
+});
+
+test('Embed takes a scenario by name, and a changed run as a link', async () => {
+  const { page } = await site.visit('#scenario=figure-8&rule=off', { reducedMotion: 'reduce' });
+  const follow = async () => {
+    await page.locator('.site-bar').getByRole('link', { name: 'Embed' }).click();
+    await page.waitForURL(/embed-builder/);
+    return new URL(page.url()).hash;
+  };
+  await ready(page);
+  expect(await follow()).toContain('scenario=figure-8&rule=off');
+  await page.goBack();
+  await (await ready(page)).evaluate((node: HTMLElementTagNameMap['raft-playground']) => void node.cluster?.crash(3));
+  expect(await follow()).toMatch(/^#v\d+:/);
+});
+
+test('on a phone the bar fits, and More leads to the article and closes like a menu', async () => {
+  const { page } = await site.visit('', { viewport: { width: 390, height: 844 } });
+  const article = page.locator('.site-bar [data-t="article"]');
+  await page.locator('.site-bar summary').click();
+  expect(await article.isVisible()).toBe(true);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await page.keyboard.press('Escape');
+  expect(await article.isVisible()).toBe(false);
+});

@@ -1,0 +1,53 @@
+// The plainest static host: a copy of the built site in a sub-folder, with no special headers and no MIME type for wasm.
+
+import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { dist } from '../../scripts/lib/paths.mjs';
+
+const BASE = '/~someone/raft/';
+const TYPES: Record<string, string> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+};
+
+export interface StaticHost {
+  url: string;
+  /** The copy, which a test may change. */
+  folder: string;
+  /** The paths that were requested, relative to `url`. */
+  requests: string[];
+  /** While false, every connection is dropped. */
+  isUp: boolean;
+}
+
+/** Starts a host that lasts for the current test. */
+export async function startStaticHost(headers: Record<string, string> = {}): Promise<StaticHost> {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-site-'));
+  await cp(dist, folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
+  const host: StaticHost = { url: '', folder, requests: [], isUp: true };
+  const server = createServer(async (request, response) => {
+    if (!host.isUp) return void request.socket.destroy();
+    const { pathname } = new URL(request.url ?? '/', host.url);
+    const path = pathname.slice(BASE.length).replace(/(^|\/)$/, '$1index.html');
+    host.requests.push(path);
+    const body = pathname.startsWith(BASE) ? await readFile(join(folder, path)).catch(() => null) : null;
+    if (body)
+      response.writeHead(200, { 'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream', ...headers });
+    else response.writeHead(404, { 'Content-Type': 'text/html' });
+    response.end(body ?? (await readFile(join(dist, '404.html'))));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  host.url = `http://localhost:${(server.address() as AddressInfo).port}${BASE}`;
+  onTestFinished(async () => {
+    server.closeAllConnections();
+    server.close();
+    await rm(folder, { recursive: true });
+  });
+  return host;
+}
