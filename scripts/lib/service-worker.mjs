@@ -5,9 +5,15 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { at, dist } from './paths.mjs';
 
-/** What a visitor does not need: source maps, the debug engine, link previews, the package's files, and files for the host. */
-const NOT_PRECACHED =
-  /\.(map|d\.ts|md)$|raft_debug|^(sw\.js|build-id\.txt|social\.png|404\.html|custom-elements\.json)$|(^|\/)\.|^_/;
+/** What a visitor does not need. */
+const NOT_PRECACHED = [
+  // For debugging.
+  /\.map$|raft_debug/,
+  // For the npm package.
+  /^(bundlers|types)\/|^[^/]+\.(json|md)$/,
+  // For the host, link previews and the worker itself.
+  /^[._]|^(404\.html|social\.png|sw\.js|build-id\.txt)$/,
+];
 
 /** @type {(content: string | Buffer) => Buffer} */
 const sha256 = (content) => createHash('sha256').update(content).digest();
@@ -21,7 +27,7 @@ const sha256 = (content) => createHash('sha256').update(content).digest();
 export function precacheEntries(folder) {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll(sep, '/'))
-    .filter((url) => !NOT_PRECACHED.test(url) && statSync(join(folder, url)).isFile())
+    .filter((url) => !NOT_PRECACHED.some((pattern) => pattern.test(url)) && statSync(join(folder, url)).isFile())
     .sort()
     .map((url) => {
       const hash = sha256(readFileSync(join(folder, url)));
