@@ -51,13 +51,13 @@ const MAX_LENGTH = 1000;
  */
 export function parseHighlight(text: string): Highlight {
   if (text.length > MAX_LENGTH)
-    throw new RaftError('invalidArgument', `A highlight has at most ${MAX_LENGTH} characters.`);
+    throw new RaftError('invalidArgument', `a highlight has at most ${MAX_LENGTH} characters`);
   return (text.match(/[^\s,]+/g) ?? []).map((word) => {
     const target = targetOf(word);
     if (target) return target;
     const suggestion = suggestionFor(word);
-    const hint = suggestion ? `Did you mean "${suggestion}"?` : 'Targets look like S2, #3, S1-S2 or quorums.';
-    throw new RaftError('unknownHighlight', `Unknown highlight "${word}". ${hint}`, { name: word, suggestion });
+    const hint = suggestion ? `did you mean "${suggestion}"?` : 'write targets such as S2, #3, S1-S2 or quorums';
+    throw new RaftError('unknownHighlight', `unknown highlight "${word}"; ${hint}`, { name: word, suggestion });
   });
 }
 

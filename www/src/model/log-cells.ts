@@ -12,6 +12,8 @@ export interface LogRow {
   look: Appearance;
   /** What the paper's figure calls this server, such as `(a)`. */
   alias?: string | undefined;
+  /** Its role in words, where no ring shows it. */
+  note?: string | undefined;
   commitIndex: number;
   lastApplied: number;
   durableIndex: number;

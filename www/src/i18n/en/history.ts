@@ -59,6 +59,9 @@ export const history = {
   summary: { holds: 'Linearizable.', violated: 'Not linearizable.', exhausted: 'Linearizability is undecided.' },
   checked: ({ operations, keys, failed, unknown }: HistoryReport): string =>
     `Checked ${count(operations, 'operation')} on ${count(keys, 'key')} (${decimal(failed)} failed, ${decimal(unknown)} unknown).`,
+  noneInFigure: 'No client has made a request.',
+  noStaleRead: 'No read has returned a stale value so far.',
+  staleRead: (client: string): string => `Client ${client} read a stale value.`,
   outdated: 'The history has grown since this check.',
   failed: (why: string): string => `The check failed: ${why}`,
   firstError: 'First error',

@@ -12,6 +12,8 @@ export const logs = {
   members: (voters: string[], learners: string[]): string =>
     `${voters.join(' ')}${learners.length > 0 ? `, learner ${learners.join(' ')}` : ''}`,
   snapshotThrough: (index: number): string => `snapshot through ${index}`,
+  /** Follows a server's entries in a figure without the ring. */
+  roleInTerm: (role: string, term: number): string => `${role}, term ${term}`,
   details: 'Details',
   detailsHint: 'Show nextIndex, matchIndex, lastApplied and what is on disk',
   mark: {

@@ -76,6 +76,12 @@ export const cluster = {
     edit: 'Edit latency and loss…',
   },
 
+  noVote: 'no vote',
+  quorumKey: {
+    elected: (leader: number): string => `elected S${leader}`,
+    commits: (index: number): string => `stored entry ${index}`,
+    both: 'in both',
+  },
   quorums: 'Quorums',
   quorumsHint: 'Show the votes, and the quorums of the last election and the last commit',
   electedBy: ({ leader, term, servers }: Election): string => `${names(servers)} elected S${leader} for term ${term}`,

@@ -45,6 +45,9 @@ export const history: PanelWords['history'] = {
   summary: { holds: '满足线性一致性。', violated: '不满足线性一致性。', exhausted: '未能判定是否满足线性一致性。' },
   checked: ({ operations, keys, failed, unknown }) =>
     `已检查 ${decimal(keys)} 个键上的 ${decimal(operations)} 个操作（${decimal(failed)} 个失败，${decimal(unknown)} 个结果未知）。`,
+  noneInFigure: '还没有客户端请求。',
+  noStaleRead: '到目前为止没有读到过期值。',
+  staleRead: (client) => `客户端 ${client} 读到了过期值。`,
   outdated: '检查之后历史又有更新。',
   failed: (why) => `检查失败：${why}`,
   firstError: '第一个错误',

@@ -69,6 +69,12 @@ export const cluster: typeof english = {
     edit: '设置延迟和丢包率…',
   },
 
+  noVote: '未投票',
+  quorumKey: {
+    elected: (leader: number): string => `投票给 S${leader}`,
+    commits: (index: number): string => `存有条目 ${index}`,
+    both: '两者的交集',
+  },
   quorums: '多数派',
   quorumsHint: '显示投票情况，以及最近一次选举和提交的多数派',
   electedBy: ({ leader, term, servers }) => `${names(servers)} 选举 S${leader} 为任期 ${term} 的 Leader`,

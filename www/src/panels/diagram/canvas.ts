@@ -16,6 +16,7 @@ import {
   DEFAULT_SPAN,
   fitted,
   following,
+  framing,
   panned,
   placed,
   ranged,
@@ -90,6 +91,8 @@ export class DiagramCanvas {
   /** The viewport follows the playhead. */
   follows = true;
   folding = true;
+  /** A figure: there is no overview, and the viewport returns to the playhead whenever that moves. */
+  compact = false;
 
   constructor(root: HTMLElement, words: PictureWords, handlers: CanvasHandlers) {
     this.#root = root;
@@ -165,6 +168,7 @@ export class DiagramCanvas {
   frame(step: number, timeMs: number): void {
     const hasMoved = step !== this.#state.step || timeMs !== this.#state.timeMs;
     this.#state = { ...this.#state, step, timeMs };
+    if (this.compact && hasMoved) this.follows = true;
     if (this.#isDirty || (hasMoved && !this.#isHeavy)) this.draw();
   }
 
@@ -280,8 +284,10 @@ export class DiagramCanvas {
     if (this.#isRefolded) this.#rebuild();
     const axis = this.#axis as Axis;
     const presentU = axis.presentU(step, timeMs);
-    if (this.follows) this.#view = following(this.#view, presentU);
-    const geometry = new Geometry(history, axis, this.#view, width, this.#root.clientHeight - OVERVIEW_HEIGHT - 1);
+    if (this.follows)
+      this.#view = this.compact ? framing(presentU, axis.endU, this.#plotWidth) : following(this.#view, presentU);
+    const height = this.#root.clientHeight - (this.compact ? 0 : OVERVIEW_HEIGHT + 1);
+    const geometry = new Geometry(history, axis, this.#view, width, height, this.compact);
     const chosen = this.#chosen < history.events.length ? this.#chosen : -1;
     const light = this.#lightOf(chosen);
     const endU = Math.max(axis.endU, presentU);
@@ -300,6 +306,7 @@ export class DiagramCanvas {
     };
     const [palette, font] = [this.#colours(), this.#font()];
     paint(this.canvas, sceneOf(this.#picture), palette, font);
+    if (this.compact) return;
     const strip = { history, axis, view: this.#view, presentU, width, brush: this.#brush };
     paint(this.overview, this.#strip.scene(strip), palette, font);
   }

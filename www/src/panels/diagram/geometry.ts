@@ -13,6 +13,7 @@ const ACTS_HEIGHT = 22;
 const CUTS_HEIGHT = 17;
 const BOTTOM = 8;
 const MIN_LANE_HEIGHT = 24;
+const MIN_COMPACT_LANE_HEIGHT = 13;
 /** The y of a lane that is not shown. */
 const OFF_CANVAS = -1_000;
 /** Part of the way that a lost message is drawn. */
@@ -44,7 +45,7 @@ export class Geometry {
   readonly #ys: number[];
 
   /** The lanes fill `height` if that leaves each enough room. Without it they get a height that suits a figure. */
-  constructor(history: History, axis: Axis, view: Viewport, width: number, height?: number) {
+  constructor(history: History, axis: Axis, view: Viewport, width: number, height?: number, compact = false) {
     const rows = [...history.lanes.keys()].filter((lane) => lane !== WORLD && history.isShown(lane));
     this.width = Math.max(width, GUTTER + 40);
     this.view = view;
@@ -52,7 +53,10 @@ export class Geometry {
     this.laneHeight =
       height === undefined
         ? figureLaneHeight(rows.length)
-        : Math.max(MIN_LANE_HEIGHT, (height - this.lanesTop - BOTTOM) / rows.length);
+        : Math.max(
+            compact ? MIN_COMPACT_LANE_HEIGHT : MIN_LANE_HEIGHT,
+            (height - this.lanesTop - BOTTOM) / rows.length,
+          );
     this.height = Math.round(this.lanesTop + rows.length * this.laneHeight + BOTTOM);
     this.#ys = [SCALE + ACTS_HEIGHT / 2];
     for (const [row, lane] of rows.entries()) this.#ys[lane] = this.lanesTop + (row + 0.5) * this.laneHeight;

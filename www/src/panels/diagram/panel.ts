@@ -33,7 +33,7 @@ class DiagramPanel implements Panel, Resumable {
 
   constructor(context: PanelContext) {
     this.#store = context.store;
-    this.#view = new SpaceTimeView(context, context.invalidate);
+    this.#view = new SpaceTimeView(context, context.invalidate, context.store.state.compact);
   }
 
   update(cluster: Cluster): void {

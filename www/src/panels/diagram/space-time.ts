@@ -35,10 +35,11 @@ export class SpaceTimeView extends PanelView {
   #awaited: ViewState | null = null;
   #speech: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: PanelHost, invalidate: () => void) {
+  constructor(host: PanelHost, invalidate: () => void, compact = false) {
     super(host);
     adopt(this.root, css);
     this.root.classList.add('space-time');
+    this.root.classList.toggle('compact', compact);
     this.#tools.className = 'diagram-tools';
     Object.assign(this.#diagram, { className: 'diagram-stage', tabIndex: 0, role: 'application' });
     this.#diagram.setAttribute('aria-label', this.t.diagram.label);
@@ -52,10 +53,11 @@ export class SpaceTimeView extends PanelView {
       moved: () => this.#renderTools(),
       say: (event) => this.t.happened(event),
     });
+    this.#stage.compact = compact;
     this.#stage.canvas.className = 'diagram-canvas';
     this.#stage.overview.className = 'diagram-overview';
-    this.#diagram.append(this.#stage.canvas, this.#stage.overview);
-    this.root.append(this.#tools, this.#diagram, this.#detail, this.#live);
+    this.#diagram.append(this.#stage.canvas, compact ? '' : this.#stage.overview);
+    this.root.append(...(compact ? [this.#diagram] : [this.#tools, this.#diagram, this.#detail]), this.#live);
     this.#diagram.addEventListener('keydown', this.#onKey);
     this.#renderTools();
   }
@@ -130,7 +132,8 @@ export class SpaceTimeView extends PanelView {
   }
 
   readonly #onPick = (at: number, timeMs: number): void => {
-    this.#choose(at);
+    // A figure has no room to explain the cones of a selected event.
+    if (!this.#stage.compact) this.#choose(at);
     const event = this.#state?.history.events[at];
     if (event) this.emit('seekStep', event.step);
     else this.emit('seekTime', timeMs);

@@ -41,6 +41,15 @@ export function following({ fromU, span }: Viewport, presentU: number): Viewport
   return { fromU, span };
 }
 
+/** The viewport of a figure: the whole run if that is legible in `widthPx`, otherwise the part around the playhead. */
+export function framing(presentU: number, endU: number, widthPx: number): Viewport {
+  const whole = fitted(Math.max(endU, DEFAULT_SPAN / 2));
+  if (whole.span <= widthPx) return whole;
+  const span = widthPx * 0.7;
+  const last = whole.fromU + whole.span - span;
+  return { fromU: Math.max(-span * 0.02, Math.min(presentU - span * 0.7, last)), span };
+}
+
 /** Brings a place into view, with some room around it. */
 export function revealing({ fromU, span }: Viewport, u: number): Viewport {
   const room = span * 0.08;

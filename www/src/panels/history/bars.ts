@@ -18,14 +18,35 @@ export interface Tick {
   kind: 'resent' | 'redirected';
 }
 
-export const ROW = 28;
+const ROW = 28;
+const MIN_ROW = 15;
 const BAR = 22;
 const LANE_GAP = 10;
 /** Drawn beyond the visible part, so that a quick scroll shows no gap. */
 const OVERSCAN = 80;
 
+/** The heights of a row of operations, of a bar, and of the gap between two lanes. */
+export interface Sizes {
+  row: number;
+  bar: number;
+  gap: number;
+}
+
+export const FULL_SIZES: Sizes = { row: ROW, bar: BAR, gap: LANE_GAP };
+
+/** The largest sizes at which the lanes fit a height. */
+export function sizesFor(lanes: readonly Lane[], height: number): Sizes {
+  if ((tops(lanes, FULL_SIZES).at(-1) as number) <= height) return FULL_SIZES;
+  const count = lanes.reduce((sum, { rows }) => sum + Math.max(1, rows.length), 0);
+  const row = Math.max(MIN_ROW, Math.min(ROW, Math.floor((height - 2) / count)));
+  return { row, bar: Math.min(BAR, row - 3), gap: 0 };
+}
+
 /** What is drawn of all lanes. */
 export interface Scene {
+  sizes: Sizes;
+  /** A label that does not fit its bar stands beside it. */
+  labelsBeside: boolean;
   lanes: readonly Lane[];
   ticks: ReadonlyMap<string, readonly Tick[]>;
   span: Span;
@@ -46,14 +67,15 @@ export interface Scene {
 }
 
 /** Where each lane begins, and at the end of the list where the last one ends. */
-export function tops(lanes: readonly Lane[]): number[] {
-  const starts = [LANE_GAP / 2];
-  for (const { rows } of lanes) starts.push((starts.at(-1) as number) + Math.max(1, rows.length) * ROW + LANE_GAP);
+export function tops(lanes: readonly Lane[], { row, gap }: Sizes): number[] {
+  const starts = [Math.max(2, gap / 2)];
+  for (const { rows } of lanes) starts.push((starts.at(-1) as number) + Math.max(1, rows.length) * row + gap);
   return starts;
 }
 
 export function bars(scene: Scene, t: PanelStrings): TemplateResult {
-  const starts = tops(scene.lanes);
+  const starts = tops(scene.lanes, scene.sizes);
+  const { sizes } = scene;
   const whole = new Set(scene.active === null ? scene.unplaced : [scene.active, ...scene.unplaced]);
   const first = Math.max(0, bisectLeft(starts, scene.top - OVERSCAN) - 1);
   const shown: number[] = [];
@@ -68,15 +90,18 @@ export function bars(scene: Scene, t: PanelStrings): TemplateResult {
     const lane = scene.lanes[i] as Lane;
     const top = starts[i] as number;
     return svg`
-      <line class="lane-line" x1="0" x2=${scene.gutter + scene.width} y1=${top - LANE_GAP / 2} y2=${top - LANE_GAP / 2}></line>
-      <text class="lane-name" x="2" y=${top + 15}>${shorten(lane.client, scene.gutter - 6)}<title>${lane.client}</title></text>
+      <line class="lane-line" x1="0" x2=${scene.gutter + scene.width} y1=${top - (sizes.gap || 3) / 2} y2=${top - (sizes.gap || 3) / 2}></line>
+      <text class="lane-name" x="2" y=${top + baseline(sizes)}>${shorten(lane.client, scene.gutter - 6)}<title>${lane.client}</title></text>
       <g transform="translate(${scene.gutter} ${top})" clip-path="url(#${scene.clip})">
         ${(drawn[at] ?? []).map(
           (items, row) =>
-            svg`<g transform="translate(0 ${row * ROW})">${repeat(
+            svg`<g transform="translate(0 ${row * sizes.row})">${repeat(
               items,
               (item) => (item.kind === 'bar' ? item.placed.op.id : `c${item.fromMs}`),
-              (item) => (item.kind === 'bar' ? bar(item, scene, past, entry, t) : clump(item, past, t)),
+              (item, k) =>
+                item.kind === 'bar'
+                  ? bar(item, labelOf(items, k, scene), scene, past, entry, t)
+                  : clump(item, sizes, past, t),
             )}</g>`,
         )}
         ${ticksOf(scene, lane.client, t)}
@@ -84,12 +109,40 @@ export function bars(scene: Scene, t: PanelStrings): TemplateResult {
   })}`;
 }
 
-function bar(item: Bar, scene: Scene, past: number, entry: number | null, t: PanelStrings): TemplateResult {
+const baseline = ({ bar }: Sizes): number => bar / 2 + 4;
+
+/** The label of the bar `items[at]`: inside it, or in the free space after it or, at the right edge, before it. */
+function labelOf(items: readonly (Bar | Clump)[], at: number, scene: Scene): TemplateResult {
+  const { placed, x, width } = items[at] as Bar;
+  const text = brief(placed.op).replaceAll(' ', '');
+  const [left, right] = [Math.max(0, x), Math.min(x + width, scene.width)];
+  const mark = placed.op.outcome === 'ok' ? 0 : 12;
+  const label = (from: number, room: number, side = '') =>
+    svg`<text class="label ${side}" x=${from} y=${baseline(scene.sizes)}>${shorten(text, room)}</text>`;
+  const inside = right - left - 8 - mark;
+  if (!scene.labelsBeside || shorten(text, inside) === text) return label(left + 5, inside);
+  const [previous, next] = [items[at - 1], items[at + 1]];
+  const after = (next?.x ?? scene.width) - right - 5 - mark;
+  // The previous label may stand in the same gap.
+  const before = (previous ? (left - previous.x - previous.width) / 2 : left) - 5;
+  if (shorten(text, after) !== text && shorten(text, before) === text) return label(left - 3, before, 'beside before');
+  return after > inside ? label(right + 3 + (width <= 12 ? mark : 0), after, 'beside') : label(left + 5, inside);
+}
+
+function bar(
+  item: Bar,
+  label: TemplateResult,
+  scene: Scene,
+  past: number,
+  entry: number | null,
+  t: PanelStrings,
+): TemplateResult {
+  const { row, bar: height } = scene.sizes;
+  const y = baseline(scene.sizes);
   const { placed, x, width, tail } = item;
   const { op } = placed;
   const outcome = outcomeOf(op);
   const right = x + width;
-  const left = Math.max(0, x);
   const classes = [
     'op',
     op.kind === 'get' || op.kind === 'sync' ? 'read' : 'write',
@@ -101,16 +154,15 @@ function bar(item: Bar, scene: Scene, past: number, entry: number | null, t: Pan
   const mark = outcome === 'fail' ? '✕' : outcome === 'unknown' ? '?' : outcome === 'pending' ? '…' : '';
   const location = scene.imported?.locations[op.id];
   const when = location ? t.history.file.location(location) : t.history.called(op.calledMs);
-  const room = Math.min(right, scene.width) - left - 8 - (mark ? 12 : 0);
   return svg`<g class=${classes.join(' ')} data-op=${op.id} role="button" tabindex=${op.id === entry ? 0 : -1}
       aria-label=${t.history.operationLabel(op.client, wordsOf(op, t), t.history.outcome[outcome], when)}>
-    <rect class="hit" x=${x - 2} y="-1" width=${width + 4} height=${ROW - 2}></rect>
-    ${tail === null ? nothing : svg`<line class="tail" x1=${right} x2=${tail} y1=${BAR / 2} y2=${BAR / 2}></line>`}
-    <rect class="bar" x=${x} y="0" width=${width} height=${BAR} rx="3"></rect>
-    ${outcome === 'unknown' || outcome === 'pending' ? svg`<line class="open-end" x1=${right} x2=${right} y1="1" y2=${BAR - 1}></line>` : nothing}
-    <text class="label" x=${left + 5} y="15">${shorten(brief(op).replaceAll(' ', ''), room)}</text>
-    ${mark && width > 12 ? svg`<text class="mark" x=${Math.min(right, scene.width) - 11} y="15">${mark}</text>` : nothing}
-    ${mark && width <= 12 ? svg`<text class="mark" x=${right + 1} y="15">${mark}</text>` : nothing}
+    <rect class="hit" x=${x - 2} y="-1" width=${width + 4} height=${row - 2}></rect>
+    ${tail === null ? nothing : svg`<line class="tail" x1=${right} x2=${tail} y1=${height / 2} y2=${height / 2}></line>`}
+    <rect class="bar" x=${x} y="0" width=${width} height=${height} rx="3"></rect>
+    ${outcome === 'unknown' || outcome === 'pending' ? svg`<line class="open-end" x1=${right} x2=${right} y1="1" y2=${height - 1}></line>` : nothing}
+    ${label}
+    ${mark && width > 12 ? svg`<text class="mark" x=${Math.min(right, scene.width) - 11} y=${y}>${mark}</text>` : nothing}
+    ${mark && width <= 12 ? svg`<text class="mark" x=${right + 1} y=${y}>${mark}</text>` : nothing}
     ${pointOf(item, scene)}
   </g>`;
 }
@@ -118,22 +170,27 @@ function bar(item: Bar, scene: Scene, past: number, entry: number | null, t: Pan
 /** Bars narrower than this have no room for the number of their point. */
 const NUMBERED = 26;
 
-function pointOf({ placed, width: room }: Bar, { points, span, width }: Scene): TemplateResult | typeof nothing {
+function pointOf({ placed, width: room }: Bar, { points, span, width, sizes }: Scene): TemplateResult | typeof nothing {
   const point = points.get(placed.op.id);
   if (!point) return nothing;
   const x = scaleLinear([span.fromMs, span.toMs], [0, width])(point.timeMs);
-  return svg`<g class="point" transform="translate(${x} ${BAR - 1})"><circle r="3.4"></circle>${
+  return svg`<g class="point" transform="translate(${x} ${sizes.bar - 1})"><circle r="3.4"></circle>${
     room < NUMBERED ? nothing : svg`<text x="5" y="4">${point.number}</text>`
   }</g>`;
 }
 
-function clump({ x, width, count, unsuccessful, fromMs, toMs }: Clump, past: number, t: PanelStrings): TemplateResult {
+function clump(
+  { x, width, count, unsuccessful, fromMs, toMs }: Clump,
+  sizes: Sizes,
+  past: number,
+  t: PanelStrings,
+): TemplateResult {
   const text = t.history.clump(count, unsuccessful);
   return svg`<g class="clump ${unsuccessful > 0 ? 'troubled' : ''} ${x > past ? 'future' : ''}" data-from=${fromMs} data-to=${toMs}>
     <title>${text}</title>
-    <rect x=${x} y="2" width=${width} height=${BAR - 4} rx="2"></rect>
-    ${width > 30 ? svg`<text x=${Math.max(0, x) + 4} y="15">${shorten(`${count} ×`, width)}</text>` : nothing}
-    ${unsuccessful > 0 ? svg`<text class="mark" x=${x + width - 10} y="15">✕</text>` : nothing}
+    <rect x=${x} y="2" width=${width} height=${sizes.bar - 4} rx="2"></rect>
+    ${width > 30 ? svg`<text x=${Math.max(0, x) + 4} y=${baseline(sizes)}>${shorten(`${count} ×`, width)}</text>` : nothing}
+    ${unsuccessful > 0 ? svg`<text class="mark" x=${x + width - 10} y=${baseline(sizes)}>✕</text>` : nothing}
   </g>`;
 }
 
@@ -172,7 +229,7 @@ export function wordsOf(op: OperationView, t: PanelStrings): string {
 /** The path through the visible linearization points, in order. `null` if there are too many to be legible. */
 export function orderPath(scene: Scene): string | null {
   if (scene.points.size === 0) return null;
-  const starts = tops(scene.lanes);
+  const starts = tops(scene.lanes, scene.sizes);
   const x = scaleLinear([scene.span.fromMs, scene.span.toMs], [0, scene.width]);
   const seen: { key: string | null; number: number; x: number; y: number }[] = [];
   for (const { all, rows } of scene.lanes) {
@@ -184,7 +241,11 @@ export function orderPath(scene: Scene): string | null {
       const point = scene.points.get(op.id);
       if (!point) continue;
       if (seen.length >= MAX_PATH) return null;
-      seen.push({ ...point, x: x(point.timeMs), y: (starts[lane] as number) + row * ROW + BAR - 1 });
+      seen.push({
+        ...point,
+        x: x(point.timeMs),
+        y: (starts[lane] as number) + row * scene.sizes.row + scene.sizes.bar - 1,
+      });
     }
   }
   const path = line<(typeof seen)[number]>(

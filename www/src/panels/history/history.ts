@@ -7,7 +7,7 @@ import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
 import { AXIS_HEIGHT, axis, FILE_AXIS_HEIGHT, fileAxis, marksInView, type WorldMark, worldMarks } from './axis.js';
-import { bars, orderPath, type Scene, type Tick, tops } from './bars.js';
+import { bars, FULL_SIZES, orderPath, type Scene, type Sizes, sizesFor, type Tick, tops } from './bars.js';
 import { type DetailsProps, details } from './details.js';
 import css from './history.css?inline';
 import type { ImportedHistory } from './imported.js';
@@ -40,6 +40,8 @@ export interface HistoryState {
   /** Shown above the toolbar, and in it. */
   header?: TemplateResult;
   tools?: TemplateResult;
+  /** Set in a figure, which has no controls: the stale reads up to the present moment. */
+  stale?: readonly OperationView[] | undefined;
 }
 
 /** The visible part of the history. */
@@ -64,6 +66,8 @@ const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
 const LEVELS = 6;
+/** The height of the verdict in a figure, as in history.css, and of the borders of the lanes. */
+const VERDICT_HEIGHT = 22;
 
 /** What the view asks about the run. */
 export interface Past {
@@ -187,6 +191,13 @@ export class HistoryView extends WideView {
     const { judgement, operations, imported } = state;
     const report = this.#report;
     const isEmpty = this.#lanes.length === 0;
+    if (state.stale) {
+      render(
+        isEmpty ? html`<p class="quiet">${words.noneInFigure}</p>` : [this.#chart(state), this.#verdict(state.stale)],
+        this.root,
+      );
+      return;
+    }
     // One button for both, so that the focus stays where it is.
     const isChecking = judgement.status === 'judging';
     render(
@@ -216,6 +227,16 @@ export class HistoryView extends WideView {
     );
   }
 
+  #verdict([read]: readonly OperationView[]): TemplateResult {
+    const words = this.t.history;
+    return html`<p class="judged moment">${read ? html`<b class="violated">${words.summary.violated}</b> ${words.staleRead(read.client)}` : words.noStaleRead}</p>`;
+  }
+
+  get #sizes(): Sizes {
+    const box = this.#state?.stale && this.root.closest('.view');
+    return box ? sizesFor(this.#lanes, box.clientHeight - AXIS_HEIGHT - VERDICT_HEIGHT) : FULL_SIZES;
+  }
+
   get #isBeside(): boolean {
     return this.#report !== null && this.width >= BESIDE_FROM;
   }
@@ -231,7 +252,7 @@ export class HistoryView extends WideView {
     const scene = this.#scene(state);
     const { gutter, width, span } = scene;
     const x = scaleLinear([span.fromMs, span.toMs], [gutter, gutter + width]);
-    const height = tops(this.#lanes).at(-1) as number;
+    const height = tops(this.#lanes, scene.sizes).at(-1) as number;
     const line = (time: number, name: string) =>
       time >= span.fromMs && time <= span.toMs
         ? svg`<line class=${name} x1=${x(time)} x2=${x(time)} y1="0" y2=${height}></line>`
@@ -251,7 +272,7 @@ export class HistoryView extends WideView {
           </svg>
         </div>
       </div>
-      ${details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: this.#past.eventOf && ((op) => this.#explain(op)) })}
+      ${state.stale ? nothing : details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: this.#past.eventOf && ((op) => this.#explain(op)) })}
     `;
   }
 
@@ -262,11 +283,13 @@ export class HistoryView extends WideView {
     if (event !== null) this.emit('explain', event);
   }
 
-  #scene({ ticks, timeMs, imported }: HistoryState): Scene {
+  #scene({ ticks, timeMs, imported, stale }: HistoryState): Scene {
     const width = Math.max(this.width - (this.#isBeside ? BESIDE_WIDTH : 0), 200);
-    const gutter = width < 420 ? 52 : 78;
+    const gutter = width < 420 || stale ? 52 : 78;
     const scroller = this.root.querySelector('.lanes');
     return {
+      sizes: this.#sizes,
+      labelsBeside: stale !== undefined,
       lanes: this.#lanes,
       ticks,
       span: this.#span,
@@ -277,7 +300,7 @@ export class HistoryView extends WideView {
       height: innerHeight,
       active: this.#active,
       points: this.#points,
-      unplaced: this.#unplaced(),
+      unplaced: stale ? new Set(stale.map(({ id }) => id)) : this.#unplaced(),
       timeMs,
       imported,
     };
@@ -399,7 +422,7 @@ export class HistoryView extends WideView {
     this.#span = reveal(this.#span, calledMs, returnedMs ?? calledMs, this.#state.endTimeMs);
     this.#chosen = true;
     const scroller = this.root.querySelector('.lanes');
-    const top = tops(this.#lanes)[placed.lane] ?? 0;
+    const top = tops(this.#lanes, this.#sizes)[placed.lane] ?? 0;
     if (scroller && (top < scroller.scrollTop || top + 40 > scroller.scrollTop + scroller.clientHeight))
       scroller.scrollTop = top - 20;
     return placed;

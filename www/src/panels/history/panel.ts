@@ -1,6 +1,7 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { HistoryFile } from '../../model/history-file.js';
+import { staleReads } from '../../model/stale-reads.js';
 import { judge, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
 import { atHead } from '../../state/keep-position.js';
@@ -119,8 +120,11 @@ class HistoryPanel implements Panel, Resumable {
     }
     if (this.#wasChecked) this.#checkRun(cluster);
     const { branch, timeMs, endTimeMs } = cluster.frame().header;
+    const { operations, ticks } = this.#feed.read(cluster);
     this.#view.update({
-      ...this.#feed.read(cluster),
+      operations,
+      ticks,
+      stale: store.state.compact ? staleReads(operations, timeMs) : undefined,
       ...{ timeMs, endTimeMs, markers: store.summary.markers, playing: store.state.playing },
       judgement: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },
       tools: filePicker(root, t),

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
+import { type Highlight, hasEntry, hasServer, reveals } from '../../model/highlight.js';
 import { termTint } from '../../model/index.js';
 import { type Cell, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
 import { widthOf } from '../../ui/figure/letters.js';
@@ -25,8 +26,10 @@ export interface Grid {
   first: number;
   /** The width that the cells of a row share. */
   roomPx: number;
-  /** Shows lastApplied, the last durable entry, matchIndex and nextIndex. */
-  detailed: boolean;
+  /** The marks that are shown as letters. */
+  marks: readonly Mark[];
+  highlight: Highlight;
+  hasNotes: boolean;
   /** The one cell that Tab reaches. */
   stop: Place;
   /** The index under the pointer or the focus. */
@@ -78,24 +81,33 @@ function columnWidths({ state, first, axis, roomPx }: Grid): number[] {
   return needs.map((need) => Math.floor(Math.max(need, room / columns)));
 }
 
-function serverHead({ t }: Grid, { id, look, alias }: LogRow): TemplateResult {
+function serverHead({ t, highlight }: Grid, { id, look, alias }: LogRow): TemplateResult {
   return html`
     <th scope="row" class="who" aria-colindex="1">
-      <button type="button" class="who-button ${look}" tabindex="-1" data-who=${id}>${alias ?? html`<span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span>`} S${id}</button>
+      <button type="button" class="who-button ${look} ${hasServer(highlight, id) ? 'highlighted' : ''}" tabindex="-1" data-who=${id}>${alias ?? html`<span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span>`} S${id}</button>
     </th>
   `;
 }
 
-function cellOf({ t, state, axis, stop, detailed }: Grid, row: LogRow, cell: Cell, widthPx: number): TemplateResult {
+function isHighlighted(highlight: Highlight, server: number, cell: Cell): boolean {
+  if (cell.kind === 'snapshot' && reveals(highlight, 'snapshot')) return true;
+  return cell.kind !== 'empty' && hasEntry(highlight, server, cell.first, cell.last);
+}
+
+function cellOf(grid: Grid, row: LogRow, cell: Cell, widthPx: number): TemplateResult {
+  const { t, state, axis, first, stop, highlight } = grid;
   const span = cell.last - cell.first + 1;
   const isStop = stop.server === row.id && cell.first <= stop.index && stop.index <= cell.last;
-  const marks = detailed ? cell.marks.filter((mark) => mark !== 'commit') : [];
+  const marks = cell.marks.filter((mark) => grid.marks.includes(mark));
+  const note = grid.hasNotes && cell.first === Math.max(first, row.lastIndex + 1) && row.note;
   return html`
-    <td class="log-cell" tabindex=${isStop ? 0 : -1} colspan=${span === 1 ? nothing : span}
+    <td class="log-cell${isHighlighted(highlight, row.id, cell) ? ' highlighted' : ''}" tabindex=${isStop ? 0 : -1} colspan=${span === 1 ? nothing : span}
       aria-colindex=${cell.first - axis.first + 2} data-at="${row.id}:${cell.first}:${cell.last}"
     >${entryOf(t, row, cell, t.logs.cell(cell, state.reference), widthPx * span)}${
-      cell.marks.includes('commit') ? html`<span class="commit-bar"></span>` : nothing
-    }${marks.length > 0 ? letters(marks) : nothing}</td>
+      cell.marks.includes('commit')
+        ? html`<span class="commit-bar${reveals(highlight, 'commit') ? ' highlighted' : ''}"></span>`
+        : nothing
+    }${marks.length > 0 ? letters(marks) : nothing}${note ? html`<span class="log-note">${note}</span>` : nothing}</td>
   `;
 }
 

@@ -1,4 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { type Highlight, NO_HIGHLIGHT, reveals, targetsOf } from '../../model/highlight.js';
 import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { type Axis, capacity, centred, clampFirst, firstAt, lastFirst, reveal, scrollAt, travelOf } from './axis.js';
@@ -14,6 +15,18 @@ const EMPTY_CELL_PX = 96;
 const MANY_SERVERS = 5;
 /** From so many servers, or visible entries, the view has the part name `dense-logs`. */
 const DENSE = { servers: 7, entries: 20 };
+
+/** The room for a note such as "leader, term 4". */
+const NOTE_PX = 112;
+
+/** How the logs are shown, whatever they contain. */
+export interface LogsLook {
+  highlight: Highlight;
+  /** A figure: the rows fit its height, and there are no controls. */
+  compact: boolean;
+  /** Each row ends with its server's role. */
+  hasNotes: boolean;
+}
 
 /**
  * The logs of all servers, aligned by index and zoomed to fit.
@@ -36,6 +49,9 @@ export class LogsView extends View {
   #scroll = 0;
   #remark = '';
   #detailed = false;
+  #look: LogsLook = { highlight: NO_HIGHLIGHT, compact: false, hasNotes: false };
+  /** Highlighted entries stay in view until the user moves away. */
+  #pinned: { first: number; last: number } | undefined;
 
   /** `onMove` asks for `place` and `update`, since another part is to be seen. */
   constructor(host: ViewHost, onMove: () => void) {
@@ -58,14 +74,24 @@ export class LogsView extends View {
     this.#remark = '';
   }
 
+  /** Returns whether anything has changed. */
+  setLook(look: LogsLook): boolean {
+    const { highlight, compact, hasNotes } = this.#look;
+    this.#look = look;
+    if (look.highlight !== highlight) this.#pinned = targetsOf(look.highlight, 'entries').at(-1);
+    return look.highlight !== highlight || look.compact !== compact || look.hasNotes !== hasNotes;
+  }
+
   /** The part to be shown of all that there is; `null` if nothing can be seen. */
   place({ first, last }: { first: number; last: number }): { first: number; count: number } | null {
     if (this.#width === 0) this.#width = this.root.clientWidth;
     if (this.#width === 0) return null;
-    const fitting = (cellPx: number) => capacity(this.#width, HEAD_PX, cellPx);
+    const fitting = (cellPx: number) => capacity(this.#width - this.#notePx(last - first + 1), HEAD_PX, cellPx);
     const visible = Math.min(Math.max(last - first + 1, fitting(EMPTY_CELL_PX)), fitting(minCellPx(last)));
     this.#axis = { first, last, visible };
     this.#first = this.#follow ? lastFirst(this.#axis) : clampFirst(this.#axis, this.#first);
+    if (this.#pinned)
+      this.#first = reveal(this.#axis, reveal(this.#axis, this.#first, this.#pinned.last), this.#pinned.first);
     // What the keyboard is at does not run away.
     if (this.#focus && this.#hasFocus()) this.#first = reveal(this.#axis, this.#first, this.#focus.index);
     return { first: this.#first, count: visible };
@@ -76,6 +102,8 @@ export class LogsView extends View {
     const entries = state.rows.reduce((sum, { log }) => sum + log.entries.length, 0);
     this.root.part.toggle('dense-logs', state.rows.length >= DENSE.servers || entries >= DENSE.entries);
     this.root.classList.toggle('many', state.rows.length > MANY_SERVERS);
+    this.root.classList.toggle('compact', this.#look.compact);
+    this.root.style.setProperty('--rows', String(state.rows.length));
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) this.#placeScrollbar();
@@ -83,6 +111,13 @@ export class LogsView extends View {
 
   dispose(): void {
     this.#resize.disconnect();
+  }
+
+  /** What the notes need besides the last of `columns`, which is empty. */
+  #notePx(columns: number): number {
+    if (!this.#look.hasNotes) return 0;
+    const missing = (NOTE_PX * columns - (this.#width - HEAD_PX)) / Math.max(1, columns - 1);
+    return Math.min(NOTE_PX - MIN_CELL_PX, Math.max(0, missing));
   }
 
   get #cellPx(): number {
@@ -95,13 +130,16 @@ export class LogsView extends View {
     const state = this.#state;
     if (!state) return;
     const { t } = this;
-    const [axis, first, detailed] = [this.#axis, this.#first, this.#detailed];
+    const { highlight, compact, hasNotes } = this.#look;
+    const [axis, first, detailed] = [this.#axis, this.#first, this.#detailed && !compact];
+    const marks = MARKS.filter((mark) => detailed || reveals(highlight, REVEALED_BY[mark]));
+    const roomPx = this.#width - HEAD_PX - 1 - this.#notePx(axis.last - axis.first + 1);
     const cells = state.rows.map((row) => cellsOf(row, state.reference, { first, count: axis.visible }));
     const seen = this.#hover ?? (this.#hasFocus() || detailed ? this.#focus : null);
-    const grid = { t, state, cells, axis, first, detailed, roomPx: this.#width - HEAD_PX - 1 };
+    const grid = { t, state, cells, axis, first, marks, highlight, hasNotes, roomPx };
     render(
       html`
-        <button type="button" class="small log-details-toggle" data-do="logDetails" aria-expanded=${detailed} title=${t.logs.detailsHint} @click=${this.#toggleDetails}>${t.logs.details}</button>
+        <button type="button" class="small log-details-toggle" data-do="logDetails" ?hidden=${compact} aria-expanded=${detailed} title=${t.logs.detailsHint} @click=${this.#toggleDetails}>${t.logs.details}</button>
         <div @pointerleave=${this.#onPointer}>
           <div class="log-scroller" @scroll=${this.#onScroll}>
             <div class="log-extent">
@@ -114,7 +152,7 @@ export class LogsView extends View {
           ${this.#detail(state, cells, seen)}
         </div>
         <p class="visually-hidden" role="status">${this.#remark}</p>
-        ${detailed ? [this.#jumps(state), this.#legend(state)] : nothing}
+        ${detailed ? [this.#jumps(state), this.#legend(state)] : marks.length > 0 ? html`<p class="quiet log-legend revealed">${this.#keys(marks)}</p>` : nothing}
       `,
       this.root,
     );
@@ -147,10 +185,17 @@ export class LogsView extends View {
     return html`
       <p class="quiet log-legend">${t.logs.legend}
         <span class="log-key"><i class="commit-swatch" aria-hidden="true"></i> commitIndex</span>
-        ${MARKS.map((mark) => html`<span class="log-key"><b class="log-mark ${mark}">${LETTER[mark]}</b> ${t.logs.mark[mark]}</span> `)}
+        ${this.#keys(MARKS)}
         <span class="log-key"><i class="log-swatch" aria-hidden="true"></i> ${t.logs.legendConflict(reference)}</span>
       </p>
     `;
+  }
+
+  #keys(marks: readonly Mark[]): TemplateResult[] {
+    return marks.map(
+      (mark) =>
+        html`<span class="log-key"><b class="log-mark ${mark}">${LETTER[mark]}</b> ${this.t.logs.mark[mark]}</span> `,
+    );
   }
 
   /** Everything about a cell, in words. */
@@ -165,7 +210,7 @@ export class LogsView extends View {
     if (!row || !cell) return nothing;
     // An entry that any server knows to be committed needs no explanation.
     const known = Math.max(...state.rows.map(({ commitIndex }) => commitIndex));
-    const asks = cell.kind === 'entry' && cell.conflict === null && cell.first > known;
+    const asks = !this.#look.compact && cell.kind === 'entry' && cell.conflict === null && cell.first > known;
     return say(
       html`<b>${t.logs.place(row.id, cell.first, cell.last)}</b> ${t.logs.cell(cell, state.reference)}`,
       asks
@@ -186,6 +231,7 @@ export class LogsView extends View {
     const first = firstAt(this.#axis, this.#scroll, this.#cellPx);
     if (first === this.#first) return;
     this.#first = first;
+    this.#pinned = undefined;
     this.#follow = first === lastFirst(this.#axis);
     this.#hover = null;
     // The focus goes along: its cell would show another entry.
@@ -217,6 +263,7 @@ export class LogsView extends View {
     const { first, last } = this.#axis;
     const to = Math.min(Math.max(index, first), Math.max(last, first + this.#axis.visible - 1));
     this.#focus = { server, index: to };
+    this.#pinned = undefined;
     this.#remark = '';
     this.#hover = null;
     const isSeen = to >= this.#first && to < this.#first + this.#axis.visible;
@@ -347,4 +394,5 @@ export class LogsView extends View {
 /** Wide enough for the highest index. */
 const minCellPx = (last: number): number => Math.max(MIN_CELL_PX, 7 * String(last).length + 8);
 
-const MARKS: readonly Mark[] = ['applied', 'durable', 'match', 'next'];
+const MARKS = ['applied', 'durable', 'match', 'next'] as const;
+const REVEALED_BY = { applied: 'state', durable: 'durable', match: 'progress', next: 'progress' } as const;

@@ -15,7 +15,7 @@ import type { ViewHost } from '../../ui/view.js';
 import { extentOf } from './axis.js';
 import { labelsOf } from './labels.js';
 import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
-import { LogsView } from './logs.js';
+import { type LogsLook, LogsView } from './logs.js';
 
 /** The names that the paper's figures give to servers, by scenario and server. */
 const ALIASES = new Map<string, Record<number, string>>([
@@ -25,7 +25,11 @@ const ALIASES = new Map<string, Record<number, string>>([
 export function mount(context: PanelContext<Strings>): Panel {
   const logs = new LogsPane(context);
   return {
-    update: (cluster) => logs.refresh(cluster, context.store.state.selection),
+    update(cluster) {
+      const { selection, highlight, compact } = context.store.state;
+      const hasNotes = compact && !context.root.closest('.figure')?.querySelector('[data-view="ring"]');
+      logs.refresh(cluster, compact ? null : selection, { highlight, compact, hasNotes });
+    },
     figure: () => context.root.querySelector('table'),
     dispose: () => logs.dispose(),
   };
@@ -46,7 +50,8 @@ class LogsPane {
     this.#view = new LogsView(host, () => this.#move());
   }
 
-  refresh(cluster: Cluster, selection: Selection | null): void {
+  refresh(cluster: Cluster, selection: Selection | null, look: LogsLook): void {
+    if (this.#view.setLook(look)) this.#shown = '';
     if (cluster !== this.#cluster) {
       this.#cluster = cluster;
       this.#conflictsOf = '';
@@ -90,6 +95,7 @@ class LogsPane {
       id,
       look: appearance(server),
       alias: ALIASES.get(cluster.experiment.id)?.[id],
+      note: noteOf(server, this.#t),
       commitIndex,
       lastApplied,
       durableIndex,
@@ -147,6 +153,13 @@ function keyOf(frame: Frame, selection: Selection | null): string {
   });
   const chosen = selection?.kind === 'server' ? selection.id : 0;
   return [branch, logVersion, rulesOff, violations, chosen, reference?.id, ...servers].join(' ');
+}
+
+/** A follower needs no note. */
+function noteOf(server: FrameServer, t: Strings): string | undefined {
+  const look = appearance(server);
+  if (look === 'follower') return undefined;
+  return server.status === STATUS.up ? t.logs.roleInTerm(t.role[look], server.term) : t.role[look];
 }
 
 /** The first configuration, in the form of an entry's text. */

@@ -1,5 +1,6 @@
 import { bisector, max, nice } from 'd3-array';
 import type { PanelStrings } from '../../i18n/index.js';
+import type { ChartId } from '../../model/highlight.js';
 import type { MetricsReport } from '../../model/index.js';
 
 export type Points = readonly (readonly [number, number])[];
@@ -33,7 +34,7 @@ export interface Chart {
 export const LEVELS = 3;
 
 /** What is drawn together. `messages.` stands for every kind of message. */
-const CHARTS: readonly (readonly [id: string, ...series: string[]])[] = [
+const CHARTS: readonly (readonly [id: ChartId, ...series: string[]])[] = [
   ['throughput', 'throughput', 'writes', 'reads'],
   ['latency', 'latencyP50', 'latencyP90', 'latencyP99', 'latencyMax'],
   ['messages', 'messages', 'messages.'],
@@ -58,7 +59,7 @@ export function charts(
   report: MetricsReport,
   other: MetricsReport | null,
   t: PanelStrings,
-): { busy: Chart[]; idle: string[] } {
+): { all: Chart[]; busy: Chart[]; idle: string[] } {
   const known = new Set(CHARTS.flatMap(([, ...series]) => series));
   const rest = [...new Set(report.series.map(({ name }) => name))].filter(
     (name) => !known.has(name) && !name.startsWith('messages.'),
@@ -67,7 +68,7 @@ export function charts(
     chart(id, names, report, other, t),
   );
   const busy = all.filter(({ lines }) => lines.some(hasValue));
-  return { busy, idle: all.filter((one) => !busy.includes(one)).map(({ title }) => title) };
+  return { all, busy, idle: all.filter((one) => !busy.includes(one)).map(({ title }) => title) };
 }
 
 function chart(

@@ -37,7 +37,11 @@ export class Measurer implements Resumable {
     this.#onChange = onChange;
   }
 
-  read(cluster: Cluster, branches: readonly BranchView[], playing: boolean): Omit<MetricsState, 'modified' | 'file'> {
+  read(
+    cluster: Cluster,
+    branches: readonly BranchView[],
+    playing: boolean,
+  ): Omit<MetricsState, 'modified' | 'file' | 'only'> {
     const { branch, headStep, timeMs, endTimeMs } = cluster.frame().header;
     if (cluster !== this.#cluster) this.#reset(cluster);
     const pin = this.#pins.find(({ id }) => id === this.#overlay);

@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, type TemplateResult } from 'lit';
+import type { ChartId } from '../../model/highlight.js';
 import type { MetricsReport } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
@@ -34,17 +35,22 @@ export interface MetricsState {
   modified: string;
   /** The name of the CSV file. */
   file: string;
+  /** Set in a figure: the charts that its author asks for. */
+  only: readonly ChartId[] | null;
 }
 
 const MIN_PLOT_WIDTH = 300;
 const MAX_COLUMNS = 4;
 const GAP = 18;
+/** What the title and two lines of the legend take of a figure's height. */
+const TEXT_HEIGHT = 56;
 const COLOURS = ['follower', 'candidate', 'leader', 'paused', 'danger', 'precandidate', 'muted', 'ink'];
 
 /** The metrics over time, as small multiples or as tables. */
 export class MetricsView extends WideView {
   #state: MetricsState | null = null;
   #charts: Chart[] = [];
+  #all: Chart[] = [];
   #idle: string[] = [];
   #drawn: { report: MetricsReport | null; other: MetricsReport | null } = { report: null, other: null };
   #crosshair: number | null = null;
@@ -67,7 +73,7 @@ export class MetricsView extends WideView {
     const drawn = { report: state.report, other: state.overlay?.report ?? null };
     if (drawn.report !== this.#drawn.report || drawn.other !== this.#drawn.other) {
       const made = charts(drawn.report, drawn.other, this.t);
-      [this.#charts, this.#idle, this.#drawn] = [made.busy, made.idle, drawn];
+      [this.#all, this.#charts, this.#idle, this.#drawn] = [made.all, made.busy, made.idle, drawn];
     }
     this.#render(state);
   }
@@ -79,6 +85,10 @@ export class MetricsView extends WideView {
   #render(state: MetricsState): void {
     const words = this.t.metrics;
     const { report } = state;
+    if (state.only) {
+      render(this.#compact(state, state.only), this.root);
+      return;
+    }
     render(
       html`
         <div class="metrics-bar">
@@ -125,16 +135,32 @@ export class MetricsView extends WideView {
         ${idle}`;
     }
     const columns = Math.max(1, Math.min(MAX_COLUMNS, Math.floor((this.width + GAP) / (MIN_PLOT_WIDTH + GAP))));
+    return html`${note}${this.#plots(this.#charts, state, columns, PLOT.height)}${idle}`;
+  }
+
+  /** In a figure: the one or two charts that were named last, or else the first in which something happens. */
+  #compact(state: MetricsState, ids: readonly ChartId[]): TemplateResult {
+    const room = this.width >= 2 * MIN_PLOT_WIDTH ? 2 : 1;
+    const named = [...new Set(ids)].flatMap((id) => this.#all.filter((chart) => chart.id === id));
+    const shown =
+      named.length > 0 ? named.slice(-room) : (this.#charts.length > 0 ? this.#charts : this.#all).slice(0, room);
+    const height = (this.root.closest('.view')?.clientHeight ?? 0) - TEXT_HEIGHT;
+    return this.#plots(shown, state, shown.length, Math.max(height, PLOT.height / 2));
+  }
+
+  #plots(shown: readonly Chart[], state: MetricsState, columns: number, height: number): TemplateResult {
+    const { report } = state;
     const grid = {
+      height,
       width: Math.floor((Math.max(this.width, 240) - (columns - 1) * GAP) / columns),
       endMs: this.#endMs(report),
       windowMs: report.windowMs,
-      at,
+      at: this.#at(state, report),
       timeMs: state.timeMs,
       isChosen: this.#crosshair !== null,
     };
-    const plots = this.#charts.map((chart) => plot(chart, grid, this.t));
-    return html`${note}<div class="plots" data-columns=${columns}>${plots}</div>${idle}`;
+    const plots = shown.map((chart) => plot(chart, grid, this.t));
+    return html`<div class="plots" data-columns=${columns}>${plots}</div>`;
   }
 
   #endMs(report: MetricsReport): number {

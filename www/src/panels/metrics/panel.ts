@@ -1,5 +1,6 @@
 import * as is from '../../engine/arguments.js';
 import type { BranchView, Cluster } from '../../engine.js';
+import { type ChartId, targetsOf } from '../../model/highlight.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { RunSummary } from '../../state/run-summary.js';
 import { having } from '../../state/stored-shapes.js';
@@ -18,7 +19,9 @@ export const mount: Mount = (context) => {
   return {
     update(cluster) {
       const branches = store.branches.list(cluster).map((branch) => ({ ...branch, name: t.branchTitle(branch.name) }));
-      metrics.update(cluster, branches, store.summary, store.state.playing);
+      const { playing, compact, highlight } = store.state;
+      const only = compact ? targetsOf(highlight, 'chart').map(({ id }) => id) : null;
+      metrics.update(cluster, branches, store.summary, playing, only);
     },
     commands: {
       overlay: (other) => metrics.measurer.overlay(other),
@@ -50,11 +53,12 @@ class MetricsPanel implements Resumable {
     branches: readonly BranchView[],
     { scenario, rulesOffOnBranch }: RunSummary,
     playing: boolean,
+    only: readonly ChartId[] | null,
   ): void {
     const { length: off } = rulesOffOnBranch;
     this.#modified = off > 0 ? this.#t.modified(off) : '';
     const file = fileName(scenario.id, off > 0, 'metrics.csv');
-    this.#view.update({ ...this.measurer.read(cluster, branches, playing), modified: this.#modified, file });
+    this.#view.update({ ...this.measurer.read(cluster, branches, playing), modified: this.#modified, file, only });
   }
 
   /** Pins the current metrics and returns a notice. `null` if there are none yet. */

@@ -15,6 +15,7 @@ const MOST_SWATCHES = 12;
 /** What all plots of a panel share. */
 export interface Grid {
   width: number;
+  height: number;
   endMs: number;
   windowMs: number;
   /** The window under the crosshair. */
@@ -27,9 +28,9 @@ export interface Grid {
 
 /** One small multiple: title with unit, scales, lines, and the values at the crosshair. */
 export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult {
-  const { width, endMs, windowMs, at, timeMs } = grid;
+  const { width, height, endMs, windowMs, at, timeMs } = grid;
   const words = t.metrics;
-  const bottom = PLOT.height - PLOT.bottom;
+  const bottom = height - PLOT.bottom;
   const right = width - PLOT.right;
   const x = scaleLinear([0, Math.max(endMs, 1)], [PLOT.left, right]);
   const y = scaleLinear([0, chart.most], [bottom, PLOT.top]);
@@ -39,10 +40,10 @@ export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult 
   return html`
     <figure class="plot" data-chart=${chart.id}>
       <figcaption><b>${chart.title}</b> <span class="quiet">${chart.unit}</span></figcaption>
-      <svg width=${width} height=${PLOT.height} tabindex="0" role="slider" aria-label=${words.plotLabel(chart.title, chart.unit)}
+      <svg width=${width} height=${height} tabindex="0" role="slider" aria-label=${words.plotLabel(chart.title, chart.unit)}
         aria-valuemin="0" aria-valuemax=${Math.round(endMs)} aria-valuenow=${Math.round(at)} aria-valuetext="${words.at(at)}: ${spoken}">
         ${y.ticks(LEVELS).map((value) => svg`<g class="y-tick"><line x1=${PLOT.left} x2=${right} y1=${y(value)} y2=${y(value)}></line><text x=${PLOT.left - 5} y=${y(value) + 3.5}>${words.short(value)}</text></g>`)}
-        ${x.ticks(width / TIMES_APART).map((time) => svg`<g class="x-tick"><line x1=${x(time)} x2=${x(time)} y1=${bottom} y2=${bottom + 4}></line><text x=${x(time)} y=${PLOT.height - 4}>${time === 0 ? t.diagram.tick(0) : words.short(time)}</text></g>`)}
+        ${x.ticks(width / TIMES_APART).map((time) => svg`<g class="x-tick"><line x1=${x(time)} x2=${x(time)} y1=${bottom} y2=${bottom + 4}></line><text x=${x(time)} y=${height - 4}>${time === 0 ? t.diagram.tick(0) : words.short(time)}</text></g>`)}
         ${chart.lines.map(({ other, otherMs }, i) => (other ? svg`<path class="line line-${i % DASHES.length} other" d=${trace(other, otherMs, x, y)}></path>` : nothing))}
         ${chart.lines.map(({ points }, i) => svg`<path class="line line-${i % DASHES.length}" stroke-dasharray=${(DASHES[i % DASHES.length] ?? []).join(' ')} d=${trace(points, windowMs, x, y)}></path>`)}
         ${isIn ? svg`<line class="playhead" x1=${x(timeMs)} x2=${x(timeMs)} y1=${PLOT.top - 4} y2=${bottom}></line>` : nothing}

@@ -1,5 +1,6 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Strings } from '../../i18n/index.js';
+import { type Highlight, hasClient } from '../../model/highlight.js';
 import type { ClientFact } from '../../model/stage-facts.js';
 import { fitted, widthOf } from '../../ui/figure/letters.js';
 import type { Geometry, Point } from './geometry.js';
@@ -15,10 +16,14 @@ const PADDING = 8;
  * The clients that asked last, each with its request, its answer and a line to its server. On a wide stage they are in the gutter
  * on their server's side; on a narrow one, two fit above the servers.
  */
-export function clientMarks(clients: readonly ClientFact[], geometry: Geometry, t: Strings) {
+export function clientMarks(clients: readonly ClientFact[], highlight: Highlight, geometry: Geometry, t: Strings) {
   const { width, height, gutter, places } = geometry;
   const perSide = gutter === 0 ? 1 : height >= 2 * PITCH + 30 ? 2 : 1;
-  const shown = clients.slice(0, 2 * perSide).sort((a, b) => a.operation.client.localeCompare(b.operation.client));
+  const isNamed = ({ operation }: ClientFact) => hasClient(highlight, operation.client);
+  const shown = clients
+    .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
+    .slice(0, 2 * perSide)
+    .sort((a, b) => a.operation.client.localeCompare(b.operation.client));
   const offsetOf = ({ server }: ClientFact) => Math.round((places.get(server ?? 0)?.x ?? width / 2) - width / 2);
   const sides: [ClientFact[], ClientFact[]] = [[], []];
   // Clients of a server in the middle take what is left.
@@ -32,12 +37,19 @@ export function clientMarks(clients: readonly ClientFact[], geometry: Geometry, 
       .filter((client) => side.includes(client))
       .map((client, row) => {
         const y = gutter ? height * 0.42 + (row - (side.length - 1) / 2) * PITCH + 10 : BOX / 2 + 3;
-        return clientMark(client, y, isRight === 1, geometry, t);
+        return clientMark(client, y, isRight === 1, isNamed(client), geometry, t);
       }),
   );
 }
 
-function clientMark(client: ClientFact, y: number, isRight: boolean, geometry: Geometry, t: Strings) {
+function clientMark(
+  client: ClientFact,
+  y: number,
+  isRight: boolean,
+  highlighted: boolean,
+  geometry: Geometry,
+  t: Strings,
+) {
   const { operation, server, stale } = client;
   const { width, gutter, places } = geometry;
   const font = gutter ? Math.min(13, geometry.font) : 11;
@@ -63,8 +75,9 @@ function clientMark(client: ClientFact, y: number, isRight: boolean, geometry: G
     : nothing;
   const text = (said: string, i: number): SVGTemplateResult =>
     svg`<text y=${(i - (lines.length - 1) / 2) * (font + 2) + font * 0.35} font-size=${font}>${said}</text>`;
-  const mark = svg`<g class="stage-client ${state}" data-client-mark=${operation.client} role="img" aria-label=${t.cluster.clientLabel(operation.client, server, whole)}>
+  const mark = svg`<g class="stage-client ${state}${highlighted ? ' highlighted' : ''}" data-client-mark=${operation.client} role="img" aria-label=${t.cluster.clientLabel(operation.client, server, whole)}>
     <g class="client-box" transform=${translate(at)}>
+      ${highlighted ? svg`<rect class="halo" x=${-box / 2 - 4} y=${-BOX / 2 - 4} width=${box + 8} height=${BOX + 8} rx="11"></rect>` : nothing}
       <rect x=${-box / 2} y=${-BOX / 2} width=${box} height=${BOX} rx="7"></rect><text y="4.3">${name}</text>
     </g>
     <g class="bubble" transform=${translate(bubbleAt)}>

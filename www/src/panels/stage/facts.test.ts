@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OperationView } from '../../model/index.js';
-import { isStale } from './facts.js';
+import { isStale } from '../../model/stale-reads.js';
 import { entryText, flow } from './labels.js';
 
 type Row = [kind: OperationView['kind'], value: string | null, calledMs: number, returnedMs: number | null];

@@ -1,6 +1,7 @@
 import { type Cluster, MEMBER } from '../../engine.js';
 import { type Frame, type FrameServer, isSpare, type OperationView, type ViolationView } from '../../model/index.js';
 import type { ClientFact, LinkQualities, Membership } from '../../model/stage-facts.js';
+import { isStale } from '../../model/stale-reads.js';
 import { entryText } from './labels.js';
 
 /** Clients are looked for in this many of the latest operations. */
@@ -73,31 +74,6 @@ function serverAsked(cluster: Cluster, { id, client, calledMs }: OperationView):
 function isAbout({ contradiction: [call, answer] }: ViolationView, read: OperationView): boolean {
   if (read.kind !== 'get' || read.outcome !== 'ok' || call.type !== 'acknowledged') return false;
   return call.called === read.calledMs && 'server' in answer && answer.server === read.server;
-}
-
-/**
- * Whether a read returned a value that a completed write had replaced before the read was called. The checker does not report
- * this for local and session reads, which promise less.
- */
-export function isStale(read: OperationView, operations: readonly OperationView[]): boolean {
-  if (read.kind !== 'get' || read.outcome !== 'ok') return false;
-  const writes = operations.filter(
-    ({ kind, key, outcome, matched }) =>
-      key === read.key && kind !== 'get' && kind !== 'sync' && outcome !== 'fail' && matched !== false,
-  );
-  const sources = writes.filter(({ kind, value }) => {
-    if (kind === 'append') return read.value?.endsWith(value ?? '');
-    return read.value === (kind === 'delete' ? null : value);
-  });
-  // The value comes from a write that is not among these operations.
-  if (sources.length === 0 && read.value !== null) return false;
-  return writes.some((write) => precedes(write, read) && sources.every((source) => precedes(source, write)));
-}
-
-/** Whether `a` succeeded before `b` was called. At equal times that is only known of one client's operations. */
-function precedes(a: OperationView, b: OperationView): boolean {
-  if (a.outcome !== 'ok' || a.returnedMs === null || a.id >= b.id) return false;
-  return a.returnedMs < b.calledMs || (a.returnedMs === b.calledMs && a.client === b.client);
 }
 
 /** The sides of a partition: the groups of servers between which every link is cut both ways. Spares are left out. */

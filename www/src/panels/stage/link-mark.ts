@@ -1,5 +1,6 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Strings } from '../../i18n/index.js';
+import { type Highlight, targetsOf } from '../../model/highlight.js';
 import type { Frame, Selection } from '../../model/index.js';
 import { isLossy, isSlow, type LinkQualities, qualityOf, type WayState } from '../../model/stage-facts.js';
 import { type Geometry, type Point, placeOf } from './geometry.js';
@@ -15,6 +16,7 @@ export interface LinksState {
   frame: Frame;
   links: LinkQualities;
   selection: Selection | null;
+  highlight: Highlight;
   compact: boolean;
 }
 
@@ -38,6 +40,7 @@ function wayState({ frame, links }: LinksState, from: number, to: number): WaySt
 export function linkMark(a: number, b: number, state: LinksState, geometry: Geometry, t: Strings) {
   const { selection, compact } = state;
   const selected = selection?.kind === 'link' && selection.a === a && selection.b === b;
+  const highlighted = targetsOf(state.highlight, 'link').some((link) => link.a === a && link.b === b);
   const [from, to] = [placeOf(geometry, a), placeOf(geometry, b)];
   const [there, back] = [wayState(state, a, b), wayState(state, b, a)];
   const isAlike = JSON.stringify(there) === JSON.stringify(back);
@@ -46,7 +49,14 @@ export function linkMark(a: number, b: number, state: LinksState, geometry: Geom
   if (!isAlike) ways.push([back, to, from]);
   const isWalled = geometry.walls.some((x) => from.x < x !== to.x < x);
   const cut = there.cut && back.cut ? 'cut' : there.cut ? 'cut-there' : back.cut ? 'cut-back' : '';
-  const classes = ['link', isWhole ? 'whole' : 'special', cut, isWalled && 'walled', selected && 'selected'];
+  const classes = [
+    'link',
+    isWhole ? 'whole' : 'special',
+    cut,
+    isWalled && 'walled',
+    selected && 'selected',
+    highlighted && 'highlighted',
+  ];
   const line = svg`<g part="link" role="button" tabindex="-1" data-link="${a} ${b}" class=${classes.filter(Boolean).join(' ')}
       aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${compact ? nothing : 'menu'}>
     <path class="target" d=${linkPath(from, to, 0, false)}></path>
@@ -58,7 +68,7 @@ export function linkMark(a: number, b: number, state: LinksState, geometry: Geom
     const { x, y, anchor } = isAlike
       ? wordsBeside(start, end, APART + 3, 0.5)
       : wordsBeside(start, end, 2 * APART + 3, 0.4);
-    return svg`<text class="link-words ${anchor} ${selected ? 'selected' : ''}" x=${x} y=${y}>${text}</text>`;
+    return svg`<text class="link-words ${anchor} ${selected || highlighted ? 'selected' : ''}" x=${x} y=${y}>${text}</text>`;
   });
   return { key: `${a} ${b}`, line, labels };
 }

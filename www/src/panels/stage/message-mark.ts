@@ -8,6 +8,7 @@ const TAIL = 0.16;
 
 export interface MessageState {
   selected: boolean;
+  highlighted: boolean;
   cut: boolean;
   /** Reduced motion: messages stay in the middle of their path. */
   still: boolean;
@@ -29,7 +30,7 @@ export class MessageMark {
   update(message: FrameMessage, timeMs: number, geometry: Geometry, t: Strings, state: MessageState): void {
     const { id, kind, from, to, term, entries, success } = message;
     const held = message.arrivesMs < 0;
-    const classes = `${held ? ' held' : ''}${state.cut ? ' cut' : ''}${state.selected ? ' selected' : ''}`;
+    const classes = `${held ? ' held' : ''}${state.cut ? ' cut' : ''}${state.selected ? ' selected' : ''}${state.highlighted ? ' highlighted' : ''}`;
     const key = `${id} ${kind} ${from} ${to} ${term} ${entries} ${success} ${geometry.message} ${state.dense}${classes}`;
     if (key !== this.#key) this.#build(message, geometry.message, classes, t, state);
     this.#key = key;
@@ -57,7 +58,8 @@ export class MessageMark {
     if (state.hasMenu) element.setAttribute('aria-haspopup', 'menu');
     this.#tail = state.dense ? null : svg('line', { class: 'tail' });
     element.replaceChildren(svg('path', { class: 'shape', d: bodyPath(look.shape, size) }));
-    if (!state.dense || state.selected) element.prepend(svg('circle', { class: 'target', r: size + 7 }));
+    if (!state.dense || state.selected || state.highlighted)
+      element.prepend(svg('circle', { class: 'target', r: size + 7 }));
     if (this.#tail) element.prepend(this.#tail);
     if (sign) element.append(svg('path', { class: 'sign', d: sign }));
     else if (look.shape === 'box') {

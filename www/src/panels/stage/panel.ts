@@ -1,5 +1,6 @@
 import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
+import { reveals } from '../../model/highlight.js';
 import type { Selection } from '../../model/index.js';
 import { Menu } from '../../ui/menu.js';
 import { childHost, type Panel, type PanelContext } from '../../ui/panel.js';
@@ -21,6 +22,8 @@ export function mount(context: PanelContext<Strings>): Panel {
   /** What the open menu is about. */
   let subject: { cluster: Cluster; selection: Selection } | undefined;
 
+  const showsQuorums = () => store.state.quorums || reveals(store.state.highlight, 'quorums');
+
   /** What is not in the frame. During playback this is read ten times a second. */
   function readFacts(cluster: Cluster) {
     const { summary } = store;
@@ -28,15 +31,18 @@ export function mount(context: PanelContext<Strings>): Panel {
       cluster,
       ...readData(cluster, summary.violations),
       expectsClients: summary.clients.length > 0,
-      quorums: store.state.quorums ? summary.facts.quorums : null,
+      highlight: store.state.highlight,
+      quorums: showsQuorums() ? summary.facts.quorums : null,
       links: withCommonQuality(summary.facts.links, cluster.frame().header.servers),
     };
   }
 
   function draw(cluster: Cluster, isExport = false): void {
-    const { selection, picked, still, playing, compact } = store.state;
+    const { picked, still, playing, compact, highlight } = store.state;
+    // A figure has no inspector, so a selection would mean nothing.
+    const selection = compact ? null : store.state.selection;
     const isNew = cluster !== facts?.cluster;
-    if (!facts || isNew || !playing) facts = readFacts(cluster);
+    if (!facts || isNew || !playing || highlight !== facts.highlight) facts = readFacts(cluster);
     const frame = cluster.frame();
     const jumps = still || isNew || isExport;
     ring.update({ ...facts, frame, selection, picked, still, jumps, compact, losses: losses.recent(cluster, frame) });
@@ -92,12 +98,14 @@ export function mount(context: PanelContext<Strings>): Panel {
     frame: (cluster) => draw(cluster),
     update(cluster) {
       if (store.state.playing && facts?.cluster === cluster) facts = readFacts(cluster);
+      legend.root.hidden = store.state.compact;
+      if (store.state.compact) return;
       const { quorums, links } = store.summary.facts;
       const frame = cluster.frame();
       const { usual } = withCommonQuality(links, frame.header.servers);
       legend.update({
         frame,
-        quorums: store.state.quorums ? quorums : null,
+        quorums: showsQuorums() ? quorums : null,
         network: usual === links.usual ? null : usual,
       });
       updateMenu(cluster);

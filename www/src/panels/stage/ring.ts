@@ -1,5 +1,6 @@
-import { render, svg as template } from 'lit';
+import { nothing, render, svg as template } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { type Highlight, hasServer, reveals } from '../../model/highlight.js';
 import type { Frame, Selection } from '../../model/index.js';
 import type { LinkQualities, Loss, Quorums } from '../../model/stage-facts.js';
 import { View, type ViewHost } from '../../ui/view.js';
@@ -9,7 +10,7 @@ import { blend, CROWD, type Geometry, layOut, spanOf } from './geometry.js';
 import { Gestures } from './gestures.js';
 import { entryText } from './labels.js';
 import { linkMark } from './link-mark.js';
-import { type ServerNotes, serverLabels, serverMark } from './server-mark.js';
+import { quorumKey, type ServerNotes, serverLabels, serverMark } from './server-mark.js';
 import { svg } from './svg.js';
 import { lossMark, Traffic } from './traffic.js';
 
@@ -25,6 +26,7 @@ const MARKS = '[data-server], [data-message], [data-link]';
 export interface RingState extends Data {
   frame: Frame;
   selection: Selection | null;
+  highlight: Highlight;
   /** Servers picked for one side of a partition, while that mode lasts. */
   picked: ReadonlySet<number> | null;
   /** Servers jump to new places, without moving there. */
@@ -155,7 +157,7 @@ export class RingView extends View {
         faults += link ? link.cut + 2 * link.held + 4 * link.flapping : 0;
       }
     }
-    const inputs = [geometry, faults, state.links, state.selection];
+    const inputs = [geometry, faults, state.links, state.selection, state.highlight];
     if (inputs.every((input, i) => input === this.#linksOf[i])) return;
     this.#linksOf = inputs;
     const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => linkMark(a, b, state, geometry, this.t)));
@@ -183,7 +185,7 @@ export class RingView extends View {
     const servers = frame.servers
       .filter(({ id }) => geometry.places.has(id))
       .map((server) => ({ server, notes: notesOf(server.id, state) }));
-    const clients = clientMarks(state.clients, geometry, t);
+    const clients = clientMarks(state.clients, state.highlight, geometry, t);
     const quorum = (name: keyof Quorums) => {
       const ids = quorums?.[name]?.servers ?? [];
       return template`<path class="quorum ${name} ${ids.length === 2 ? 'pair' : ''}" d=${spanOf(geometry, ids)}></path>`;
@@ -202,6 +204,7 @@ export class RingView extends View {
       )}</g>
         <g aria-hidden="true">${servers.map(({ server, notes }) => serverLabels(server, notes, geometry, t))}</g>
         ${clients.map(({ mark }) => mark)}
+        ${quorums && state.compact ? quorumKey(quorums, geometry, t) : nothing}
         <g class="losses" aria-hidden="true">${losses.map((loss) => lossMark(loss, frame.header.timeMs, geometry, t))}</g>`,
       this.#front,
     );
@@ -285,12 +288,13 @@ export class RingView extends View {
 
 function notesOf(
   id: number,
-  { frame, written, selection, picked, quorums, values, clients, compact }: RingState,
+  { frame, written, selection, picked, quorums, values, clients, compact, highlight }: RingState,
 ): ServerNotes {
   const server = frame.servers[id - 1];
   const own = values.get(id) ?? [];
   return {
     selected: selection?.kind === 'server' && selection.id === id,
+    highlighted: hasServer(highlight, id),
     picked: picked?.has(id) ?? false,
     elected: quorums?.election?.servers.includes(id) ?? false,
     commits: quorums?.commit?.servers.includes(id) ?? false,
@@ -301,7 +305,9 @@ function notesOf(
     ),
     written: written.get(id) ?? 0,
     receiving: server?.status === 1 ? null : snapshotProgress(frame, id),
-    showsVote: quorums !== null,
+    showsVote: reveals(highlight, 'votes') ? 'any' : quorums && !compact ? 'others' : null,
+    showsTimeout: reveals(highlight, 'timeouts'),
+    showsState: reveals(highlight, 'state'),
     hasMenu: !compact,
   };
 }

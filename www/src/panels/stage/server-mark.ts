@@ -1,7 +1,8 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { STATUS, TIMER } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { type Appearance, appearance, countBits, type FrameServer, termTint } from '../../model/index.js';
-import type { Membership } from '../../model/stage-facts.js';
+import type { Membership, Quorums } from '../../model/stage-facts.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import { type Geometry, lineHeight, placeOf } from './geometry.js';
 import { flow, SEPARATOR } from './labels.js';
@@ -11,6 +12,7 @@ import { translate } from './svg.js';
 /** What is shown about a server besides its frame. */
 export interface ServerNotes {
   selected: boolean;
+  highlighted: boolean;
   picked: boolean;
   /** It is in the quorum of the last election; of the last commit. */
   elected: boolean;
@@ -25,7 +27,11 @@ export interface ServerNotes {
   receiving: number | null;
   /** The part of its own snapshot that it has written. */
   written: number;
-  showsVote: boolean;
+  /** Which votes its label names: any, or only one for another server. */
+  showsVote: 'any' | 'others' | null;
+  /** A highlight asks for its election timeout; for its state machine. */
+  showsTimeout: boolean;
+  showsState: boolean;
   hasMenu: boolean;
 }
 
@@ -52,11 +58,12 @@ export function serverMark(server: FrameServer, notes: ServerNotes, geometry: Ge
   const name = [
     t.serverLabel(server, look),
     ...t.cluster.serverNotes(notes),
+    ...revealed(server, notes, t),
     ...activity(server, notes, t),
-    ...notes.values,
+    ...(notes.showsState ? [] : notes.values),
   ];
   return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} transform=${translate(placeOf(geometry, server.id))}
-      class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}"
+      class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}${notes.highlighted ? ' highlighted' : ''}"
       aria-label=${name.join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
     <circle class="halo" r=${radius + timer + (geometry.lines ? 5 : 2)}></circle>
     <circle class="timer ${timerKind === 1 ? 'election' : 'heartbeat'}" r=${arc} transform="rotate(-90)"
@@ -121,10 +128,12 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
   const { above, left, right } = placeOf(geometry, server.id);
   const look = appearance(server);
   const role = notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look];
+  const asked = revealed(server, notes, t);
   const details = [
+    ...asked,
     ...(notes.member === 'outsider' ? [t.cluster.outsider] : []),
     ...activity(server, notes, t),
-    ...notes.values,
+    ...(notes.showsState ? [] : notes.values),
   ];
   const rows = flow(role, details, left + right, font, lines);
   const step = lineHeight(font);
@@ -134,10 +143,35 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
     const x = 2 * half > left + right ? (right - left) / 2 : Math.max(half - left, Math.min(0, right - half));
     const parts = row.map((part, k) => {
       const kind = i + k === 0 ? 'word' : notes.stale && part === notes.values[0] ? 'detail stale' : 'detail';
-      return svg`<tspan class=${kind}>${k > 0 ? SEPARATOR + part : part}</tspan>`;
+      return svg`<tspan class=${asked.includes(part) ? `${kind} revealed` : kind}>${k > 0 ? SEPARATOR + part : part}</tspan>`;
     });
     return svg`<text class="line-of-label" x=${x.toFixed(1)} y=${first + i * step} font-size=${font}>${parts}</text>`;
   });
+}
+
+/** The details that a highlight asks for. They come first, so that they always have room. */
+function revealed(server: FrameServer, notes: ServerNotes, t: Strings): string[] {
+  const { status, timerKind, timerTotalMs, votedFor } = server;
+  const hasTimeout = status === STATUS.up && timerKind === TIMER.election;
+  return [
+    ...(notes.showsTimeout && hasTimeout ? [`${Math.round(timerTotalMs)} ms`] : []),
+    ...(notes.showsVote === 'any' ? [votedFor > 0 ? t.votedFor(votedFor) : t.cluster.noVote] : []),
+    ...(notes.showsState ? notes.values : []),
+  ];
+}
+
+/** What the quorum badges mean. A figure has no legend, so this stands in the corner of its stage. */
+export function quorumKey({ election, commit }: Quorums, { top }: Geometry, t: Strings): SVGTemplateResult {
+  const words = t.cluster.quorumKey;
+  const rows: [keyof typeof BADGES, string][] = [];
+  if (election) rows.push(['elected', words.elected(election.leader)]);
+  if (commit) rows.push(['commits', words.commits(commit.index)]);
+  if (election && commit) rows.push(['star', words.both]);
+  return svg`<g class="quorum-key" aria-hidden="true">${rows.map(
+    ([name, text], i) => svg`<g transform=${translate({ x: 8, y: top + 9 + 16 * i })}>
+      <path class="badge ${name}" d=${BADGES[name]}></path><text class="line-of-label" x="11" y="4">${text}</text>
+    </g>`,
+  )}</g>`;
 }
 
 /** Snapshots and votes. */
@@ -149,7 +183,7 @@ function activity(server: FrameServer, { receiving, written, showsVote }: Server
   if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot(Math.round(written * 100)));
   // In a joint configuration the voters of C_old answer too; the count is that of C_new.
   if (role === 1 || role === 2) texts.push(t.votes(countBits(votesGranted & voters), countBits(voters)));
-  else if (showsVote && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
+  else if (showsVote === 'others' && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
   return texts;
 }
 

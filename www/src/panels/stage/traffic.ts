@@ -1,6 +1,7 @@
 import { nothing, type SVGTemplateResult, svg as template } from 'lit';
 import type { Strings } from '../../i18n/index.js';
-import type { Frame, Selection } from '../../model/index.js';
+import { type Highlight, hasMessage, reveals } from '../../model/highlight.js';
+import { type Frame, KIND_NAMES, type Selection } from '../../model/index.js';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import { between, type Geometry, lane } from './geometry.js';
 import { bodyPath, cross, lookOf, MessageMark } from './message-mark.js';
@@ -15,6 +16,7 @@ const SPARSE = 40;
 export interface TrafficState {
   frame: Frame;
   selection: Selection | null;
+  highlight: Highlight;
   still: boolean;
   compact: boolean;
 }
@@ -25,7 +27,7 @@ export class Traffic {
   readonly #marks = new Map<number, MessageMark>();
   #dense = false;
 
-  update({ frame, selection, still, compact }: TrafficState, geometry: Geometry, t: Strings): void {
+  update({ frame, selection, highlight, still, compact }: TrafficState, geometry: Geometry, t: Strings): void {
     const count = Math.min(frame.header.messages, MAX_DRAWN);
     this.#dense = count > (this.#dense ? SPARSE : DENSE);
     const arrived = new Set(this.#marks.keys());
@@ -38,7 +40,10 @@ export class Traffic {
         this.element.append(mark.element);
       }
       const selected = selection?.kind === 'message' && selection.id === id;
-      const state = { selected, cut: frame.cut(from, to), still, dense: this.#dense, hasMenu: !compact };
+      const kind = KIND_NAMES[message.kind];
+      const highlighted =
+        hasMessage(highlight, kind, from, to) || (kind === 'InstallSnapshot' && reveals(highlight, 'snapshot'));
+      const state = { selected, highlighted, cut: frame.cut(from, to), still, dense: this.#dense, hasMenu: !compact };
       mark.update(message, frame.header.timeMs, geometry, t, state);
     }
     for (const id of arrived) {

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { RaftError } from '../engine/error.js';
+import { CHART_IDS, DETAILS, hasClient, hasEntry, hasMessage, parseHighlight, reveals } from './highlight.js';
+
+function errorOf(text: string): RaftError {
+  try {
+    parseHighlight(text);
+  } catch (error) {
+    if (error instanceof RaftError) return error;
+  }
+  throw new Error(`${text} gave no RaftError`);
+}
+
+test.each([
+  ['S2', { kind: 'server', id: 2 }],
+  ['#3', { kind: 'entries', server: null, first: 3, last: 3 }],
+  ['#2-4', { kind: 'entries', server: null, first: 2, last: 4 }],
+  ['S12#3', { kind: 'entries', server: 12, first: 3, last: 3 }],
+  ['AppendEntries', { kind: 'messages', name: 'AppendEntries', from: null, to: null }],
+  ['RequestVote:S1>S2', { kind: 'messages', name: 'RequestVote', from: 1, to: 2 }],
+  ['S3-S1', { kind: 'link', a: 1, b: 3 }],
+  ['client:a', { kind: 'client', name: 'a' }],
+  ['chart:latency', { kind: 'chart', id: 'latency' }],
+  ['quorums', { kind: 'detail', name: 'quorums' }],
+])('%s is a target', (text, target) => {
+  expect(parseHighlight(text)).toEqual([target]);
+});
+
+test('spaces and commas separate targets', () => {
+  expect(parseHighlight(' \n')).toEqual([]);
+  expect(parseHighlight(' S1,#2\n votes, ')).toHaveLength(3);
+  expect(parseHighlight([...DETAILS, ...CHART_IDS.map((id) => `chart:${id}`)].join(' '))).toHaveLength(
+    DETAILS.length + CHART_IDS.length,
+  );
+});
+
+test.each([
+  ['quorum', 'quorums'],
+  ['s2', 'S2'],
+  ['3', '#3'],
+  ['latency', 'chart:latency'],
+  ['chart:latncy', 'chart:latency'],
+  ['appendentry', 'AppendEntries'],
+  ['RequestVotes:S1>S2', 'RequestVote:S1>S2'],
+  ['clients:a', 'client:a'],
+])('%s is refused with the suggestion %s', (name, suggestion) => {
+  const { code, message, details } = errorOf(`S1 ${name}`);
+  expect({ code, details }).toEqual({ code: 'unknownHighlight', details: { name, suggestion } });
+  expect(message).toBe(`unknown highlight "${name}"; did you mean "${suggestion}"?`);
+});
+
+test.each(['S0', '#0', '#4-2', '#2-0', 'S1-S1', 'client:', 'S1#', '<b>', 'constructor'])(
+  '%s is refused by name',
+  (name) => {
+    expect(errorOf(name).message).toContain(`"${name}"`);
+  },
+);
+
+test('a very long text is refused', () => {
+  expect(errorOf('S1 '.repeat(1000)).code).toBe('invalidArgument');
+});
+
+test('a target matches only what it names', () => {
+  const highlight = parseHighlight('S2#3-4 #7 RequestVote:S1>S2 client:A votes');
+  expect([2, 3, 4, 5, 7].filter((index) => hasEntry(highlight, 2, index, index))).toEqual([3, 4, 7]);
+  expect([3, 7].filter((index) => hasEntry(highlight, 1, index, index))).toEqual([7]);
+  expect(hasEntry(highlight, 1, 1, 9)).toBe(true);
+  expect(hasMessage(highlight, 'RequestVote', 1, 2)).toBe(true);
+  expect(hasMessage(highlight, 'RequestVote', 2, 1)).toBe(false);
+  expect(hasMessage(highlight, 'RequestVoteReply', 1, 2)).toBe(false);
+  expect(['a', 'b'].filter((name) => hasClient(highlight, name))).toEqual(['a']);
+  expect(DETAILS.filter((detail) => reveals(highlight, detail))).toEqual(['votes']);
+});
