@@ -14,7 +14,7 @@ import { messageSelector } from './references.js';
 
 /** The shapes of what callers may hand in. The names are those of the Rust types; Rust checks the meaning. */
 
-const RULE_NAMES = [
+export const RULE_NAMES = [
   'persistVote',
   'persistTerm',
   'persistLog',

@@ -1,3 +1,4 @@
+import stripJsonComments from 'strip-json-comments';
 import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
 import { parseJsonc } from '../util/json.js';
@@ -5,9 +6,9 @@ import { part } from './failure.js';
 
 /** Where a cluster comes from; the first of these that is given counts. */
 export interface Source {
-  /** JSON of a scenario or a recording, or a link (`#v1:…`). */
+  /** JSON of a scenario or a recording, the text form, or a link (`#v1:…`). */
   text?: string | undefined;
-  /** A scenario written in place, in the text form or as JSON. */
+  /** A scenario written in place, in the text form or as JSON. One that has only options leaves the choice to the rest. */
   script?: string | undefined;
   /** Such a text that is too long to be copied whenever the session is kept. */
   file?: Blob | undefined;
@@ -31,11 +32,17 @@ export interface Source {
 const DEFAULT_SERVERS = 5;
 /** How the engine begins a recording. It may be too long to be parsed at once, only to see what it is. */
 const SAVED = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
+/** A comment of the text form also starts with `#`, but other lines follow it. */
+const LINK = /^#(?:v\d+:|.*\s*$)/;
+/** How much of a text is read to tell the text form from JSON. */
+const SNIFFED = 20_000;
+const UNTITLED = 'Raft';
 
 export async function openSource(source: Source): Promise<Cluster> {
   if (source.text !== undefined) return openText(source.text, source);
+  if (source.script !== undefined) return openInPlace(source.script, source);
   if (source.file) return openText(await source.file.text(), source);
-  if (source.src?.startsWith('#')) return openText(source.src, source);
+  if (source.src?.startsWith('#')) return openLink(source.src, source);
   if (source.src !== undefined) return openText(await download(source.src), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
   const { servers = DEFAULT_SERVERS, seed, preset } = source;
@@ -58,15 +65,49 @@ async function openBuiltIn(name: string, source: Source): Promise<Cluster> {
   return openScenario(await scenarioJson(name), source);
 }
 
+async function openLink(link: string, source: Source): Promise<Cluster> {
+  const { recordingIn } = await part(import('./link-text.js'));
+  return openRecording(await recordingIn(link), source);
+}
+
 async function openText(text: string, source: Source): Promise<Cluster> {
-  if (text.startsWith('#')) {
-    const { recordingIn } = await part(import('./link-text.js'));
-    return openRecording(await recordingIn(text), source);
-  }
+  if (LINK.test(text)) return openLink(text, source);
   if (SAVED.test(text)) return openRecording(text, source);
-  const parsed = parse(text);
-  const isScenario = typeof parsed === 'object' && parsed !== null && ('script' in parsed || 'cluster' in parsed);
-  return isScenario ? openScenario(text, source) : openRecording(text, source);
+  if (isTextForm(text)) return openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
+  return isScenario(parse(text)) ? openScenario(text, source) : openRecording(text, source);
+}
+
+function isScenario(parsed: unknown): parsed is object {
+  return typeof parsed === 'object' && parsed !== null && ('script' in parsed || 'cluster' in parsed);
+}
+
+/** JSON starts with a bracket or a quote, after any comments. A server may also answer with an HTML page, or with nothing. */
+function isTextForm(text: string): boolean {
+  return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFFED)).trim());
+}
+
+async function openInPlace(script: string, source: Source): Promise<Cluster> {
+  const text = script.trim();
+  if (text === '' || (isTextForm(text) && !LINK.test(text))) return openTextForm(script, source);
+  const parsed = LINK.test(text) ? null : parse(text);
+  if (!isScenario(parsed)) return openText(text, source);
+  return openScenario(JSON.stringify({ version: 2, id: 'inline', title: UNTITLED, ...parsed }), source);
+}
+
+/** What the page or the user asks for wins over the lines of the text. */
+async function openTextForm(text: string, source: Source): Promise<Cluster> {
+  const { parse: parseText, scenarioOf } = await part(import('../text-form/index.js'));
+  const { settings, statements } = parseText(text);
+  const { scenario = source.scenario, servers = source.servers } = settings;
+  const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
+  const isNamed = scenario !== undefined || source.src !== undefined;
+  if (isNamed && statements.length === 0)
+    return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
+  const isOn = switched(rule);
+  const asked = { servers, seed, rule: isOn === undefined ? undefined : isOn ? 'on' : 'off' };
+  // Cast, not checked: the engine refuses what is no number.
+  const script = { statements, settings: { ...settings, ...(asked as typeof settings) } };
+  return openScenario(JSON.stringify(await scenarioOf(script)), { variant });
 }
 
 /** A run was recorded with its rule on or off: with the rule changed, its scenario begins again. */

@@ -1,0 +1,46 @@
+// The text form of a scenario: one action or caption per line. Loaded on first use.
+
+import { Cluster, RaftError, type Scenario } from '../engine.js';
+import { compile, type Trial } from './compile.js';
+import type { Script } from './parse.js';
+
+export { parse } from './parse.js';
+
+/** The simulation steps that all trial runs of one text may take together. */
+const MAX_STEPS = 1_000_000;
+
+/** The scenario that a parsed text describes. Its script has been run to the end. */
+export function scenarioOf(script: Script): Promise<Scenario> {
+  let budget = MAX_STEPS;
+  return compile(script, async (scenario) => {
+    let cluster: Cluster;
+    try {
+      cluster = await Cluster.fromScenario(scenario);
+    } catch (error) {
+      const [, step, problem] =
+        /^script\[(\d+)\]\S*: (.+)$/s.exec(error instanceof RaftError ? error.message : '') ?? [];
+      if (problem === undefined) throw error;
+      return { failure: { step: Number(step), problem }, term: 0 };
+    }
+    try {
+      if (!cluster.runScript({ maxSteps: budget }))
+        throw new RaftError('tooLarge', 'this run is too long for the text form; use shorter waits or fewer servers');
+      budget -= cluster.frame().header.step;
+      return trialOf(cluster);
+    } finally {
+      cluster.dispose();
+    }
+  });
+}
+
+function trialOf(cluster: Cluster): Trial {
+  const leaders = cluster.view().servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
+  leaders.sort((a, b) => b.term - a.term);
+  const leader = leaders.find(({ status }) => status === 'up')?.id;
+  const problem = cluster.expectations().find((one) => one.problem)?.problem;
+  return {
+    term: leaders[0]?.term ?? 0,
+    ...(leader !== undefined && { leader }),
+    ...(problem && { failure: { step: cluster.linesCarriedOut(), problem } }),
+  };
+}

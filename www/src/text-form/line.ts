@@ -1,0 +1,129 @@
+import { RaftError } from '../engine/error.js';
+import { RULE_NAMES } from '../engine/shapes.js';
+import { closestName } from '../engine/spelling.js';
+import type { RuleName } from '../engine.js';
+
+/** A server's id, or whichever server is leader when the line runs. */
+export type Server = number | 'leader';
+
+const MAX_WAIT_MS = 60_000;
+/** A longer word is cut short in a message. */
+const MAX_QUOTED = 40;
+/** A quoted text, a sign, a comment, or a word. Commas and brackets only separate words. */
+const TOKEN = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’]|「[^」]*」|[=|]|(?<!\S)(?:#|\/\/).*|[^\s=|,、;。{}[\]()]+/gs;
+const QUOTED = /^(?:["“”].*["“”]|['‘’].*['‘’]|「.*」)$/s;
+const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
+
+export const quote = (word: string): string =>
+  JSON.stringify(word.length > MAX_QUOTED ? `${word.slice(0, MAX_QUOTED)}…` : word);
+
+/** An error in a line of the text, counted from 1. */
+export function lineError(line: number, problem: string, word?: string, suggestion?: string): RaftError {
+  const hint = suggestion ? `; did you mean "${suggestion}"?` : '';
+  return new RaftError('invalidScenario', `line ${line}: ${problem}${hint}`, { line, word, suggestion });
+}
+
+/** The name nearest to a word. Two swapped letters count as a near miss even in a short word. */
+export function nearest(word: string, names: readonly string[]): string | undefined {
+  const letters = (text: string) => [...text].sort().join('');
+  const isLike = (name: string) => letters(name) === letters(word) || (word.length > 2 && name.startsWith(word));
+  return closestName(word, names) ?? names.find(isLike);
+}
+
+/** The words of one line, read from left to right. */
+export class Line {
+  readonly number: number;
+  /** A valid line of the same command, for error messages. */
+  example = '';
+  readonly #words: string[];
+
+  constructor(number: number, text: string) {
+    this.number = number;
+    // Only full-width ASCII is folded, so that other characters of a value stay as they are.
+    const plain = text.replace(/[！-～]/g, (wide) => wide.normalize('NFKC')).replace(/^([\w-]+)\s*[:=]/, '$1 ');
+    this.#words = (plain.match(TOKEN) ?? []).filter((word) => !/^(#|\/\/)/.test(word));
+  }
+
+  /** The next word in lower case, or an empty string at the end. */
+  get next(): string {
+    return this.#words[0]?.toLowerCase() ?? '';
+  }
+
+  /** The next word as written. */
+  get written(): string | undefined {
+    return this.#words[0];
+  }
+
+  /** Takes the next word if it is one of these. */
+  accept(...words: string[]): boolean {
+    return words.includes(this.next) && this.#words.shift() !== undefined;
+  }
+
+  /** Takes the next word as written, without its quotes. */
+  word(): string {
+    const word = this.#words[0];
+    if (word === undefined || word === '=' || word === '|') throw this.unexpected();
+    this.#words.shift();
+    return QUOTED.test(word) ? word.slice(1, -1) : word;
+  }
+
+  integer(min: number, max: number): number {
+    const word = this.word();
+    if (/^\d+$/.test(word) && Number(word) >= min && Number(word) <= max) return Number(word);
+    throw this.error(`${quote(word)} is not a whole number from ${min} to ${max}`, word);
+  }
+
+  /** A duration in milliseconds. The unit is required, because `wait 2` could mean either. */
+  duration(): number {
+    let word = this.word();
+    if (/^[\d.]+$/.test(word) && /^(m?s|sec|milli)/.test(this.next)) word += this.word();
+    const [, amount, millis] = /^(\d*\.?\d+)(?:(ms|milliseconds?)|s|secs?|seconds?)$/i.exec(word) ?? [];
+    const ms = Math.round(Number(amount) * (millis ? 1 : 1000));
+    if (ms <= MAX_WAIT_MS) return ms;
+    const suggestion = /^\d{1,4}$/.test(word) ? `${word}${Number(word) < 10 ? 's' : 'ms'}` : undefined;
+    throw this.error(`${quote(word)} is not a time from 0ms to ${MAX_WAIT_MS / 1000}s`, word, suggestion);
+  }
+
+  server(): Server {
+    this.accept('the');
+    this.accept('server', 'node');
+    if (this.accept('leader')) return 'leader';
+    const word = this.word();
+    if (/^s?\d{1,3}$/i.test(word)) return Number(word.replace(/^s/i, ''));
+    const digits = /\d{1,2}/.exec(word);
+    const suggestion = digits ? `S${digits[0]}` : nearest(word.toLowerCase(), ['leader']);
+    throw this.error(`${quote(word)} is not a server such as S1`, word, suggestion);
+  }
+
+  /** One or more servers, up to a `|` or the end. */
+  servers(): Server[] {
+    const servers = [this.server()];
+    while (this.next && this.next !== '|') {
+      this.accept('and');
+      servers.push(this.server());
+    }
+    return servers;
+  }
+
+  rule(): RuleName {
+    const word = this.word();
+    const letters = word
+      .toLowerCase()
+      .replace(/[-_‐‑–]/g, '')
+      .replace('ized', 'ised');
+    const rule = RULE_NAMES.find((name) => name.toLowerCase() === letters);
+    if (rule) return rule;
+    throw this.error(`there is no rule ${quote(word)}`, word, nearest(word.toLowerCase(), [...RULES.keys()]));
+  }
+
+  /** The error for the next word, or for a missing one. */
+  unexpected(expected: readonly string[] = []): RaftError {
+    const word = this.#words[0];
+    if (word === undefined) return this.error(`the line is incomplete (example: ${this.example})`);
+    return this.error(`unexpected ${quote(word)} (example: ${this.example})`, word, nearest(this.next, expected));
+  }
+
+  error(problem: string, word?: string, suggestion?: string): RaftError {
+    return lineError(this.number, problem, word, suggestion);
+  }
+}
