@@ -56,7 +56,9 @@ export function replaceFences(root: ParentNode = document): void {
 function textOf(pre: Element): string {
   const copy = (pre.querySelector('code') ?? pre).cloneNode(true) as Element;
   for (const number of copy.querySelectorAll(LINE_NUMBERS)) number.remove();
-  for (const end of copy.querySelectorAll('br,code>div'))
-    if (!end.querySelector('br') && !end.textContent?.endsWith('\n')) end.after('\n');
+  // An empty line may hold a newline already, to keep its height.
+  for (const line of copy.querySelectorAll('.token-line,code>div'))
+    line.textContent = `${line.textContent?.trimEnd()}\n`;
+  for (const br of copy.querySelectorAll('br')) br.replaceWith('\n');
   return copy.textContent ?? '';
 }

@@ -33,7 +33,7 @@ const DEFAULT_SERVERS = 5;
 /** How the engine begins a recording. It may be too long to be parsed at once, only to see what it is. */
 const SAVED = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 /** A comment of the text form also starts with `#`, but other lines follow it. */
-const LINK = /^#(?:v\d+:|.*\s*$)/;
+const LINK = /^#(?:v\d+:|.*$)/;
 /** How much of a text is read to tell the text form from JSON. */
 const SNIFFED = 20_000;
 const UNTITLED = 'Raft';

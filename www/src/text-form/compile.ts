@@ -87,7 +87,7 @@ function outline(script: Script): Scenario {
   };
 }
 
-const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+const range = (count: number): number[] => Array.from({ length: Math.min(count, MAX_SERVERS) }, (_, i) => i + 1);
 
 class Compiler {
   readonly #statements: Statement[];
