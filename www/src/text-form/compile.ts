@@ -60,12 +60,12 @@ function outline(script: Script): Scenario {
   for (const one of statements) if (one.type === 'add' && one.server === total + 1 && total < MAX_SERVERS) total++;
 
   const initial = initialRules(script);
-  const rule = compare ?? initial[0]?.rule;
+  const rule = typeof compare === 'string' ? compare : initial[0]?.rule;
   const rules: Partial<Record<RuleName, boolean>> = { preVote: false, checkQuorum: false };
-  if (compare) rules[compare] = true;
+  if (rule) rules[rule] = true;
   for (const one of initial) rules[one.rule] = one.on;
   // PreVote protects a leader only if its followers refuse to vote.
-  rules.voteStickiness ??= rule === 'preVote' || rules.preVote === true;
+  rules.voteStickiness ??= rules.preVote === true || (rule === 'preVote' && compare !== undefined);
   if (rule && settings.rule !== undefined) rules[rule] = settings.rule === 'on';
 
   const cluster: ClusterConfig = {
@@ -156,7 +156,7 @@ class Compiler {
       case 'partition':
       case 'isolate': {
         const groups: number[][] = [];
-        for (const group of statement.type === 'isolate' ? [statement.servers] : statement.groups)
+        for (const group of statement.type === 'partition' ? statement.groups : [statement.servers])
           groups.push(await this.#ids(group));
         const named = groups.flat();
         const twice = named.find((id, at) => named.indexOf(id) !== at);

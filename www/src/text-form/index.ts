@@ -35,11 +35,14 @@ export function scenarioOf(script: Script): Promise<Scenario> {
 
 function trialOf(cluster: Cluster): Trial {
   const leaders = cluster.view().servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
-  leaders.sort((a, b) => b.term - a.term);
+  leaders.sort((a, b) => b.currentTerm - a.currentTerm);
   const leader = leaders.find(({ status }) => status === 'up')?.id;
-  const problem = cluster.expectations().find((one) => one.problem)?.problem;
+  const problem = cluster
+    .problems()
+    .map((text) => /^line \d+: (.+)$/s.exec(text)?.[1])
+    .find(Boolean);
   return {
-    term: leaders[0]?.term ?? 0,
+    term: leaders[0]?.currentTerm ?? 0,
     ...(leader !== undefined && { leader }),
     ...(problem && { failure: { step: cluster.linesCarriedOut(), problem } }),
   };

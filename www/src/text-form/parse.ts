@@ -38,8 +38,8 @@ export interface Settings {
   servers?: number;
   seed?: number;
   timeouts?: [number, number];
-  /** The rule that `compare` switches. */
-  compare?: RuleName;
+  /** The rule that `compare` switches; `true` if the line names none. */
+  compare?: RuleName | true;
   scenario?: string;
   variant?: string;
   /** `on` or `off`, for the rule that the scenario is about. */
@@ -109,10 +109,7 @@ const READERS: Record<string, Reader> = {
   timeouts: ['timeouts 150ms 300ms', timeouts],
   scenario: ['scenario figure-8', (line) => ({ scenario: line.word().toLowerCase() })],
   variant: ['variant seven', (line) => ({ variant: line.word().toLowerCase() })],
-  compare: [
-    'compare pre-vote',
-    (line) => (line.accept('on', 'yes', 'true', 'off', 'no', 'false') || !line.next ? {} : { compare: line.rule() }),
-  ],
+  compare: ['compare pre-vote', compare],
   show: option('show ring logs caption'),
   start: option('start 2'),
   end: option('end 1200ms'),
@@ -230,6 +227,11 @@ function rule(line: Line): Command | Settings {
   const on = line.accept('on');
   if (!on && !line.accept('off')) throw line.unexpected(['on', 'off']);
   return { type: 'rule', rule: name, on };
+}
+
+function compare(line: Line): Settings {
+  if (line.accept('off', 'no', 'false')) return {};
+  return { compare: line.accept('on', 'yes', 'true') || !line.next || line.rule() };
 }
 
 function wait(line: Line): Command {

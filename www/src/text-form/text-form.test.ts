@@ -21,7 +21,7 @@ const leaders = (cluster: Cluster) =>
   cluster
     .view()
     .servers.filter(({ role, status }) => role === 'leader' && status === 'up')
-    .map(({ id, term }) => `S${id}@${term}`);
+    .map(({ id, currentTerm }) => `S${id}@${currentTerm}`);
 const outcomes = (cluster: Cluster) => cluster.history().map(({ outcome }) => outcome);
 const captions = (cluster: Cluster) => cluster.experiment.script.flatMap(({ caption }) => caption?.en ?? []);
 
