@@ -1,6 +1,7 @@
 // The text form of a scenario: one action or caption per line. Loaded on first use.
 
 import { Cluster, RaftError, type Scenario } from '../engine.js';
+import { pause } from '../util/yield.js';
 import { compile, type Trial } from './compile.js';
 import type { Script } from './parse.js';
 
@@ -13,6 +14,8 @@ const MAX_STEPS = 1_000_000;
 export function scenarioOf(script: Script): Promise<Scenario> {
   let budget = MAX_STEPS;
   return compile(script, async (scenario) => {
+    // A long text needs hundreds of runs, and the page must stay responsive.
+    await pause();
     let cluster: Cluster;
     try {
       cluster = await Cluster.fromScenario(scenario);
