@@ -1,6 +1,7 @@
 import { defineConfig, type Plugin } from 'vite';
 import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
+import { pageStyleSheet } from './scripts/lib/page-styles.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
 import { sitePages } from './scripts/lib/site-pages.mjs';
@@ -34,7 +35,7 @@ export default defineConfig({
   base: './',
   appType: 'mpa',
   cacheDir: '../node_modules/.vite',
-  plugins: [policyInPages, sitePages, leanSchema, scenarioTitles, plainImports, debugModule],
+  plugins: [policyInPages, sitePages, leanSchema, scenarioTitles, plainImports, pageStyleSheet, debugModule],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
   build: {

@@ -1,11 +1,35 @@
 import type { DebugTarget } from './devtools/target.js';
 import type { AttachOptions, RaftConsole } from './devtools.js';
+import { adoptOptions, figureOf, isLazy, languageOf, sourceOf, speedOf } from './element/attributes.js';
+import { replaceFences } from './element/fences.js';
+import { showPoster } from './element/poster.js';
+import { followProse } from './element/prose.js';
 import { json } from './engine/arguments.js';
+import { RaftError } from './engine/error.js';
 import type { Cluster } from './engine.js';
 import type { Player } from './player.js';
-import type { Controls } from './shell/layouts.js';
 import type { Playground } from './shell/playground.js';
 import type { PlaygroundEvents } from './state/run-monitor.js';
+
+/** Servers can import this file too: there it defines nothing. */
+const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
+
+const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset'];
+/** Those that name another run by themselves. */
+const OWN_SOURCES = ['scenario', 'src', 'servers'];
+/** A figure that is given one of these begins again. */
+const STORY_ATTRIBUTES = ['start', 'end', 'compare'];
+/** These take effect without a new run or new views. */
+const LIVE_ATTRIBUTES = ['layout', 'tab', 'speed', 'home', 'highlight', 'height'];
+let instances = 0;
+
+/** A numbered caption of a figure. */
+export interface RaftMoment {
+  number: number;
+  step: number;
+  timeMs: number;
+  text: string;
+}
 
 /**
  * A real Raft cluster in a page.
@@ -20,7 +44,15 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @attr servers - Number of servers of a free cluster, 5 unless told.
  * @attr preset - For a free cluster: `paper` (no pre-vote, no check-quorum) or `production`. It also adds spare servers.
  * @attr seed - Seed of the run.
- * @attr controls - `full` (also when empty), `mini` or `none` (also when absent).
+ * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
+ * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`.
+ * @attr start - Where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
+ * @attr end - Where a figure ends, in the same form. Default: the end of the script.
+ * @attr loop - A playing figure starts over at its end.
+ * @attr compare - A figure shows the run with its rule and without it.
+ * @attr highlight - What the views point out, such as `S2 #3 quorums`.
+ * @attr home - The URL of the site that opens links. Default: the page's `raft-playground-home` meta tag, or the site beside the script.
+ * @attr height - The height of a figure in pixels. Default: what its views need.
  * @attr layout - With `full` controls: `sandbox` (the default) or `lab`.
  * @attr tab - With `full` controls: the open tab, such as `rules` or `metrics`. It selects its layout.
  * @attr theme - `light`, `dark` or `auto`; without it the page's colour scheme counts.
@@ -28,7 +60,7 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @attr keep - With it, the run and all around it survive a reload of the tab; its value tells the elements of a page apart.
  * @attr page-keys - Its keys also work while nothing on the page has the focus: for a page that is about this element.
  * @attr page-nav - Hides the buttons for Sandbox and Lab: for a page that sets `layout` or `tab` from its own navigation.
- * @attr loading - `lazy` waits until the element comes near the visible part of the page.
+ * @attr loading - `lazy` waits until the element nears the viewport, `eager` does not. Default: `lazy` with `show` or a scenario in place.
  * @attr autoplay - Plays when ready, unless the user prefers reduced motion.
  * @attr tour - With `full` controls: offers a tour to who is here for the first time.
  * @attr speed - Simulated time per real time, 0.04 unless told.
@@ -39,7 +71,7 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @event breakpoint - A playing run has stopped at breakpoints: `{ ids, event, branch, step, timeMs }`.
  * @event viewchange - Another tab or layout is shown: `{ layout, tab }`.
  * @event error - `{ code, message }`.
- * @slot - What is shown until the cluster is there.
+ * @slot - The poster: shown until the cluster is ready, and if it cannot be opened.
  * @csspart playground - The whole.
  * @csspart stage - The ring.
  * @csspart node - One server of the ring.
@@ -49,18 +81,15 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
  * @csspart title - The title of the experiment.
  * @csspart caption - What is happening now.
  */
-
-/** Servers can import this file too: there it defines nothing. */
-const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
-
-const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset'];
-/** Those that name another run by themselves. */
-const OWN_SOURCES = ['scenario', 'src', 'servers'];
-const DEFAULT_SPEED = 0.04;
-let instances = 0;
-
 export class RaftPlayground extends Base {
-  static readonly observedAttributes = [...SOURCE_ATTRIBUTES, 'controls', 'lang', 'speed', 'layout', 'tab'];
+  static readonly observedAttributes = [
+    ...SOURCE_ATTRIBUTES,
+    ...STORY_ATTRIBUTES,
+    ...LIVE_ATTRIBUTES,
+    'controls',
+    'show',
+    'lang',
+  ];
 
   readonly #id = `raft-${++instances}`;
   #playground: Playground | null = null;
@@ -84,15 +113,11 @@ export class RaftPlayground extends Base {
   connectedCallback(): void {
     if (this.#state !== 'idle') return;
     this.#state = 'waiting';
-    if (this.getAttribute('loading') === 'lazy' && 'IntersectionObserver' in globalThis) {
-      this.#near = new IntersectionObserver(
-        (entries) => entries.some((entry) => entry.isIntersecting) && void this.#activate(),
-        { rootMargin: '200px' },
-      );
-      this.#near.observe(this);
-    } else {
-      void this.#activate();
-    }
+    showPoster(this);
+    // While the page is being parsed, the children may not be there yet.
+    if (document.readyState === 'loading')
+      document.addEventListener('DOMContentLoaded', () => this.#wait(), { once: true });
+    else this.#wait();
   }
 
   disconnectedCallback(): void {
@@ -106,14 +131,14 @@ export class RaftPlayground extends Base {
     if (before === after) return;
     // The others are about what was loaded, too.
     if (OWN_SOURCES.includes(name)) this.#text = undefined;
-    if ((this.#state === 'starting' || this.#state === 'ready') && SOURCE_ATTRIBUTES.includes(name)) this.#outdate();
-    if (name === 'layout' || name === 'tab') this.#showView();
-    if (this.#state !== 'ready' || name === 'layout' || name === 'tab') return;
-    if (name === 'speed') {
-      const player = this.#playground?.store.player;
-      if (player) player.speed = this.#speed();
+    if (LIVE_ATTRIBUTES.includes(name)) {
+      this.#apply(name);
       return;
     }
+    // A figure that could not be opened tries again after any change.
+    const isNewStory = figureOf(this) && (STORY_ATTRIBUTES.includes(name) || (name === 'show' && !this.cluster));
+    if (this.#playground && (SOURCE_ATTRIBUTES.includes(name) || isNewStory)) this.#outdate();
+    if (this.#state !== 'ready') return;
     // Several attributes changed at once mean one new cluster.
     if (this.#reopening) return;
     this.#reopening = true;
@@ -132,6 +157,30 @@ export class RaftPlayground extends Base {
 
   get playing(): boolean {
     return this.#playground?.store.player?.playing ?? false;
+  }
+
+  /** The numbered captions of a figure, in the element's language. Empty until `ready`. */
+  get moments(): RaftMoment[] {
+    const { state, t } = this.#playground?.store ?? {};
+    const moments = state?.story?.moments ?? [];
+    return moments.map(({ number, step, timeMs, text }) => ({ number, step, timeMs, text: t?.words(text) ?? '' }));
+  }
+
+  /** Pauses and shows a moment: the number of a caption (`3`), or a time (`'1200ms'`). A lazy element loads for it. */
+  goTo(moment: number | string): void {
+    this.#later((playground) => playground.goTo(String(moment)));
+    void this.#activate();
+  }
+
+  /** Points out servers, entries or messages, such as `'S2 #3'`, besides those of the attribute. `null` stops it. */
+  highlight(targets: string | null): void {
+    this.#later((playground) => playground.highlight('prose', targets));
+  }
+
+  /** The current moment of a figure as an SVG document, for use as its poster. It rejects before `ready`. */
+  async poster(): Promise<string> {
+    if (!this.#playground) throw new RaftError('notReady', 'only a figure that shows a run has a poster');
+    return this.#playground.poster();
   }
 
   play(): void {
@@ -197,50 +246,72 @@ export class RaftPlayground extends Base {
     onNewRun: (listener) => this.addEventListener('ready', listener),
   };
 
+  #wait(): void {
+    if (this.#state !== 'waiting') return;
+    adoptOptions(this);
+    if (!isLazy(this) || !('IntersectionObserver' in globalThis)) return void this.#activate();
+    this.#near = new IntersectionObserver(
+      (entries) => entries.some((entry) => entry.isIntersecting) && void this.#activate(),
+      { rootMargin: '200px' },
+    );
+    this.#near.observe(this);
+  }
+
+  /** Applies one of `LIVE_ATTRIBUTES`. */
+  #apply(name: string): void {
+    const [value, playground] = [this.getAttribute(name), this.#playground];
+    const height = Number.parseFloat(value ?? '');
+    if (name === 'height') this.style.setProperty('--raft-height', height > 0 ? `${height}px` : null);
+    else if (name === 'home') void playground?.setHome(value);
+    else if (name === 'highlight') playground?.highlight('attribute', value);
+    else if (name !== 'speed') playground?.showView(this.getAttribute('layout'), this.getAttribute('tab'));
+    else if (playground?.store.player) playground.store.player.speed = speedOf(this);
+  }
+
   async #activate(): Promise<void> {
     if (this.#state !== 'waiting') return;
     this.#state = 'starting';
     this.#near?.disconnect();
-    const look = this.#look();
-    const options = { id: this.#id, controls: this.#controls(), speed: this.#speed() };
     const turn = ++this.#redraws;
     try {
       const { Playground, loadStrings } = await import('./shell/playground.js');
-      const t = await loadStrings(this.#language());
+      const language = languageOf(this);
+      const t = await loadStrings(language);
       // The element may have left the page during the download.
       if (turn !== this.#redraws || !this.isConnected || this.#state !== 'starting') return;
-      const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
-      this.#playground = new Playground(root, {
-        ...options,
+      this.#playground = new Playground(showPoster(this), {
+        id: this.#id,
         t,
+        speed: speedOf(this),
+        figure: () => figureOf(this),
         notify: (type, detail) => this.#notify(type, detail),
         switchRule: (on) => this.#reflectRule(on),
       });
-      this.#drawn = look;
+      this.#drawn = this.#look(language);
     } catch (error) {
       this.#state = 'idle';
       this.#notifyLoadFailure(error);
       return;
     }
     this.#watchVisibility();
-    this.#showView();
+    for (const name of ['tab', 'home']) this.#apply(name);
     await this.#open(this.getAttribute('keep'));
     // The attributes win over a restored session.
-    this.#showView();
+    for (const name of ['tab', 'highlight']) this.#apply(name);
   }
 
   /** Shows the same run with other controls or in another language. */
   async #redraw(): Promise<void> {
     const turn = ++this.#redraws;
     const playground = this.#playground;
-    const [look, controls] = [this.#look(), this.#controls()];
-    if (!playground || look === this.#drawn) return;
+    const language = languageOf(this);
+    if (!playground || this.#look(language) === this.#drawn) return;
     try {
       const { loadStrings } = await import('./shell/playground.js');
-      const t = await loadStrings(this.#language());
+      const t = await loadStrings(language);
       if (turn !== this.#redraws || playground !== this.#playground) return;
-      this.#drawn = look;
-      playground.remount(t, controls);
+      this.#drawn = this.#look(language);
+      playground.remount(t);
     } catch (error) {
       this.#notifyLoadFailure(error);
     }
@@ -256,28 +327,14 @@ export class RaftPlayground extends Base {
     return true;
   }
 
-  #showView(): void {
-    this.#playground?.showView(this.getAttribute('layout'), this.getAttribute('tab'));
-  }
-
   /** `keep` names the session that may be gone on with. */
   async #open(keep: string | null = null): Promise<void> {
     const playground = this.#playground;
     if (!playground) return;
     this.#outdated = false;
     const turn = ++this.#asked;
-    const source = {
-      text: this.#text,
-      src: this.getAttribute('src') ?? undefined,
-      scenario: this.getAttribute('scenario') ?? undefined,
-      variant: this.getAttribute('variant') ?? undefined,
-      rule: this.getAttribute('rule') ?? undefined,
-      servers: this.#number('servers'),
-      seed: this.#number('seed'),
-      preset: this.getAttribute('preset') ?? undefined,
-    };
     const { store } = playground;
-    const isNew = await store.loader.open(source, keep);
+    const isNew = await store.loader.open(sourceOf(this, this.#text), keep);
     if (this.#playground !== playground) return;
     if (this.#outdated) return this.#open();
     // Another one has been asked for since, and is waited for.
@@ -304,7 +361,7 @@ export class RaftPlayground extends Base {
     globalThis.document?.removeEventListener('keydown', this.#onPageKey);
     this.#playground?.dispose();
     this.#playground = null;
-    this.shadowRoot?.replaceChildren(document.createElement('slot'));
+    showPoster(this);
     this.#state = 'idle';
   }
 
@@ -364,37 +421,24 @@ export class RaftPlayground extends Base {
     this.#notify('error', { code: 'loadFailed', message: error instanceof Error ? error.message : String(error) });
   }
 
-  #controls(): Controls {
-    const value = this.getAttribute('controls');
-    if (value === null || value === 'none') return 'none';
-    return value === 'mini' ? 'mini' : 'full';
-  }
-
   /** What the frame around the cluster depends on. `zh` and `zh-Hans` have the same words. */
-  #look(): string {
-    return `${this.#controls()} ${this.#language().toLowerCase().split('-')[0]}`;
+  #look(language: string): string {
+    const figure = figureOf(this);
+    return [figure?.show, figure?.controls, figure?.compare, language.toLowerCase().split('-')[0]].join();
   }
+}
 
-  #language(): string {
-    return this.getAttribute('lang') ?? this.closest('[lang]')?.getAttribute('lang') ?? document.documentElement.lang;
-  }
-
-  #speed(): number {
-    const speed = Number(this.getAttribute('speed'));
-    return speed > 0 ? speed : DEFAULT_SPEED;
-  }
-
-  /** A word that is no number is passed on as it is, so that the engine's own message names it. */
-  #number(name: string): number | string | undefined {
-    const value = this.getAttribute(name);
-    if (value === null) return undefined;
-    return value.trim() === '' || Number.isNaN(Number(value)) ? value : Number(value);
-  }
+/** Turns the fenced `raft` code blocks under `root` into figures. The script does this once; a client-side router calls it again. */
+export function renderFences(root: ParentNode = document): void {
+  replaceFences(root);
 }
 
 /** Two versions on one page: the first one stays. */
 if (globalThis.customElements && !customElements.get('raft-playground')) {
   customElements.define('raft-playground', RaftPlayground);
+  followProse(document);
+  if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', () => renderFences());
+  else renderFences();
 }
 
 declare global {

@@ -17,6 +17,10 @@ export interface Commands {
   select: Selection;
   seekStep: number;
   seekTime: number;
+  /** A place on the axis of the run's story. */
+  seekStory: number;
+  /** The number of a caption, or a time such as `1200ms`. */
+  moment: string;
   togglePlay: undefined;
   /** Number of steps; negative goes back. */
   step: number;

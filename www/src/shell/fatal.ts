@@ -7,6 +7,8 @@ export interface FatalState {
   report: string;
   /** `panic`: a bug; `load`: the engine or the scenario could not be fetched or read. */
   kind: 'panic' | 'load';
+  /** A download failed, so another attempt may succeed. */
+  canRetry: boolean;
 }
 
 /** Shown instead of a cluster that cannot go on. Nothing broken is ever shown as if it were Raft. */
@@ -22,12 +24,12 @@ export class FatalView extends View {
     });
   }
 
-  update({ message, report, kind }: FatalState): void {
+  update({ message, report, kind, canRetry }: FatalState): void {
     const { t, id } = this;
     this.#report = report;
     render(
       html`
-        <div class="fatal-card" role="alert">
+        <div class="fatal-card ${kind} ${canRetry ? 'retry' : ''}" role="alert">
           <h2>${kind === 'panic' ? t.panicTitle : t.loadTitle}</h2>
           <p>${kind === 'panic' ? t.panicText : t.loadText}</p>
           <p class="quiet">${message}</p>

@@ -1,12 +1,13 @@
+import { RaftError } from '../engine/error.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { FigureCommand } from '../model/figure-command.js';
 import { findTab, type Tab } from '../model/tabs.js';
 import type { Store } from '../state/store.js';
-import { captioned, type Picture } from '../ui/figure/caption.js';
+import { captioned, lowered, type Picture } from '../ui/figure/caption.js';
 import { widthOf } from '../ui/figure/letters.js';
 import { readPalette } from '../ui/figure/palette.js';
 import { pictured } from '../ui/figure/portrait.js';
-import { toFile } from '../ui/figure/write.js';
+import { toFile, toSvg } from '../ui/figure/write.js';
 import type { Panel } from '../ui/panel.js';
 import { download } from '../util/download.js';
 import { fileName } from '../util/file-name.js';
@@ -52,6 +53,51 @@ export async function saveFigure(views: Views, { of, format }: FigureCommand, t:
   return t.share.saved(name);
 }
 
+/** A figure's views and caption as an SVG document, laid out as they are on the screen. */
+export async function posterOf({
+  root,
+  store,
+  scheduler,
+  shells,
+}: Omit<Views, 'mount'> & { shells: Pick<Views, 'mount'>[] }): Promise<string> {
+  const figure = root.querySelector<HTMLElement>('.figure');
+  if (!figure || !store.cluster) throw new RaftError('notReady', 'only a figure that shows a run has a poster');
+  const title = store.t.words(store.caption ?? store.cluster.experiment.title);
+  const origin = figure.getBoundingClientRect();
+  const marks: Picture['marks'][number][] = [];
+  const add = (drawn: Element | Picture | null | undefined, box: Element) => {
+    const { x, y } = (drawn instanceof Element ? drawn : box).getBoundingClientRect();
+    const picture = drawn instanceof Element ? pictured(drawn) : drawn;
+    marks.push(...(picture?.marks ?? []).map((mark) => lowered(mark, x - origin.x, y - origin.y)));
+  };
+  for (const [i, run] of [...figure.querySelectorAll('.run:not([hidden])')].entries()) {
+    for (const slot of run.querySelectorAll<HTMLElement>('.view > [data-slot]')) {
+      const panel = await shells[i]?.mount(slot.dataset.slot as PanelName);
+      add(panel && (await whenDrawn(panel, scheduler, () => true)), slot);
+    }
+  }
+  for (const text of figure.querySelectorAll('.run-status, .captions-slot')) add(text, text);
+  return toSvg({ width: origin.width, height: origin.height, background: readPalette(figure).surface, marks }, title);
+}
+
+/** Waits until a panel has something to export. */
+async function whenDrawn(
+  panel: Panel,
+  scheduler: RenderScheduler,
+  isShown: () => boolean,
+): Promise<Element | Picture | null | undefined> {
+  const deadline = scheduler.now() + TIMEOUT_MS;
+  while (isShown() && scheduler.now() < deadline) {
+    scheduler.flush();
+    // A view that has just been shown learns its size at the end of the next frame.
+    for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
+    scheduler.flush();
+    const figure = await panel.figure?.();
+    if (figure !== null) return figure;
+  }
+  return null;
+}
+
 /** The picture of a panel. A hidden panel draws nothing, so its tab is opened for as long as this takes. */
 async function capture({ store, scheduler, mount }: Views, of: Subject): Promise<Picture | null | undefined> {
   const { tab: before, lastTabs } = store.state;
@@ -59,16 +105,8 @@ async function capture({ store, scheduler, mount }: Views, of: Subject): Promise
   store.set({ tab });
   try {
     const panel = await mount(of === 'ring' ? 'stage' : of === 'timeline' ? 'transport' : of);
-    const deadline = scheduler.now() + TIMEOUT_MS;
-    while (panel && store.state.tab === tab && scheduler.now() < deadline) {
-      scheduler.flush();
-      // A view that has just been shown learns its size at the end of the next frame.
-      for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
-      scheduler.flush();
-      const figure = await panel.figure?.();
-      if (figure !== null) return figure instanceof Element ? pictured(figure) : figure;
-    }
-    return null;
+    const figure = panel ? await whenDrawn(panel, scheduler, () => store.state.tab === tab) : null;
+    return figure instanceof Element ? pictured(figure) : figure;
   } finally {
     if (store.state.tab === tab) store.set({ tab: before });
   }

@@ -4,14 +4,12 @@ import type { Command } from '../model/commands.js';
 import { type Layout, layoutOf, TABS, type Tab } from '../model/tabs.js';
 import type { UiState } from '../state/ui-state.js';
 import { icon } from '../ui/icons.js';
-import type { Controls } from './layouts.js';
 import type { PanelName } from './registry.js';
 
 export interface FrameProps {
   t: Strings;
   /** Prefix that keeps ids unique. */
   id: string;
-  controls: Controls;
   state: UiState;
   visible: ReadonlySet<PanelName>;
   hasRun: boolean;
@@ -20,8 +18,8 @@ export interface FrameProps {
 
 /** The markup around the panels. Each `data-slot` is the root of the panel of that name, and Lit leaves its children alone. */
 export function frame(props: FrameProps): TemplateResult {
-  const { t, id, controls, state, visible, hasRun, dispatch } = props;
-  const layout = controls === 'full' ? layoutOf(state.tab) : 'figure';
+  const { t, id, state, visible, hasRun, dispatch } = props;
+  const layout = layoutOf(state.tab);
   const slot = (name: PanelName, className: string = name) =>
     html`<div class=${className} data-slot=${name} ?hidden=${!visible.has(name)}></div>`;
   const tabPanel = (tab: Tab) => html`
@@ -31,7 +29,7 @@ export function frame(props: FrameProps): TemplateResult {
     </div>`;
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   return html`
-    <div class="playground ${controls} ${status}" data-layout=${layout} part="playground" lang=${t.tag}>
+    <div class="playground full ${status} ${state.home ? '' : 'homeless'}" data-layout=${layout} part="playground" lang=${t.tag}>
       <div class="main">
         <header class="top">${slot('scenario')} ${corner(props)}</header>
         ${slot('toolbar', 'tools')} ${slot('stage')}
@@ -42,7 +40,7 @@ export function frame(props: FrameProps): TemplateResult {
         </div>
         <div class="side">
           ${wayBack(props)} ${slot('recording')} ${slot('violations')}
-          <div class="panels" ?hidden=${controls !== 'full'}>
+          <div class="panels">
             ${tabList(props)} ${[...TABS.sandbox, ...TABS.lab].map(tabPanel)}
           </div>
         </div>

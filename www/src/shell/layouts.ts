@@ -1,35 +1,51 @@
+import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { layoutOf } from '../model/tabs.js';
 import type { UiState } from '../state/ui-state.js';
 import type { PanelName } from './registry.js';
 
-/** The element's `controls` attribute: `none` and `mini` are figures, `full` is the application. */
-export type Controls = 'none' | 'mini' | 'full';
+/** What a shell shows: the application, a figure, or the second run of a figure that compares two. */
+export type Look = { kind: 'app' } | { kind: 'figure' | 'compared'; figure: FigureOptions };
 
-/** The panels of each layout, besides its open tab. */
+/** The panels of the application's layouts, besides the open tab. */
 const LAYOUTS = {
-  none: ['scenario', 'stage', 'transport'],
-  mini: ['scenario', 'stage', 'logs', 'transport'],
   sandbox: ['scenario', 'toolbar', 'stage', 'logs', 'transport'],
   lab: ['scenario', 'transport'],
 } satisfies Record<string, PanelName[]>;
 
+/** The panel that draws each view of a run. */
+export const VIEW_PANELS = {
+  ring: 'stage',
+  logs: 'logs',
+  diagram: 'diagram',
+  history: 'history',
+  metrics: 'metrics',
+} as const satisfies Record<string, PanelName>;
+
 /** The panels that are visible in this state. */
-export function visiblePanels(
-  controls: Controls,
-  state: UiState,
-  hasViolations: boolean,
-  isRecording = false,
-): PanelName[] {
-  const isFull = controls === 'full';
-  const panels: (PanelName | false)[] = [
-    ...LAYOUTS[isFull ? layoutOf(state.tab) : controls],
+export function visiblePanels(look: Look, state: UiState, hasViolations: boolean, isRecording = false): PanelName[] {
+  const panels = look.kind === 'app' ? appPanels(state, hasViolations, isRecording) : figurePanels(look, state);
+  return panels.filter((name) => name !== false);
+}
+
+function appPanels(state: UiState, hasViolations: boolean, isRecording: boolean): (PanelName | false)[] {
+  return [
+    ...LAYOUTS[layoutOf(state.tab)],
     hasViolations && 'violations',
-    isFull && state.tab,
-    isFull && state.tab === 'events' && state.asksWhy && 'why',
-    isFull && isRecording && state.tab !== 'author' && 'recording',
-    isFull && state.sharing && 'share',
+    state.tab,
+    state.tab === 'events' && state.asksWhy && 'why',
+    isRecording && state.tab !== 'author' && 'recording',
+    state.sharing && 'share',
     state.help && 'help',
     state.tour !== null && 'tour',
   ];
-  return panels.filter((name) => name !== false);
+}
+
+function figurePanels({ kind, figure }: Exclude<Look, { kind: 'app' }>, state: UiState): (PanelName | false)[] {
+  const isOwn = kind === 'figure';
+  return [
+    'status',
+    ...viewsIn(figure.show).map((view) => (view === 'caption' ? isOwn && view : VIEW_PANELS[view])),
+    isOwn && figure.controls && 'controls',
+    isOwn && state.help && 'help',
+  ];
 }

@@ -1,12 +1,19 @@
 import { effect } from '@preact/signals-core';
 import { loadStrings, type Strings } from '../i18n/index.js';
+import { checkViews, type FigureOptions } from '../model/figure.js';
+import { type Highlight, NO_HIGHLIGHT, parseHighlight } from '../model/highlight.js';
+import { momentAt } from '../model/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
+import { part } from '../state/failure.js';
+import { findHome } from '../state/home.js';
 import type { Notify } from '../state/run-monitor.js';
 import { Store } from '../state/store.js';
+import { runAhead } from '../state/story.js';
 import { offerTour } from '../state/tour.js';
-import type { Controls } from './layouts.js';
+import { Comparison } from './comparison.js';
 import { RenderScheduler } from './scheduler.js';
 import { Shell } from './shell.js';
+import { styles } from './styles.js';
 
 export { loadStrings };
 
@@ -14,8 +21,9 @@ export interface PlaygroundOptions {
   /** Prefix that keeps ids unique. */
   id: string;
   t: Strings;
-  controls: Controls;
   speed: number;
+  /** The element's current options, if it is a figure. */
+  figure(): FigureOptions | null;
   notify: Notify;
   switchRule(on: boolean): boolean;
 }
@@ -24,14 +32,19 @@ export interface PlaygroundOptions {
 export class Playground {
   readonly store: Store;
   readonly #root: ShadowRoot;
-  readonly #id: string;
+  readonly #options: PlaygroundOptions;
   readonly #scheduler = new RenderScheduler();
   readonly #lifetime = new AbortController();
   #shell: Shell;
+  #compared: { comparison: Comparison; shell: Shell } | null = null;
+  /** What the attribute `highlight` and the prose point out. */
+  readonly #highlights = { attribute: NO_HIGHLIGHT, prose: NO_HIGHLIGHT, moment: NO_HIGHLIGHT };
+  #home: string | null | undefined;
 
-  constructor(root: ShadowRoot, { id, t, controls, speed, notify, switchRule }: PlaygroundOptions) {
+  constructor(root: ShadowRoot, options: PlaygroundOptions) {
+    const { t, speed, figure, notify, switchRule } = options;
     this.#root = root;
-    this.#id = id;
+    this.#options = options;
     const { signal } = this.#lifetime;
     const motion = matchMedia('(prefers-reduced-motion: reduce)');
     motion.addEventListener('change', () => this.store.set({ still: motion.matches }), { signal });
@@ -45,33 +58,35 @@ export class Playground {
           notify(type, detail);
         },
         switchRule,
-        announce: (kind, text) => this.#shell.announcer.say(kind, text),
+        figure,
+        announce: (kind, text) => this.#shell.announcer?.say(kind, text),
       },
-      { speed, still: motion.matches, compact: controls !== 'full' },
+      { speed, still: motion.matches, compact: figure() !== null },
     );
-    this.#shell = new Shell(root, this.store, this.#scheduler, id, controls);
-    let reported = this.store.state.tab;
-    // Only the latest tab is reported: a page that copies each event into `tab` would reopen an earlier one, without end.
-    const report = () => {
-      const { tab } = this.store.state;
-      if (tab === reported) return;
-      reported = tab;
-      notify('viewchange', { layout: layoutOf(tab), tab });
-    };
-    const stop = effect(() => {
-      if (this.store.state.tab !== reported) queueMicrotask(report);
-    });
-    signal.addEventListener('abort', stop);
+    root.adoptedStyleSheets = [styles(), ...root.adoptedStyleSheets];
+    this.#shell = this.#mount();
+    signal.addEventListener('abort', this.#reportViews());
+    signal.addEventListener('abort', this.#followMoments());
   }
 
-  /** Shows the same store in another language or with other controls. */
-  remount(t: Strings, controls: Controls): void {
-    this.#shell.dispose();
-    this.store.t = t;
-    this.store.say('');
-    this.store.set({ compact: controls !== 'full' });
-    this.#shell = new Shell(this.#root, this.store, this.#scheduler, this.#id, controls);
-    this.#scheduler.flush();
+  /** Shows the same store in another language, with other controls or with other views. */
+  remount(t: Strings): void {
+    const { store } = this;
+    const figure = this.#options.figure();
+    this.#unmount();
+    store.t = t;
+    store.say('');
+    try {
+      const { cluster } = store;
+      const story = figure && cluster && (store.state.story ?? runAhead(cluster, figure));
+      if (figure) checkViews(figure.show);
+      store.set({ compact: figure !== null, story });
+    } catch (error) {
+      store.set({ compact: true });
+      store.fail(error, true);
+    }
+    this.#shell = this.#mount();
+    this.refresh();
   }
 
   /** Opens a tab, or else a layout. Unknown names are ignored. */
@@ -79,6 +94,29 @@ export class Playground {
     const { lastTabs } = this.store.state;
     const wanted = findTab(tab) ?? (layout === 'lab' || layout === 'sandbox' ? lastTabs[layout] : undefined);
     if (wanted) this.#shell.dispatch({ name: 'showPanel', detail: wanted });
+  }
+
+  /** Shows a numbered caption or a time. */
+  goTo(moment: string): void {
+    this.#shell.dispatch({ name: 'moment', detail: moment });
+    this.#compared?.comparison.goTo(moment);
+  }
+
+  highlight(by: 'attribute' | 'prose', text: string | null): void {
+    this.store.attempt(() => this.#setHighlight(by, text ? parseHighlight(text) : NO_HIGHLIGHT));
+  }
+
+  /** Sets where links lead, from the attribute `home`. */
+  async setHome(attribute: string | null): Promise<void> {
+    this.#home = attribute;
+    const home = await findHome(attribute);
+    if (attribute === this.#home) this.store.set({ home });
+  }
+
+  /** The figure as an SVG document. */
+  async poster(): Promise<string> {
+    const { posterOf } = await part(import('./figure-export.js'));
+    return posterOf({ root: this.#root, store: this.store, scheduler: this.#scheduler, shells: this.#shells() });
   }
 
   /** Redraws the run at once. */
@@ -93,12 +131,84 @@ export class Playground {
   }
 
   offerTour(): void {
-    offerTour(this.store);
+    if (!this.store.state.compact) offerTour(this.store);
   }
 
   dispose(): void {
     this.#lifetime.abort();
-    this.#shell.dispose();
+    this.#unmount();
     this.store.dispose();
+  }
+
+  #shells(): Shell[] {
+    return this.#compared ? [this.#shell, this.#compared.shell] : [this.#shell];
+  }
+
+  #mount(): Shell {
+    const { store } = this;
+    const { id } = this.#options;
+    const figure = this.#options.figure();
+    const shell = new Shell(
+      this.#root,
+      store,
+      this.#scheduler,
+      id,
+      figure ? { kind: 'figure', figure } : { kind: 'app' },
+    );
+    if (!figure?.compare) return shell;
+    const other: Store = new Store(
+      store.t,
+      {
+        scheduler: this.#scheduler,
+        figure: this.#options.figure,
+        notify: (type) =>
+          type === 'error' && queueMicrotask(() => other.state.fatal && store.fail(other.state.fatal.error, true)),
+        announce: () => {},
+      },
+      { compact: true },
+    );
+    this.#compared = {
+      comparison: new Comparison(store, other),
+      shell: new Shell(shell.slot('compare'), other, this.#scheduler, `${id}-off`, { kind: 'compared', figure }),
+    };
+    store.set({ compared: other });
+    return shell;
+  }
+
+  #unmount(): void {
+    for (const shell of this.#shells()) shell.dispose();
+    this.#compared?.comparison.dispose();
+    this.#compared = null;
+    this.store.set({ compared: null });
+  }
+
+  #setHighlight(by: 'attribute' | 'prose' | 'moment', highlight: Highlight): void {
+    if (highlight === this.#highlights[by]) return;
+    this.#highlights[by] = highlight;
+    this.store.set({ highlight: Object.values(this.#highlights).flat() });
+  }
+
+  /** Points out what the current caption names. Returns a function that stops it. */
+  #followMoments(): () => void {
+    return effect(() => {
+      const { cluster, story } = this.store;
+      const moment = cluster && story && momentAt(story, cluster.frame().header);
+      this.#setHighlight('moment', moment?.highlight ?? NO_HIGHLIGHT);
+    });
+  }
+
+  /** Dispatches `viewchange`. Returns a function that stops it. */
+  #reportViews(): () => void {
+    let reported = this.store.state.tab;
+    // Only the latest tab is reported: a page that copies each event into `tab` would reopen an earlier one, without end.
+    const report = () => {
+      const { tab } = this.store.state;
+      if (tab === reported) return;
+      reported = tab;
+      this.#options.notify('viewchange', { layout: layoutOf(tab), tab });
+    };
+    return effect(() => {
+      if (this.store.state.tab !== reported) queueMicrotask(report);
+    });
   }
 }

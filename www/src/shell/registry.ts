@@ -1,4 +1,7 @@
 import { type Strings, withPanelWords } from '../i18n/index.js';
+import * as caption from '../panels/figure/caption.js';
+import * as controls from '../panels/figure/controls.js';
+import * as status from '../panels/figure/status.js';
 import * as logs from '../panels/logs/panel.js';
 import * as scenario from '../panels/scenario/panel.js';
 import * as stage from '../panels/stage/panel.js';
@@ -22,6 +25,9 @@ export const PANELS = {
   stage: stage.mount,
   logs: logs.mount,
   transport: transport.mount,
+  caption: caption.mount,
+  controls: controls.mount,
+  status: status.mount,
   inspect: lazy(() => import('../panels/inspector/panel.js')),
   violations: lazy(() => import('../panels/violations/panel.js')),
   why: lazy(() => import('../panels/why/panel.js')),

@@ -5,33 +5,34 @@ import { withPanelWords } from '../i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../model/commands.js';
 import type { FigureCommand } from '../model/figure-command.js';
 import { COMMANDS } from '../state/commands.js';
-import { errorText, part } from '../state/failure.js';
+import { errorText, isMissing, part } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';
 import type { Panel } from '../ui/panel.js';
 import { Announcer } from './announcer.js';
 import { FatalView } from './fatal.js';
+import { figureFrame, runFrame } from './figure-frame.js';
 import { FileDrop } from './file-drop.js';
 import { frame } from './frame.js';
 import { commandsFor, pressOf } from './keyboard.js';
-import { type Controls, visiblePanels } from './layouts.js';
+import { type Look, visiblePanels } from './layouts.js';
 import { COMMAND_OWNERS, PANELS, type PanelName } from './registry.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
-import { styles } from './styles.js';
 
 /** These draw their own closed state, so they are updated when hidden too. */
 const OVERLAYS: ReadonlySet<PanelName> = new Set(['help', 'tour']);
 
 /** The views of one store in one language: it mounts the visible panels and routes commands. */
 export class Shell {
-  readonly announcer: Announcer;
+  /** The second run of a comparison has none. */
+  readonly announcer: Announcer | null = null;
   readonly #root: ShadowRoot;
   readonly #container = document.createElement('div');
   readonly #store: Store;
   readonly #scheduler: RenderScheduler;
   readonly #id: string;
-  readonly #controls: Controls;
-  readonly #fatal: FatalView;
+  readonly #look: Look;
+  readonly #fatal: FatalView | null = null;
   readonly #tasks: TaskHandle[] = [];
   readonly #panels = new Map<PanelName, Panel>();
   readonly #loading = new Map<PanelName, Promise<Panel | undefined>>();
@@ -41,32 +42,31 @@ export class Shell {
   readonly #hasViolations = computed(() => (this.#store.cluster?.frame().header.violations ?? 0) > 0);
   readonly #visible = computed(
     () =>
-      new Set(
-        visiblePanels(this.#controls, this.#store.state, this.#hasViolations.value, this.#store.author.isRecording),
-      ),
+      new Set(visiblePanels(this.#look, this.#store.state, this.#hasViolations.value, this.#store.author.isRecording)),
   );
   readonly #frameTask: TaskHandle;
   #isDisposed = false;
 
-  constructor(root: ShadowRoot, store: Store, scheduler: RenderScheduler, id: string, controls: Controls) {
-    this.#root = root;
+  /** `parent` is the shadow root, or an element in it. */
+  constructor(parent: ShadowRoot | HTMLElement, store: Store, scheduler: RenderScheduler, id: string, look: Look) {
+    this.#root = parent.getRootNode() as ShadowRoot;
     this.#store = store;
     this.#scheduler = scheduler;
     this.#id = id;
-    this.#controls = controls;
-    const sheet = styles();
-    if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [sheet];
+    this.#look = look;
     this.#container.className = 'shell';
-    root.replaceChildren(this.#container);
+    parent.replaceChildren(this.#container);
     this.#render();
-    this.announcer = new Announcer(this.#slot('live'));
-    this.#fatal = new FatalView({ root: this.#slot('fatal'), t: store.t, id: `${id}-fatal` });
+    this.#frameTask = this.#addTask(() => this.#drawFrame(), true);
+    // Its commands and keys bubble to the figure's own shell.
+    if (look.kind === 'compared') return;
+    this.announcer = new Announcer(this.slot('live'));
+    this.#fatal = new FatalView({ root: this.slot('fatal'), t: store.t, id: `${id}-fatal` });
     this.#container.addEventListener(COMMAND_EVENT, (event) => this.dispatch((event as CustomEvent<Command>).detail));
     this.#container.addEventListener('keydown', (event) => this.press(event));
-    if (controls === 'full')
-      new FileDrop(this.#container, store.t.dropHere, (files) => void store.loader.openFile(files));
-    this.#frameTask = this.#addTask(() => this.#drawFrame(), true);
     this.#addTask(() => store.cluster && store.reportPosition());
+    if (look.kind !== 'app') return;
+    new FileDrop(this.#container, store.t.dropHere, (files) => void store.loader.openFile(files));
     // A job that is running announces its result even while its panel is closed.
     for (const name of Object.keys(PANELS) as PanelName[]) if (store.panels.hasJob(name)) void this.mount(name);
   }
@@ -101,13 +101,17 @@ export class Shell {
     return loading;
   }
 
+  slot(name: PanelName | 'live' | 'fatal' | 'compare'): HTMLElement {
+    return this.#container.querySelector(`[data-slot="${name}"]`) as HTMLElement;
+  }
+
   /** Unmounts the views. Their state and their jobs stay in the store. */
   dispose(): void {
     this.#isDisposed = true;
     this.#store.panels.detachViews(this.#store.cluster);
     for (const task of this.#tasks) task.remove();
     for (const panel of this.#panels.values()) panel.dispose?.();
-    this.announcer.dispose();
+    this.announcer?.dispose();
     this.#container.remove();
   }
 
@@ -118,6 +122,7 @@ export class Shell {
     else {
       const owner = COMMAND_OWNERS[name as keyof typeof COMMAND_OWNERS];
       const handle = (panel?: Panel) => store.cluster && panel?.commands?.[name]?.(detail as never, store.cluster);
+      if (!this.slot(owner)) return;
       if (this.#panels.has(owner)) handle(this.#panels.get(owner));
       else void this.mount(owner).then((panel) => store.attempt(() => handle(panel)));
     }
@@ -137,9 +142,15 @@ export class Shell {
 
   #render(): void {
     const { t, state } = this.#store;
-    const props = { t, state, id: this.#id, controls: this.#controls, hasRun: this.#hasRun.value };
+    const look = this.#look;
+    const dispatch = (command: Command) => this.dispatch(command);
+    const props = { t, state, id: this.#id, hasRun: this.#hasRun.value, visible: this.#visible.value, dispatch };
     render(
-      frame({ ...props, visible: this.#visible.value, dispatch: (command) => this.dispatch(command) }),
+      look.kind === 'app'
+        ? frame(props)
+        : look.kind === 'figure'
+          ? figureFrame(props, look.figure)
+          : runFrame(look.figure),
       this.#container,
     );
   }
@@ -147,7 +158,8 @@ export class Shell {
   #drawFrame(): void {
     const { t, state } = this.#store;
     this.#render();
-    if (state.fatal) this.#fatal.update({ ...state.fatal, message: errorText(state.fatal.error, t) });
+    const { fatal } = state;
+    if (fatal) this.#fatal?.update({ ...fatal, message: errorText(fatal.error, t), canRetry: isMissing(fatal.error) });
     if (!this.#hasRun.value) return;
     const missing = [...this.#visible.value].filter((name) => !this.#failed.has(name));
     untracked(() => {
@@ -165,7 +177,7 @@ export class Shell {
     let panel: Panel;
     try {
       const mounted = PANELS[name]({
-        root: this.#slot(name),
+        root: this.slot(name),
         t: store.t,
         id: `${this.#id}-${name}`,
         store,
@@ -198,10 +210,6 @@ export class Shell {
     }, perFrame);
     this.#tasks.push(task);
     return task;
-  }
-
-  #slot(name: PanelName | 'live' | 'fatal'): HTMLElement {
-    return this.#container.querySelector(`[data-slot="${name}"]`) as HTMLElement;
   }
 
   async #saveFigure(command: FigureCommand): Promise<string> {

@@ -1,3 +1,4 @@
+import figure from '../panels/figure/figure.css?inline';
 import logs from '../panels/logs/logs.css?inline';
 import scenario from '../panels/scenario/scenario.css?inline';
 import legend from '../panels/stage/legend.css?inline';
@@ -12,7 +13,7 @@ import tokens from '../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
 import layout from './layout.css?inline';
 
-const SHEETS = [tokens, base, menu, ring, legend, scenario, logs, transport, toolbar, switches, fatal, layout];
+const SHEETS = [tokens, base, menu, ring, legend, scenario, logs, transport, toolbar, switches, fatal, layout, figure];
 
 /** The one style sheet of all playgrounds of a page. What is opened later brings its own. */
 export const styles = (): CSSStyleSheet => sheetOf(SHEETS.join('\n'));

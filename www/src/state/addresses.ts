@@ -1,10 +1,9 @@
 import { MAX_HASH } from '../engine/link.js';
 import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
-import type { Selection } from '../model/index.js';
 import { selectionText } from '../model/selection.js';
-import type { BranchBook } from './branches.js';
 import { rulesEverOff } from './modified.js';
+import type { Store } from './store.js';
 
 /** Some programs cut longer links off. */
 export const LONG_LINK = 2_048;
@@ -17,29 +16,21 @@ const MODIFIED = 'modified-raft';
 /** The address of a run at its present moment, with what is selected. */
 export async function addressOf(
   cluster: Cluster,
-  { branches, selection }: { branches: BranchBook; selection: Selection | null },
+  { branches, state }: Pick<Store, 'branches' | 'state'>,
 ): Promise<string> {
   const link = await branches.link(cluster);
-  const selected = selection ? `&select=${selectionText(selection)}` : '';
-  return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0);
+  const selected = state.selection ? `&select=${selectionText(state.selection)}` : '';
+  return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0, state.home);
 }
 
-/** The full URL for a link's hash. */
-export function addressWith(link: string, isModified: boolean): string {
-  const url = pageOfLinks();
-  url.hash = isModified ? `${link}&${MODIFIED}` : link;
-  return url.href;
-}
-
-/** The page that opens links: this one if it is the site, or else the site next to the element's script. */
-function pageOfLinks(): URL {
-  const here = new URL(location.href);
-  if (import.meta.env.DEV) return here;
-  // In the build, this chunk is one folder below the element. The variable keeps Vite from treating the URL as an asset.
-  const part = import.meta.url;
-  const home = new URL('../index.html', part);
-  const names = [home.pathname, new URL('.', home).pathname];
-  return here.origin === home.origin && names.includes(here.pathname) ? here : home;
+/** The full URL for a link's hash. Without a home it is the hash alone, which the attribute `src` opens. */
+export function addressWith(link: string, isModified: boolean, home: URL | null): string {
+  const hash = isModified ? `${link}&${MODIFIED}` : link;
+  if (!home) return hash;
+  const isHere =
+    home.origin === location.origin &&
+    [home, new URL('.', home)].some(({ pathname }) => pathname === location.pathname);
+  return new URL(hash, isHere ? location.href : home).href;
 }
 
 /** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. */

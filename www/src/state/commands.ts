@@ -3,12 +3,15 @@ import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
 import { type Action, isSpare, type Selection } from '../model/index.js';
 import { differences, SPARES } from '../model/presets.js';
+import { hasReached } from '../model/story.js';
 import { layoutOf } from '../model/tabs.js';
 import { nextMark } from '../model/timeline-marks.js';
 import type { Player } from '../player.js';
 import { eventBehind } from './causal-lookup.js';
 import { part } from './failure.js';
+import { moveTo, positionOf } from './pacing.js';
 import type { Store } from './store.js';
+import { captionMoments, pacedRun, resolveMoment } from './story.js';
 import { newRunView } from './ui-state.js';
 
 /** Commands that need a view, or code that is loaded with one. The shell routes them. */
@@ -83,10 +86,13 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     const { headStep } = cluster.frame().header;
     store.say('');
     if (store.breakpoints.aim(null)) player.rush(headStep);
+    else if (store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY);
     else player.seek(headStep);
   }),
   seekStep: onRun(({ player }, step) => player.seek(step)),
   seekTime: paused(({ cluster }, timeMs) => cluster.seekTime(Math.min(timeMs, cluster.frame().header.endTimeMs))),
+  seekStory: paused(({ store }, at) => store.storyPlayer?.show(at)),
+  moment: paused(({ store, cluster }, moment) => showMoment(store, cluster, moment)),
   mark: onRun(jumpToMark),
 
   branch: paused(({ cluster }, branch) => cluster.switchBranch(branch)),
@@ -204,9 +210,29 @@ function explain({ store, cluster }: Context, event: number | null, subject: Sel
   store.showTab('events');
 }
 
+function showMoment(store: Store, cluster: Cluster, moment: string): void {
+  const { story } = store.state;
+  const run = pacedRun(cluster);
+  if (story) cluster.switchBranch(story.branch, cluster.frame().header.branch === story.branch ? run.step : 0);
+  const before = positionOf(run);
+  try {
+    moveTo(run, resolveMoment(cluster, moment, story?.moments ?? captionMoments(cluster)));
+    store.say('');
+  } catch (error) {
+    moveTo(run, before);
+    throw error;
+  }
+}
+
 /** Goes to the next or previous mark of the timeline, and names it. */
 function jumpToMark({ store, cluster, player }: Context, direction: 1 | -1): void {
   const { markers } = store.summary;
+  const { header } = cluster.frame();
+  const stops = store.story?.stops ?? [];
+  const stop =
+    direction > 0 ? stops.find((one) => !hasReached(header, one)) : stops.findLast((one) => !hasReached(one, header));
+  if (stop) COMMANDS.moment(store, String(stop.number));
+  if (stops.length > 0) return;
   const mark = nextMark(markers, cluster.frame().header.step, direction);
   if (!mark) {
     store.say(store.t.noMark(direction));
@@ -244,5 +270,5 @@ async function debug(store: Store, cluster: Cluster, event: number): Promise<str
 
 async function copyLink(store: Store, cluster: Cluster): Promise<string> {
   const [{ addressOf, copyAddress }, t] = await Promise.all([part(import('./addresses.js')), withPanelWords(store.t)]);
-  return copyAddress(await addressOf(cluster, { branches: store.branches, selection: store.state.selection }), t);
+  return copyAddress(await addressOf(cluster, store), t);
 }

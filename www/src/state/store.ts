@@ -3,6 +3,10 @@ import { onSettledChange } from '../engine/settled-change.js';
 import { type Cluster, RaftError } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
+import { captionOf } from '../model/caption.js';
+import type { FigureOptions } from '../model/figure.js';
+import type { Words } from '../model/index.js';
+import { type Moment, momentAt, type Story } from '../model/story.js';
 import { layoutOf, type Tab } from '../model/tabs.js';
 import { type Going, Player, type Scheduler } from '../player.js';
 import { AuthorState } from './author-state.js';
@@ -15,6 +19,8 @@ import { PlayableRun } from './playable.js';
 import { RunLoader } from './run-loader.js';
 import { type Notify, RunMonitor } from './run-monitor.js';
 import { RunSummary } from './run-summary.js';
+import { pacedRun, runAhead } from './story.js';
+import { readingMs, StoryPlayer } from './story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
 
 /** What the store needs from the page. */
@@ -25,6 +31,8 @@ export interface Host {
   notify: Notify;
   /** Offers the page a switch of the experiment's rule. `true`: the page reopens the run itself. */
   switchRule?(on: boolean): boolean;
+  /** The element's options, if it is a figure. */
+  figure?(): FigureOptions | null;
   /** Speaks through the live region. A later text of the same kind replaces one that is still waiting. */
   announce(kind: string, text: string): void;
 }
@@ -32,6 +40,7 @@ export interface Host {
 interface OpenRun {
   cluster: Cluster;
   player: Player;
+  storyPlayer: StoryPlayer;
   monitor: RunMonitor;
   summary: RunSummary;
   operator: Operator;
@@ -82,6 +91,25 @@ export class Store {
     return this.#run?.player ?? null;
   }
 
+  get storyPlayer(): StoryPlayer | null {
+    return this.#run?.storyPlayer ?? null;
+  }
+
+  /** The run's story, unless the user or a script has left it for another branch or gone past its recorded end. */
+  get story(): Story | null {
+    const { story } = this.state;
+    const header = this.cluster?.frame().header;
+    return story && header?.branch === story.branch && header.headStep <= story.headStep ? story : null;
+  }
+
+  /** The caption of the current position. */
+  get caption(): Words | null {
+    const { cluster, story } = this;
+    if (!cluster) return null;
+    if (story) return momentAt(story, cluster.frame().header)?.text ?? null;
+    return captionOf(cluster.experiment, cluster.linesCarriedOut());
+  }
+
   /** What several panels need to know about the run, computed once for each change. There must be a run. */
   get summary(): RunSummary {
     if (!this.#run) throw new RaftError('disposed', 'there is no run');
@@ -122,8 +150,15 @@ export class Store {
 
   /** Shows a run from its current step. `breaks` names an invariant that it is known to violate. */
   open(cluster: Cluster, view: RunView = newRunView(), breaks?: string): void {
+    const figure = this.host.figure?.();
+    const story = figure ? runAhead(cluster, figure) : null;
     this.breakpoints.meet(cluster);
-    const player = new Player(new PlayableRun(cluster, this.breakpoints), {
+    const storyPlayer = new StoryPlayer(new PlayableRun(cluster, this.breakpoints), pacedRun(cluster), {
+      story: () => this.story,
+      loops: () => this.host.figure?.()?.loop ?? false,
+      restAt: (moment) => this.#restAt(moment),
+    });
+    const player = new Player(storyPlayer, {
       scheduler: this.host.scheduler,
       speed: this.state.speed,
       onChange: (change) => (change === 'state' ? this.#onPlayerState(player) : this.#onSteps()),
@@ -134,9 +169,11 @@ export class Store {
     const monitor = new RunMonitor(cluster, () => this.t, this.host, breaks);
     // A script may act on `element.cluster`. The store's own changes have been seen by then, and a panel's seeks undone.
     const stopListening = onSettledChange(cluster, () => this.attempt(() => monitor.hasMoved && this.changed()));
-    this.#run = { cluster, player, monitor, summary: new RunSummary(cluster), operator: new Operator(), stopListening };
+    const summary = new RunSummary(cluster);
+    this.#run = { cluster, player, storyPlayer, monitor, summary, operator: new Operator(), stopListening };
     this.set({
       ...view,
+      story,
       playing: false,
       traffic: false,
       goal: null,
@@ -161,6 +198,7 @@ export class Store {
   play(): void {
     this.allowMore();
     this.breakpoints.aim(null);
+    if (!this.state.playing) this.#run?.storyPlayer.cue();
     this.#run?.player.play();
   }
 
@@ -219,6 +257,13 @@ export class Store {
     this.panels.dispose();
   }
 
+  /** How long a figure rests at a caption so that it can be read, in simulated time. */
+  #restAt(moment: Moment | undefined): number {
+    const { speed } = this.state;
+    const isShown = moment && this.host.figure?.()?.show.includes('caption');
+    return Number.isFinite(speed) ? readingMs(isShown ? this.t.words(moment.text) : '') * speed : 0;
+  }
+
   #onSteps(): void {
     const { traffic, goal } = this.state;
     const run = this.#run;
@@ -239,7 +284,9 @@ export class Store {
   #shouldStop(how: Going): boolean {
     const hit = this.breakpoints.take();
     this.#hit = hit;
-    const reason = hit ? this.t.stoppedAt(hit) : how === 'go' ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
+    // A story has its own end, and goes on past a violation.
+    const goesOn = how === 'go' || this.story !== null;
+    const reason = hit ? this.t.stoppedAt(hit) : goesOn ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
     if (reason) this.say(reason);
     this.#run?.monitor.followLeader();
     return reason !== null;

@@ -1,8 +1,9 @@
 import type { Cluster } from '../engine.js';
 import { type Highlight, NO_HIGHLIGHT } from '../model/highlight.js';
 import type { HistoryFile } from '../model/history-file.js';
-import type { Selection } from '../model/index.js';
+import type { Selection, Words } from '../model/index.js';
 import type { MembershipGoal, Sheet } from '../model/sandbox.js';
+import type { Story } from '../model/story.js';
 import type { Layout, Tab } from '../model/tabs.js';
 import type { Source } from './source.js';
 import { UndoStack } from './undo-stack.js';
@@ -66,6 +67,12 @@ export interface UiState extends RunView {
   hurrying: boolean;
   /** A figure: only playback can be controlled. */
   compact: boolean;
+  /** What a figure knows of its run from playing it ahead. */
+  story: Story | null;
+  /** The second run of a figure that compares two. */
+  compared: { readonly caption: Words | null } | null;
+  /** The page that opens links. */
+  home: URL | null;
   /** The user prefers reduced motion. */
   still: boolean;
   notice: { text: string; problem: boolean };
@@ -101,6 +108,9 @@ export function initialState(): UiState {
     speed: 1,
     hurrying: false,
     compact: false,
+    story: null,
+    compared: null,
+    home: null,
     still: false,
     notice: { text: '', problem: false },
     fatal: null,

@@ -17,6 +17,7 @@ import type { Mark } from '../../model/timeline-marks.js';
 import { decimal, tenths } from '../numbers.js';
 import { client } from './client.js';
 import { englishEvent, englishMessage } from './events.js';
+import { figure } from './figure.js';
 import { inspector } from './inspector.js';
 import { logs } from './logs.js';
 import { cluster } from './stage.js';
@@ -141,6 +142,7 @@ export const en = {
   value: 'Value',
 
   cluster,
+  figure,
   form: client,
   logs,
   tour,

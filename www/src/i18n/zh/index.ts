@@ -19,6 +19,7 @@ import { chineseCondition } from './conditions.js';
 import { chineseError } from './errors.js';
 import { chineseBlock, chineseEvent, chineseMessage } from './events.js';
 import { INVARIANTS } from './facts.js';
+import { figure } from './figure.js';
 import { inspector } from './inspector.js';
 import { logs } from './logs.js';
 import { cluster } from './stage.js';
@@ -141,6 +142,7 @@ export const zh: Strings = {
   value: '值',
 
   cluster,
+  figure,
   form: client,
   logs,
   tour,

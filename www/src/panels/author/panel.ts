@@ -200,7 +200,8 @@ class AuthorPanel {
         return remark(t.share.saved(name));
       }
       case 'link':
-        if (this.#checker.link) remark(await copyAddress(addressWith(this.#checker.link, false), t));
+        if (this.#checker.link)
+          remark(await copyAddress(addressWith(this.#checker.link, false, this.#host.store.state.home), t));
         return;
       case 'embed': {
         const { embed } = this.#exports(draft);
@@ -344,7 +345,7 @@ class AuthorPanel {
     const file = this.#fileOf(draft);
     const src = embedding.from === 'file' ? encodeURIComponent(file) : link;
     return {
-      link: link && addressWith(link, false),
+      link: link && addressWith(link, false, this.#host.store.state.home),
       longLink: LONG_LINK,
       maxLink: MAX_LINK,
       embed: link && src && embedOf(src, embedding.controls),

@@ -28,8 +28,7 @@ export const mount: Mount = (context) => {
   let isMakingLink = false;
   let exporting: ExportFormat | null = null;
 
-  const address = (cluster: Cluster) =>
-    addressOf(cluster, { branches: store.branches, selection: store.state.selection });
+  const address = (cluster: Cluster) => addressOf(cluster, store);
   const recording = (cluster: Cluster) => new Blob([store.branches.save(cluster)], { type: 'application/json' });
 
   /** Compression is asynchronous. One link is made at a time, and the next update starts another if the run has moved on. */

@@ -1,12 +1,10 @@
 import type { Anomaly } from '../../model/anomaly.js';
 import type { ViolationView } from '../../model/index.js';
-import { PAPER_PROPERTIES } from '../../model/invariants.js';
+import { mainViolation } from '../../model/invariants.js';
 import type { Mount } from '../../ui/panel.js';
 import { anomalyOf } from './anomaly.js';
 import { ViolationsView } from './violations.js';
 
-/** The invariants that clients can observe. */
-const CLIENT_FACING = ['I28', 'I29', 'I30'];
 /** The most operations that `history` returns. */
 const MAX_OPERATIONS = 1_000_000;
 
@@ -19,8 +17,7 @@ export const mount: Mount = (context) => {
       const { violations, scenario } = context.store.summary;
       // A violated invariant is usually violated again at every later step. Only the first time is of interest.
       const all = violations.filter((one) => one === violations.find(({ invariant }) => invariant === one.invariant));
-      const first = (ids: readonly (string | undefined)[]) => all.find(({ invariant }) => ids.includes(invariant));
-      const violation = first([scenario.breaks]) ?? first(PAPER_PROPERTIES) ?? first(CLIENT_FACING) ?? all[0];
+      const violation = mainViolation(all, scenario.breaks);
       if (!violation) return view.update(null);
       // The value of a stale read is known only once the reply has reached the client.
       const mayChange =

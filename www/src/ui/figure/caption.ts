@@ -50,7 +50,7 @@ export function captioned(
   return { width: all, height: height + HEIGHT + MARGIN, background: surface, marks: whole };
 }
 
-function lowered(mark: Mark, x: number, y: number): Mark {
+export function lowered(mark: Mark, x: number, y: number): Mark {
   const [a, b, c, d, e, f] = mark.matrix;
   const clip = mark.clip && ([mark.clip[0] + x, mark.clip[1] + y, mark.clip[2], mark.clip[3]] as const);
   return { ...mark, matrix: [a, b, c, d, e + x, f + y], clip };

@@ -1,0 +1,70 @@
+import type { FigureOptions } from '../model/figure.js';
+import type { Source } from '../state/source.js';
+import { optionsIn } from './fences.js';
+
+const DEFAULT_SPEED = 0.04;
+
+/** A scenario that is written inside the element, as JSON or in the text form. */
+export function scriptIn(element: Element): string | undefined {
+  const child = element.querySelector(
+    ':scope > :is(script[type="application/json"], script[type="text/raft"], template[data-raft])',
+  );
+  if (!child) return undefined;
+  return child.textContent || (child instanceof HTMLTemplateElement ? child.content.textContent : '') || '';
+}
+
+/** Turns the option lines of a script in place into attributes. An attribute that is already there wins. */
+export function adoptOptions(element: Element): void {
+  for (const [name, value] of Object.entries(optionsIn(scriptIn(element) ?? '')))
+    if (!element.hasAttribute(name)) element.setAttribute(name, value);
+}
+
+/** Where the run comes from. `text` is what `load()` was given. */
+export function sourceOf(element: Element, text: string | undefined): Source {
+  const read = (name: string) => element.getAttribute(name) ?? undefined;
+  /** A word that is no number is passed on as it is, so that the engine's own message names it. */
+  const number = (name: string) => {
+    const value = read(name);
+    return value?.trim() === '' || Number.isNaN(Number(value)) ? value : Number(value);
+  };
+  return {
+    text,
+    script: text === undefined ? scriptIn(element) : undefined,
+    src: read('src'),
+    scenario: read('scenario'),
+    variant: read('variant'),
+    rule: figureOf(element)?.compare ? 'on' : read('rule'),
+    servers: number('servers'),
+    seed: number('seed'),
+    preset: read('preset'),
+  };
+}
+
+/** `null`: the element is the full application. */
+export function figureOf(element: Element): FigureOptions | null {
+  const controls = element.getAttribute('controls');
+  if (controls !== null && controls !== 'none' && controls !== 'mini') return null;
+  return {
+    show: element.getAttribute('show') ?? (controls === 'mini' ? 'ring logs caption' : 'ring caption'),
+    controls: controls !== 'none',
+    compare: element.hasAttribute('compare'),
+    loop: element.hasAttribute('loop'),
+    start: element.getAttribute('start'),
+    end: element.getAttribute('end'),
+  };
+}
+
+/** Markup without `show` or a script in place loads at once, because programs wait for its `ready` event. */
+export function isLazy(element: Element): boolean {
+  const loading = element.getAttribute('loading');
+  return loading === null ? element.hasAttribute('show') || scriptIn(element) !== undefined : loading === 'lazy';
+}
+
+export function languageOf(element: Element): string {
+  return element.closest('[lang]')?.getAttribute('lang') ?? document.documentElement.lang;
+}
+
+export function speedOf(element: Element): number {
+  const speed = Number(element.getAttribute('speed'));
+  return speed > 0 ? speed : DEFAULT_SPEED;
+}

@@ -1,0 +1,12 @@
+import { sheetOf } from '../ui/sheet.js';
+import size from './size.css?inline';
+
+/** Reserves the element's height and shows its children, while no run is shown. */
+export function showPoster(element: HTMLElement): ShadowRoot {
+  const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
+  const slot = document.createElement('slot');
+  slot.className = 'poster';
+  root.adoptedStyleSheets = [sheetOf(size)];
+  root.replaceChildren(slot);
+  return root;
+}

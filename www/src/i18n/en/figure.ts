@@ -1,0 +1,11 @@
+/** Short names of the violations that clients can observe. */
+const ANOMALIES: Record<string, string> = { I29: 'Stale read', I30: 'Executed twice' };
+
+/** The words of a figure's controls and labels. */
+export const figure = {
+  open: 'Open',
+  openHint: 'Open this moment in the Sandbox',
+  moment: (number: number): string => `Step ${number}`,
+  withRule: (on: boolean, rule: string): string => `${on ? 'On' : 'Off'}: ${rule}`,
+  violated: (name: string, invariant: string): string => ANOMALIES[invariant] ?? `${name} violated`,
+};

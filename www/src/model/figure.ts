@@ -1,0 +1,45 @@
+import { RaftError } from '../engine/error.js';
+import { closestName } from '../engine/spelling.js';
+
+/** What a figure can show, in the order in which it is laid out. */
+export const VIEWS = ['ring', 'logs', 'diagram', 'history', 'metrics', 'caption'] as const;
+export type ViewName = (typeof VIEWS)[number];
+
+/** The attributes that make `<raft-playground>` a figure, as the author wrote them. */
+export interface FigureOptions {
+  show: string;
+  controls: boolean;
+  compare: boolean;
+  loop: boolean;
+  start: string | null;
+  end: string | null;
+}
+
+/** Other words that the docs and the Sandbox use for the views. */
+const SYNONYMS = new Map([
+  ['stage', 'ring'],
+  ['cluster', 'ring'],
+  ['servers', 'ring'],
+  ['clients', 'history'],
+  ['chart', 'metrics'],
+  ['text', 'caption'],
+]);
+
+const namesIn = (show: string): string[] => show.split(/\s+/).filter(Boolean);
+
+/** The known views that `show` names. */
+export function viewsIn(show: string): ViewName[] {
+  return VIEWS.filter((view) => namesIn(show).includes(view));
+}
+
+/** Throws unless `show` names views, and nothing else. */
+export function checkViews(show: string): void {
+  const names = namesIn(show);
+  const name = names.length === 0 ? show : names.find((one) => !VIEWS.includes(one as ViewName));
+  if (name === undefined) return;
+  const lower = name.toLowerCase();
+  const contained = VIEWS.filter((view) => lower.includes(view.slice(0, 3))).join(' ');
+  const suggestion = closestName(name, VIEWS) ?? SYNONYMS.get(lower) ?? (contained || undefined);
+  const hint = suggestion ? `did you mean "${suggestion}"?` : `the views are: ${VIEWS.join(', ')}`;
+  throw new RaftError('unknownView', `there is no view ${JSON.stringify(name)}; ${hint}`, { name, suggestion });
+}

@@ -1,0 +1,92 @@
+import { RaftError } from '../engine/error.js';
+import type { Highlight } from './highlight.js';
+import type { Words } from './index.js';
+
+/** A point of a run. Several steps can share a time, and time also passes between steps. */
+export interface Position {
+  step: number;
+  timeMs: number;
+}
+
+/** A numbered caption, and the position that it describes. */
+export interface Moment extends Position {
+  number: number;
+  text: Words;
+  highlight?: Highlight;
+}
+
+/** A position and its place on a story's axis. The axis is in simulated milliseconds, with idle stretches shortened. */
+export interface Knot extends Position {
+  at: number;
+}
+
+/** A run that was played ahead, so that a figure knows its captions and its length. */
+export interface Story {
+  branch: number;
+  /** The last recorded step. */
+  headStep: number;
+  /** All captions of the run, also those outside `knots`. */
+  moments: readonly Moment[];
+  /** From the story's start to its end. Positions between two knots are interpolated. */
+  knots: readonly Knot[];
+  /** The moments between start and end. */
+  stops: readonly (Moment & Knot)[];
+}
+
+/** Simulated time has a resolution of one microsecond. */
+const EPSILON_MS = 0.0015;
+
+export function hasReached(position: Position, goal: Position): boolean {
+  return position.step > goal.step || (position.step === goal.step && position.timeMs > goal.timeMs - EPSILON_MS);
+}
+
+export const startOf = (story: Story): Knot => story.knots[0] as Knot;
+export const endOf = (story: Story): Knot => story.knots.at(-1) as Knot;
+
+/** The caption that applies at a position. */
+export function momentAt({ moments }: Story, position: Position): Moment | undefined {
+  return moments.findLast((moment) => hasReached(position, moment));
+}
+
+/** The place of a position on the axis, limited to the story's ends. */
+export function placeOf({ knots }: Story, position: Position): number {
+  const index = knots.findLastIndex((knot) => hasReached(position, knot));
+  const [from, to] = [knots[index], knots[index + 1]];
+  if (!from || !to) return from?.at ?? 0;
+  const by = to.timeMs > from.timeMs ? 'timeMs' : 'step';
+  return from.at + (to.at - from.at) * Math.min(1, Math.max(0, (position[by] - from[by]) / (to[by] - from[by] || 1)));
+}
+
+/** The time at a place on the axis, and the last step that may be shown there. */
+export function limitAt({ knots }: Story, at: number): Position {
+  const index = Math.max(
+    0,
+    knots.findLastIndex((knot) => knot.at <= at),
+  );
+  const [from, to] = [knots[index] as Knot, knots[index + 1]];
+  if (!to || at <= from.at) return from;
+  const between = (a: number, b: number) => a + ((b - a) * (at - from.at)) / (to.at - from.at);
+  const step = to.timeMs > from.timeMs ? to.step : Math.floor(between(from.step, to.step));
+  return { step, timeMs: between(from.timeMs, to.timeMs) };
+}
+
+/** Reads a moment as authors write it: the number of a caption (`3`), or a time (`1200ms`, `1.2s`), which is returned in ms. */
+export function parseMoment(text: string, moments: readonly Moment[]): Moment | number {
+  const [, digits, unit] = /^\s*(\d+(?:\.\d+)?)\s*(ms|s)?\s*$/i.exec(text) ?? [];
+  if (unit) return Number(digits) * (unit.toLowerCase() === 's' ? 1_000 : 1);
+  const moment = moments.find(({ number }) => number === Number(digits));
+  if (moment) return moment;
+  const guess = Number(/\d+(\.\d+)?/.exec(text)?.[0] ?? 1);
+  // A large number is more likely a time without its unit.
+  const isTime = moments.length === 0 || guess > moments.length + 20 || /\d\s*[ms]/i.test(text);
+  const seconds = /\d\s*s/i.test(text) ? 's' : 'ms';
+  throw unknownMoment(
+    text,
+    isTime ? `${guess}${seconds}` : `${Math.min(Math.max(1, Math.round(guess)), moments.length)}`,
+  );
+}
+
+export function unknownMoment(name: string, suggestion: string): RaftError {
+  const message = `there is no moment ${JSON.stringify(name)}; did you mean "${suggestion}"?`;
+  return new RaftError('unknownMoment', message, { name, suggestion });
+}

@@ -1,0 +1,70 @@
+import { effect, untracked } from '@preact/signals-core';
+import type { Cluster } from '../engine.js';
+import { endOf, placeOf, type Story } from '../model/story.js';
+import type { Store } from '../state/store.js';
+import { resolveMoment } from '../state/story.js';
+
+/** Keeps a second store, which shows the scenario without its rule, at the same moment as the first. */
+export class Comparison {
+  readonly #first: Store;
+  readonly other: Store;
+  readonly #stop: () => void;
+  #followed: Cluster | null = null;
+  /** The position of the first run that the other one matches. */
+  #matched = '';
+
+  constructor(first: Store, other: Store) {
+    this.#first = first;
+    this.other = other;
+    this.#stop = effect(() => {
+      const [cluster, highlight] = [first.cluster, first.state.highlight];
+      // Reading the story makes this run again once the other run has been opened.
+      void other.state.story;
+      untracked(() => {
+        other.set({ highlight, playing: first.state.playing, still: first.state.still });
+        if (cluster) this.#follow(cluster);
+      });
+    });
+  }
+
+  /** Shows the same caption or the same time as the first run has just been sent to. */
+  goTo(moment: string): void {
+    const { cluster, state } = this.other;
+    if (!cluster || !/s\s*$/i.test(moment)) return;
+    resolveMoment(cluster, moment, state.story?.moments ?? []);
+    this.other.changed();
+  }
+
+  dispose(): void {
+    this.#stop();
+    this.other.dispose();
+  }
+
+  #follow(cluster: Cluster): void {
+    const { other } = this;
+    if (cluster !== this.#followed) {
+      this.#followed = cluster;
+      other.close();
+      other.set({ story: null });
+      void other.loader.open({ ...this.#first.loader.source, rule: 'off' }, null);
+    }
+    const { header } = cluster.frame();
+    const [story, otherStory] = [this.#first.story, other.story];
+    const position = `${header.step} ${header.timeMs} ${otherStory ? other.cluster?.frame().header.endTimeMs : ''}`;
+    if (!story || !otherStory || position === this.#matched) return;
+    this.#matched = position;
+    other.storyPlayer?.show(matchingPlace(story, otherStory, placeOf(story, header)));
+    other.changed();
+  }
+}
+
+/** The two runs can take different times to reach a caption, so they are matched caption by caption. */
+export function matchingPlace(story: Story, other: Story, at: number): number {
+  const shared = Math.min(story.stops.length, other.stops.length);
+  const bounds = (one: Story) => [0, ...one.stops.slice(0, shared).map((stop) => stop.at), endOf(one).at];
+  const [here, there] = [bounds(story), bounds(other)];
+  const index = here.findLastIndex((bound) => bound <= at);
+  const [from = 0, to = from] = here.slice(index);
+  const [otherFrom = 0, otherTo = otherFrom] = there.slice(index);
+  return to > from ? otherFrom + ((otherTo - otherFrom) * (at - from)) / (to - from) : otherFrom;
+}

@@ -1,0 +1,137 @@
+import { endOf, hasReached, type Knot, limitAt, type Moment, placeOf, type Story, startOf } from '../model/story.js';
+import type { Playable } from '../player.js';
+import { advanceWithin, moveTo } from './pacing.js';
+
+export interface StoryPlayerOptions {
+  /** The run's story. `null`: it has none, or has left it. */
+  story(): Story | null;
+  loops(): boolean;
+  /** How long playback rests at a caption, or at the end before a loop, in units of the axis. */
+  restAt(moment: Moment | undefined): number;
+}
+
+/** The real time for which playback rests at a caption. The caption also stays while the next stretch plays. */
+export function readingMs(text: string): number {
+  const ideographs = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  return Math.min(900 + 40 * text.length + 90 * ideographs, 12_000);
+}
+
+/** A run as the player sees it while it follows a story: its time is the story's axis. Without a story it is the run itself. */
+export class StoryPlayer implements Playable {
+  readonly #run: Playable;
+  readonly #plain: Playable;
+  readonly #options: StoryPlayerOptions;
+  #at = 0;
+  /** The position that `#at` belongs to. The run can also be moved by others. */
+  #seen = '';
+  #story: Story | null = null;
+  #rest = 0;
+  /** Playback stops at this place instead of at the end. */
+  goal: number | null = null;
+
+  /** `run` is played, and `plain`, the same run without breakpoints, is used for seeking. */
+  constructor(run: Playable, plain: Playable, options: StoryPlayerOptions) {
+    this.#run = run;
+    this.#plain = plain;
+    this.#options = options;
+  }
+
+  get timeMs(): number {
+    const story = this.#options.story();
+    return story ? this.#placeIn(story) : this.#run.timeMs;
+  }
+
+  get step(): number {
+    return this.#run.step;
+  }
+
+  get headStep(): number {
+    return this.#run.headStep;
+  }
+
+  get nextTimeMs(): number {
+    const story = this.#options.story();
+    if (!story) return this.#run.nextTimeMs;
+    const at = this.#placeIn(story);
+    return at >= (this.goal ?? endOf(story).at) && (this.goal !== null || !this.#options.loops()) ? -1 : at;
+  }
+
+  get quiet(): boolean {
+    return !this.#options.story() && this.#run.quiet;
+  }
+
+  stepOnce(): boolean {
+    return this.#run.stepOnce();
+  }
+
+  seek(step: number): void {
+    this.#run.seek(step);
+  }
+
+  advanceTo(target: number, maxSteps: number): number {
+    const story = this.#options.story();
+    if (!story) return this.#run.advanceTo(target, maxSteps);
+    const from = this.#placeIn(story);
+    const end = endOf(story).at;
+    if (this.#rest > 0) this.#rest -= target - from;
+    else if (from >= end) this.#rewind(story);
+    else {
+      const stop = story.stops.findLast(({ at }) => at === story.stops.find((one) => one.at > from)?.at);
+      const to = Math.min(target, stop?.at ?? end, this.goal ?? end);
+      const limit = limitAt(story, to);
+      const steps = advanceWithin(this.#run, limit, maxSteps);
+      const isDue = this.#run.step < limit.step && this.#run.nextTimeMs <= limit.timeMs;
+      this.#note(isDue ? Math.min(to, Math.max(from, placeOf(story, this.#run))) - Number.EPSILON * to : to);
+      if (this.#at === stop?.at || this.#at === end) this.#rest = this.#options.restAt(stop);
+      return steps;
+    }
+    return 0;
+  }
+
+  /** Shows a place of the story's axis. */
+  show(at: number): void {
+    const story = this.#options.story();
+    if (!story) return;
+    const limit = limitAt(story, at);
+    const knot = story.knots.findLast((one) => one.at <= at) ?? startOf(story);
+    if (!hasReached(this.#plain, knot) || this.#plain.timeMs > limit.timeMs || this.#plain.step > limit.step)
+      moveTo(this.#plain, knot);
+    advanceWithin(this.#plain, limit);
+    this.#story = story;
+    this.#note(Math.min(Math.max(at, 0), endOf(story).at));
+    this.#rest = 0;
+  }
+
+  /** Prepares for playback: outside the story or at its end, it starts over. */
+  cue(): void {
+    const story = this.#options.story();
+    this.goal = null;
+    if (!story) return;
+    if (this.#placeIn(story) >= endOf(story).at || !hasReached(this.#run, startOf(story))) this.#rewind(story);
+    else this.#rest = 0;
+  }
+
+  #rewind(story: Story): void {
+    this.show(0);
+    const first: (Moment & Knot) | undefined = story.stops.findLast(({ at }) => at === 0);
+    this.#rest = first ? this.#options.restAt(first) : 0;
+  }
+
+  #placeIn(story: Story): number {
+    if (story !== this.#story || this.#key() !== this.#seen) {
+      this.#story = story;
+      this.#note(placeOf(story, this.#run));
+      this.#rest = 0;
+    }
+    return this.#at;
+  }
+
+  #note(at: number): void {
+    this.#at = at;
+    this.#seen = this.#key();
+  }
+
+  #key(): string {
+    return `${this.#run.step} ${this.#run.timeMs}`;
+  }
+}

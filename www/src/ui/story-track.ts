@@ -1,0 +1,77 @@
+import { html, svg, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import type { Strings } from '../i18n/index.js';
+import type { Marker } from '../model/index.js';
+import { endOf, momentAt, type Position, placeOf, type Story } from '../model/story.js';
+import { termStarts } from '../model/terms.js';
+import { dispatch } from './view.js';
+
+export interface TrackProps {
+  t: Strings;
+  /** Commands are dispatched from here. */
+  root: Element;
+  /** Without a story the track shows plain time, and grows with the run. */
+  story: Story | null;
+  header: Position & { endTimeMs: number };
+  markers: readonly Marker[];
+}
+
+/** Captions beyond this many have no mark. */
+const MAX_MARKS = 14;
+/** The least distance between two marks, as a part of the track. On a phone that is one mark's width. */
+const GAP = 0.115;
+const KEY_STEPS: Record<string, number> = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 };
+
+/** The timeline of a figure or a lesson: terms as tints, and a numbered mark for each caption. */
+export function storyTrack({ t, root, story, header, markers }: TrackProps): TemplateResult {
+  const length = (story ? endOf(story).at : header.endTimeMs) || 1;
+  const stops = story && story.stops.length <= MAX_MARKS ? story.stops : [];
+  const places = [0, ...stops.map(({ at }) => at / length), 1];
+  const spread = [0, ...spreadOut(places.slice(1, -1)), 1];
+  const percent = (position: Position) =>
+    100 * interpolate(places, spread, (story ? placeOf(story, position) : position.timeMs) / length);
+  const starts = [{ term: 0, x: 0 }, ...termStarts(markers).map((marker) => ({ ...marker, x: percent(marker) }))];
+  const current = story && momentAt(story, header);
+  const seek = (event: Event) => {
+    const at = interpolate(spread, places, (event.target as HTMLInputElement).valueAsNumber / 100) * length;
+    dispatch(root, story ? 'seekStory' : 'seekTime', at);
+  };
+  const step = (event: KeyboardEvent) => {
+    const steps = KEY_STEPS[event.key];
+    if (!steps) return;
+    event.preventDefault();
+    dispatch(root, 'step', steps * (event.shiftKey ? 10 : 1));
+  };
+  return html`
+    <div class="story-track">
+      <svg aria-hidden="true">
+        ${starts.map(({ term, x }, i) => svg`<rect class="term-${term % 8}" x="${x}%" width="${Math.max(0, (starts[i + 1]?.x ?? 100) - x)}%" y="12" height="8"></rect>`)}
+        <rect class="played" width="${percent(header)}%" y="20" height="2"></rect>
+      </svg>
+      <input type="range" class="seek" min="0" max="100" step="any" .value=${live(String(percent(header)))}
+        aria-label=${t.scrubber} aria-valuetext=${t.ms(header.timeMs)} @input=${seek} @keydown=${step} />
+      ${stops.map(
+        ({ number, text }, i) =>
+          html`<button type="button" class="moment" data-moment=${number} .style=${`left: ${100 * (spread[i + 1] ?? 0)}%`} title=${t.words(text)}
+            aria-label=${t.figure.moment(number)} aria-current=${number === current?.number ? 'step' : 'false'} @click=${() => dispatch(root, 'moment', String(number))}>${number}</button>`,
+      )}
+    </div>
+  `;
+}
+
+/** Moves places between 0 and 1 apart, so that their marks do not overlap. */
+function spreadOut(places: readonly number[]): number[] {
+  const gap = Math.min(GAP, 1 / (places.length + 1));
+  const room = 1 - gap * (places.length - 1);
+  return places.map((place, i) => place * room + gap * i);
+}
+
+/** Maps `x` from one rising list of points to another. */
+function interpolate(from: readonly number[], to: readonly number[], x: number): number {
+  const index = Math.max(
+    0,
+    from.findLastIndex((point) => point <= x),
+  );
+  const [[a = 0, b = a], [c = 0, d = c]] = [from.slice(index), to.slice(index)];
+  return b > a ? c + ((d - c) * (x - a)) / (b - a) : c;
+}
