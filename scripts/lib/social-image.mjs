@@ -3,13 +3,21 @@
 import { SOCIAL_IMAGE } from './page.mjs';
 import { at } from './paths.mjs';
 
+/** Wide enough for the whole toolbar. */
+const PAGE_WIDTH = 1400;
+
 /**
  * @param {import('playwright-core').Browser} browser
  * @param {string} url The built site.
  */
 export async function screenshotSocialImage(browser, url) {
   const { file, width, height } = SOCIAL_IMAGE;
-  const page = await browser.newPage({ viewport: { width, height }, colorScheme: 'light', reducedMotion: 'reduce' });
+  const page = await browser.newPage({
+    viewport: { width: PAGE_WIDTH, height: (PAGE_WIDTH * height) / width },
+    deviceScaleFactor: width / PAGE_WIDTH,
+    colorScheme: 'light',
+    reducedMotion: 'reduce',
+  });
   await page.goto(`${url}#scenario=stale-read&rule=off`);
   await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
   await page.evaluate(() => {
