@@ -33,7 +33,7 @@ export function precacheEntries(folder) {
       const hash = sha256(readFileSync(join(folder, url)));
       // A host that is halfway through an upload must not get another build's code into the cache. Other files are not
       // checked, because some hosts rewrite HTML and recompress images.
-      const integrity = /\.(js|wasm)$/.test(url) ? { integrity: `sha256-${hash.toString('base64')}` } : {};
+      const integrity = /\.(js|css|wasm)$/.test(url) ? { integrity: `sha256-${hash.toString('base64')}` } : {};
       return { url, revision: hash.toString('hex', 0, 8), ...integrity };
     });
 }

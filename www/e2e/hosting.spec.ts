@@ -130,6 +130,9 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   await element.locator('.panel.chaos .lab-verdict').waitFor();
   expect(problems).toEqual([]);
 
+  expect(await old.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).toBe(409);
+  expect(await fresh.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).toBe(200);
+
   host.isUp = false;
   await old.reload();
   await ready(old);
@@ -143,6 +146,28 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   expect(await fresh.locator('body').getAttribute('data-build')).toBe('C');
   await expect.poll(() => storedBuilds(fresh)).toEqual([b, buildId(host)]);
 });
+
+for (const late of ['index.html', 'engine.js']) {
+  test(`a build whose ${late} has not been uploaded yet is stored only later`, { tags: 'chromium' }, async () => {
+    const host = await startStaticHost();
+    const { page } = await install(host);
+    const update = () =>
+      page.evaluate(async () => {
+        const registration = await navigator.serviceWorker.ready;
+        await registration.update();
+        const worker = registration.installing as ServiceWorker;
+        return new Promise((resolve) => worker.addEventListener('statechange', () => resolve(worker.state)));
+      });
+    const path = join(host.folder, late);
+    const before = readFileSync(path);
+    await deploy(host, 'B');
+    const after = readFileSync(path);
+    writeFileSync(path, before);
+    expect(await update()).toBe('redundant');
+    writeFileSync(path, after);
+    expect(await update()).toBe('installed');
+  });
+}
 
 test('a host that no longer names a build is served as it is, and the worker removes itself', {
   tags: 'chromium',

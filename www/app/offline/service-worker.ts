@@ -27,12 +27,14 @@ const HOST_TIMEOUT_MS = 2_000;
 const UNKNOWN_BUILD = 'unknown';
 
 const { scope } = self.registration;
+/** The files whose names contain a hash. */
+const ASSETS = `${scope}assets/`;
 /** Several copies of the site can share an origin. */
 const CACHE_PREFIX = `raft-playground ${scope} build `;
 const cacheOf = (build: string): string => CACHE_PREFIX + build;
 const pins = new Pins(`raft-playground ${scope} pins`);
 
-const precache = new PrecacheController({
+const precache: PrecacheController = new PrecacheController({
   cacheName: cacheOf(BUILD.id),
   plugins: [
     {
@@ -42,6 +44,11 @@ const precache = new PrecacheController({
         const earlier = await caches.match(request);
         if (earlier) await (await caches.open(cacheName)).put(request, earlier.clone());
         return earlier;
+      },
+      // A refused file fails the installation.
+      async cacheWillUpdate({ request, response }) {
+        const isPage = new URL(request.url).pathname.endsWith('.html');
+        return response.ok && (!isPage || (await isOfThisBuild(response.clone()))) ? response : null;
       },
     },
   ],
@@ -63,41 +70,57 @@ registerRoute(
       ignoreSearch: true,
       ignoreVary: true,
     });
-    // The HTTP cache may hold an earlier file of the same name.
-    return cached ?? fetch(request, { cache: 'no-cache' });
+    return cached ?? download(request, build);
   },
 );
+
+/** Fetches a file that the build's cache lacks, unless the host has replaced it by another build's file of the same name. */
+async function download(request: Request, build: string): Promise<Response> {
+  const mayDiffer = request.mode !== 'navigate' && !request.url.startsWith(ASSETS);
+  if (mayDiffer && ((await hostedBuild()) ?? build) !== build)
+    return new Response(null, { status: 409, statusText: 'The site has been updated. Reload the page.' });
+  // The HTTP cache may hold an earlier file of the same name.
+  return fetch(request, { cache: 'no-cache' });
+}
+
+/** Pages have no integrity check, because some hosts rewrite HTML. A page of another build gives itself away by its chunks. */
+async function isOfThisBuild(page: Response): Promise<boolean> {
+  const chunks = (await page.text()).matchAll(/<(?:script|link)[^>]*"[./]*assets\/([^"]+)"/g);
+  return [...chunks].every(([, name]) => precache.getCacheKeyForURL(ASSETS + name));
+}
 
 /** The URL of the site's file that a request means, or `null` if it is for something else on this host. */
 function fileAt({ origin, pathname }: URL): string | null {
   const url = origin + pathname;
-  // Chunks of other builds are not in this one's list.
-  if (url.startsWith(`${scope}assets/`)) return url;
+  // Chunks of other builds and the debug engine are not in this build's list.
+  if (url.startsWith(ASSETS) || url === `${scope}raft_debug_bg.wasm`) return url;
   // Some hosts redirect `tabs.html` to `tabs`.
   const candidates = url.endsWith('/') ? [`${url}index.html`] : [url, `${url}.html`];
   return candidates.find((candidate) => precache.getCacheKeyForURL(candidate)) ?? null;
 }
 
 async function buildFor(request: Request, event: WorkerEvent): Promise<string> {
+  const newest = async () => (await hostedBuild()) ?? BUILD.id;
   if (request.mode === 'navigate') {
     event.waitUntil(clientIds().then((ids) => pins.prune(ids)));
-    return pins.buildOf(event.resultingClientId, hostedBuild);
+    return pins.buildOf(event.resultingClientId, newest);
   }
-  const build = await pins.buildOf(event.clientId, hostedBuild);
+  const build = await pins.buildOf(event.clientId, newest);
   // A web worker runs the build of the page that starts it.
   return pins.buildOf(event.resultingClientId, async () => build);
 }
 
-/** The build that the host serves now, or this one if the host cannot be reached. */
-async function hostedBuild(): Promise<string> {
+/** The build that the host serves now, or `null` if the host cannot be reached. */
+async function hostedBuild(): Promise<string | null> {
   let id: string;
   try {
     const signal = AbortSignal.timeout(HOST_TIMEOUT_MS);
-    const response = await fetch(`${scope}build-id.txt`, { cache: 'no-store', signal });
-    if (response.status >= 500) return BUILD.id;
+    // A redirect to a login page must not look like being offline.
+    const response = await fetch(`${scope}build-id.txt`, { cache: 'no-store', redirect: 'manual', signal });
+    if (response.status >= 500) return null;
     id = (await response.text()).trim();
   } catch {
-    return BUILD.id;
+    return null;
   }
   if (id === BUILD.id) return id;
   if (/^[0-9a-f]{16}$/.test(id)) {
