@@ -158,6 +158,7 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
   await element.evaluate((node: Playground) => node.play());
   const [text, number] = [expect.any(String), expect.any(Number)];
   expect(await next(page, 'violation')).toEqual({ invariant: text, name: text, step: number, text });
+  await set(element, { controls: 'full' });
   await element.locator('[data-do="tryRule"]').click();
   await next(page, 'ready');
   expect(await element.getAttribute('rule')).toBe('on');
@@ -184,7 +185,7 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
 test('<raft-playground>: controls, layouts, language, parts and custom properties', QUICK, async () => {
   const { page, element, problems } = await embed('<raft-playground scenario="figure-8"></raft-playground>');
   await next(page, 'ready');
-  const visible = () => Promise.all(['.stage', '.logs', '.tools'].map((name) => element.locator(name).isVisible()));
+  const visible = () => Promise.all(['.stage', '.log-view', '.tools'].map((name) => element.locator(name).isVisible()));
   expect(await visible()).toEqual([true, false, false]);
   await set(element, { controls: 'mini' });
   await expect.poll(visible).toEqual([true, true, false]);

@@ -20,7 +20,7 @@ const TAIL_MS = 200;
  * Runs the script ahead, and leaves the cluster at the story's start. `null`: the run has neither a script nor an end.
  * Throws if the options do not fit the run.
  */
-export function runAhead(cluster: Cluster, { show, compare, start, end }: FigureOptions): Story | null {
+export function runAhead(cluster: Cluster, { show, compare, loop, start, end }: FigureOptions): Story | null {
   checkViews(show);
   if (compare && !cluster.experiment.rule)
     throw new RaftError('invalidScenario', 'compare needs a scenario that names a rule');
@@ -30,7 +30,7 @@ export function runAhead(cluster: Cluster, { show, compare, start, end }: Figure
   const recorded = recordedEnd(cluster);
   const last = end === null ? recorded : resolveMoment(cluster, end, moments);
   const first = start === null ? { step: 0, timeMs: 0 } : resolveMoment(cluster, start, moments);
-  if (end === null && recorded.step === 0) {
+  if (end === null && !cluster.experiment.script?.length && !(loop && recorded.step > 0)) {
     moveTo(run, start === null ? shown : first);
     return null;
   }

@@ -43,7 +43,7 @@ export function storyTrack({ t, root, story, header, markers }: TrackProps): Tem
     dispatch(root, 'step', steps * (event.shiftKey ? 10 : 1));
   };
   return html`
-    <div class="story-track">
+    <div class="story-track ${stops.length > 8 ? 'crowded' : ''}">
       <svg aria-hidden="true">
         ${starts.map(({ term, x }, i) => svg`<rect class="term-${term % 8}" x="${x}%" width="${Math.max(0, (starts[i + 1]?.x ?? 100) - x)}%" y="12" height="8"></rect>`)}
         <rect class="played" width="${percent(header)}%" y="20" height="2"></rect>

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { Cluster } from '../engine.js';
+import { endOf, momentAt, placeOf } from '../model/story.js';
+import { MAX_SPAN } from './pacing.js';
+import { pacedRun, runAhead } from './story.js';
+import { StoryPlayer } from './story-player.js';
+
+const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, start: null, end: null };
+
+async function played() {
+  const cluster = await Cluster.fromScenario(
+    JSON.stringify({
+      version: 2,
+      id: 'story',
+      title: 'A story',
+      cluster: { servers: 3, seed: 4 },
+      script: [
+        { when: { type: 'leader' }, caption: 'one' },
+        { caption: 'two, at the same time' },
+        { afterMs: 9000, do: { type: 'clientWrite', client: 'a', key: 'x', value: '1' } },
+        { when: { type: 'operation', client: 'a', outcome: 'ok' }, caption: 'three' },
+      ],
+    }),
+  );
+  const story = runAhead(cluster, FIGURE);
+  if (!story) throw new Error('a script has a story');
+  const run = pacedRun(cluster);
+  return {
+    cluster,
+    story,
+    run,
+    player: new StoryPlayer(run, run, { story: () => story, loops: () => false, restAt: () => 5 }),
+  };
+}
+
+test('playback rests at every caption in order, and ends exactly at the end', async () => {
+  const { story, run, player } = await played();
+  const shown = new Map<number | undefined, number>();
+  for (let frames = 0; player.nextTimeMs >= 0 && frames < 10_000; frames++) {
+    player.advanceTo(player.timeMs + 0.7, 32);
+    const number = momentAt(story, run)?.number;
+    shown.set(number, (shown.get(number) ?? 0) + 1);
+  }
+  expect([...shown.keys()]).toEqual([undefined, 1, 2, 3]);
+  expect(shown.get(1)).toBeGreaterThan(5 / 0.7);
+  expect([run.step, run.timeMs]).toEqual([endOf(story).step, endOf(story).timeMs]);
+});
+
+test('nine idle seconds take less of the axis than the write that follows them', async () => {
+  const { story } = await played();
+  const [, two, three] = story.stops;
+  if (!two || !three) throw new Error('there are three captions');
+  const idleEnd = story.knots.find(({ timeMs }) => timeMs >= two.timeMs + 9000);
+  const idleStart = story.knots.findLast(({ timeMs }) => timeMs < two.timeMs + 500);
+  expect(three.at - two.at).toBeLessThanOrEqual(MAX_SPAN);
+  expect((idleEnd?.at ?? 0) - (idleStart?.at ?? 0)).toBeLessThan(three.at - (idleEnd?.at ?? 0));
+});
+
+test('a place on the axis shows the same state from either side', async () => {
+  const { cluster, story, run, player } = await played();
+  const places = Array.from({ length: 41 }, (_, i) => (endOf(story).at * i) / 40);
+  const visit = (at: number) => {
+    player.show(at);
+    expect(placeOf(story, run)).toBeLessThanOrEqual(at + 0.01);
+    return cluster.stateHash();
+  };
+  expect(places.toReversed().map(visit).toReversed()).toEqual(places.map(visit));
+});
