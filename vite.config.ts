@@ -1,6 +1,7 @@
 import { defineConfig, type Plugin } from 'vite';
 import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
+import { bundlerImports } from './scripts/lib/package/bundlers.mjs';
 import { pageStyleSheet } from './scripts/lib/page-styles.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
@@ -26,6 +27,9 @@ const STABLE_ASSETS = new Set([
   'page-styles.css',
 ]);
 
+const assetFileNames = ({ names }: { names: string[] }) =>
+  names.some((name) => STABLE_ASSETS.has(name)) ? '[name][extname]' : 'assets/[name]-[hash][extname]';
+
 /** The words that every page begins with; what they import goes with them. */
 const WORDS = /\/(i18n\/(en\/)?index|model\/(invariants|breakpoints))\.ts$/;
 
@@ -35,7 +39,16 @@ export default defineConfig({
   base: './',
   appType: 'mpa',
   cacheDir: '../node_modules/.vite',
-  plugins: [policyInPages, sitePages, leanSchema, scenarioTitles, plainImports, pageStyleSheet, debugModule],
+  plugins: [
+    policyInPages,
+    sitePages,
+    leanSchema,
+    scenarioTitles,
+    plainImports,
+    pageStyleSheet,
+    debugModule,
+    bundlerImports,
+  ],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
   build: {
@@ -80,8 +93,7 @@ export default defineConfig({
         sourcemapIgnoreList: /node_modules|\/generated\/|\/devtools\/async-stack/,
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
         chunkFileNames: 'assets/[name]-[hash].js',
-        assetFileNames: ({ names }) =>
-          names.some((name) => STABLE_ASSETS.has(name)) ? '[name][extname]' : 'assets/[name]-[hash][extname]',
+        assetFileNames,
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
@@ -94,5 +106,11 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es' },
+  worker: {
+    format: 'es',
+    // One file, because an application's bundler copies it without looking inside.
+    rolldownOptions: {
+      output: { entryFileNames: 'assets/raft-worker-[hash].js', codeSplitting: false, assetFileNames },
+    },
+  },
 });

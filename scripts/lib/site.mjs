@@ -18,6 +18,7 @@ const INPUTS = [
   'scripts/lib/policy.mjs',
   'scripts/lib/debug-module.mjs',
   'scripts/lib/fonts.mjs',
+  'scripts/lib/package/bundlers.mjs',
   'scripts/lib/lean-schema.mjs',
   'scripts/lib/scenario-titles.mjs',
   'scripts/lib/page.mjs',

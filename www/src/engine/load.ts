@@ -7,19 +7,34 @@ export interface WasmSource {
   wasm?: string | URL | BufferSource | WebAssembly.Module | undefined;
 }
 
-const shared = new Map<string, Promise<WebAssembly.Module>>();
+/** The address or the contents of one of the package's files. */
+export type PackageFile = URL | Uint8Array<ArrayBuffer>;
+
+/**
+ * The file as the application's bundler has provided it, if that bundler cannot follow `new URL(…, import.meta.url)`.
+ * The build replaces each call with an import: see `scripts/lib/bundlers.mjs`.
+ */
+export async function fromBundler(_name: 'engine' | 'workshop' | 'node' | 'worker'): Promise<PackageFile | undefined> {
+  return undefined;
+}
+
+type Locate = () => Promise<PackageFile>;
+
+const shared = new Map<Locate, Promise<WebAssembly.Module>>();
 
 /** The compiled module. The default one is compiled once and shared by everybody in the page. */
-export function wasmModule({ wasm }: WasmSource, defaultUrl: URL): Promise<WebAssembly.Module> {
+export function wasmModule({ wasm }: WasmSource, locateDefault: Locate): Promise<WebAssembly.Module> {
   if (wasm === undefined) {
-    let module = shared.get(defaultUrl.href);
+    let module = shared.get(locateDefault);
     if (!module) {
-      module = compile(defaultUrl).catch((error: unknown) => {
-        // A failed download may work the next time.
-        shared.delete(defaultUrl.href);
-        throw error;
-      });
-      shared.set(defaultUrl.href, module);
+      module = locateDefault()
+        .then(compile)
+        .catch((error: unknown) => {
+          // A failed download may work the next time.
+          shared.delete(locateDefault);
+          throw error instanceof RaftError ? error : loadFailure(error, null);
+        });
+      shared.set(locateDefault, module);
     }
     return module;
   }
@@ -68,9 +83,9 @@ export function loadFailure(cause: unknown, url: URL | null): RaftError {
   return new RaftError('loadFailed', `the engine could not be loaded: ${reason}`, { url: url?.href ?? null });
 }
 
-/** Only Node has `file:` URLs for modules; bundlers must not try to resolve its file system. */
+/** Only Node has `file:` URLs for modules. An import of its file system would be resolved by bundlers, or make them warn. */
 export async function readFile(url: URL): Promise<BufferSource> {
-  const specifier = 'node:fs/promises';
-  const fs = (await import(/* @vite-ignore */ specifier)) as typeof import('node:fs/promises');
+  const fs = globalThis.process?.getBuiltinModule?.('node:fs/promises');
+  if (!fs) throw new Error('only Node can read a file: URL');
   return fs.readFile(url) as Promise<BufferSource>;
 }

@@ -1,17 +1,21 @@
-import { type WasmSource, wasmModule } from './load.js';
+import { fromBundler, type WasmSource, wasmModule } from './load.js';
 
 export { arriving, compile, instantiate, loadFailure, type WasmSource } from './load.js';
 
+const engineFile = async () =>
+  (await fromBundler('engine')) ?? new URL('../generated/raft_wasm_bg.wasm', import.meta.url);
+const workshopFile = async () =>
+  (await fromBundler('workshop')) ?? new URL('../generated/raft_workshop_bg.wasm', import.meta.url);
+
 /** The engine of a cluster. */
 export async function engineModule(source: WasmSource): Promise<WebAssembly.Module> {
-  const module = await wasmModule(source, new URL('../generated/raft_wasm_bg.wasm', import.meta.url));
+  const module = await wasmModule(source, engineFile);
   isEngineLoaded ||= source.wasm === undefined;
   return module;
 }
 
 /** The workshop, in which there is also an engine that judges histories. */
-export const workshopModule = (source: WasmSource) =>
-  wasmModule(source, new URL('../generated/raft_workshop_bg.wasm', import.meta.url));
+export const workshopModule = (source: WasmSource) => wasmModule(source, workshopFile);
 
 let isEngineLoaded = false;
 

@@ -1,5 +1,5 @@
 import { isErrorShape, RaftError } from '../engine/error.js';
-import { loadFailure, wasmModule } from '../engine/load.js';
+import { fromBundler, loadFailure, wasmModule } from '../engine/load.js';
 import { createGlue, type Glue, type RawNode } from '../generated/node-glue.js';
 import * as check from './checks.js';
 import type { IndexedEntry, MembershipChange, Message, NodeId, NodeOptions, NodeStatus, Ready } from './types.js';
@@ -153,9 +153,11 @@ export class RaftNode {
   }
 }
 
+const nodeFile = async () => (await fromBundler('node')) ?? new URL('../generated/raft_node_bg.wasm', import.meta.url);
+
 async function instantiate(wasm: NodeOptions['wasm']): Promise<Glue> {
   try {
-    return createGlue(await wasmModule({ wasm }, new URL('../generated/raft_node_bg.wasm', import.meta.url)));
+    return createGlue(await wasmModule({ wasm }, nodeFile));
   } catch (error) {
     throw error instanceof RaftError ? error : loadFailure(error, null);
   }

@@ -29,15 +29,10 @@ export async function connect(
   return connection ?? (await inline(module, listeners));
 }
 
-function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Listeners): Promise<Connection | undefined> {
+async function toWorker(module: WebAssembly.Module, { onReply, onBroken }: Listeners): Promise<Connection | undefined> {
+  const worker = await startWorker().catch(() => undefined);
+  if (!worker) return undefined;
   return new Promise((resolve) => {
-    let worker: Worker;
-    try {
-      worker = startWorker();
-    } catch {
-      resolve(undefined);
-      return;
-    }
     let isOpen = false;
     const broken = (reason: string) => {
       worker.terminate();

@@ -1,0 +1,70 @@
+// Lets the bundler of an application find the wasm modules and the worker.
+//
+// The library names these files by `new URL(…, import.meta.url)`, which browsers, Node, webpack and Vite's build follow. For the
+// others it first imports `raft-playground/internal/NAME`, and the conditions in package.json choose a module of dist/bundlers/:
+//
+// - `bytes/` for esbuild, which follows no URL but can import a file's bytes;
+// - `dev/` for development servers: Vite 7 moves the code to its cache, from where only a path through the package's name works;
+// - `none.js` for the rest.
+//
+// A page without a bundler cannot resolve the import. It fails without a request, and the URL is used.
+
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { dist } from '../paths.mjs';
+
+const INTERNAL = 'raft-playground/internal/';
+const CALL = /fromBundler\('(\w+)'\)/g;
+/** Arguments that Vite adds and nothing here needs. webpack would replace each with a path of the machine that it runs on. */
+const UNUSED_BASE = /(?<=__VITE_PRELOAD__|\.href), ?(["']{2} \+ )?import\.meta\.url/g;
+
+/** @type {import('vite').Plugin} */
+export const bundlerImports = {
+  name: 'bundler-imports',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: { filter: { id: new RegExp(`^${INTERNAL}`) }, handler: (id) => ({ id, external: true }) },
+  transform: {
+    filter: { code: 'fromBundler(' },
+    handler: (code) => ({
+      code: code.replace(CALL, `import('${INTERNAL}$1').then((module) => module.default, () => undefined)`),
+      // No line moves.
+      map: null,
+    }),
+  },
+  renderChunk: {
+    order: 'post',
+    handler: (code) => ({ code: code.replace(UNUSED_BASE, (found) => ' '.repeat(found.length)), map: null }),
+  },
+};
+
+export function writeBundlerModules() {
+  const worker = readdirSync(join(dist, 'assets')).find((name) => /^raft-worker-.*\.js$/.test(name));
+  if (!worker) throw new Error('dist/assets has no raft-worker-*.js');
+  const files = {
+    engine: 'raft_wasm_bg.wasm',
+    workshop: 'raft_workshop_bg.wasm',
+    node: 'raft_node_bg.wasm',
+    worker: `assets/${worker}`,
+  };
+  write('none.js', 'export default undefined;');
+  for (const [name, file] of Object.entries(files)) {
+    write(`bytes/${name}.js`, `export { default } from '../../${file}' with { type: 'bytes' };`);
+    write(
+      `dev/${name}.js`,
+      `const url = new URL('raft-playground/dist/${file}', import.meta.url);
+// Vite 8 takes the package's name for a folder beside this file, but it can follow the library's own URL.
+export default url.pathname.includes('/bundlers/dev/') ? undefined : url;`,
+    );
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {string} code
+ */
+function write(name, code) {
+  const file = join(dist, 'bundlers', name);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${code}\n`);
+}
