@@ -1,11 +1,14 @@
-// npm run build: the optimised dist/ that ships. `npm run build:wasm` stops after the wasm modules.
+// npm run build: the optimised dist/ that ships, as a site and as a package. `npm run build:wasm` stops after the wasm modules.
 // With `-- --quick` both use the profile of `npm start`.
 
+import { buildPackage } from './lib/package.mjs';
 import { setUp } from './lib/setup.mjs';
 import { buildSite } from './lib/site.mjs';
 import { main } from './lib/step.mjs';
 
 main(async () => {
   await setUp({ quick: process.argv.includes('--quick') });
-  if (process.argv[2] !== 'wasm') await buildSite();
+  if (process.argv[2] === 'wasm') return;
+  await buildSite();
+  await buildPackage();
 });

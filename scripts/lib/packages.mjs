@@ -21,6 +21,7 @@ function installed() {
 export const installPackages = () =>
   step('npm packages', async (note) => {
     if (installed()) return note('ready');
-    await run('npm', ['ci', '--no-audit', '--no-fund']);
+    // As a hook of `npm pack` or `npm install`, this inherits their settings, and `prepare` must not start it again.
+    await run('npm', ['ci', '--no-audit', '--no-fund', '--include=dev', '--no-dry-run', '--ignore-scripts']);
     note('installed');
   });

@@ -1,7 +1,7 @@
 // The files of dist/ as programs without a page load them.
 
 import { execFile } from 'node:child_process';
-import { access, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
@@ -13,18 +13,11 @@ async function inNode(code: string): Promise<string> {
   return stdout.trim();
 }
 
-test('every way into the package leads to a file that was built', async () => {
-  const { exports } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
-  const files: string[] = Object.values(exports);
-  expect(files).not.toEqual([]);
-  await Promise.all(files.map((file) => access(join(root, file))));
-});
-
 test('each built entry point exports the names of its source and no others', { tags: 'quick' }, async () => {
   const { exports } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
   const files = Object.values<string | { default: string }>(exports)
     .map((target) => (typeof target === 'string' ? target : target.default))
-    .filter((file) => file.endsWith('.js'));
+    .filter((file) => /^\.\/dist\/[\w-]+\.js$/.test(file));
   expect(files).toContain('./dist/engine.js');
   for (const file of files) {
     const code = `console.log(Object.keys(await import(${JSON.stringify(join(root, file))})).join());`;

@@ -1,0 +1,26 @@
+// What makes the built site an npm package. It is added to dist/ after `buildSite`.
+
+import { join } from 'node:path';
+import { writeBundlerModules } from './package/bundlers.mjs';
+import { writeContents } from './package/contents.mjs';
+import { writeDeclarations } from './package/declarations.mjs';
+import { writeLicenses } from './package/licenses.mjs';
+import { writeManifest } from './package/manifest.mjs';
+import { dist } from './paths.mjs';
+import { fingerprint, isCurrent, remember } from './stamp.mjs';
+import { step } from './step.mjs';
+
+/** The sources are not among them: when they change, the site's build empties dist/. */
+const INPUTS = ['scripts/lib/package.mjs', 'scripts/lib/package', 'tsconfig.types.json', 'Cargo.lock', 'LICENSE-MIT'];
+
+export const buildPackage = () =>
+  step('package', async (note) => {
+    const print = fingerprint(INPUTS);
+    if (isCurrent('package', print, [join(dist, '.npmignore')])) return note('ready');
+    writeBundlerModules();
+    writeLicenses();
+    await writeDeclarations(await writeManifest());
+    writeContents();
+    remember('package', print);
+    note('types, manifest and licences added to dist/');
+  });

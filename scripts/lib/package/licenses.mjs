@@ -1,0 +1,94 @@
+// The licence texts of everything that dist/ contains: this project, bundled npm packages, fonts and Rust crates.
+
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'smol-toml';
+import { at, dist, root } from '../paths.mjs';
+import { MODULES } from '../wasm.mjs';
+
+/** @typedef {{ name: string, version: string, license: string, folder: string }} Component */
+
+const RULE = '='.repeat(80);
+
+export function writeLicenses() {
+  /** @type {Map<string, string[]>} Many components share a text. */
+  const users = new Map();
+  for (const { name, version, license, folder } of [npmPackage(root), ...npmPackages(), ...crates()]) {
+    const files = readdirSync(folder, { withFileTypes: true }).filter(
+      (entry) => entry.isFile() && /^(licen[cs]e|copying|copyright|notice|unlicense)/i.test(entry.name),
+    );
+    const texts = files.map(({ name }) => readFileSync(join(folder, name), 'utf8').replaceAll('\r', '').trim());
+    if (texts.length === 0) texts.push('Published without a licence file. The licence is named above.');
+    for (const text of texts) users.set(text, [...(users.get(text) ?? []), `${name} ${version} (${license})`]);
+  }
+  const sections = [...users].map(([text, names]) => `${RULE}\n${names.join('\n')}\n${RULE}\n\n${text}\n`);
+  const intro = `The licences of raft-playground and of the npm packages, fonts and Rust crates that it is built from.
+The wasm modules also contain parts of the Rust standard library (MIT OR Apache-2.0, copyright The Rust Project Contributors).\n`;
+  writeFileSync(join(dist, 'raft-playground-licenses.txt'), [intro, ...sections].join('\n'));
+}
+
+/** The packages that the source maps name, and the fonts. */
+function npmPackages() {
+  const { devDependencies } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
+  const fonts = Object.keys(devDependencies).filter((name) => name.startsWith('@fontsource'));
+  const folders = new Set(fonts.map((name) => `node_modules/${name}`));
+  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
+    if (!file.endsWith('.js.map')) continue;
+    for (const source of JSON.parse(readFileSync(join(dist, file), 'utf8')).sources) {
+      const [folder] = source.match(/(node_modules\/(@[^/]+\/)?[^/]+\/)+/) ?? [];
+      if (folder) folders.add(folder);
+    }
+  }
+  return [...folders].sort().map((folder) => npmPackage(at(folder)));
+}
+
+/**
+ * @param {string} folder
+ * @returns {Component}
+ */
+function npmPackage(folder) {
+  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  return { name, version, license, folder };
+}
+
+/**
+ * What the crates of the wasm modules depend on by Cargo.lock, without macros, which leave no code of their own.
+ * The lock file knows no features or targets, so this may be a few crates more than the modules contain.
+ *
+ * @returns {Component[]}
+ */
+function crates() {
+  const locked = toml(at('Cargo.lock')).package;
+  const lookUp = (/** @type {string} */ reference) => {
+    const [name, version] = reference.split(' ');
+    return locked.find((crate) => crate.name === name && (version === undefined || crate.version === version));
+  };
+  const reached = new Set(MODULES.map(({ crate }) => lookUp(crate)));
+  const components = [];
+  for (const { name, version, source, dependencies = [] } of reached) {
+    const folder = source ? downloaded(`${name}-${version}`) : at(name);
+    const manifest = toml(join(folder, 'Cargo.toml'));
+    if (manifest.lib?.['proc-macro']) continue;
+    if (source) components.push({ name, version, license: manifest.package.license, folder });
+    const forWasm = Object.entries(manifest.target ?? {}).filter(([target]) => /^(?!cfg\(not).*wasm/.test(target));
+    const used = [manifest, ...forWasm.map(([, section]) => section)]
+      .flatMap((section) => Object.entries(section.dependencies ?? {}))
+      .map(([key, dependency]) => dependency.package ?? key);
+    for (const crate of dependencies.map(lookUp)) if (used.includes(crate.name)) reached.add(crate);
+  }
+  return components.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** @param {string} crate Its name and version. */
+function downloaded(crate) {
+  const registries = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'registry/src');
+  const folder = readdirSync(registries)
+    .map((registry) => join(registries, registry, crate))
+    .find(existsSync);
+  if (!folder) throw new Error(`the licence of ${crate} is not in ${registries}: run \`cargo fetch\``);
+  return folder;
+}
+
+/** @type {(file: string) => any} */
+const toml = (file) => parse(readFileSync(file, 'utf8'));
