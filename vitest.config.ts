@@ -53,6 +53,20 @@ export default defineConfig({
       },
       endToEnd('e2e', 'chromium'),
       endToEnd('e2e-firefox', 'firefox'),
+      {
+        cacheDir: '../node_modules/.vite',
+        test: {
+          name: 'package',
+          root: 'www',
+          include: ['consumers/*.spec.ts'],
+          globalSetup: './consumers/tarball.ts',
+          maxWorkers: 2,
+          sequence: { groupOrder: 3 },
+          // Each test installs its tools.
+          testTimeout: 600_000,
+          hookTimeout: 600_000,
+        },
+      },
     ],
   },
 });

@@ -1,10 +1,11 @@
 // npm test: sets up what is missing, then runs the quick tier. `npm run test:full` runs every check there is.
 //
-// `node scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, firefox. `--full` selects the full tier.
+// `node scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, package, firefox. `--full` selects the full tier.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed".
 
 import { ensureBrowser } from './lib/browsers.mjs';
+import { buildPackage } from './lib/package.mjs';
 import { installPackages } from './lib/packages.mjs';
 import { ensureRustComponents, requireNode, requireRust } from './lib/prerequisites.mjs';
 import * as rust from './lib/rust-checks.mjs';
@@ -15,7 +16,7 @@ import { buildWasm, fetchCrates } from './lib/wasm.mjs';
 import { wasmToolchain } from './lib/wasm-toolchain.mjs';
 import * as web from './lib/web-checks.mjs';
 
-const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e'];
+const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e', 'package'];
 const GROUPS = [...QUICK_GROUPS, 'firefox'];
 const full = process.argv.includes('--full');
 const asked = process.argv.slice(2).filter((argument) => argument !== '--full');
@@ -52,12 +53,12 @@ async function native() {
 
 async function browsers() {
   await buildSite();
+  await buildPackage();
   // Some tests compare the page with the command-line program.
-  await rust.buildRaftSim(full);
-  if (wanted('e2e')) {
-    await ensureBrowser('chromium');
-    await tally.check('end-to-end tests in Chromium', () => web.inChromium(full));
-  }
+  if (wanted('e2e', 'firefox')) await rust.buildRaftSim(full);
+  if (wanted('e2e', 'package')) await ensureBrowser('chromium');
+  if (wanted('e2e')) await tally.check('end-to-end tests in Chromium', () => web.inChromium(full));
+  if (wanted('package')) await tally.check('the package in other projects', () => web.inConsumers(full));
   if (wanted('firefox')) {
     await ensureBrowser('firefox');
     await tally.check('end-to-end tests in Firefox', web.inFirefox);
@@ -75,7 +76,7 @@ async function checks() {
   await together(
     async () => wanted('rust') && native(),
     async () => {
-      if (wanted('web', 'e2e', 'firefox')) await buildWasm(toolchain, { quick: !full });
+      if (wanted('web', 'e2e', 'package', 'firefox')) await buildWasm(toolchain, { quick: !full });
       if (wanted('lint')) await lint(toolchain);
     },
   );
@@ -83,7 +84,7 @@ async function checks() {
     await tally.check('TypeScript types', web.types);
     await tally.check('unit tests', () => web.unitTests(full));
   }
-  if (wanted('e2e', 'firefox')) await browsers();
+  if (wanted('e2e', 'package', 'firefox')) await browsers();
 }
 
 const unknown = chosen.filter((group) => !GROUPS.includes(group));

@@ -23,4 +23,11 @@ const endToEnd = (...args) => runTool('vitest', ['run', '--project', ...args]);
  */
 export const inChromium = (full) => endToEnd('e2e', ...(full ? [] : ['--tags-filter', 'quick']));
 
+/**
+ * The packed tarball, installed outside the repository. The quick tier takes the script tag and Vite.
+ *
+ * @param {boolean} full
+ */
+export const inConsumers = (full) => endToEnd('package', ...(full ? [] : ['--tags-filter', 'quick']));
+
 export const inFirefox = () => endToEnd('e2e-firefox', '--tags-filter', 'not chromium');

@@ -83,7 +83,7 @@ function reporter(page: Page, problems: string[]): () => Promise<string> {
   };
 }
 
-function watch(page: Page, origin: string): string[] {
+export function watch(page: Page, origin: string): string[] {
   const problems: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(`console: ${message.text()} (${message.location().url})`);

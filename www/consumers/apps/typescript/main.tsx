@@ -1,0 +1,34 @@
+import type { RaftPlayground } from 'raft-playground';
+import 'raft-playground/contrast';
+import { attach } from 'raft-playground/devtools';
+import { Cluster, RaftError } from 'raft-playground/engine';
+import { RaftNode } from 'raft-playground/node';
+import 'raft-playground/react';
+import { Workshop } from 'raft-playground/workshop';
+
+const element: RaftPlayground = document.createElement('raft-playground');
+export const asAnyElement: HTMLElement = element;
+element.addEventListener('leaderchange', ({ detail }) => detail.term.toFixed());
+element.addEventListener('error', ({ detail }) => detail.code.length);
+element.addEventListener('click', ({ clientX }) => clientX.toFixed());
+// @ts-expect-error: this event has no term.
+element.addEventListener('step', ({ detail }) => detail.term);
+document.querySelector('raft-contrast')?.addEventListener('error', ({ detail }) => detail.message.length);
+
+const cluster = await Cluster.create({ servers: 3, seed: 1 });
+export const held: boolean = cluster.runUntil({ type: 'leader' }).held;
+// @ts-expect-error: there is no such condition.
+cluster.runUntil({ type: 'king' });
+attach(cluster);
+attach(element);
+
+export const codeOf = (error: unknown) => (error instanceof RaftError ? error.code : undefined);
+// @ts-expect-error: there is no such level.
+await new Workshop().check('', { level: 'eventually' });
+// @ts-expect-error: a node needs an id.
+await RaftNode.create({});
+
+export const figure = <raft-playground scenario="figure-8" seed={3} autoplay onstep={({ detail }) => detail.timeMs} />;
+export const contrast = <raft-contrast scenario="write-all" className="wide" />;
+// @ts-expect-error: there is no such attribute.
+export const misspelled = <raft-playground senario="figure-8" />;

@@ -1,0 +1,104 @@
+// What the tarball holds, as Node, TypeScript and the package linters see it.
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { dist, root } from '../../scripts/lib/paths.mjs';
+import { RaftContrast } from '../src/raft-contrast.js';
+import { RaftPlayground } from '../src/raft-playground.js';
+import { Project } from './project.js';
+
+const filesIn = (folder: string) =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
+
+describe('installed', () => {
+  let project: Project;
+  let installed: string;
+  beforeAll(async () => {
+    project = await Project.with([], 'page');
+    installed = project.at('node_modules/raft-playground');
+  });
+  const read = (file: string) => readFileSync(join(installed, file), 'utf8');
+
+  test('it brings no other package, and not the site', () => {
+    expect(readdirSync(project.at('node_modules')).filter((name) => name[0] !== '.')).toEqual(['raft-playground']);
+    expect(filesIn(installed).filter((file) => file.endsWith('.html'))).toEqual(['dist/embed.html']);
+  });
+
+  test('no file is there twice, nor in the site', () => {
+    for (const folder of [installed, dist]) {
+      const first = new Map<string, string>();
+      for (const file of filesIn(folder)) {
+        const content = readFileSync(join(folder, file));
+        const hash = createHash('sha256').update(content).digest('hex');
+        expect(first.get(hash), `the same as ${file}`).toBeUndefined();
+        first.set(hash, file);
+      }
+    }
+  });
+
+  test('no file names the folder that it was built in', () => {
+    expect(filesIn(installed).filter((file) => read(file).includes(`${root}/`))).toEqual([]);
+  });
+
+  test('Node imports every entry point, and runs all three wasm modules', async () => {
+    const code = `
+      await import('raft-playground/devtools');
+      await import('raft-playground/react');
+      await import('./main.js');
+      console.log(JSON.stringify(await useLibrary()));`;
+    const printed = await project.run(process.execPath, ['--input-type=module', '--eval', code]);
+    expect(JSON.parse(printed)).toEqual({ hasLeader: true, role: 'follower', verdict: 'violated' });
+  });
+
+  test('the manifest describes both elements', () => {
+    type Described = { name: string; description?: string }[];
+    const modules: { declarations: { tagName?: string; attributes: Described; events: Described }[] }[] = JSON.parse(
+      read('dist/custom-elements.json'),
+    ).modules;
+    const described = (items: Described = []) => items.filter((item) => item.description).map((item) => item.name);
+    const declarations = modules.flatMap((module) => module.declarations);
+    for (const [tag, { observedAttributes }] of [
+      ['raft-playground', RaftPlayground],
+      ['raft-contrast', RaftContrast],
+    ] as const) {
+      const element = declarations.find(({ tagName }) => tagName === tag);
+      expect(described(element?.attributes)).toEqual(expect.arrayContaining([...observedAttributes]));
+      expect(described(element?.events)).toEqual(expect.arrayContaining(['ready', 'error']));
+    }
+  });
+
+  test('it has the schemas, and the licences of npm packages, fonts and crates', () => {
+    expect(JSON.parse(read('schemas/scenario.schema.json'))).toHaveProperty('$schema');
+    const licenses = read('dist/raft-playground-licenses.txt');
+    for (const name of ['lit-html', '@codemirror/view', '@fontsource-variable/source-serif-4', 'serde_json', 'talc']) {
+      expect(licenses).toContain(`\n${name} `);
+    }
+    expect(licenses).toContain('SIL OPEN FONT LICENSE');
+    expect(licenses).not.toContain('\nclap ');
+  });
+});
+
+test.for(['5.9.3', '7.0.2'])('strict TypeScript %s accepts correct use, and refuses wrong use', async (version) => {
+  const project = await Project.with([`typescript@${version}`, '@types/react@19.3.4'], 'typescript');
+  expect(await project.tool('tsc')).toBe('');
+  expect(await project.tool('tsc', '--module', 'preserve', '--moduleResolution', 'bundler')).toBe('');
+});
+
+test('publint and arethetypeswrong find nothing', async () => {
+  const project = await Project.with(['publint@0.3.25', '@arethetypeswrong/cli@0.18.5']);
+  expect(await project.tool('publint', inject('tarball'), '--strict')).toContain('All good');
+  const files = ['raft_node_bg.wasm', 'raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft-playground.css'];
+  const report = await project.tool(
+    'attw',
+    inject('tarball'),
+    '--profile',
+    'esm-only',
+    '--exclude-entrypoints',
+    ...files,
+  );
+  expect(report).toContain('"raft-playground/engine"');
+});

@@ -1,0 +1,93 @@
+// `raft-playground copy`, and its files in a script tag.
+
+import { createHash } from 'node:crypto';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { expectFiguresToPlay, serve, visit } from './browser.js';
+import { Project } from './project.js';
+
+const HEAD = '<!doctype html><link rel="icon" href="data:,">';
+
+let project: Project;
+beforeAll(async () => {
+  project = await Project.with([]);
+});
+
+const copy = (...args: string[]) => project.tool('raft-playground', 'copy', ...args);
+const read = (file: string) => readFile(project.at(file), 'utf8');
+
+describe('script tag', { tags: 'quick' }, () => {
+  test('the printed tags play a figure, and the copy has every view in both languages', async () => {
+    const printed = await copy('static/raft');
+    const figures = ['en', 'zh'].map(
+      (lang) =>
+        `<raft-playground scenario="stale-read" show="ring logs diagram history metrics caption" lang="${lang}" speed="1"></raft-playground>`,
+    );
+    await writeFile(
+      project.at('static/index.html'),
+      [HEAD, printed.slice(printed.indexOf('<')), ...figures].join('\n'),
+    );
+    const { page, problems } = await visit(await serve(project.at('static')));
+    await expectFiguresToPlay(page);
+    await page.waitForLoadState('networkidle');
+    expect(problems).toEqual([]);
+    const files = await readdir(project.at('static/raft'), { recursive: true });
+    expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types/.test(file))).toEqual([]);
+    expect(await read('static/raft/raft-playground.js')).not.toContain('sourceMappingURL');
+  });
+
+  test('from another origin, as from a CDN', async () => {
+    const cdn = await serve(project.at('node_modules'));
+    await mkdir(project.at('blog'));
+    await writeFile(
+      project.at('blog/index.html'),
+      `${HEAD}<script type="module" src="${cdn}raft-playground/dist/raft-playground.js"></script>
+      <raft-playground scenario="first-election" show="ring history" speed="1"></raft-playground>`,
+    );
+    const { page, problems } = await visit(await serve(project.at('blog')));
+    await expectFiguresToPlay(page);
+    expect(problems.filter((problem) => !problem.startsWith(`foreign: ${cdn}`))).toEqual([]);
+  });
+});
+
+test('the copied embed.html plays a figure', async () => {
+  await copy('frames');
+  const { page, problems } = await visit(
+    `${await serve(project.at('frames'))}embed.html#scenario=first-election&speed=1`,
+  );
+  await expectFiguresToPlay(page);
+  expect(problems).toEqual([]);
+});
+
+test('an update replaces the files of an earlier version, and leaves all others', async () => {
+  await mkdir(project.at('update/assets'), { recursive: true });
+  const hash = createHash('sha256').update('old').digest('hex');
+  await writeFile(project.at('update/.raft-playground.json'), JSON.stringify({ 'raft-playground.js': hash }));
+  await writeFile(project.at('update/raft-playground.js'), 'old');
+  await writeFile(project.at('update/assets/mine.js'), 'mine');
+  await copy('update');
+  await copy('update');
+  expect(await read('update/raft-playground.js')).toContain('customElements');
+  expect(await read('update/assets/mine.js')).toBe('mine');
+});
+
+test("a file of the user's with the same name stops the copy before it writes anything", async () => {
+  await mkdir(project.at('taken'));
+  await writeFile(project.at('taken/embed.html'), 'mine');
+  await expect(copy('taken')).rejects.toThrow(/exit code 1\n.*nothing was copied.*\n.*taken.embed\.html/);
+  expect(await readdir(project.at('taken'))).toEqual(['embed.html']);
+  expect(await read('taken/embed.html')).toBe('mine');
+});
+
+test.for([
+  [[], 2, 'no command given'],
+  [['cp', 'x'], 2, 'unknown command "cp"'],
+  [['copy'], 2, 'copy needs a folder'],
+  [['copy', 'a', 'b'], 2, 'copy takes one folder'],
+  [['copy', '--force', 'a'], 2, "Unknown option '--force'"],
+  [['copy', 'package.json'], 1, '.*package.json is a file, not a folder'],
+] as const)('raft-playground %j is refused', async ([args, code, message]) => {
+  await expect(project.tool('raft-playground', ...args)).rejects.toThrow(
+    new RegExp(`exit code ${code}\nraft-playground: ${message}`),
+  );
+});

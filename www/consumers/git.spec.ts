@@ -1,0 +1,30 @@
+// The package as npm builds it from the last commit. This compiles the Rust code for release, which takes minutes.
+
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import { root, target } from '../../scripts/lib/paths.mjs';
+import { expectFiguresToPlay, serve, visit } from './browser.js';
+import { Project } from './project.js';
+
+/**
+ * Kept between runs, for the build tools that cargo compiles. The repository's own folder would not help: the clone's path is among
+ * the compiler's flags for wasm, so each of the two builds would replace what the other has compiled.
+ */
+const CARGO_TARGET_DIR = join(target, 'git-install');
+
+test('`npm install` of a git URL builds a working package', { timeout: 3_600_000 }, async () => {
+  const project = await Project.create('page');
+  await project.run('npm', ['install', '--no-audit', `git+${pathToFileURL(root)}`], { CARGO_TARGET_DIR });
+
+  const code = "await import('./main.js'); console.log((await useLibrary()).verdict)";
+  expect(await project.run(process.execPath, ['--input-type=module', '--eval', code])).toBe('violated\n');
+
+  await project.tool('raft-playground', 'copy', 'public');
+  await cp(project.at('index.html'), project.at('public/index.html'));
+  await cp(project.at('public/raft-playground.js'), project.at('public/main.js'));
+  const { page, problems } = await visit(await serve(project.at('public')));
+  await expectFiguresToPlay(page);
+  expect(problems).toEqual([]);
+});
