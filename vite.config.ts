@@ -18,7 +18,16 @@ const plainImports: Plugin = {
 };
 
 /** Files that embedders name in their own pages keep their names; all others carry a hash. */
-const STABLE = new Set(['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools', 'node', 'page']);
+const STABLE = new Set([
+  'raft-playground',
+  'raft-contrast',
+  'engine',
+  'workshop',
+  'devtools',
+  'node',
+  'page',
+  'embed-resize',
+]);
 const STABLE_ASSETS = new Set([
   'raft_wasm_bg.wasm',
   'raft_workshop_bg.wasm',
@@ -72,6 +81,9 @@ export default defineConfig({
         index: page('index'),
         'blog-post': page('blog-post'),
         tabs: page('tabs'),
+        embed: page('embed'),
+        'embed-builder': page('embed-builder'),
+        'embed-resize': `${import.meta.dirname}/www/app/embed-resize.ts`,
         // For pages that are generated after this build.
         page: `${import.meta.dirname}/www/app/page.ts`,
         'page-styles': `${import.meta.dirname}/www/app/page-styles.css`,

@@ -1,12 +1,22 @@
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
-export function embedOf(src: string, controls: 'full' | 'mini'): string {
-  // In the build, this chunk is one folder below the element. The variable keeps Vite from treating the URL as an asset.
-  const here = import.meta.url;
-  const script = new URL('../raft-playground.js', here).href;
+export function embedOf(src: string, controls: 'full' | 'mini', home: URL | null): string {
+  const script = scriptUrl(home);
   const shown = controls === 'full' ? 'controls' : `controls="${controls}"`;
-  return `<script type="module" src="${attribute(script)}"></script>\n<raft-playground src="${attribute(src)}" ${shown}></raft-playground>`;
+  return `<script type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
 }
 
-function attribute(text: string): string {
+/** Never from `import.meta.url`: in someone else's bundle, that is a path of their build. */
+function scriptUrl(home: URL | null): string {
+  if (home) return new URL('raft-playground.js', home).href;
+  const own = [...document.scripts].find(({ src }) => /^https?:.*\/raft-playground\.js($|\?)/.test(src));
+  return own?.src ?? 'raft-playground.js';
+}
+
+/** The Embed page of the site at `home`, with the run of a link (`#v1:…`). */
+export function builderOf(link: string, home: URL): string {
+  return new URL(`embed-builder.html${link}`, home).href;
+}
+
+export function escapeAttribute(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

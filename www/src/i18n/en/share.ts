@@ -77,6 +77,7 @@ export const share = {
     'Paste this into a page to embed the run. The script loads from this site, but you can also host the built files yourself.',
   embedField: 'HTML to embed this run',
   copyEmbed: 'Copy HTML',
+  buildFigure: 'Build a figure',
   embedCopied: 'HTML copied.',
   tooLongToKeep: 'This run is too long to restore after a reload. Save it as a file under Share.',
   leftTooLongToKeep:

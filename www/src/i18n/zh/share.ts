@@ -66,6 +66,7 @@ export const share: PanelWords['share'] = {
   embedText: '将这段代码粘贴到网页中即可嵌入本次运行。脚本从本站加载，也可以自行托管构建产物。',
   embedField: '嵌入这次运行的 HTML',
   copyEmbed: '复制 HTML',
+  buildFigure: '制作交互图',
   embedCopied: 'HTML 已复制。',
   tooLongToKeep: '这次运行太长，刷新页面后无法保留。请在“分享”中把它保存为文件。',
   leftTooLongToKeep: '上一次运行太长，刷新页面后无法保留。请返回该运行，在“分享”中保存为文件。',

@@ -348,7 +348,7 @@ class AuthorPanel {
       link: link && addressWith(link, false, this.#host.store.state.home),
       longLink: LONG_LINK,
       maxLink: MAX_LINK,
-      embed: link && src && embedOf(src, embedding.controls),
+      embed: link && src && embedOf(src, embedding.controls, this.#host.store.state.home),
       embedding,
       file,
     };

@@ -1,7 +1,7 @@
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { ShareCommand } from '../../model/share-command.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
-import { embedOf } from '../../state/embedding.js';
+import { builderOf, embedOf } from '../../state/embedding.js';
 import { errorText, part } from '../../state/failure.js';
 import { rulesEverOffOnBranch } from '../../state/modified.js';
 import type { Mount } from '../../ui/panel.js';
@@ -74,7 +74,7 @@ export const mount: Mount = (context) => {
       case 'link':
         return copyAddress(await address(cluster), t);
       case 'embed':
-        await copy(embedOf(hashOf(await address(cluster)), 'full'), t);
+        await copy(embedOf(hashOf(await address(cluster)), 'full', store.state.home), t);
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));
@@ -95,7 +95,8 @@ export const mount: Mount = (context) => {
         link,
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
-        embed: link === null ? null : embedOf(hashOf(link), 'full'),
+        embed: link === null ? null : embedOf(hashOf(link), 'full', store.state.home),
+        builder: link !== null && store.state.home ? builderOf(hashOf(link), store.state.home) : null,
         formats: EXPORT_FORMATS,
         making: exporting,
         modified: rulesOff.length > 0 ? t.modified(rulesOff.length) : '',

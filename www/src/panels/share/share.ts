@@ -17,6 +17,8 @@ export interface ShareState {
   maxLink: number;
   /** HTML that embeds the run. */
   embed: string | null;
+  /** The URL of the Embed page with this run, if there is a site. */
+  builder: string | null;
   formats: readonly ExportFormat[];
   /** The export that is in progress. */
   making: ExportFormat | null;
@@ -107,7 +109,7 @@ export class ShareView extends PanelView {
       </li>`;
   }
 
-  #embed({ embed, link, maxLink }: ShareState): TemplateResult | typeof nothing {
+  #embed({ embed, builder, link, maxLink }: ShareState): TemplateResult | typeof nothing {
     if (link !== null && link.length > maxLink) return nothing;
     const field = fieldFor(embed);
     const words = this.t.share;
@@ -117,6 +119,7 @@ export class ShareView extends PanelView {
         <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${select}></textarea>
         <div class="share-row">
           <button type="button" data-do="copy-embed" ?disabled=${embed === null} @click=${() => this.emit('share', { do: 'embed' })}>${words.copyEmbed}</button>
+          ${builder === null ? nothing : html`<a data-do="build-figure" href=${builder} target="_blank" rel="noopener">${words.buildFigure}</a>`}
         </div>
         <p class="quiet">${words.embedText}</p>
       </section>`;

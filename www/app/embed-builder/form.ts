@@ -1,0 +1,125 @@
+// The form that describes the figure.
+
+import { html, type TemplateResult } from 'lit';
+import { optionsIn } from '../../src/element/fences.js';
+import type { Language } from '../../src/i18n/index.js';
+import { VIEWS } from '../../src/model/figure.js';
+import type { Scenario } from '../../src/model/index.js';
+import { CONTRASTS, PARTS, type Titles } from '../experiments.js';
+import type { Attributes, Choices } from './choices.js';
+import { checkbox, type Option, segmented, select } from './fields.js';
+import type { Preview } from './preview.js';
+import type { Strings } from './strings.js';
+
+export interface FormContext {
+  t: Strings;
+  language: Language;
+  titles: Titles | null;
+  /** Those of the chosen scenario. */
+  variants: NonNullable<Scenario['variants']>;
+  choices: Choices;
+  preview: Preview;
+  change(change: Partial<Choices>): void;
+  type(text: string): void;
+}
+
+/** These depend on the run, so another run starts without them. */
+const PER_RUN = { start: undefined, end: undefined, compare: undefined };
+
+export function form(context: FormContext): TemplateResult {
+  const { t, choices, preview, change } = context;
+  // A field is disabled if a line of the text sets it.
+  const typed = choices.source === 'text' ? optionsIn(choices.text ?? '') : {};
+  const field = (name: string) => ({ value: typed[name] ?? choices.options[name], disabled: name in typed });
+  const set = (options: Attributes) => change({ options: { ...choices.options, ...options } });
+  const choice = (name: string, label: string, options: Option[]) =>
+    select(name, label, options, field(name), (value) => set({ [name]: value }));
+
+  const shown = field('show').value?.split(/[\s,]+/) ?? [];
+  const view = (name: (typeof VIEWS)[number]) => {
+    const checked = shown.includes(name);
+    const disabled = field('show').disabled || (checked && shown.length === 1);
+    return checkbox(name, t.view[name], { checked, disabled }, (isOn) =>
+      set({ show: VIEWS.filter((one) => (one === name ? isOn : shown.includes(one))).join(' ') }),
+    );
+  };
+  const flag = (name: keyof Strings['flag'], isPossible = true) => {
+    const checked = field(name).value !== undefined;
+    const disabled = field(name).disabled || !(isPossible || checked);
+    return checkbox(name, t.flag[name], { checked, disabled }, (isOn) => set({ [name]: isOn ? '' : undefined }));
+  };
+  const captions = (preview.loaded?.moments ?? []).map(
+    ({ number, text }): Option => [`${number}`, `${number}. ${text}`],
+  );
+  const moment = (name: 'start' | 'end') => html`
+    <div class="moment">
+      ${choice(name, t[name], [['', t.unset[name]], ...captions])}
+      <button type="button" data-do="${name}-now" aria-label=${t.nowFor[name]} ?disabled=${field(name).disabled}
+        @click=${() => set({ [name]: preview.now() })}>${t.now}</button>
+    </div>`;
+
+  return html`
+    ${segmented('source', t.source, t.sources, choices.source, (source) => change({ source, options: { ...choices.options, ...PER_RUN } }))}
+    ${source(context)}
+    <fieldset>
+      <legend>${t.views}</legend>
+      <div class="views">${VIEWS.map(view)}</div>
+    </fieldset>
+    <fieldset>
+      <legend>${t.moments}</legend>
+      ${moment('start')}${moment('end')}
+    </fieldset>
+    <fieldset>
+      <legend>${t.options}</legend>
+      <div class="flags">${flag('loop')}${flag('autoplay')}${flag('compare', Boolean(preview.loaded?.scenario.rule))}</div>
+      <div class="row">
+        ${choice('controls', t.controls, [
+          ['', t.shown],
+          ['none', t.hidden],
+        ])}
+        ${choice('theme', t.theme, [
+          ['', t.asPage],
+          ['light', t.light],
+          ['dark', t.dark],
+        ])}
+        ${choice('lang', t.language, [
+          ['', t.asPage],
+          ['en', 'English'],
+          ['zh', '中文'],
+        ])}
+      </div>
+    </fieldset>`;
+}
+
+function source(context: FormContext): TemplateResult {
+  const { t, choices, type } = context;
+  if (choices.source === 'scenario') return scenario(context);
+  if (choices.source === 'run') return html`<p class="quiet">${choices.run ? t.run : t.noRun}</p>`;
+  return html`
+    <div class="field">
+      <label for="field-script">${t.script}</label>
+      <textarea id="field-script" name="script" rows="9" wrap="off" spellcheck="false" autocapitalize="off" .value=${choices.text ?? t.example}
+        @input=${(event: Event) => type((event.target as HTMLTextAreaElement).value)}></textarea>
+    </div>`;
+}
+
+function scenario({ t, language, titles, variants, choices, preview, change }: FormContext): TemplateResult {
+  const chosen = choices.scenario;
+  const open = (scenario: Attributes) => change({ scenario, options: { ...choices.options, ...PER_RUN } });
+  const groups = PARTS.map(({ title, ids }, i) => ({
+    group: titles?.parts[i] ?? title,
+    options: ids.filter((id) => !CONTRASTS.has(id)).map((id): Option => [id, titles?.scenarios[id] ?? id]),
+  }));
+  const offered = variants.map(({ id, title }): Option => [id, title?.[language] ?? title?.en ?? id]);
+  const rules: Option[] = [
+    ['', t.byDefault],
+    ['on', t.on],
+    ['off', t.off],
+  ];
+  return html`
+    ${select('scenario', t.scenario, groups, { value: chosen.scenario }, (scenario) => open({ scenario }))}
+    <div class="row">
+      ${select('variant', t.variant, [['', t.byDefault], ...offered], { value: chosen.variant, disabled: variants.length === 0 }, (variant) => open({ ...chosen, variant }))}
+      ${select('rule', t.rule, rules, { value: chosen.rule, disabled: !preview.loaded?.scenario.rule }, (rule) => change({ scenario: { ...chosen, rule } }))}
+    </div>`;
+}

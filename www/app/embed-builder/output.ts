@@ -1,0 +1,71 @@
+// The code for the figure, with the choices that change only the code.
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { download } from '../../src/util/download.js';
+import { fileName } from '../../src/util/file-name.js';
+import type { Figure } from '../embed/figure.js';
+import { segmented, select } from './fields.js';
+import type { Preview } from './preview.js';
+import { dataUrl, type Format, snippet } from './snippets.js';
+import type { Strings } from './strings.js';
+
+export interface Output {
+  format: Format;
+  poster: keyof Strings['posters'];
+  /** Where the site's files are served from. */
+  site: string;
+  notice: 'copied' | 'notCopied' | null;
+}
+
+export interface OutputContext {
+  t: Strings;
+  /** In the language of the figure. */
+  linkText: string;
+  title: string;
+  figure: Figure | null;
+  preview: Preview;
+  output: Output;
+  change(change: Partial<Output>): void;
+}
+
+const LOCAL = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])[:/]/;
+
+export function outputView({ t, linkText, title, figure, preview, output, change }: OutputContext): TemplateResult {
+  const { format, notice } = output;
+  const loaded = preview.status === 'ready' ? preview.loaded : null;
+  const posterKind = format === 'html' ? output.poster : format === 'image' ? 'file' : 'none';
+  const posterName = fileName(loaded?.scenario.id ?? '', false, 'svg');
+  const poster = { file: posterName, inline: loaded && dataUrl(loaded.poster), none: null }[posterKind];
+  const site = output.site.trim().replace(/\/?$/, '/');
+  const code =
+    figure && loaded ? snippet(format, { figure, site, title, linkText, poster, height: loaded.height }) : '';
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(code);
+      change({ notice: 'copied' });
+    } catch {
+      document.querySelector<HTMLTextAreaElement>('#code')?.select();
+      change({ notice: 'notCopied' });
+    }
+  }
+  const savePoster = () => download(new Blob([loaded?.poster ?? ''], { type: 'image/svg+xml' }), posterName);
+
+  return html`
+    ${segmented('format', t.code, t.formats, format, (format) => change({ format }))}
+    <p class="quiet">${t.about[format]}</p>
+    <textarea id="code" readonly wrap=${posterKind === 'inline' ? 'off' : 'soft'} spellcheck="false" aria-label=${t.code} .value=${code}
+      placeholder=${preview.status === 'failed' ? t.broken : ''}></textarea>
+    <div class="actions">
+      <button type="button" class="primary" data-do="copy" ?disabled=${code === ''} @click=${copy}>${t.copy}</button>
+      ${posterKind === 'file' ? html`<button type="button" data-do="save-poster" ?disabled=${!loaded} @click=${savePoster}>${t.savePoster}</button>` : nothing}
+      <span class="quiet" role="status">${notice && t[notice]}</span>
+    </div>
+    ${format === 'html' ? select('poster', t.poster, Object.entries(t.posters), { value: output.poster }, (poster) => change({ poster: poster as Output['poster'] })) : nothing}
+    <div class="field">
+      <label for="field-site">${t.site}</label>
+      <input id="field-site" name="site" type="text" inputmode="url" spellcheck="false" .value=${output.site}
+        @input=${(event: Event) => change({ site: (event.target as HTMLInputElement).value })} />
+    </div>
+    ${LOCAL.test(site) ? html`<p class="quiet">${t.local}</p>` : nothing}`;
+}

@@ -1,0 +1,79 @@
+// A figure as data: what `embed.html` reads from its address, and what the builder writes.
+
+import { RaftError } from '../../src/engine/error.js';
+import { closestName } from '../../src/engine/spelling.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+
+export interface Figure {
+  /** Attributes of `<raft-playground>`. A flag has the empty string as its value. */
+  attributes: Record<string, string>;
+  /** A scenario written in place, in the text form or as JSON. */
+  script?: string;
+}
+
+/** The attributes that choose a run. */
+export const RUN_OPTIONS = ['scenario', 'variant', 'rule', 'src', 'servers', 'seed', 'preset'];
+const FLAGS = ['loop', 'autoplay', 'compare'];
+/** `home` is not among them: whoever writes an address must not choose where this site's links lead. */
+const OPTIONS = [
+  ...[...RUN_OPTIONS, ...FLAGS, 'script', 'show', 'start', 'end', 'highlight'],
+  ...['controls', 'layout', 'tab', 'theme', 'lang', 'speed', 'height'],
+];
+/** What a link carries after its recording. */
+const LINK_PARTS = ['words', 'select', 'modified-raft'];
+/** The Sandbox's addresses may end in a layout, which means nothing to a figure. */
+const LAYOUT = /(^|&)(sandbox|lab)(\/\w+)?$/;
+
+/** Reads the options in the query and the hash, which wins. Unknown options are skipped and reported. */
+export function parseFigure({ search, hash }: { search: string; hash: string }): {
+  figure: Figure;
+  errors: RaftError[];
+} {
+  const parts = hash.slice(1).replace(LAYOUT, '').split('&');
+  const link = /^v\d+:/.test(parts[0] ?? '') ? parts.splice(0, 1) : [];
+  const figure: Figure = { attributes: {} };
+  const errors: RaftError[] = [];
+  for (const [name, value] of [...new URLSearchParams(search), ...new URLSearchParams(parts.join('&'))]) {
+    if (link.length > 0 && LINK_PARTS.includes(name)) link.push(pair(name, value));
+    else if (!OPTIONS.includes(name)) errors.push(unknownOption(name));
+    else if (name === 'script') figure.script = value;
+    else if (!FLAGS.includes(name)) figure.attributes[name] = value;
+    else if (/^(0|false|no|off)$/.test(value)) delete figure.attributes[name];
+    else figure.attributes[name] = '';
+  }
+  if (link.length > 0) figure.attributes.src = `#${link.join('&')}`;
+  return { figure, errors };
+}
+
+/** The inverse. Everything goes into the hash, which is not sent to the server and so has no length limit there. */
+export function formatFigure({ attributes: { src, ...others }, script }: Figure): string {
+  const link = src?.startsWith('#') ? [src.slice(1)] : [];
+  const options = Object.entries({ src: link.length > 0 ? undefined : src, ...others, script });
+  return `#${[...link, ...options.flatMap(([name, value]) => (value === undefined ? [] : pair(name, value)))].join('&')}`;
+}
+
+export function createFigure({ attributes, script }: Figure): RaftPlayground {
+  const element = document.createElement('raft-playground');
+  for (const [name, value] of Object.entries({ ...attributes, loading: 'eager' })) element.setAttribute(name, value);
+  if (script === undefined) return element;
+  // Trusted Types forbid setting the text of a script element.
+  const source = document.createElement('template');
+  source.dataset.raft = '';
+  source.textContent = script;
+  element.append(source);
+  return element;
+}
+
+/** Encoded as in a form, so that parentheses cannot end a Markdown link. */
+function pair(name: string, value: string): string {
+  return value === '' ? name : String(new URLSearchParams({ [name]: value }));
+}
+
+function unknownOption(name: string): RaftError {
+  // In a short name, two swapped letters are too many edits for `closestName`.
+  const letters = (word: string) => [...word].sort().join('');
+  const suggestion = closestName(name, OPTIONS) ?? OPTIONS.find((option) => letters(option) === letters(name));
+  const hint = suggestion ? `did you mean "${suggestion}"?` : `the options are ${OPTIONS.join(', ')}`;
+  const message = `there is no option ${JSON.stringify(name.slice(0, 40))}; ${hint}`;
+  return new RaftError('unknownOption', message, { name, suggestion });
+}

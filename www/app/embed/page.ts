@@ -1,0 +1,62 @@
+// embed.html: shows the figure that its address describes, and reports its height to the page around it.
+
+import '../../src/raft-playground.js';
+import { optionsIn } from '../../src/element/fences.js';
+import { createFigure, parseFigure } from './figure.js';
+
+/** A frame shorter than this scrolls instead of squeezing the figure. */
+const MIN_HEIGHT = 240;
+
+const main = document.querySelector('main') as HTMLElement;
+const problems = document.querySelector('#problems') as HTMLElement;
+let element: HTMLElement | undefined;
+/** The height that the address asks for. */
+let ownHeight: string | undefined;
+let reported = 0;
+
+/** A folder that holds only the files for figures has no Sandbox to link to, and says so in this file. */
+const home: Promise<string> = fetch('home.json')
+  .then((response) => response.json())
+  .then(({ home }) => home ?? '')
+  .catch(() => '');
+
+function show(): void {
+  const { figure, errors } = parseFigure(location);
+  const attributes = { ...optionsIn(figure.script ?? ''), ...figure.attributes };
+  attributes.show ??= 'ring logs caption';
+  document.documentElement.lang = attributes.lang ?? 'en';
+  document.documentElement.dataset.theme = attributes.theme ?? 'auto';
+  problems.textContent = errors.map(({ message }) => message).join('\n');
+  ownHeight = attributes.height;
+  element?.remove();
+  element = createFigure({ ...figure, attributes: { ...attributes, home: '' } });
+  void home.then((url) => element?.setAttribute('home', url));
+  main.append(element);
+  updateHeight();
+}
+
+/** Reports the height that the figure wants, and shrinks the figure while the frame is shorter than that. */
+function updateHeight(): void {
+  if (!element) return;
+  if (ownHeight === undefined) element.removeAttribute('height');
+  const wanted = Math.ceil(main.getBoundingClientRect().height);
+  const room = innerHeight - problems.offsetHeight;
+  if (ownHeight === undefined && wanted > innerHeight)
+    element.setAttribute('height', String(Math.max(room, MIN_HEIGHT)));
+  if (wanted !== reported) report(wanted);
+}
+
+function report(height: number): void {
+  reported = height;
+  // Any site may embed this page, and the height is no secret.
+  if (parent !== window && height > 0) parent.postMessage({ type: 'raft-playground:resize', height }, '*');
+}
+
+show();
+addEventListener('hashchange', show);
+addEventListener('resize', updateHeight);
+// In the next frame, because `updateHeight` may resize what is observed.
+new ResizeObserver(() => requestAnimationFrame(updateHeight)).observe(main);
+addEventListener('message', ({ source, data }) => {
+  if (source === parent && data?.type === 'raft-playground:measure') report(reported);
+});

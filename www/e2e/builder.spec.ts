@@ -1,0 +1,184 @@
+// The Embed page. Each snippet is copied, pasted into a page on another origin, and played there.
+
+import { readFile } from 'node:fs/promises';
+import MarkdownIt from 'markdown-it';
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { root } from '../../scripts/lib/paths.mjs';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { faults } from './axe.js';
+import { openPanel, position, ready, tabTo } from './element.js';
+import { exceptForeign, useBlog } from './foreign.js';
+import { useSite } from './harness.js';
+
+const site = useSite();
+const blog = useBlog();
+
+const TEXT = 'servers 3\nelect S1\n> Elected.\nwrite x = 1\n> Written (``` </script> "&").\ncrash S1\n> Crashed.';
+const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
+const markdown = new MarkdownIt({ html: true });
+
+const choose = (page: Page, name: string, value: string) => page.locator(`[name="${name}"][value="${value}"]`).check();
+const code = (page: Page) => page.locator('#code').inputValue();
+
+async function copied(page: Page, format: string): Promise<string> {
+  await choose(page, 'format', format);
+  await page.locator('[data-do="copy"]').click();
+  await page.getByText('Copied.').waitFor();
+  const text = await page.evaluate(() => navigator.clipboard.readText());
+  for (const path of [root, 'file:', 'assets/']) expect(text).not.toContain(path);
+  return text;
+}
+
+/** Opens the builder with `TEXT`, from its second caption. */
+async function withText() {
+  const visit = await site.visit('embed-builder.html', CLIPBOARD);
+  const { page } = visit;
+  await choose(page, 'source', 'text');
+  await page.locator('[name="script"]').fill(TEXT);
+  await page.locator('[name="start"]').getByText('3. Crashed.').waitFor({ state: 'attached' });
+  await page.locator('[name="start"]').selectOption('2');
+  await page.locator('[name="ring"]').uncheck();
+  return visit;
+}
+
+async function expectToPlay(figure: Locator): Promise<void> {
+  await figure.getByText('Written (').filter({ visible: true }).first().waitFor();
+  await figure.locator('.view[data-view="logs"]').waitFor();
+  expect(await figure.locator('.view').count()).toBe(1);
+  const { step } = await position(figure);
+  await figure.locator('[data-do="play"]').click();
+  await expect.poll(async () => (await position(figure)).step).toBeGreaterThan(step);
+}
+
+for (const format of ['html', 'iframe', 'markdown']) {
+  test(`the ${format} of a typed scenario plays in another site`, {
+    tags: format === 'html' ? 'quick' : [],
+  }, async () => {
+    const builder = await withText();
+    const text = await copied(builder.page, format);
+    const url = blog.publish(format === 'markdown' ? markdown.render(text) : text);
+    const { page, problems } = await site.visit(url);
+    await expectToPlay((format === 'iframe' ? page.frameLocator('iframe') : page).locator('raft-playground'));
+    expect([...builder.problems, ...exceptForeign(problems)]).toEqual([]);
+  });
+}
+
+test('without JavaScript, the HTML shows its poster and link', async () => {
+  const url = blog.publish(await copied((await withText()).page, 'html'));
+  const { page } = await site.visit(url, { javaScriptEnabled: false, returning: false });
+  expect(await page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
+  expect(await page.getByRole('link').isVisible()).toBe(true);
+});
+
+test('the image form shows the saved poster, and links to the figure', async () => {
+  const builder = (await withText()).page;
+  const text = await copied(builder, 'image');
+  const [saved] = await Promise.all([
+    builder.waitForEvent('download'),
+    builder.locator('[data-do="save-poster"]').click(),
+  ]);
+  const files = { [saved.suggestedFilename()]: await readFile(await saved.path(), 'utf8') };
+  const { page } = await site.visit(blog.publish(markdown.render(text), files));
+  expect(await page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
+  await page.getByRole('link').click();
+  await expectToPlay(page.locator('raft-playground'));
+});
+
+test('the Share sheet hands over the current run, which every format keeps', async () => {
+  const sandbox = await site.visit('#servers=3&seed=5', { reducedMotion: 'reduce' });
+  const element = await ready(sandbox.page);
+  await element.evaluate((node: RaftPlayground) => node.step(30));
+  await openPanel(element, 'share');
+  const address = await element.locator('[data-do="build-figure"]').getAttribute('href');
+  const { hash } = await position(element);
+  const builder = (await site.visit(address ?? '', CLIPBOARD)).page;
+  for (const format of ['html', 'markdown']) {
+    const text = await copied(builder, format);
+    const { page } = await site.visit(blog.publish(format === 'html' ? text : markdown.render(text)));
+    expect((await position(await ready(page))).hash, format).toBe(hash);
+    await page.close();
+  }
+});
+
+test('a built-in scenario with its options becomes a fenced block, and survives a reload', async () => {
+  const { page } = await site.visit('embed-builder.html#scenario=figure-8&rule=off&lab', CLIPBOARD);
+  await page.locator('[name="compare"]').check();
+  await page.locator('[name="scenario"]').selectOption('two-f-plus-one');
+  await page.locator('[name="variant"]').selectOption('seven');
+  await page.locator('[name="loop"]').check();
+  await page.locator('[name="theme"]').selectOption('dark');
+  await page.reload();
+  const text = await copied(page, 'markdown');
+  expect(text).toContain(
+    '```raft\nscenario two-f-plus-one\nvariant seven\nshow ring logs caption\nloop\ntheme dark\n```',
+  );
+  const pasted = await site.visit(blog.publish(markdown.render(text)));
+  expect((await position(await ready(pasted.page))).roles).toHaveLength(7);
+});
+
+test('"Use current" takes a caption by its number, and any other moment by its time', async () => {
+  const { page } = await withText();
+  const goTo = async (moment: string) => {
+    await expect.poll(() => code(page)).not.toBe('');
+    await page.locator('raft-playground').evaluate((node: RaftPlayground, to) => node.goTo(to), moment);
+  };
+  await goTo('3');
+  await page.locator('[data-do="end-now"]').click();
+  await expect.poll(() => code(page)).toContain('end="3"');
+  await page.locator('[name="start"]').selectOption('');
+  await goTo('15ms');
+  await page.locator('[data-do="start-now"]').click();
+  await expect.poll(() => code(page)).toContain('start="15ms"');
+});
+
+test('a mistake in the text is shown in the preview, and there is no code until it is fixed', async () => {
+  const { page } = await site.visit('embed-builder.html#script=elcet+S1');
+  await page.getByText('did you mean "elect"?').first().waitFor();
+  expect(await page.locator('[data-do="copy"]').isDisabled()).toBe(true);
+  await page.locator('[name="script"]').fill('elect S1\nshow logs');
+  await expect.poll(() => code(page)).toContain('show="logs"');
+  expect(await page.locator('[name="ring"]').isDisabled()).toBe(true);
+});
+
+test('it works by keyboard', async () => {
+  const { page } = await site.visit('embed-builder.html', CLIPBOARD);
+  await ready(page);
+  await tabTo(page, '[name="logs"]');
+  await page.keyboard.press('Space');
+  await tabTo(page, '[name="format"]');
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(() => code(page)).toMatch(/^<iframe .*show=ring\+caption/);
+  await tabTo(page, '[data-do="copy"]');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(await code(page));
+});
+
+for (const [locale, heading] of [
+  ['en', 'Embed a figure'],
+  ['zh-CN', '嵌入交互图'],
+] as const) {
+  test(`in ${locale} it fits a laptop and a phone, and axe finds no fault`, async () => {
+    const { page, problems } = await site.visit('embed-builder.html', {
+      locale,
+      viewport: { width: 1366, height: 660 },
+    });
+    await expect.poll(() => code(page)).not.toBe('');
+    expect(await page.locator('h1').textContent()).toBe(heading);
+    const scrolling = () =>
+      page
+        .locator('html, main, #builder > section')
+        .evaluateAll((nodes) =>
+          nodes.filter((node) => node.scrollHeight > node.clientHeight).map((node) => node.className || node.tagName),
+        );
+    expect(await scrolling()).toEqual([]);
+    expect(await faults(page)).toEqual([]);
+    const width = async () => (await page.locator('raft-playground').boundingBox())?.width;
+    expect(await width()).toBe(680);
+    await choose(page, 'width', 'phone');
+    expect(await width()).toBe(360);
+    await page.setViewportSize({ width: 360, height: 800 });
+    expect(await page.locator('main').evaluate((node) => node.scrollWidth)).toBeLessThanOrEqual(360);
+    expect(problems).toEqual([]);
+  });
+}
