@@ -3,6 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
+import { saveArticlePosters } from './lib/article-posters.mjs';
 import { ensureBrowser, findBrowser } from './lib/browsers.mjs';
 import { screenshotDevtools } from './lib/devtools-screenshot.mjs';
 import { root } from './lib/paths.mjs';
@@ -94,9 +95,10 @@ main(async () => {
       await playground.locator('.panels').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
     await screenshotSocialImage(browser, site.url);
+    await saveArticlePosters(browser, site.url);
     await browser.close();
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
-    note(`the Sandbox, the link preview, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
+    note(`the Sandbox, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
   });
 });
