@@ -1,6 +1,7 @@
 // The site: everything under www/ bundled into dist/.
 
 import { join } from 'node:path';
+import { buildDocs } from './docs.mjs';
 import { buildFonts } from './fonts.mjs';
 import { siteUrl } from './page.mjs';
 import { dist, root } from './paths.mjs';
@@ -31,6 +32,7 @@ const INPUTS = [
 export async function buildSite() {
   await buildFonts();
   await bundle();
+  await buildDocs();
   await step('service worker', () => writeServiceWorker());
 }
 

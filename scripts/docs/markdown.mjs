@@ -1,0 +1,76 @@
+// Markdown to HTML, with the heading ids of GitHub, so that one link works on a code host and on the site.
+
+import { posix } from 'node:path';
+import { slug } from 'github-slugger';
+import hljs from 'highlight.js/lib/common';
+import MarkdownIt from 'markdown-it';
+import anchor from 'markdown-it-anchor';
+
+/** @typedef {import('./pages.mjs').ManualPage} ManualPage */
+
+hljs.registerLanguage('raft', () => ({
+  contains: [
+    { scope: 'string', begin: /^\s*>.*/ },
+    { scope: 'comment', begin: /(^|\s)#.*/ },
+    { scope: 'keyword', begin: /^\s*[a-z]+/ },
+    { scope: 'title', begin: /\bS\d+\b/ },
+  ],
+}));
+
+/**
+ * `render` needs the page in its environment: `{ entry: ManualPage }`.
+ *
+ * @param {ManualPage[]} pages
+ */
+export function createMarkdown(pages) {
+  const markdown = new MarkdownIt({ html: true });
+  const { escapeHtml } = markdown.utils;
+  markdown.use(anchor, { slugify: slug, tabIndex: false, permalink: anchor.permalink.headerLink({ class: 'anchor' }) });
+  markdown.core.ruler.push('site', ({ tokens, env }) => {
+    for (const token of tokens) {
+      if (env.entry) rewriteLinks(token.children ?? [], env.entry.source, pages);
+      // The site's policy forbids the `style` attribute, with which markdown-it aligns a column.
+      const align = token.attrGet('style')?.replace('text-align:', '');
+      if (align) token.attrs = [['class', `align-${align}`]];
+    }
+  });
+  // What scrolls must be reachable by keyboard.
+  markdown.renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>\n';
+  markdown.renderer.rules.table_close = () => '</table></div>\n';
+  markdown.renderer.rules.fence = (tokens, index) => {
+    const { content, info } = tokens[index];
+    const [language] = info.trim().split(/\s/);
+    const code = hljs.getLanguage(language) ? hljs.highlight(content, { language }).value : escapeHtml(content);
+    const block = `<pre tabindex="0"><code>${code}</code></pre>\n`;
+    if (language !== 'raft') return block;
+    // raft-playground.js turns the second copy into the figure.
+    return `<div class="example">${block}<pre hidden><code class="language-raft">${escapeHtml(content)}</code></pre></div>\n`;
+  };
+  return markdown;
+}
+
+/** @param {import('markdown-it').Token[]} tokens @param {string} source @param {ManualPage[]} pages */
+function rewriteLinks(tokens, source, pages) {
+  for (const [index, token] of tokens.entries()) {
+    if (token.type !== 'link_open' && token.type !== 'image') continue;
+    const attribute = token.type === 'image' ? 'src' : 'href';
+    const target = siteLink(token.attrGet(attribute) ?? '', source, pages);
+    if (target !== null) token.attrSet(attribute, target);
+    else if (token.type === 'image') throw new Error(`${source}: the image ${token.attrGet('src')} must be in docs/`);
+    else for (const tag of [token, tokens.slice(index).find(({ type }) => type === 'link_close')]) tag.hidden = true;
+  }
+}
+
+/**
+ * Where a link of the file `source` leads on the site. `null`: the site does not have its target.
+ *
+ * @param {string} link @param {string} source @param {ManualPage[]} pages
+ */
+function siteLink(link, source, pages) {
+  if (/^([a-z][a-z\d+.-]*:|#|\/\/)/i.test(link)) return link;
+  const [, path, hash] = /^([^#]*)(.*)$/.exec(link);
+  const target = posix.join(posix.dirname(source), path);
+  const page = pages.find((one) => one.source === target);
+  if (page) return page.file + hash;
+  return target.startsWith('docs/') ? target.slice('docs/'.length) + hash : null;
+}
