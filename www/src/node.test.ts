@@ -108,12 +108,6 @@ describe('the examples', () => {
     expect(applied).toEqual([1, 2, 3].map((id) => `S${id} applied: hello world`));
   });
 
-  test('the code of docs/node.md runs, and its assertions hold', async () => {
-    const blocks = [...read('docs/node.md').matchAll(/```js\n(.*?)```/gs)].map(([, code]) => code);
-    expect(blocks.length).toBeGreaterThan(5);
-    await run(blocks.join('\n'));
-  });
-
   test('the docs name every error code, and the types every event', () => {
     const missing = (rust: string, pattern: RegExp, where: string, quote: string) => {
       const names = [...read(`raft-node-wasm/src/${rust}`).matchAll(pattern)].map(([, name]) => name);

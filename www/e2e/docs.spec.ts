@@ -1,0 +1,91 @@
+// The built manual.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { linksOf } from '../../scripts/docs/source.mjs';
+import { at, dist } from '../../scripts/lib/paths.mjs';
+import * as engine from '../src/engine.js';
+import { INVARIANTS } from '../src/model/invariants.js';
+import { faults } from './axe.js';
+import { useSite } from './harness.js';
+
+const site = useSite();
+const folder = join(dist, 'docs');
+const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+test('the manual has a live figure, and its search finds a method', { tags: 'quick' }, async () => {
+  const { page, problems } = await site.visit('docs/');
+  await page.locator('raft-playground').scrollIntoViewIfNeeded();
+  await expect.poll(() => page.locator('raft-playground [part~=node]').count()).toBe(3);
+  const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect((await fetched()).filter((name) => name.includes('search'))).toEqual([]);
+
+  await page.keyboard.press('/');
+  await page.getByRole('searchbox').fill('deliverall');
+  await expect.poll(() => page.locator('#search li b').first().textContent()).toBe('cluster.deliverAll');
+  expect(await faults(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  expect(await faults(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`${site.url}docs/api-engine.html#clusterdeliverall`);
+  expect(await page.locator(':target + pre').textContent()).toMatch(/^deliverAll\(/);
+  expect(problems).toEqual([]);
+});
+
+test('on a phone the pages are in a drawer, and no page scrolls sideways', async () => {
+  const { page, problems } = await site.visit('docs/', { viewport: { width: 390, height: 844 } });
+  await page.getByRole('button', { name: 'Pages' }).click();
+  await page.locator('#pages').getByRole('link', { name: 'Sweeps and shrinking' }).click();
+  await page.waitForURL(/sweeps\.html$/);
+  expect(await faults(page)).toEqual([]);
+  for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
+    await page.goto(`${site.url}docs/${name}`);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);
+  }
+  expect(problems).toEqual([]);
+});
+
+test('every link of the built manual names a file that exists, and an id in it', { tags: 'quick' }, () => {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.html'));
+  const pages = new Map(names.map((name) => [name, linksOf(read(name))]));
+  const broken = [...pages].flatMap(([name, { links }]) =>
+    links
+      .filter(({ path, hash }) => {
+        // Outside the manual, a hash names a run or a view.
+        if (!existsSync(join(folder, path))) return true;
+        return hash !== '' && pages.get(path || name)?.ids.has(hash) === false;
+      })
+      .map(({ path, hash }) => `${name}: ${path}#${hash}`),
+  );
+  expect(names.length).toBeGreaterThan(30);
+  expect(broken).toEqual([]);
+});
+
+test('the references are complete', { tags: 'quick' }, async () => {
+  const missing = (page: string, names: string[]) => {
+    const text = read(page).replace(/<\/?(code|span)[^>]*>/g, '');
+    expect(names.length).toBeGreaterThan(10);
+    return names.filter((name) => !new RegExp(`[>. ]${name}[< ]`).test(text));
+  };
+  const { $defs } = JSON.parse(readFileSync(at('schemas/scenario.schema.json'), 'utf8'));
+  const types = [...$defs.Action.oneOf, ...$defs.Condition.oneOf].map(({ properties }) => properties.type.const);
+  const { prototype } = engine.Cluster;
+  const methods = [prototype, Object.getPrototypeOf(prototype)].flatMap(Object.getOwnPropertyNames);
+  const tags = readFileSync(at('www/src/raft-playground.ts'), 'utf8').matchAll(
+    /@(?:attr|event|csspart) (?:\{.*?\} )?(\S+) -/g,
+  );
+
+  expect(missing('api-engine.html', [...Object.keys(engine), ...methods])).toEqual(['constructor', 'constructor']);
+  expect(
+    missing(
+      'api-element.html',
+      [...tags].map(([, name = '']) => name),
+    ),
+  ).toEqual([]);
+  expect(missing('scenario-format.html', types)).toEqual([]);
+  const rules = $defs.RuleName.enum.filter((name: string) => !name.includes('-'));
+  expect(missing('rules.html', [...rules, ...INVARIANTS.flat(), 'L6', 'C9'])).toEqual([]);
+});

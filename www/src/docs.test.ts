@@ -1,0 +1,106 @@
+// The links of the Markdown files lead somewhere, and the examples of README.md and docs/ run. docs/writing-docs.md has the rules.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { parseAst } from 'vite';
+import { describe, expect, test } from 'vitest';
+import { manualPages } from '../../scripts/docs/pages.mjs';
+import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../scripts/docs/source.mjs';
+import { at } from '../../scripts/lib/paths.mjs';
+import { optionsIn } from './element/fences.js';
+import { openSource, type Source } from './state/source.js';
+import { parseJsonc } from './util/json.js';
+import { Workshop } from './workshop.js';
+
+const ENTRIES = import.meta.glob(['./engine.ts', './workshop.ts', './node.ts', './devtools.ts']);
+const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
+
+const blocksIn = (...languages: string[]) =>
+  EXAMPLE_FILES.flatMap(blocksOf).filter(({ language }) => languages.includes(language));
+const cases = (blocks: Block[]) => blocks.map(({ where, code }) => [where, code] as const);
+
+test('every relative link names a file that exists, and a heading in it', () => {
+  const files = new Set([...EXAMPLE_FILES, 'raft-sim/README.md', ...manualPages().map(({ source }) => source)]);
+  const links = [...files].flatMap((file) => linksOf(htmlOf(file)).links.map((link) => ({ file, ...link })));
+  const broken = links.filter(({ file, path, hash }) => {
+    const target = path ? posix.join(posix.dirname(file), path) : file;
+    if (!existsSync(at(target))) return true;
+    if (!hash || !target.endsWith('.md')) return false;
+    // The headings of a generated reference exist only in the built site, whose links the browser tests check.
+    return !/^<!-- generated:/m.test(readFileSync(at(target), 'utf8')) && !linksOf(htmlOf(target)).ids.has(hash);
+  });
+  expect(links.length).toBeGreaterThan(100);
+  expect(broken).toEqual([]);
+});
+
+describe('JavaScript', () => {
+  const blocks = blocksIn('js', 'javascript');
+
+  test.each(cases(programsOf(blocks.filter(({ runs }) => runs))))('%s runs', async (_, code) => {
+    const body = code
+      .replace(/^import (\{[^}]*\}) from ('.*');/gm, 'const $1 = await load($2);')
+      .replace(/^import (\w+) from ('.*');/gm, 'const { default: $1 } = await load($2);');
+    const load = (name: string) => ENTRIES[name.replace(/^raft-playground(.*)/, '.$1.ts')]?.() ?? import(name);
+    const run = async () => AsyncFunction('load', 'console', body)(load, { log() {}, table() {} });
+    await expect(run(), MARK_AS_NOT_RUN).resolves.toBeUndefined();
+  });
+
+  test.each(cases(blocks.filter(({ runs }) => !runs)))('%s has valid syntax', (_, code) => {
+    expect(parseAst(code).body).not.toEqual([]);
+  });
+});
+
+describe('scenarios and data', () => {
+  test.each(cases(blocksIn('raft').filter(({ runs }) => runs)))('%s runs', (_, script) => expectToRun({ script }));
+
+  test.each(cases(blocksIn('json', 'jsonc').filter(({ runs }) => runs)))('%s is valid', async (_, code) => {
+    const isJsonLines = /^\{.*\}\n\{/.test(code);
+    const [first] = (isJsonLines ? code.trim().split('\n') : [code]).map(parseJsonc) as Record<string, unknown>[];
+    expect(first).toBeTypeOf('object');
+    if (first?.cluster) await expectToRun({ script: code });
+    if (first?.bounds) expect((await Workshop.shared().explore(code)).states).toBeGreaterThan(1);
+    if (first?.type === 'history') expect((await Workshop.shared().check(code)).operations).toBeGreaterThan(0);
+  });
+
+  const elements = blocksIn('html')
+    .filter(({ runs }) => runs)
+    .flatMap(({ where, code }) =>
+      [...code.matchAll(/<raft-playground([^>]*)>(.*?)<\/raft-playground>/gs)].map(
+        ([, attributes = '', children = '']) => [where, attributes, children] as const,
+      ),
+    );
+  test.each(elements)('the element at %s opens', async (_, attributes, children) => {
+    const attribute = (name: string) => new RegExp(`\\s${name}="(.*?)"`).exec(attributes)?.[1];
+    const script = /<script type="(?:text\/raft|application\/json)">(.*?)<\/script>/s.exec(children)?.[1];
+    await expectToRun({ script, scenario: attribute('scenario'), variant: attribute('variant') });
+  });
+});
+
+/** A block without an import continues the program before it in the same file. */
+function programsOf(blocks: Block[]): Block[] {
+  const programs: Block[] = [];
+  for (const block of blocks) {
+    const last = programs.at(-1);
+    const isSameFile = last?.where.split(':')[0] === block.where.split(':')[0];
+    if (last && isSameFile && !/^import /m.test(block.code)) last.code += block.code;
+    else programs.push({ ...block });
+  }
+  return programs;
+}
+
+async function expectToRun(source: Source): Promise<void> {
+  const { scenario, variant, rule } = optionsIn(source.script ?? '');
+  const cluster = await openSource({
+    ...source,
+    scenario: source.scenario ?? scenario,
+    variant: source.variant ?? variant,
+    rule,
+  });
+  try {
+    expect(cluster.runScript()).toBe(true);
+    expect(cluster.expectations().filter(({ result }) => result === 'failed')).toEqual([]);
+  } finally {
+    cluster.dispose();
+  }
+}
