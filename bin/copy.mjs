@@ -42,6 +42,9 @@ Move them, or choose another folder.`);
     writeFileSync(target, content);
     record[name] = hash(content);
   }
+  // Figures look here for a site to link to. The user may name one, so an update leaves the file alone.
+  const home = join(folder, 'home.json');
+  if (!lstatSync(home, { throwIfNoEntry: false })) writeFileSync(home, '{ "home": null }\n');
   writeFileSync(join(folder, RECORD), `${JSON.stringify(record, null, 2)}\n`);
   return { files: files.length, bytes: files.reduce((sum, { content }) => sum + content.length, 0) };
 }

@@ -31,6 +31,7 @@ describe('script tag', { tags: 'quick' }, () => {
     await expectFiguresToPlay(page);
     await page.waitForLoadState('networkidle');
     expect(problems).toEqual([]);
+    expect(await page.locator('raft-playground a[href]').count()).toBe(0);
     const files = await readdir(project.at('static/raft'), { recursive: true });
     expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types/.test(file))).toEqual([]);
     expect(await read('static/raft/raft-playground.js')).not.toContain('sourceMappingURL');
@@ -42,7 +43,7 @@ describe('script tag', { tags: 'quick' }, () => {
     await writeFile(
       project.at('blog/index.html'),
       `${HEAD}<script type="module" src="${cdn}raft-playground/dist/raft-playground.js"></script>
-      <raft-playground scenario="first-election" show="ring history" speed="1"></raft-playground>`,
+      <raft-playground scenario="first-election" show="ring history" home="/sandbox/" speed="1"></raft-playground>`,
     );
     const { page, problems } = await visit(await serve(project.at('blog')));
     await expectFiguresToPlay(page);
@@ -66,7 +67,9 @@ test('an update replaces the files of an earlier version, and leaves all others'
   await writeFile(project.at('update/raft-playground.js'), 'old');
   await writeFile(project.at('update/assets/mine.js'), 'mine');
   await copy('update');
+  await writeFile(project.at('update/home.json'), '{ "home": "/sandbox/" }');
   await copy('update');
+  expect(await read('update/home.json')).toContain('/sandbox/');
   expect(await read('update/raft-playground.js')).toContain('customElements');
   expect(await read('update/assets/mine.js')).toBe('mine');
 });

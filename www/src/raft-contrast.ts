@@ -1,6 +1,12 @@
 import type { ContrastCluster } from './engine/contrast.js';
 import type { Baseline } from './shell/baseline.js';
 
+/** On a server, importing this file defines nothing. */
+const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
+
+const DEFAULT_SPEED = 0.04;
+let instances = 0;
+
 /**
  * A cluster that replicates data without Raft, for comparison.
  *
@@ -23,13 +29,6 @@ import type { Baseline } from './shell/baseline.js';
  * @csspart title - The scenario's title.
  * @csspart caption - The current caption.
  */
-
-/** On a server, importing this file defines nothing. */
-const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
-
-const DEFAULT_SPEED = 0.04;
-let instances = 0;
-
 export class RaftContrast extends Base {
   static readonly observedAttributes = ['scenario', 'variant', 'lang'];
 
