@@ -11,10 +11,10 @@ const site = useSite();
 const ARTICLE = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Prose</title>
 <link rel="icon" href="./raft-playground.js"><script type="module" src="./raft-playground.js"></script>
 <main>
-  <p><span id="server" data-raft-highlight="S2">S2</span> <a id="entry" href="#raft:S1%232">entry 2</a>
+  <p><span id="server" data-raft-highlight="S2">S2</span> <a id="entry" href="#raft:S1%231">entry 1</a>
     <a id="near" href="#raft:2">near</a> <a id="both" href="#first:3,S3">both</a>
     <a id="far" href="#second" data-raft-moment="3">far</a> <a id="footnote" href="#fn:1">footnote</a>
-    <span id="other" data-raft-highlight="S4" data-raft-figure="second">S4</span></p>
+    <span id="other" data-raft-highlight="S3" data-raft-figure="second">S3</span></p>
   <raft-playground id="first" scenario="figure-8" show="ring logs caption" start="2"></raft-playground>
   ${'<p>Text.</p>'.repeat(80)}
   <figure id="second"><raft-playground scenario="stale-read" rule="off" show="ring logs diagram history metrics"></raft-playground></figure>
@@ -68,7 +68,7 @@ test('mentions are reached by keyboard, and Escape clears the highlight', async 
   await page.keyboard.press('Tab');
   await expect.poll(() => servers(first)).toEqual(['2']);
   await page.keyboard.press('Tab');
-  await expect.poll(() => entries(first)).toEqual(['1:2:2']);
+  await expect.poll(() => entries(first)).toEqual(['1:1:1']);
   await expect.poll(() => servers(first)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect.poll(() => entries(first)).toEqual([]);
@@ -79,7 +79,7 @@ test('a tapped mention stays highlighted until the next tap', async () => {
   await page.tap('#server');
   await expect.poll(() => servers(first)).toEqual(['2']);
   await page.tap('#other');
-  await expect.poll(() => servers(page.locator(SECOND))).toEqual(['4']);
+  await expect.poll(() => servers(page.locator(SECOND))).toEqual(['3']);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => servers(first)).toEqual([]);
 });
@@ -87,7 +87,7 @@ test('a tapped mention stays highlighted until the next tap', async () => {
 test('each target marks or reveals something', async () => {
   const { page, problems } = await openArticle();
   const figure = await ready(page, SECOND);
-  await goTo(figure, '3');
+  await goTo(figure, '4');
   const marks = {
     'S1-S2': '.link.highlighted[data-link="1 2"]',
     '#1-2': '.log-cell.highlighted[data-at="2:2:2"]',

@@ -61,7 +61,7 @@ export const history = {
     `Checked ${count(operations, 'operation')} on ${count(keys, 'key')} (${decimal(failed)} failed, ${decimal(unknown)} unknown).`,
   noneInFigure: 'No client has made a request.',
   noStaleRead: 'No read has returned a stale value so far.',
-  staleRead: (client: string): string => `Client ${client} read a stale value.`,
+  staleRead: (client: string): string => `Client “${client}” read a stale value.`,
   outdated: 'The history has grown since this check.',
   failed: (why: string): string => `The check failed: ${why}`,
   firstError: 'First error',

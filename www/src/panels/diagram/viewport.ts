@@ -44,8 +44,8 @@ export function following({ fromU, span }: Viewport, presentU: number): Viewport
 /** The viewport of a figure: the whole run if that is legible in `widthPx`, otherwise the part around the playhead. */
 export function framing(presentU: number, endU: number, widthPx: number): Viewport {
   const whole = fitted(Math.max(endU, DEFAULT_SPAN / 2));
-  if (whole.span <= widthPx) return whole;
-  const span = widthPx * 0.7;
+  const span = Math.max(DEFAULT_SPAN / 2.5, widthPx / 2.2);
+  if (whole.span <= span * 1.25) return whole;
   const last = whole.fromU + whole.span - span;
   return { fromU: Math.max(-span * 0.02, Math.min(presentU - span * 0.7, last)), span };
 }

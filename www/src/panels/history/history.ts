@@ -40,6 +40,8 @@ export interface HistoryState {
   /** Shown above the toolbar, and in it. */
   header?: TemplateResult;
   tools?: TemplateResult;
+  /** From a figure's start to its end. */
+  storySpan?: Span | null;
   /** Set in a figure, which has no controls: the stale reads up to the present moment. */
   stale?: readonly OperationView[] | undefined;
 }
@@ -163,10 +165,16 @@ export class HistoryView extends WideView {
     this.#points = result ? pointsOf(this.#operations ?? [], result) : new Points();
   }
 
-  #defaultSpan({ operations, endTimeMs, timeMs, imported }: HistoryState): Span {
+  #defaultSpan({ operations, endTimeMs, timeMs, imported, storySpan }: HistoryState): Span {
     const crowd = this.#lanes.reduce((most, { all }) => Math.max(most, all.length), 1) / DEFAULT_OPERATIONS;
     if (imported) return { fromMs: 0, toMs: Math.max(1, endTimeMs / Math.max(1, crowd)) };
     const firstMs = operations[0]?.calledMs ?? 0;
+    if (storySpan && crowd <= 1) {
+      // The operations that are under way at the start belong to the picture.
+      const { fromMs, toMs } = storySpan;
+      const margin = Math.max(MIN_DEFAULT_MS, (toMs - fromMs) * MARGIN);
+      return { fromMs: Math.max(0, fromMs - margin), toMs: toMs + margin };
+    }
     const length = Math.max(MIN_DEFAULT_MS, (endTimeMs - firstMs) * (1 + 2 * MARGIN));
     if (crowd > 1) return follow(timeMs, Math.max(MIN_DEFAULT_MS, length / crowd), endTimeMs);
     const fromMs = Math.max(0, firstMs - length * MARGIN);

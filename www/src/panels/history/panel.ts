@@ -2,6 +2,7 @@ import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { HistoryFile } from '../../model/history-file.js';
 import { staleReads } from '../../model/stale-reads.js';
+import { endOf, startOf } from '../../model/story.js';
 import { judge, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
 import { atHead } from '../../state/keep-position.js';
@@ -120,10 +121,12 @@ class HistoryPanel implements Panel, Resumable {
     }
     if (this.#wasChecked) this.#checkRun(cluster);
     const { branch, timeMs, endTimeMs } = cluster.frame().header;
+    const story = store.state.compact ? store.story : null;
     const { operations, ticks } = this.#feed.read(cluster);
     this.#view.update({
       operations,
       ticks,
+      storySpan: story && { fromMs: startOf(story).timeMs, toMs: endOf(story).timeMs },
       stale: store.state.compact ? staleReads(operations, timeMs) : undefined,
       ...{ timeMs, endTimeMs, markers: store.summary.markers, playing: store.state.playing },
       judgement: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { type Highlight, hasEntry, hasServer, reveals } from '../../model/highlight.js';
-import { termTint } from '../../model/index.js';
+import { type LogEntryView, termTint } from '../../model/index.js';
 import { type Cell, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import { type Axis, lengthOf } from './axis.js';
@@ -9,7 +9,7 @@ import { type Axis, lengthOf } from './axis.js';
 /** The font size of a cell, as in logs.css, with a margin for wide fonts. */
 const FONT_PX = 12;
 /** What a cell needs besides its text: padding, borders and the gap to the next one. */
-const CELL_PADDING_PX = 16;
+const paddingOf = (compact: boolean): number => (compact ? 12 : 16);
 
 /** A cell, by its server and one of its indexes. */
 export interface Place {
@@ -30,13 +30,15 @@ export interface Grid {
   marks: readonly Mark[];
   highlight: Highlight;
   hasNotes: boolean;
+  compact: boolean;
   /** The one cell that Tab reaches. */
   stop: Place;
   /** The index under the pointer or the focus. */
   current: number | null;
 }
 
-const widthFor = (term: number, label: string): number => widthOf(`${term} ${label}`, FONT_PX) + CELL_PADDING_PX;
+const widthFor = (term: number, label: string, compact: boolean): number =>
+  widthOf(`${term} ${label}`, FONT_PX) + paddingOf(compact);
 
 /** The visible part of the logs, as a table that knows the size of the whole. */
 export function gridOf(grid: Grid): TemplateResult {
@@ -65,14 +67,37 @@ export function gridOf(grid: Grid): TemplateResult {
   `;
 }
 
-/** Equal columns, except that one with a long text takes room from the others if all texts then fit. */
-function columnWidths({ state, first, axis, roomPx }: Grid): number[] {
-  const needs = Array.from({ length: axis.visible }, () => widthOf(String(axis.last), FONT_PX) + CELL_PADDING_PX);
-  for (const { log, labels } of state.rows)
-    for (const { index, term } of log.entries)
-      needs[index - first] = Math.max(needs[index - first] ?? 0, widthFor(term, labels.get(index)?.[0] ?? ''));
+/** The width that each column needs to show the texts of the entries that `counts`. */
+function needsOf(
+  { state, first, axis, compact }: Grid,
+  counts: (entry: LogEntryView, server: number) => boolean,
+): number[] {
+  const padding = paddingOf(compact);
+  const needs = Array.from({ length: axis.visible }, () => widthOf(String(axis.last), FONT_PX) + padding);
+  for (const { id, log, labels } of state.rows)
+    for (const entry of log.entries) {
+      const text = counts(entry, id) ? labels.get(entry.index)?.[0] : '';
+      const at = entry.index - first;
+      needs[at] = Math.max(needs[at] ?? 0, widthFor(entry.term, text ?? '', compact));
+    }
+  return needs;
+}
+
+/**
+ * Equal columns, except that one with a long text takes room from the others if all texts then fit. If they do not, a figure
+ * gives up the word "no-op", and then every text that is not highlighted.
+ */
+function columnWidths(grid: Grid): number[] {
+  const { axis, roomPx, compact, highlight } = grid;
+  const choices = [needsOf(grid, () => true)];
+  if (compact)
+    choices.push(
+      needsOf(grid, ({ kind }) => kind !== 'noop'),
+      needsOf(grid, ({ index }, server) => hasEntry(highlight, server, index, index)),
+    );
   let [room, columns] = [roomPx, axis.visible];
-  if (needs.reduce((sum, need) => sum + need, 0) > room) return needs.map(() => Math.floor(room / columns));
+  const needs = choices.find((choice) => choice.reduce((sum, need) => sum + need, 0) <= room);
+  if (!needs) return Array.from({ length: columns }, () => Math.floor(room / columns));
   for (const need of needs.toSorted((a, b) => b - a)) {
     if (need <= room / columns) break;
     room -= need;
@@ -103,7 +128,7 @@ function cellOf(grid: Grid, row: LogRow, cell: Cell, widthPx: number): TemplateR
   return html`
     <td class="log-cell${isHighlighted(highlight, row.id, cell) ? ' highlighted' : ''}" tabindex=${isStop ? 0 : -1} colspan=${span === 1 ? nothing : span}
       aria-colindex=${cell.first - axis.first + 2} data-at="${row.id}:${cell.first}:${cell.last}"
-    >${entryOf(t, row, cell, t.logs.cell(cell, state.reference), widthPx * span)}${
+    >${entryOf(grid, row, cell, t.logs.cell(cell, state.reference), widthPx * span)}${
       cell.marks.includes('commit')
         ? html`<span class="commit-bar${reveals(highlight, 'commit') ? ' highlighted' : ''}"></span>`
         : nothing
@@ -115,7 +140,7 @@ const letters = (marks: readonly Mark[]): TemplateResult =>
   html`<span class="marks" aria-hidden="true">${marks.map((mark) => html`<b class="log-mark ${mark}">${LETTER[mark]}</b>`)}</span>`;
 
 /** A text is shown whole or not at all. `description` has everything, for screen readers. */
-function entryOf(t: Strings, row: LogRow, cell: Cell, description: string, widthPx: number): TemplateResult {
+function entryOf({ t, compact }: Grid, row: LogRow, cell: Cell, description: string, widthPx: number): TemplateResult {
   if (cell.kind === 'empty') return html`<span class="entry blank" role="img" aria-label=${description}></span>`;
   if (cell.kind === 'snapshot') {
     const { lastIncludedIndex: index } = cell;
@@ -124,7 +149,7 @@ function entryOf(t: Strings, row: LogRow, cell: Cell, description: string, width
   }
   const { entry, committed, durable, conflict } = cell;
   const look = `${committed ? 'committed' : 'pending'}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}`;
-  const text = row.labels.get(entry.index)?.find((label) => widthFor(entry.term, label) <= widthPx + 1);
+  const text = row.labels.get(entry.index)?.find((label) => widthFor(entry.term, label, compact) <= widthPx + 1);
   return html`
     <span class="entry ${termTint(entry.term)} ${look}" role="img" aria-label=${description}>
       <span class="entry-term">${entry.term}</span>${text ? html` <span class="entry-text">${text}</span>` : nothing}

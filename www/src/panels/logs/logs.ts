@@ -113,9 +113,14 @@ export class LogsView extends View {
     this.#resize.disconnect();
   }
 
+  /** Notes give way to entries: a row that is too full shows its role as a letter. */
+  #fitsNotes(columns: number): boolean {
+    return this.#look.hasNotes && HEAD_PX + (columns - 1) * MIN_CELL_PX + NOTE_PX <= this.#width;
+  }
+
   /** What the notes need besides the last of `columns`, which is empty. */
   #notePx(columns: number): number {
-    if (!this.#look.hasNotes) return 0;
+    if (!this.#fitsNotes(columns)) return 0;
     const missing = (NOTE_PX * columns - (this.#width - HEAD_PX)) / Math.max(1, columns - 1);
     return Math.min(NOTE_PX - MIN_CELL_PX, Math.max(0, missing));
   }
@@ -130,13 +135,16 @@ export class LogsView extends View {
     const state = this.#state;
     if (!state) return;
     const { t } = this;
-    const { highlight, compact, hasNotes } = this.#look;
+    const { highlight, compact } = this.#look;
     const [axis, first, detailed] = [this.#axis, this.#first, this.#detailed && !compact];
+    const columns = axis.last - axis.first + 1;
+    const hasNotes = this.#fitsNotes(columns);
+    this.root.classList.toggle('lettered', this.#look.hasNotes && !hasNotes);
     const marks = MARKS.filter((mark) => detailed || reveals(highlight, REVEALED_BY[mark]));
-    const roomPx = this.#width - HEAD_PX - 1 - this.#notePx(axis.last - axis.first + 1);
+    const roomPx = this.#width - HEAD_PX - 1 - this.#notePx(columns);
     const cells = state.rows.map((row) => cellsOf(row, state.reference, { first, count: axis.visible }));
     const seen = this.#hover ?? (this.#hasFocus() || detailed ? this.#focus : null);
-    const grid = { t, state, cells, axis, first, marks, highlight, hasNotes, roomPx };
+    const grid = { t, state, cells, axis, first, marks, highlight, hasNotes, compact, roomPx };
     render(
       html`
         <button type="button" class="small log-details-toggle" data-do="logDetails" ?hidden=${compact} aria-expanded=${detailed} title=${t.logs.detailsHint} @click=${this.#toggleDetails}>${t.logs.details}</button>

@@ -134,9 +134,9 @@ export class RingView extends View {
   }
 
   /** The layout of this frame. After a partition or a new member, servers move to their new places. */
-  #layOut({ frame, clients, expectsClients, compact, jumps }: RingState): Geometry {
+  #layOut({ frame, clients, expectsClients, compact, jumps, quorums }: RingState): Geometry {
     const hasClients = expectsClients || clients.length > 0;
-    const plan = { ...this.#size, groups: groupsOf(frame), hasClients, hasFooter: !compact };
+    const plan = { ...this.#size, groups: groupsOf(frame), hasClients, hasFooter: !compact || quorums !== null };
     const [key, now, from] = [JSON.stringify(plan), performance.now(), this.#geometry];
     if (key !== this.#move.plan) this.#move = { plan: key, from, to: layOut(plan), startedAt: now };
     const move = this.#move;

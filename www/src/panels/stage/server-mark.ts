@@ -160,16 +160,21 @@ function revealed(server: FrameServer, notes: ServerNotes, t: Strings): string[]
   ];
 }
 
-/** What the quorum badges mean. A figure has no legend, so this stands in the corner of its stage. */
-export function quorumKey({ election, commit }: Quorums, { top }: Geometry, t: Strings): SVGTemplateResult {
+/** What the quorum badges mean. A figure has no legend, so this stands at the bottom of its stage. */
+export function quorumKey({ election, commit }: Quorums, { gutter, height }: Geometry, t: Strings): SVGTemplateResult {
   const words = t.cluster.quorumKey;
   const rows: [keyof typeof BADGES, string][] = [];
   if (election) rows.push(['elected', words.elected(election.leader)]);
   if (commit) rows.push(['commits', words.commits(commit.index)]);
   if (election && commit) rows.push(['star', words.both]);
+  // A column in the gutter, or else a row below the servers.
+  const placeAt = (i: number) =>
+    gutter > 0
+      ? { x: 8, y: height - 16 * (rows.length - i) }
+      : { x: rows.slice(0, i).reduce((x, [, text]) => x + widthOf(text, 11) + 26, 8), y: height - 14 };
   return svg`<g class="quorum-key" aria-hidden="true">${rows.map(
-    ([name, text], i) => svg`<g transform=${translate({ x: 8, y: top + 9 + 16 * i })}>
-      <path class="badge ${name}" d=${BADGES[name]}></path><text class="line-of-label" x="11" y="4">${text}</text>
+    ([name, text], i) => svg`<g transform=${translate(placeAt(i))}>
+      <path class="badge ${name}" d=${BADGES[name]}></path><text x="11" y="4">${text}</text>
     </g>`,
   )}</g>`;
 }
