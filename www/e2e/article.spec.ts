@@ -37,7 +37,7 @@ for (const viewport of [
   test(`at ${viewport.width} px every figure runs, with no console message and no layout shift`, {
     tags: viewport.width > 360 ? 'quick' : [],
   }, async () => {
-    const { page, problems } = await site.visit('about:blank', { viewport, alone: true });
+    const { page, problems } = await site.visit('icon.svg', { viewport, alone: true });
     page.on('console', (message) => problems.push(message.text()));
     await page.addInitScript(() => {
       const noted = { shift: 0, errors: [] as unknown[] };
