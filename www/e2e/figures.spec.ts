@@ -39,7 +39,7 @@ const figure = (attributes: string, children = '') =>
 
 /** Opens an article with a column of 680 px. */
 async function article(body: string, prepare?: (page: Page) => Promise<unknown>) {
-  const { page, problems } = await site.visit('about:blank', { reducedMotion: 'no-preference' });
+  const { page, problems } = await site.visit('icon.svg', { reducedMotion: 'no-preference' });
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An article</title><link rel="icon" href="data:,">
     <link rel="stylesheet" href="raft-playground.css"><script type="module" src="raft-playground.js"></script>
     <main style="max-width: 680px"><h1>An article</h1>${body}</main>`;
@@ -62,7 +62,7 @@ test('show, start and end choose the views and the moments, and the timeline is 
   );
   const [a, b] = [await ready(page, '#a'), await ready(page, '#b')];
   expect([await viewsOf(a), await viewsOf(b)]).toEqual([['ring', 'logs'], ['logs']]);
-  expect(await b.locator('button:visible, input:visible, a:visible').count()).toBe(0);
+  expect(await b.locator('.dock :is(button, input, a)').count()).toBe(0);
   expect((await position(b)).timeMs).toBe(1050);
 
   const moments = await a.evaluate((node: Figure) => node.moments);
@@ -145,7 +145,7 @@ test('loop starts over, and a figure loads near the viewport and stops outside i
   const element = page.locator('raft-playground');
   await page.waitForLoadState('networkidle');
   const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-  expect(fetched.filter((name) => /wasm|playground-/.test(name.split('/').at(-1) ?? ''))).toEqual([]);
+  expect(fetched.filter((name) => /wasm|engine/.test(name.split('/').at(-1) ?? ''))).toEqual([]);
   await ready(page);
   const rewound = await element.evaluate(
     (node: Figure) =>
