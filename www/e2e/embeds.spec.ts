@@ -22,6 +22,10 @@ test('ids are unique across embeds, and one engine serves both', async () => {
   const { page } = await site.visit('host-page.html');
   await ready(page, '#split-brain');
   await ready(page, '#figure-8');
+  await page
+    .locator('raft-playground')
+    .evaluateAll((nodes) => nodes.map((node) => node.setAttribute('controls', 'full')));
+  await page.locator('#figure-8 .tools').waitFor();
   const ids = await page.evaluate(() =>
     [...document.querySelectorAll('raft-playground')].flatMap((node) =>
       [...(node.shadowRoot?.querySelectorAll('[id]') ?? [])].map(({ id }) => id),

@@ -34,16 +34,16 @@ export interface RaftMoment {
 /**
  * A real Raft cluster in a page.
  *
- * This file is only the façade; the engine and the views are fetched when the element comes into use.
- * Children in the light DOM are shown until then, and where scripts or wasm do not run.
+ * The engine and the views are downloaded on first use. The element's children are shown until then, and in browsers without
+ * JavaScript or WebAssembly. A child `<script type="application/json">` or `<script type="text/raft">` is its scenario.
  *
  * @attr scenario - Name of a built-in scenario, such as `figure-8`.
  * @attr src - URL of a scenario or a recording, or a link (`#v1:…`).
  * @attr variant - Name of a variant of the scenario, such as `seven` of `two-f-plus-one`.
- * @attr rule - `off` begins a scenario with the rule that it is about switched off, `on` with it on.
- * @attr servers - Number of servers of a free cluster, 5 unless told.
+ * @attr rule - `on` or `off`: the initial state of the rule that the scenario is about. The Sandbox's switch updates it.
+ * @attr servers - Number of servers of a free cluster. Default: 5.
  * @attr preset - For a free cluster: `paper` (no pre-vote, no check-quorum) or `production`. It also adds spare servers.
- * @attr seed - Seed of the run.
+ * @attr seed - Seed of the run. It overrides a scenario's seed; recordings and links keep theirs.
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
  * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`.
  * @attr start - Where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
@@ -55,31 +55,33 @@ export interface RaftMoment {
  * @attr height - The height of a figure in pixels. Default: what its views need.
  * @attr layout - With `full` controls: `sandbox` (the default) or `lab`.
  * @attr tab - With `full` controls: the open tab, such as `rules` or `metrics`. It selects its layout.
- * @attr theme - `light`, `dark` or `auto`; without it the page's colour scheme counts.
- * @attr lang - Language of the interface, `en` or `zh`; without it that of the page around it.
- * @attr keep - With it, the run and all around it survive a reload of the tab; its value tells the elements of a page apart.
- * @attr page-keys - Its keys also work while nothing on the page has the focus: for a page that is about this element.
+ * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
+ * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
+ * @attr keep - Restores the run and the UI state after a reload of the tab. Give each element of a page a different value.
+ * @attr page-keys - Keyboard shortcuts also work while nothing on the page has the focus.
  * @attr page-nav - Hides the buttons for Sandbox and Lab: for a page that sets `layout` or `tab` from its own navigation.
  * @attr loading - `lazy` waits until the element nears the viewport, `eager` does not. Default: `lazy` with `show` or a scenario in place.
  * @attr autoplay - Plays when ready, unless the user prefers reduced motion.
- * @attr tour - With `full` controls: offers a tour to who is here for the first time.
- * @attr speed - Simulated time per real time, 0.04 unless told.
+ * @attr tour - With `full` controls: offers a tour on the first visit.
+ * @attr speed - Ratio of simulated time to real time. Default: 0.04.
  * @event ready - The cluster can be used: `{ servers, seed, scenario }`.
  * @event step - The position has changed (while it plays, at most ten times a second): `{ step, headStep, timeMs }`.
  * @event leaderchange - `{ leader, term }`; `leader` is null when there is none.
- * @event violation - The checker found a safety property broken: `{ invariant, name, step, text }`.
+ * @event violation - The checker has found a safety violation: `{ invariant, name, step, text }`.
  * @event breakpoint - A playing run has stopped at breakpoints: `{ ids, event, branch, step, timeMs }`.
  * @event viewchange - Another tab or layout is shown: `{ layout, tab }`.
- * @event error - `{ code, message }`.
+ * @event error - A run could not be opened, or an action failed: `{ code, message }`.
  * @slot - The poster: shown until the cluster is ready, and if it cannot be opened.
- * @csspart playground - The whole.
- * @csspart stage - The ring.
- * @csspart node - One server of the ring.
- * @csspart message - One message of the ring.
- * @csspart link - The way between two servers of the ring.
- * @csspart toolbar - The transport.
- * @csspart title - The title of the experiment.
- * @csspart caption - What is happening now.
+ * @csspart playground - The outer box.
+ * @csspart stage - The drawing of the cluster.
+ * @csspart node - A server on the stage.
+ * @csspart message - A message on the stage.
+ * @csspart link - The link between two servers.
+ * @csspart toolbar - The playback controls.
+ * @csspart title - The scenario's title.
+ * @csspart caption - The current caption.
+ * @csspart dense - The box around a stage with at least 10 servers or 20 messages.
+ * @csspart dense-logs - The box around logs with at least 7 servers or 20 visible entries.
  */
 export class RaftPlayground extends Base {
   static readonly observedAttributes = [
@@ -235,7 +237,7 @@ export class RaftPlayground extends Base {
     return attach(this, options);
   }
 
-  /** What the console API needs from this element. Not part of the public API. */
+  /** What the console API needs from this element. @internal */
   readonly debugTarget: DebugTarget = {
     cluster: () => this.cluster,
     breakpoints: () => this.#playground?.store.breakpoints ?? null,
