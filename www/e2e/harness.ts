@@ -63,7 +63,7 @@ async function openSite(): Promise<Site> {
         await page.addInitScript(() => {
           if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
         });
-      const problems = watch(page, new URL(path, url).origin);
+      const problems = watch(page, new URL(path === 'about:blank' ? '' : path, url).origin);
       reports.push(reporter(page, problems));
       await page.goto(new URL(path, url).href);
       return { page, problems };
