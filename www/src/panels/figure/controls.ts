@@ -33,7 +33,7 @@ export function mount({ store, t, root, invalidate }: PanelContext<Strings>): Pa
           <div class="figure-controls" role="group" aria-label=${t.transportLabel}>
             <button type="button" class="icon-button primary" data-do="play" title=${label} aria-label=${label} @click=${() => dispatch(root, 'togglePlay', undefined)}>${icon(playing ? 'pause' : 'play')}</button>
             ${storyTrack({ t, root, story: store.story, header: cluster.frame().header, markers: store.summary.markers })}
-            ${home && link.href ? html`<a class="open" data-do="open" href=${link.href} target="_blank" rel="noopener" title=${t.figure.openHint} @click=${() => store.player?.pause()}>${t.figure.open} <span aria-hidden="true">↗</span></a>` : nothing}
+            ${home ? html`<a class="open" data-do="open" href=${link.href || home.href} target="_blank" rel="noopener" title=${t.figure.openHint} @click=${() => store.player?.pause()}>${t.figure.open} <span aria-hidden="true">↗</span></a>` : nothing}
           </div>
         `,
         root,
