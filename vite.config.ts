@@ -1,6 +1,7 @@
 import { defineConfig, type Plugin } from 'vite';
 import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
+import { lessonFiles } from './scripts/lib/lesson-files.mjs';
 import { bundlerImports } from './scripts/lib/package/bundlers.mjs';
 import { pageStyleSheet } from './scripts/lib/page-styles.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
@@ -53,6 +54,7 @@ export default defineConfig({
     sitePages,
     leanSchema,
     scenarioTitles,
+    lessonFiles,
     plainImports,
     pageStyleSheet,
     debugModule,

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { lessonFiles } from './scripts/lib/lesson-files.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
 
 /** How long a browser test waits for something. `E2E_TIMEOUT` shortens it while failures are expected. */
@@ -40,7 +41,7 @@ export default defineConfig({
     projects: [
       {
         cacheDir: '../node_modules/.vite',
-        plugins: [scenarioTitles],
+        plugins: [scenarioTitles, lessonFiles],
         test: {
           name: 'unit',
           root: 'www',

@@ -14,6 +14,7 @@ const INPUTS = [
   'www',
   'www/src/generated',
   'scenarios',
+  'lessons',
   'schemas',
   'vite.config.ts',
   'scripts/lib/policy.mjs',

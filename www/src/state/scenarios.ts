@@ -1,5 +1,6 @@
 import { RaftError } from '../engine/error.js';
 import { closestName } from '../engine/spelling.js';
+import type { Lesson } from '../model/lesson.js';
 import { part } from './failure.js';
 
 /** The built-in scenarios. Each is fetched on first use. */
@@ -7,6 +8,8 @@ const FILES = import.meta.glob<string>(['../../../scenarios/*.json', '!../../../
   query: '?raw',
   import: 'default',
 });
+
+const LESSONS = import.meta.glob<Lesson>('../../../lessons/*.yaml', { import: 'default' });
 
 /** The scenarios of designs other than Raft, which `<raft-contrast>` shows. */
 const BASELINES = ['async-primary', 'read-write-quorums', 'write-all'];
@@ -32,6 +35,12 @@ export async function baselineJson(name: string): Promise<string> {
   if (scenarioNames().includes(name))
     throw new RaftError('unknownScenario', `scenario ${JSON.stringify(name)} needs the <raft-playground> element`);
   return load(name);
+}
+
+/** The lesson of a built-in scenario. */
+export async function lessonOf(name: string): Promise<Lesson | null> {
+  const loader = LESSONS[`../../../lessons/${name}.yaml`];
+  return loader ? part(loader()) : null;
 }
 
 function load(name: string): Promise<string> {

@@ -1,0 +1,174 @@
+// Plays every run of a lesson and checks its text against it. The tests and `npm run lesson` use this.
+
+import { ContrastCluster } from '../engine/contrast.js';
+import type { WasmSource } from '../engine/load.js';
+import { Cluster } from '../engine.js';
+import type { Scenario } from '../model/index.js';
+import { type Bilingual, type Lesson, type LessonRun, plainText, runKey } from '../model/lesson.js';
+import { hasReached, type Moment, type Story } from '../model/story.js';
+import { BaselineRun } from '../panels/baseline/run.js';
+import { lessonStory, type ScriptedRun, scriptedRun } from '../state/lesson-story.js';
+import { Workshop } from '../workshop.js';
+import { baselineState, raftState } from './describe.js';
+import { checkedLesson } from './shape.js';
+
+const MAX_ENGLISH = 240;
+const MAX_CHINESE = 130;
+/** Five seconds at the default speed. */
+const MAX_SPAN = 5_000 * 0.04;
+const CITATION = /§\s?\d|Figure \d|图 ?\d/;
+
+export interface Modules {
+  engine?: WasmSource;
+  workshop?: WasmSource;
+}
+
+/** A run that has been opened for checking. */
+export interface OpenedRun extends ScriptedRun {
+  state(): string;
+  holds(step: LessonRun['steps'][number]): boolean | Promise<boolean>;
+  /** What goes wrong with the scenario's own script and expectations. */
+  problems(): Promise<string[]>;
+  dispose(): void;
+}
+
+/** The runs of a scenario, by their keys in a lesson. */
+export async function runsOf(json: string, modules: Modules = {}): Promise<Map<string, Scenario>> {
+  const { cluster, variants = [] } = JSON.parse(json) as Scenario;
+  if (cluster.design) {
+    const runs = await ContrastCluster.variants(json, modules.workshop);
+    return new Map(runs.map((run, i) => [variants[i - 1]?.id ?? 'main', run]));
+  }
+  const base = await Cluster.fromScenario(json, modules.engine);
+  const runs = base.runs();
+  base.dispose();
+  return new Map(runs.map(({ name, scenario }) => [runKey(name), scenario]));
+}
+
+export async function openRun(scenario: Scenario, modules: Modules = {}): Promise<OpenedRun> {
+  if (scenario.cluster.design) return openBaseline(scenario, modules);
+  const cluster = await Cluster.fromScenario(JSON.stringify(scenario), modules.engine);
+  return {
+    ...scriptedRun(cluster),
+    state: () => raftState(cluster),
+    holds: ({ claim }) => cluster.runUntil(claim, { maxSteps: 0 }).held,
+    problems: async () => (cluster.runScript() ? cluster.problems() : ['the script does not end']),
+    dispose: () => cluster.dispose(),
+  };
+}
+
+/** Only a script can evaluate a condition on another design, so its steps are script lines and a claim becomes an expectation. */
+async function openBaseline(scenario: Scenario, modules: Modules): Promise<OpenedRun> {
+  const cluster = await ContrastCluster.fromScenario(scenario, modules.workshop);
+  const workshop = new Workshop({ worker: false, ...modules.workshop });
+  const play = async (script = scenario.script) =>
+    (await workshop.playScenario(JSON.stringify({ ...scenario, script }))).problems;
+  const run = new BaselineRun(cluster);
+  return {
+    run: Object.assign(run, { isBusy: () => !run.quiet }),
+    linesCarriedOut: () => cluster.view().linesCarriedOut,
+    runUntil: () => false,
+    state: () => baselineState(cluster),
+    async holds({ at: { line, afterMs }, claim }) {
+      const script = scenario.script
+        ?.slice(0, line)
+        .map((one, i) => (i + 1 === line ? { ...one, expect: claim } : one));
+      return line !== undefined && afterMs === undefined && (await play(script)).length === 0;
+    },
+    problems: play,
+    dispose() {
+      workshop.dispose();
+      cluster.dispose();
+    },
+  };
+}
+
+/** What is wrong with a lesson. `log` gets the text and the state of each step. */
+export async function checkLesson(
+  json: string,
+  written: unknown,
+  { log, ...modules }: Modules & { log?: (text: string) => void } = {},
+): Promise<string[]> {
+  const lesson = checkedLesson(written);
+  const runs = await runsOf(json, modules);
+  const problems = textProblems(JSON.parse(json), lesson);
+  for (const key of Object.keys(lesson.runs)) if (!runs.has(key)) problems.push(`${key}: the scenario has no such run`);
+  for (const [key, scenario] of runs) {
+    const text = lesson.runs[key];
+    log?.(`\n=== ${key}`);
+    const found = text ? await runProblems(await openRun(scenario, modules), text, log) : ['the run has no text'];
+    problems.push(...found.map((problem) => `${key}: ${problem}`));
+  }
+  return problems;
+}
+
+async function runProblems(opened: OpenedRun, text: LessonRun, log?: (text: string) => void): Promise<string[]> {
+  const claims: (boolean | Promise<boolean>)[] = [];
+  const onStep = ({ number, text: { en } }: Moment) => {
+    const step = text.steps[number - 1];
+    if (step) claims.push(opened.holds(step));
+    log?.(`${number}. ${en}\n${opened.state()}`);
+  };
+  try {
+    const story = lessonStory(opened, text, onStep);
+    const held = await Promise.all(claims);
+    return [
+      ...held.flatMap((holds, i) => (holds ? [] : [`the claim of step ${i + 1} does not hold`])),
+      ...paceProblems(story),
+      ...(await opened.problems()),
+    ];
+  } catch (error) {
+    return [`at step ${claims.length + 1}: ${error instanceof Error ? error.message : error}`];
+  } finally {
+    opened.dispose();
+  }
+}
+
+function paceProblems({ stops }: Story): string[] {
+  return stops.flatMap((stop, i) => {
+    const before = stops[i - 1];
+    if (before && hasReached(before, stop)) return [`step ${i + 1} is at the same moment as step ${i}`];
+    return stop.at - (before?.at ?? 0) > MAX_SPAN ? [`step ${i + 1} takes more than 5 s to reach`] : [];
+  });
+}
+
+function textProblems(scenario: Scenario, lesson: Lesson): string[] {
+  const problems: string[] = [];
+  const require = (holds: unknown, problem: string) => holds || problems.push(problem);
+  const translated = (text: Partial<Bilingual> | null | undefined, what: string) =>
+    require(text?.en?.trim() && /\p{Script=Han}/u.test(text.zh ?? ''), `${what} needs English and Chinese`);
+  const { title, question, variants = [], script = [] } = scenario;
+  require(/^[^:]+: .+\?$/.test(title.en) &&
+    /^[^：]+：.+？$/.test(title.zh ?? ''), 'the title is not "term: question?"');
+  translated(question, 'the question');
+  translated(lesson.tryIt, 'tryIt');
+  for (const variant of variants) require(variant.title.zh, `variant ${variant.id} needs a Chinese title`);
+  const lines = [script, ...variants.map((variant) => variant.script ?? [])].flat();
+  require(!lines.some(({ caption }) => caption), 'the scenario has captions: its text belongs in the lesson');
+  require(variants.length === 0 || lesson.runs.main?.label, 'main needs a label, because there are variants');
+  require(lesson.tryIt.step <= (lesson.runs.main?.steps.length ?? 0), 'tryIt names no step of the main run');
+  for (const [key, { steps, takeaway }] of Object.entries(lesson.runs)) {
+    require(steps.length >= 3 && steps.length <= 8, `${key}: a run has 3 to 8 steps`);
+    translated(takeaway, `${key}: the takeaway`);
+    require(CITATION.test(takeaway.en) &&
+      CITATION.test(takeaway.zh), `${key}: the takeaway cites no section or figure`);
+    for (const [i, step] of steps.entries()) {
+      const name = `${key}: step ${i + 1}`;
+      const { predict } = step;
+      translated(step, name);
+      require(plainText(step.en).length <= MAX_ENGLISH, `${name} has more than ${MAX_ENGLISH} characters in English`);
+      require(widthOf(plainText(step.zh)) <= MAX_CHINESE, `${name} is wider than ${MAX_CHINESE} Chinese characters`);
+      if (!predict) continue;
+      translated(predict, `${name}: the prediction`);
+      translated(predict.reason, `${name}: the reason`);
+      require(i > 0, `${name}: a prediction needs a step before it`);
+      const correct = predict.options.filter((option) => option.correct).length;
+      require(predict.options.length >= 2 &&
+        correct === 1, `${name}: a prediction has several options, and one is correct`);
+    }
+  }
+  return problems;
+}
+
+/** A Latin letter is half as wide as a Chinese character. */
+const widthOf = (text: string): number => text.length - (text.match(/[ -~]/g)?.length ?? 0) / 2;

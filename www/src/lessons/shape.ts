@@ -1,0 +1,37 @@
+import * as is from '../engine/arguments.js';
+import { EXTRA_VIEWS, type Lesson } from '../model/lesson.js';
+
+const text = is.longText(2_000);
+const words = { en: text, zh: text };
+const bilingual = is.object(words, 'en', 'zh');
+const view = is.oneOf(...EXTRA_VIEWS);
+/** The engine checks a condition when it evaluates it. */
+const condition: is.Check<unknown> = (value) => value;
+
+const prediction = is.object(
+  { ...words, options: is.list(is.object({ ...words, correct: is.boolean }, 'en', 'zh'), 4), reason: bilingual },
+  ...(['en', 'zh', 'options', 'reason'] as const),
+);
+const anchor = is.object({ line: is.count(1), when: condition, afterMs: is.milliseconds });
+const step = is.object(
+  { ...words, at: anchor, claim: condition, highlight: text, view, predict: prediction },
+  ...(['en', 'zh', 'at', 'claim'] as const),
+);
+const run = is.object({ label: bilingual, view, steps: is.list(step), takeaway: bilingual }, 'steps', 'takeaway');
+const amount = is.milliseconds;
+const slider = is.object(
+  { ...words, min: amount, max: amount, step: amount, unit: text, set: is.list(text) },
+  ...(['en', 'zh', 'min', 'max', 'step', 'set'] as const),
+);
+const lesson = is.object(
+  {
+    keywords: is.list(text),
+    runs: is.record(text, run),
+    tryIt: is.object({ ...words, step: is.count(1) }, 'en', 'zh', 'step'),
+    explore: is.object({ run: text, sliders: is.list(slider), readouts: is.list(text) }, 'sliders', 'readouts'),
+  },
+  ...(['keywords', 'runs', 'tryIt'] as const),
+);
+
+/** Throws an error that names the path of a missing or unknown field. */
+export const checkedLesson = (value: unknown): Lesson => lesson(value, 'lesson') as Lesson;

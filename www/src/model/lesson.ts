@@ -1,0 +1,83 @@
+import type { Condition, MetricName } from '../generated/glue.js';
+
+/** A text in both languages. `code` and *emphasis* are the only markup. */
+export interface Bilingual {
+  en: string;
+  zh: string;
+}
+
+/** The teaching text of a built-in scenario: `lessons/<id>.yaml`. The title and the question are the scenario's. */
+export interface Lesson {
+  /** Terms and synonyms for the search, in either language. */
+  keywords: string[];
+  /** By run: `main`, the id of a variant, and either of those followed by `/off` for the run without the rule. */
+  runs: Record<string, LessonRun>;
+  /** A task for the Sandbox, which opens at a step of the main run. */
+  tryIt: Bilingual & { step: number };
+  explore?: Exploration;
+}
+
+export const EXTRA_VIEWS = ['diagram', 'history', 'metrics'] as const;
+export type ExtraView = (typeof EXTRA_VIEWS)[number];
+
+export interface LessonRun {
+  /** The name of the main run among the variants, which have titles of their own. */
+  label?: Bilingual;
+  /** Shown beside the stage and the logs in every step. */
+  view?: ExtraView;
+  steps: Step[];
+  takeaway: Bilingual;
+}
+
+export interface Step extends Bilingual {
+  at: Anchor;
+  /** What the text says about the state. A test checks it. */
+  claim: Condition;
+  /** Targets as in `model/highlight.ts`. */
+  highlight?: string;
+  view?: ExtraView;
+  /** Asked before the step is played. */
+  predict?: Prediction;
+}
+
+/** Where a step is. From the previous step on, the run waits for each of these in this order. */
+export interface Anchor {
+  /** This many lines of the script have been carried out. */
+  line?: number;
+  when?: Condition;
+  afterMs?: number;
+}
+
+export interface Prediction extends Bilingual {
+  options: (Bilingual & { correct?: boolean })[];
+  /** Shown after any answer. */
+  reason: Bilingual;
+}
+
+/** Sliders that change a run's scenario, and what is then measured. */
+export interface Exploration {
+  /** The run that the sliders change. Default: `main`. */
+  run?: string;
+  sliders: Slider[];
+  readouts: Readout[];
+}
+
+export interface Slider extends Bilingual {
+  min: number;
+  max: number;
+  step: number;
+  unit?: string;
+  /** JSON pointers into the scenario, such as `/cluster/disk/latencyMs`. The first has the initial value. */
+  set: string[];
+}
+
+export type Readout = MetricName | 'staleReads' | 'conflicts' | 'violations';
+
+/** The key in `Lesson.runs` of a run that the engine calls `id/variant/with-rule`. */
+export function runKey(name: string): string {
+  const [, variant = 'main', rule] = /^[^/]+(?:\/([^/]+))?\/(with|without)-rule$/.exec(name) ?? [];
+  return rule === 'without' ? `${variant}/off` : variant;
+}
+
+/** A lesson's text without its markup. */
+export const plainText = (text: string): string => text.replace(/`([^`]+)`|\*([^*]+)\*/g, '$1$2');

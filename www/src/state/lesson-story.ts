@@ -1,0 +1,66 @@
+import { Cluster, RaftError } from '../engine.js';
+import { parseHighlight } from '../model/highlight.js';
+import type { Condition, Scenario } from '../model/index.js';
+import { type Anchor, type LessonRun, plainText, runKey } from '../model/lesson.js';
+import type { Moment, Story } from '../model/story.js';
+import { type PacedRun, positionOf } from './pacing.js';
+import { lessonOf, scenarioJson, scenarioNames } from './scenarios.js';
+import { pacedRun, storyOf } from './story.js';
+
+const MAX_STEPS = 100_000;
+
+/** A run in which the steps of a lesson can be found. */
+export interface ScriptedRun {
+  run: PacedRun;
+  linesCarriedOut(): number;
+  /** Steps until a condition holds, and returns whether it does. */
+  runUntil(condition: Condition): boolean;
+}
+
+export const scriptedRun = (cluster: Cluster): ScriptedRun => ({
+  run: pacedRun(cluster),
+  linesCarriedOut: () => cluster.linesCarriedOut(),
+  runUntil: (condition) => cluster.runUntil(condition, { maxSteps: MAX_STEPS }).held,
+});
+
+/** Plays a new run to the last step of its lesson. `onStep` is called at each step. Throws if a step is never reached. */
+export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?: (moment: Moment) => void): Story {
+  const moments = steps.map(({ at, en, zh, highlight = '' }, i): Moment => {
+    if (!reach(scripted, at)) throw new RaftError('invalidScenario', `step ${i + 1} of the lesson is never reached`);
+    const text = { en: plainText(en), zh: plainText(zh) };
+    const moment = { ...positionOf(scripted.run), number: i + 1, text, highlight: parseHighlight(highlight) };
+    onStep?.(moment);
+    return moment;
+  });
+  return storyOf(scripted.run, 0, moments, { step: 0, timeMs: 0 }, positionOf(scripted.run));
+}
+
+function reach({ run, linesCarriedOut, runUntil }: ScriptedRun, { line = 0, when, afterMs }: Anchor): boolean {
+  while (linesCarriedOut() < line) if (run.step >= MAX_STEPS || !run.stepOnce()) return false;
+  if (when && !runUntil(when)) return false;
+  return afterMs === undefined || run.advanceTo(run.timeMs + afterMs, MAX_STEPS) < MAX_STEPS;
+}
+
+/** The story of a built-in lesson, if `scenario` is exactly one of its runs. It is played in a cluster of its own. */
+export async function builtInStory(scenario: Scenario): Promise<Story | null> {
+  if (!scenarioNames().includes(scenario.id)) return null;
+  const [lesson, json] = await Promise.all([lessonOf(scenario.id), scenarioJson(scenario.id)]);
+  if (!lesson) return null;
+  const base = await Cluster.fromScenario(json);
+  const found = base.runs().find((run) => behaviourOf(run.scenario) === behaviourOf(scenario));
+  base.dispose();
+  const run = found && lesson.runs[runKey(found.name)];
+  if (!run) return null;
+  const cluster = await Cluster.fromScenario(JSON.stringify(found.scenario));
+  try {
+    return lessonStory(scriptedRun(cluster), run);
+  } finally {
+    cluster.dispose();
+  }
+}
+
+/** What decides a run. Rules are on unless a scenario switches them off. */
+function behaviourOf({ version, cluster: { rules = {}, ...cluster }, script }: Scenario): string {
+  const off = Object.entries(rules).flatMap(([name, on]) => (on ? [] : [name]));
+  return JSON.stringify([version, cluster, off.sort(), script]);
+}
