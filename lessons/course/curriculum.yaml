@@ -1,0 +1,89 @@
+# The order of the lessons. Every built-in scenario is in one chapter, and either on the core path or under one of its lessons.
+
+core:
+  - single-point-of-failure
+  - normal-operation
+  - first-election
+  - split-vote
+  - quorum-overlap
+  - split-brain
+  - consistency-check
+  - election-restriction
+  - figure-8
+  - stale-read
+  - install-snapshot
+  - joint-consensus
+
+chapters:
+  - id: replicas
+    en: Logs and replicas
+    zh: 日志与副本
+    lessons: [one-log-one-order, replay-after-crash, runaway-leader, replicas-are-not-throughput]
+  - id: persistence
+    en: Persistence
+    zh: 持久化
+    lessons: [forget-the-vote, forget-the-term, ack-before-fsync, persist-when-talking, fsync-ceiling]
+  - id: majorities
+    en: Majorities and partitions
+    zh: 多数派与网络分区
+    lessons: [single-point-of-failure, two-f-plus-one, no-majority-no-progress, quorum-overlap, split-brain, partition-heals]
+  - id: election
+    en: Leader election
+    zh: Leader 选举
+    lessons:
+      [first-election, three-outcomes, split-vote, redraw-every-time, higher-term-wins, old-terms-are-ignored,
+       rejoining-disrupts, isolated-leader, timeout-bounds, one-way-link, leaderless-costs-more]
+  - id: replication
+    en: Log replication
+    zh: 日志复制
+    lessons:
+      [normal-operation, slow-follower, consistency-check, fast-backup, figure-7, only-truncate-on-conflict, leader-append-only]
+  - id: safety
+    en: Safety
+    zh: 安全性
+    lessons:
+      [election-restriction, figure-8, figure-8-e, why-no-op, indirect-commit, stored-is-not-committed, commit-then-crash,
+       dirty-minority-leader, network-blip, leader-completeness-proof, log-matching-proof]
+  - id: clients
+    en: Clients and reads
+    zh: 客户端与读请求
+    lessons:
+      [success-failure-unknown, not-the-leader, executed-twice, stale-read, read-index, lease-and-clock, read-before-no-op,
+       follower-reads, zookeeper-sessions, consistency-ladder, linearizable-or-not]
+  - id: snapshots
+    en: Snapshots
+    zh: 快照
+    lessons:
+      [snapshot-is-the-table, compaction, install-snapshot, copy-on-write, stale-snapshot, snapshot-carries-config,
+       snapshot-carries-sessions]
+  - id: membership
+    en: Membership changes
+    zh: 成员变更
+    lessons:
+      [two-majorities, joint-consensus, one-at-a-time, one-at-a-time-bug, catch-up-first, leader-removes-itself,
+       removed-server-disrupts, learners, transfer-leadership]
+  - id: contrast
+    en: Other designs
+    zh: 其他复制方案
+    lessons: [write-all, async-primary, read-write-quorums, byzantine]
+
+deeper:
+  single-point-of-failure: [replay-after-crash, replicas-are-not-throughput, write-all, async-primary]
+  normal-operation:
+    [one-log-one-order, slow-follower, not-the-leader, ack-before-fsync, persist-when-talking, fsync-ceiling, runaway-leader,
+     leaderless-costs-more]
+  first-election: [three-outcomes, higher-term-wins, old-terms-are-ignored, forget-the-vote, forget-the-term]
+  split-vote: [redraw-every-time, timeout-bounds]
+  quorum-overlap: [two-f-plus-one, no-majority-no-progress, read-write-quorums, byzantine]
+  split-brain: [partition-heals, network-blip, isolated-leader, rejoining-disrupts, one-way-link]
+  consistency-check: [fast-backup, figure-7, only-truncate-on-conflict, leader-append-only, log-matching-proof]
+  election-restriction: [commit-then-crash, dirty-minority-leader, leader-completeness-proof]
+  figure-8: [why-no-op, figure-8-e, indirect-commit, stored-is-not-committed]
+  stale-read:
+    [linearizable-or-not, read-index, lease-and-clock, read-before-no-op, follower-reads, success-failure-unknown,
+     executed-twice, zookeeper-sessions, consistency-ladder]
+  install-snapshot:
+    [snapshot-is-the-table, compaction, copy-on-write, stale-snapshot, snapshot-carries-config, snapshot-carries-sessions]
+  joint-consensus:
+    [two-majorities, one-at-a-time, one-at-a-time-bug, learners, catch-up-first, leader-removes-itself,
+     removed-server-disrupts, transfer-leadership]
