@@ -10,7 +10,7 @@ let instances = 0;
 /**
  * A cluster that replicates data without Raft, for comparison.
  *
- * This file is only the façade, as for `<raft-playground>`: the engine and the views are fetched when the element is connected.
+ * The engine and the views are downloaded when the element is connected.
  *
  * @attr scenario - `write-all`, `async-primary` or `read-write-quorums`.
  * @attr variant - The id of one of the scenario's variants.

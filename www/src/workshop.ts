@@ -79,16 +79,16 @@ export interface Hooks<Progress = never> {
   signal?: AbortSignal;
 }
 
-/** At which level of consistency, and with how much work at each. */
+/** The consistency level to check, and the search budget. */
 export interface JudgeOptions {
-  /** One level; without it, all of them. */
+  /** One level. Default: all of them. */
   level?: Level;
-  /** Most steps of a search at each level: by default ten million, some seconds. */
+  /** The maximum search steps per level. Default: 10,000,000, which takes some seconds. */
   budget?: number;
 }
 
 export interface LogsOptions {
-  /** Most states that the search for a history visits. Default: 100,000. */
+  /** The maximum number of states that the search for a history visits. Default: 100,000. */
   budget?: number;
 }
 
@@ -99,18 +99,18 @@ export type LogsErrorDetails = { line: number } & ParseProblem;
 export interface HistoryOptions {
   /** The value of every key before the first operation. By default that of the header, or `null`. */
   initial?: string | number | boolean | null;
-  /** What a key is. By default that of the header, or inferred from the operations. */
+  /** The data model of a key. Default: the header's, or inferred from the operations. */
   model?: (typeof shapes.MODELS)[number];
 }
 
-/** Which seeds are tried: so many from 0 on, or from one to before another. */
+/** The trials of a sweep. `seeds` is a count from 0, or a range that excludes its end. */
 export interface SweepConfig {
   seeds: number | [first: number, end: number];
   /** The mix of faults; `swarm` by default. Every seed runs in every style. */
   style?: Style | Style[] | 'all';
   /** Rules that are switched off. */
   without?: RuleName[];
-  /** How often faults occur, instead of what each seed draws. */
+  /** Fixed fault rates, instead of those that each seed draws. */
   dials?: Dials;
   /** Coverage-guided fault injection: a seed reaches more situations, and takes several times as long. */
   guided?: boolean;
@@ -120,12 +120,12 @@ export interface SweepConfig {
 export type DialKind = Exclude<FaultKind, 'reorder'>;
 
 /**
- * Rates of faults; what is absent is left to the seed, 0 is never. `drop` and `duplicate` are thousandths of all messages, 0 to
- * 1,000; the others are faults per simulated minute, 0 to 6,000.
+ * Fault rates. An omitted rate is drawn from the seed, and 0 disables the fault. `drop` and `duplicate` are per 1,000
+ * messages (0 to 1,000); the others are per simulated minute (0 to 6,000).
  */
 export type Dials = Partial<Record<DialKind, number>>;
 
-/** The trial of a sweep that failed; a `SweepResult` and what was switched off say enough. */
+/** A failed trial: a `SweepResult`, plus the rules that were off. */
 export interface FailedTrial {
   style: Style;
   seed: number;
@@ -134,11 +134,11 @@ export interface FailedTrial {
   guided?: boolean;
 }
 
-/** A run: what `cluster.save()` or `cluster.pack()` returned, or the cluster itself. */
+/** A cluster, or a recording from `cluster.save()` or `cluster.pack()`. */
 export type Recorded = string | Blob | { save(): string };
 
 export interface WorkshopOptions extends WasmSource {
-  /** `false`: in the page itself, in slices. Otherwise in a worker, if the page can have one. */
+  /** `false` runs tasks on the calling thread, in short batches. Default: in a worker, if one can be started. */
   worker?: boolean;
 }
 
@@ -148,10 +148,9 @@ const DEFAULT_STATES = 1_000_000;
 const DEFAULT_RUNS = 4_000;
 
 /**
- * Long-running tools: consistency checks, exports, sweeps and the explorer.
- *
- * It works in a worker, several tasks side by side, and is loaded by the first one. Mistakes of the caller reject with `RaftError`,
- * whose `details.path` (and `details.line`) says where they are.
+ * Long-running tools: consistency checks, exports, sweeps and the explorer. The first task loads the module and
+ * starts a worker, which all tasks share. Invalid input rejects with a `RaftError` whose `details.path` or
+ * `details.line` locates it.
  */
 export class Workshop {
   static #shared: Workshop | undefined;
@@ -167,7 +166,7 @@ export class Workshop {
     this.#options = options;
   }
 
-  /** The one that all clusters of a page share. */
+  /** Returns the instance that all clusters of a page share. */
   static shared(): Workshop {
     if (!Workshop.#shared || Workshop.#shared.#isDisposed) Workshop.#shared = new Workshop();
     return Workshop.#shared;
@@ -201,25 +200,25 @@ export class Workshop {
   }
 
   /**
-   * The present branch of a run, from its start to the moment that it shows, in the format of another tool. A run that the
-   * format cannot tell is refused.
+   * Exports the current branch of a run, from its start to its current step, for another tool. It rejects if the format
+   * cannot represent the run.
    */
   async export(recording: Recorded, format: ExportFormat, options: Hooks = {}): Promise<string> {
     return (await this.exportFile(recording, format, options)).text();
   }
 
-  /** The same as a file. Its text, which may have a hundred megabytes, does not pass through the page. */
+  /** Like `export`, but returns a `Blob`, so that a long text does not pass through the main thread. */
   async exportFile(recording: Recorded, format: ExportFormat, options: Hooks = {}): Promise<Blob> {
     const hooks = only(options);
     return this.#run('export', { recording: saved(recording), format: shapes.format(format, 'format') }, hooks);
   }
 
-  /** Runs an exported `trace-json`, as text or as a file, again and compares everything that happens. */
+  /** Replays a `trace-json` export and compares every event. */
   async replay(trace: string | Blob, options: Hooks = {}): Promise<ReplayReport> {
     return this.#run('replay', { trace: trace instanceof Blob ? trace : shapes.text(trace, 'trace') }, only(options));
   }
 
-  /** Plays any scenario to the end of its script, whatever design its servers follow. */
+  /** Runs a scenario of any replication design to the end of its script. */
   async playScenario(
     scenario: string | Scenario,
     options: { maxSteps?: number } & Hooks<PlayProgress> = {},
@@ -229,7 +228,7 @@ export class Workshop {
     return this.#run('play', { scenario: shapes.document(scenario, 'scenario'), maxSteps }, hooks);
   }
 
-  /** All runs of an experiment: its own and those of its variants, each with the rule that it is about and without. */
+  /** Lists a scenario and its variants, each with its rule on and off. */
   async runs(scenario: string | Scenario, options: Hooks = {}): Promise<Run[]> {
     return this.#run('runs', { scenario: shapes.document(scenario, 'scenario') }, only(options));
   }
@@ -241,7 +240,7 @@ export class Workshop {
     return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, dials, guided }, hooks);
   }
 
-  /** Removes from a failing trial everything that the failure does not need. */
+  /** Removes from a failed trial every action that the failure does not need. */
   async shrink(trial: FailedTrial, options: { maxRuns?: number } & Hooks<ShrinkProgress> = {}): Promise<ShrunkFailure> {
     const [rest, hooks] = split(options);
     const { style = 'swarm', seed = 0, without = [], dials = '{}', guided = false } = shapes.failedTrial(trial);
@@ -250,8 +249,8 @@ export class Workshop {
   }
 
   /**
-   * Visits every state that a small cluster can reach, and finds the shortest way to a broken invariant. `maxStates` bounds the memory,
-   * as `bounds.states` does: a million unless told.
+   * Visits every state that a small cluster can reach, and finds the shortest path to a violation. `maxStates` limits
+   * the memory, as `bounds.states` does. Default: 1,000,000.
    */
   async explore(
     config: string | ExplorerConfig,

@@ -16,7 +16,9 @@ export interface RaftConsole {
   readonly cluster: Cluster | null;
   /** Prints every method with an example. */
   help(): void;
+  /** The servers, as rows for `console.table`. */
   servers(): ServerState[];
+  /** The messages in flight, as rows for `console.table`. */
   messages(): InFlightMessage[];
   /** The entries that the server has not compacted. */
   log(server: number): LogEntry[];
@@ -24,7 +26,7 @@ export interface RaftConsole {
   last(kind?: EventKind): RaftEvent | undefined;
   /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events, at most the last 1,000. */
   step(n?: number): RaftEvent[];
-  /** The same for `ms` of simulated time. */
+  /** Runs for `ms` of simulated time, or until a breakpoint is hit. Returns the events, at most the last 1,000. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. */
   why(event: EventRef): RaftEvent[];
@@ -34,6 +36,7 @@ export interface RaftConsole {
   breakOn(options: BreakOn): number;
   /** Removes a breakpoint, or all that `breakOn` has added. */
   breakOff(id?: number): void;
+  /** Lists all breakpoints. */
   breakpoints(): ListedBreakpoint[];
   /** Repeats the step of an event in a debug build of the engine, and pauses the debugger before it. The run does not change. */
   stepInto(event: EventRef): Promise<SteppedInto>;

@@ -5,36 +5,42 @@ import type { ActOutcome } from './outcome.js';
 import { type MessageRef, messageSelector, type ServerRef, serverId } from './references.js';
 import * as shapes from './shapes.js';
 
-/** What a person can do to a cluster, each a method of its own. */
+/** A method for each common action. */
 export abstract class Acting {
-  /** Anything a person can do, as data. In the past this opens a new branch and leaves the old one untouched. */
+  /** Applies any action of the scenario format. At a past step, this starts a new branch and keeps the old one. */
   abstract act(action: Action): ActOutcome;
 
+  /** Delivers a message now, even if it is held. */
   deliver(message: MessageRef): ActOutcome {
     return this.act({ type: 'deliver', message: messageSelector(message) });
   }
 
+  /** Loses a message. */
   drop(message: MessageRef): ActOutcome {
     return this.act({ type: 'drop', message: messageSelector(message) });
   }
 
+  /** Puts a copy of a message in flight. */
   duplicate(message: MessageRef): ActOutcome {
     return this.act({ type: 'duplicate', message: messageSelector(message) });
   }
 
+  /** Delays a message by `ms`. A held message arrives `ms` from now. */
   delay(message: MessageRef, ms: number): ActOutcome {
     return this.act({ type: 'delay', message: messageSelector(message), ms });
   }
 
-  /** Keeps a message in flight until it is released or delivered by hand. */
+  /** Keeps a message in flight until it is released or delivered. */
   hold(message: MessageRef): ActOutcome {
     return this.act({ type: 'hold', message: messageSelector(message) });
   }
 
+  /** Releases a held message, which arrives now. */
   release(message: MessageRef): ActOutcome {
     return this.act({ type: 'release', message: messageSelector(message) });
   }
 
+  /** Crashes a server. `loseUnsynced` says whether it loses the writes that are not yet durable. */
   crash(server: ServerRef, options: { loseUnsynced?: boolean } = {}): ActOutcome {
     return this.act({
       type: 'crash',
@@ -43,14 +49,17 @@ export abstract class Acting {
     });
   }
 
+  /** Restarts a crashed server from its disk. */
   restart(server: ServerRef): ActOutcome {
     return this.act({ type: 'restart', server: serverId(server) });
   }
 
+  /** Suspends a server, which keeps its memory. */
   pause(server: ServerRef): ActOutcome {
     return this.act({ type: 'pause', server: serverId(server) });
   }
 
+  /** Resumes a paused server. */
   resume(server: ServerRef): ActOutcome {
     return this.act({ type: 'resume', server: serverId(server) });
   }
@@ -65,6 +74,7 @@ export abstract class Acting {
     });
   }
 
+  /** Reconnects a link in both directions, or with `oneWay` only a → b. */
   mend(a: ServerRef, b: ServerRef, options: { oneWay?: boolean } = {}): ActOutcome {
     return this.act({
       type: 'mend',
@@ -82,7 +92,7 @@ export abstract class Acting {
     return this.act({ type: 'partition', groups });
   }
 
-  /** Mends all links. */
+  /** Reconnects all links. */
   heal(): ActOutcome {
     return this.act({ type: 'heal' });
   }
@@ -92,7 +102,7 @@ export abstract class Acting {
     return this.act({ type: 'timeout', server: serverId(server) });
   }
 
-  /** Lets a leader's heartbeat timer run out now. */
+  /** Fires a leader's heartbeat timer now. */
   heartbeat(server: ServerRef): ActOutcome {
     return this.act({ type: 'heartbeat', server: serverId(server) });
   }
@@ -105,35 +115,39 @@ export abstract class Acting {
     return this.act({ type: 'jumpClock', server: serverId(server), ms: is.integer(0, 60_000)(n, 'n') });
   }
 
-  /** Throws `refused`, with `reason` and `leaderHint` in its details, if the server does not take the command. */
+  /**
+   * Appends a command to a leader's log. Throws `refused`, with `reason` and `leaderHint` in `details`, if the server
+   * declines.
+   */
   propose(server: ServerRef, command: string): ActOutcome {
     return this.act({ type: 'propose', server: serverId(server), command });
   }
 
-  /** Lets a server take a snapshot, which replaces its log up to there. */
+  /** Makes a server take a snapshot and compact its log. */
   snapshot(server: ServerRef): ActOutcome {
     return this.act({ type: 'snapshot', server: serverId(server) });
   }
 
   /**
-   * Changes who belongs to the cluster: `{ addLearner: 6 }`, `{ addVoter: 6 }`, `{ demote: 2 }`, `{ remove: 2 }`, or any
-   * change at once through joint consensus: `{ voters: [1, 2, 6], learners: [3] }`. The leader is asked unless a server
-   * is named; when it refuses, `outcome.refused` says why.
+   * Changes one server with `{ addLearner: 6 }`, `{ addVoter: 6 }`, `{ demote: 2 }` or `{ remove: 2 }`, or several by
+   * joint consensus with `{ voters: [1, 2, 6], learners: [3] }`. The request goes to the leader, or to `server`. If it
+   * is declined, `outcome.refused` says why.
    */
   changeMembership(change: Membership, options: { server?: number } = {}): ActOutcome {
     return this.act(shapes.membershipAction(change, shapes.at(options)));
   }
 
-  /** Hands leadership to a server. When the leader refuses, `outcome.refused` says why. */
+  /** Transfers leadership to `target`. If the leader declines, `outcome.refused` says why. */
   transferLeadership(target: ServerRef, options: { server?: number } = {}): ActOutcome {
     return this.act({ type: 'transferLeadership', target: serverId(target), ...shapes.at(options) });
   }
 
-  /** Switches one safeguard of Raft or of the servers around it on or off. */
+  /** Switches a rule on or off. */
   setRule(rule: RuleName, on: boolean): ActOutcome {
     return this.act({ type: 'setRule', rule, on });
   }
 
+  /** Returns the client with this name, for reads and writes. */
   client(name: string): Client {
     return new Client(this, is.text(name, 'name'));
   }

@@ -8,16 +8,21 @@ interface Acts {
   act(action: Action): ActOutcome;
 }
 
-/** A client of the cluster, which finds the leader itself unless a server is named. */
+/**
+ * A client from `cluster.client(name)`. It finds the leader itself unless a call names a `server`. Each call starts
+ * an operation, whose result appears in `cluster.history()` under the id `outcome.operation`.
+ */
 export class Client {
   readonly #cluster: Acts;
   readonly name: string;
 
+  /** @internal */
   constructor(cluster: Acts, name: string) {
     this.#cluster = cluster;
     this.name = name;
   }
 
+  /** Sets a key. */
   put(key: string, value: string, options: { server?: number } = {}): ActOutcome {
     return this.#cluster.act({
       type: 'clientWrite',
@@ -28,15 +33,12 @@ export class Client {
     });
   }
 
-  /** Adds to the end of the value; a key that is not set counts as empty. */
+  /** Appends to a key's value. An unset key counts as empty. */
   append(key: string, value: string, options: { server?: number } = {}): ActOutcome {
     return this.#cluster.act({ type: 'clientAppend', client: this.name, key, value, ...shapes.at(options) });
   }
 
-  /**
-   * Sets a key if it has the expected value, or with `null` if it is not set (compare and set). Whether it had stands in
-   * `cluster.history()` at `outcome.operation`, as `matched`.
-   */
+  /** Sets a key if it has the expected value; `null` expects an unset key. The operation's `matched` has the result. */
   cas(key: string, expected: string | null, value: string, options: { server?: number } = {}): ActOutcome {
     const condition = expected === null ? {} : { expected };
     return this.#cluster.act({ type: 'clientCas', client: this.name, key, value, ...condition, ...shapes.at(options) });
@@ -47,21 +49,20 @@ export class Client {
     return this.#cluster.act({ type: 'clientDelete', client: this.name, key, ...shapes.at(options) });
   }
 
-  /** Catches up with the leader: the next session read is not older than what is committed now, whichever server it asks. */
+  /** Catches up with the leader: the next session read, at any server, sees everything that is committed now. */
   sync(options: { server?: number } = {}): ActOutcome {
     return this.#cluster.act({ type: 'clientSync', client: this.name, ...shapes.at(options) });
   }
 
-  /** Sends the last write again, in the same session: it is carried out once. */
+  /** Resends the last write in the same session, so that it is applied only once. */
   retry(options: { server?: number } = {}): ActOutcome {
     return this.#cluster.act({ type: 'clientRetry', client: this.name, ...shapes.at(options) });
   }
 
   /**
-   * Reads a key. The answer may take a while: it stands in `cluster.history()` at `outcome.operation`. A linearizable
-   * read is up to date, a lease spares the round of heartbeats where clocks can be trusted, and a local read is
-   * answered at once from a state that may be old; a session read waits until it is not older than what the client has
-   * seen before.
+   * Reads a key. A `linearizable` read (the default) uses ReadIndex. A `lease` read skips the heartbeat round and
+   * relies on clocks. A `local` read returns at once and may be stale. A `session` read waits until the server has
+   * everything that this client has seen.
    */
   get(key: string, options: { consistency?: Consistency; server?: number } = {}): ActOutcome {
     const { consistency = 'linearizable', ...at } = is.object({
@@ -73,5 +74,5 @@ export class Client {
   }
 }
 
-/** What a read promises. */
+/** The guarantee of a read. */
 export type Consistency = 'linearizable' | 'lease' | 'local' | 'session';

@@ -40,8 +40,8 @@ const MOST = 0xffff_ffff;
  * One Raft cluster with its own engine, in a page, a worker or Node.
  *
  * Every method checks its arguments and throws `RaftError` without changing anything when one is wrong.
- * After a panic (`code: 'panic'`, a bug of this project) the cluster is dead and every call throws that
- * same error; other clusters go on.
+ * After a panic (`code: 'panic'`, a bug of this project) every call to that cluster throws the
+ * same error. Other clusters are not affected.
  */
 export class Cluster extends Acting {
   readonly #instance: Instance;
@@ -53,7 +53,7 @@ export class Cluster extends Acting {
     this.#transcript = new Transcript(instance);
   }
 
-  /** A fresh cluster: `Cluster.create({ servers: 5, seed: 42, rules: { preVote: false } })`. */
+  /** Creates a cluster: `Cluster.create({ servers: 5, seed: 42, rules: { preVote: false } })`. */
   static async create(config: ClusterConfig, source: EngineSource = {}): Promise<Cluster> {
     const checked = shapes.clusterConfig(config);
     return new Cluster(
@@ -62,8 +62,8 @@ export class Cluster extends Acting {
   }
 
   /**
-   * A scenario file, as JSON text or as the parsed object. Errors name the JSON path. One whose servers follow another design
-   * than Raft is refused (`unsupportedByDesign`): `Workshop.playScenario` plays it.
+   * Opens a scenario, given as JSON text or as the parsed object. Errors name the JSON path. A design other than Raft
+   * rejects with `unsupportedByDesign`; use `Workshop.playScenario` for it.
    */
   static async fromScenario(scenario: string | Scenario, source: EngineSource = {}): Promise<Cluster> {
     const json = is.json(scenario, 'scenario');
@@ -73,7 +73,7 @@ export class Cluster extends Acting {
     );
   }
 
-  /** What `save()` or `pack()` returned. A long run is repeated in slices, so that a page stays responsive meanwhile. */
+  /** Opens a recording from `save()` or `pack()`. A long run is replayed in batches, so the page stays responsive. */
   static async load(recording: Packed, source: EngineSource = {}): Promise<Cluster> {
     const text = recording instanceof Blob ? await textOf(recording.slice(0, is.MAX_JSON)) : recording;
     is.longText(is.MAX_JSON)(text, 'recording');
@@ -82,7 +82,7 @@ export class Cluster extends Acting {
     );
   }
 
-  /** What `link()` returned, with or without the `#`. */
+  /** Opens a link from `link()`, with or without the `#`. */
   static async fromLink(hash: string, source: EngineSource = {}): Promise<Cluster> {
     is.longText(is.MAX_JSON)(hash, 'hash');
     return Cluster.load(await decodeLink(hash), source);
@@ -90,12 +90,15 @@ export class Cluster extends Acting {
 
   // ---------------------------------------------------------------- time
 
-  /** Lets `n` milliseconds of simulated time pass (one tick of a server with an exact clock is one). */
+  /** Advances simulated time by `n` milliseconds. Returns the number of steps executed. */
   tick(n = 1): number {
     return this.advance(is.integer(0, 1_000_000_000)(n, 'n'));
   }
 
-  /** Lets simulated time pass. Returns the steps executed. */
+  /**
+   * Advances simulated time by `ms`, for at most `maxSteps` (1,000,000 by default). Returns the number of steps
+   * executed.
+   */
   advance(ms: number, limit: { maxSteps?: number } = {}): number {
     const duration = is.milliseconds(ms, 'ms');
     const max = maxSteps(limit);
@@ -104,25 +107,25 @@ export class Cluster extends Acting {
     );
   }
 
-  /** Runs every step due up to a moment; stops early after `maxSteps`. Returns the steps executed. */
+  /** Executes every step up to a simulated time, or at most `maxSteps`. Returns the number of steps executed. */
   advanceTo(timeMs: number, limit: { maxSteps?: number } = {}): number {
     const time = is.milliseconds(timeMs, 'timeMs');
     const max = maxSteps(limit);
     return this.#instance.advanceTo(time, max);
   }
 
-  /** Executes the next delivery, timer, disk completion or action. `false`: nothing is scheduled. */
+  /** Executes the next delivery, timer, disk completion or action. Returns `false` if nothing is scheduled. */
   step(): boolean {
     return this.#instance.change('step', [], (s) => s.step());
   }
 
-  /** Goes back by `n` steps, to the beginning at most. Nothing is forgotten: `step()` repeats the recorded run. */
+  /** Goes back by `n` steps, at most to the start. The later steps are kept, and `step()` replays them. */
   stepBack(n = 1): void {
     const back = is.integer(0)(n, 'n');
     this.#instance.change('stepBack', [back], (s) => s.seek(Math.max(0, this.#instance.read(s).header.step - back)));
   }
 
-  /** Runs until the condition holds. `held: false` when `maxSteps` were used up or nothing is scheduled. */
+  /** Steps until the condition holds. `held` is `false` if `maxSteps` was reached or nothing is scheduled. */
   runUntil(condition: Condition, limit: { maxSteps?: number } = {}): { held: boolean; steps: number } {
     const checked = shapes.condition(condition);
     const max = maxSteps(limit);
@@ -131,24 +134,25 @@ export class Cluster extends Acting {
     return max === 0 ? this.#instance.look(run) : this.#instance.change('runUntil', [checked, max], run);
   }
 
-  /** Runs until the script is over. `false` when `maxSteps` were used up. */
+  /** Steps until the scenario's script has ended. Returns `false` if `maxSteps` was reached first. */
   runScript(limit: { maxSteps?: number } = {}): boolean {
     const max = maxSteps(limit);
     return this.#instance.change('runScript', [max], (s) => s.runScript(max));
   }
 
-  /** Shows any recorded step of the current branch. */
+  /** Goes to a recorded step of the current branch. */
   seek(step: number): void {
     const to = is.count()(step, 'step');
     this.#instance.change('seek', [to], (s) => s.seek(to));
   }
 
+  /** Goes to a simulated time of the current branch. */
   seekTime(timeMs: number): void {
     const time = is.milliseconds(timeMs, 'timeMs');
     this.#instance.change('seekTime', [time], (s) => s.seekTime(time));
   }
 
-  /** The latest recorded step at or before a moment. */
+  /** Returns the latest recorded step at or before a simulated time. */
   stepAt(timeMs: number): number {
     const time = is.milliseconds(timeMs, 'timeMs');
     return this.#instance.look((s) => s.stepAt(time));
@@ -192,15 +196,17 @@ export class Cluster extends Acting {
 
   // ---------------------------------------------------------------- branches
 
-  /** Opens a new branch at the present position and returns its id. */
+  /** Starts a new branch at the current step and returns its id. */
   fork(): number {
     return this.#instance.change('fork', [], (s) => s.fork());
   }
 
+  /** Lists the branches of the run. */
   branches(): BranchView[] {
     return this.#instance.look((s) => s.branches());
   }
 
+  /** Goes to another branch: to its end, or to `step`. */
   switchBranch(id: BranchRef, step?: number): void {
     const branch = shapes.id(branchId(id), 'id');
     const to = step === undefined ? undefined : is.count()(step, 'step');
@@ -215,12 +221,12 @@ export class Cluster extends Acting {
     return this.#instance.onChange(listener);
   }
 
-  /** What is drawn every frame. The same object is filled again by the first call after a change. */
+  /** Returns the state as numbers, for drawing. The object is reused: the first call after a change overwrites it. */
   frame(): Frame {
     return this.#instance.look((s) => this.#instance.read(s));
   }
 
-  /** The present state as fresh plain objects, friendly to `console.table`. */
+  /** Returns the current state as new plain objects, suitable for `console.table`. */
   view(): ClusterView {
     return this.#instance.look((s) => {
       const { header } = this.#instance.read(s);
@@ -236,6 +242,7 @@ export class Cluster extends Acting {
     });
   }
 
+  /** Returns up to `count` entries of a server's log. For a crashed server, they come from its disk. */
   log(server: ServerRef, firstIndex = 1, count = 1_000): LogWindow {
     const id = shapes.server(serverId(server), 'server');
     const first = is.count()(firstIndex, 'firstIndex');
@@ -243,6 +250,7 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.log(id, first, length));
   }
 
+  /** Returns a server's role, term, indexes, configuration and replication progress. */
   inspect(server: ServerRef): ServerView {
     const id = shapes.server(serverId(server), 'server');
     return this.#instance.look((s) => tellServer(s.inspect(id)));
@@ -260,7 +268,7 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.messages(payloads).map(tellMessage));
   }
 
-  /** Events up to the present position, from event id `since`. */
+  /** Returns the events from id `since` up to the current step, oldest first. `limit` is 1,000 by default. */
   events(options: { since?: number; limit?: number } = {}): EventView[] {
     const { since = 0, limit = 1_000 } = is.object({ since: is.count(), limit: is.integer(0, 1_000_000) })(
       options,
@@ -269,7 +277,7 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.events(since, limit).map(tellEvent));
   }
 
-  /** The latest events that fit, the newest first. Many times faster than to look through `events()`. */
+  /** Returns the latest matching events, newest first. It is much faster than filtering `events()`. */
   lastEvents(query: EventQuery = {}): EventView[] {
     const {
       since = 0,
@@ -287,7 +295,10 @@ export class Cluster extends Acting {
     );
   }
 
-  /** What clients asked for and were answered, in the order of their calls, from operation `since`. */
+  /**
+   * Returns the clients' operations and their results in invocation order, from id `since`. `limit` is 1,000 by
+   * default.
+   */
   history(options: { since?: number; limit?: number } = {}): OperationView[] {
     const { since = 0, limit = 1_000 } = is.object({ since: is.count(), limit: is.integer(0, 1_000_000) })(
       options,
@@ -303,22 +314,23 @@ export class Cluster extends Acting {
   }
 
   /**
-   * Throughput, latency, messages, syncs, sizes and downtime up to the present position: in total, and over time in windows of
-   * `windowMs`, or longer ones if there would be too many. The run is repeated for that.
+   * Returns throughput, latency, messages, syncs, sizes and downtime up to the current step, in total and in windows of
+   * `windowMs` (100 by default). A long run gets longer windows. Each call replays the run.
    */
   metrics(options: { windowMs?: number } = {}): MetricsReport {
     const { windowMs = 100 } = is.object({ windowMs: is.milliseconds })(options, 'options');
     return this.#instance.look((s) => s.metrics(windowMs));
   }
 
+  /** Returns the invariant violations that the checker has found. */
   violations(): ViolationView[] {
     return this.#instance.look((s) => s.violations().map(tellViolation));
   }
 
   /**
-   * Elections, faults, commits and actions of the whole current branch, from event id `since`: to go on, pass the id of the last
-   * marker that is known, plus one. Commits can be left out, of which there are as many as commands. At most `limit` of them, if
-   * that is given: a long run has tens of thousands, and each takes some ten microseconds.
+   * Returns the elections, faults, commits and actions of the whole current branch, from event id `since`. To continue,
+   * pass the last marker's id plus one. A long run has tens of thousands, at about ten microseconds each; `commits:
+   * false` and `limit` reduce that.
    */
   markers(options: { since?: number; commits?: boolean; limit?: number } = {}): Marker[] {
     const shape = { since: is.count(), commits: is.boolean, limit: is.count(1) };
@@ -326,32 +338,29 @@ export class Cluster extends Acting {
     return this.#instance.look((s) => s.markers(since, commits, limit).map(tellMarker));
   }
 
-  /** The event that decided the highest committed entry, up to the present position: the first commit of that index. */
+  /** Returns the event that first committed the highest committed index, up to the current step. */
   lastDecision(): EventView | null {
     const id = this.#instance.look((s) => s.lastDecision());
     return id === undefined ? null : (this.events({ since: id, limit: 1 })[0] ?? null);
   }
 
-  /** When anybody committed on the whole current branch: the first time in each window of `windowMs`, however many there are. */
+  /** Returns the time of the first commit in each window of `windowMs`, for the whole current branch. */
   commitTimes(windowMs: number): number[] {
     const length = is.milliseconds(windowMs, 'windowMs');
     return [...this.#instance.look((s) => s.commitTimes(length))];
   }
 
-  /** What the scenario claims, as far as it has been decided. */
+  /** Returns the scenario's assertions, each `pending`, `held` or `failed`. */
   expectations(): ExpectationView[] {
     return this.#instance.look((s) => s.expectations());
   }
 
-  /**
-   * All runs of the experiment: its own and those of its variants, each with the rule that it is about and without. Each
-   * is a scenario for `fromScenario`.
-   */
+  /** Lists the scenario and its variants, each with its rule on and off. Each has a `scenario` for `fromScenario`. */
   runs(): Run[] {
     return this.#instance.look((s) => s.runs());
   }
 
-  /** What did not go as the scenario says, for a person to read; empty if all went well. */
+  /** Describes, in English, each way in which the run departs from its scenario. Empty if there is none. */
   problems(): string[] {
     return this.#instance.look((s) => [
       ...s.problems(),
@@ -359,59 +368,61 @@ export class Cluster extends Acting {
     ]);
   }
 
-  /** How many lines of the scenario's script are done. */
+  /** Returns the number of script steps that are finished or skipped. */
   scriptPosition(): number {
     return this.#instance.look((s) => s.scriptPosition());
   }
 
-  /** How many of them were carried out: a script that went wrong is done at once. */
+  /** Returns the number of script steps that were executed. After a step fails, the rest are skipped. */
   linesCarriedOut(): number {
     return this.#instance.look((s) => s.linesCarriedOut());
   }
 
-  /** What is run. Always the same object, which is only to be read: a script may have ten thousand lines. */
+  /** The scenario of this run. It is shared, because a script can have 10,000 steps; do not modify it. */
   get experiment(): Readonly<Scenario> {
     return this.#instance.scenario;
   }
 
-  /** A copy of that, to be changed at will. */
+  /** Returns a copy of the scenario that you may modify. */
   scenario(): Scenario {
     return JSON.parse(this.#instance.look((s) => s.writtenScenario()));
   }
 
+  /** Lists every rule and whether it is on. */
   rules(): RuleView[] {
     return this.#instance.look((s) => s.rules());
   }
 
-  /** 16 hexadecimal digits, equal to those of the native test at the same step. */
+  /** Returns a hash of the current state as 16 hexadecimal digits. `raft-sim` computes the same one. */
   stateHash(): string {
     return this.#instance.look((s) => s.stateHash());
   }
 
+  /** Returns a hash of all events so far. `raft-sim` computes the same one. */
   traceHash(): string {
     return this.#instance.look((s) => s.traceHash());
   }
 
-  /** The names of messages, roles and state in the words of the paper and in those of etcd. */
+  /** Returns the names of messages, roles and variables in the Raft paper and in etcd. */
   vocabularies(): Vocabularies {
     return this.#instance.vocabularies;
   }
 
-  /** The seed that makes this run; `null` only when the engine died before it could say. */
+  /** The seed of this run. It is `null` only if the engine panicked before reporting it. */
   get seed(): number | null {
     return this.#instance.seed;
   }
 
   // ---------------------------------------------------------------- keeping
 
-  /** The whole run as JSON: configuration, script, what was done by hand, branches. */
+  /** Returns the run as a JSON recording: its scenario, and the actions of every branch. */
   save(): string {
     return this.#instance.look((s) => s.save());
   }
 
   /**
-   * The same in a time that hardly grows with the run: a long one comes as a file, most of which was written before. `revise` may
-   * rename branches and leave some out.
+   * Like `save()`, but returns a long run as a `Blob` that is built incrementally, so the time hardly grows with the
+   * run. `revise` may rename or omit branches.
    */
   pack(revise?: (outline: Outline) => Outline): Packed {
     if (revise !== undefined && typeof revise !== 'function') is.refuse('revise', { type: 'function' }, revise);
@@ -419,7 +430,7 @@ export class Cluster extends Acting {
     return revise ? JSON.stringify(revise(JSON.parse(this.save()))) : this.save();
   }
 
-  /** What was done by hand on a branch since it left: at most `limit` actions, after the first `since`. */
+  /** Returns the user's actions on a branch since its fork. It skips the first `since` and returns at most `limit`. */
   actions(branch: BranchRef, since = 0, limit = MOST): RecordedAction[] {
     const [id, first, most] = [
       shapes.id(branchId(branch), 'branch'),
@@ -430,8 +441,8 @@ export class Cluster extends Acting {
   }
 
   /**
-   * The present branch, from its start to the present moment, in the format of another tool. A run that the format cannot
-   * tell is refused. The page's shared workshop does it, which the first export loads.
+   * Exports the current branch, from its start to the current step, for another tool. It rejects if the format cannot
+   * represent the run. The first export loads the workshop module.
    */
   async export(format: ExportFormat): Promise<string> {
     const recording = this.pack();
@@ -439,7 +450,7 @@ export class Cluster extends Acting {
     return Workshop.shared().export(recording, format);
   }
 
-  /** The run as the hash of a URL. */
+  /** Returns the run as the hash of a URL (`#v1:…`). */
   async link(): Promise<string> {
     return encodeLink(this.pack());
   }
@@ -480,16 +491,16 @@ export interface DeliveryReport {
   remaining: number;
 }
 
-/** Which events are looked for. */
+/** Which events `lastEvents()` returns. */
 export interface EventQuery {
-  /** From this id on, and before that one. */
+  /** The first event id. `until` is the id after the last. */
   since?: number;
   until?: number;
-  /** How many; 1 unless it is given. */
+  /** The maximum number of events. Default: 1. */
   limit?: number;
   server?: number;
   message?: number;
-  /** Both: about a message between these two servers, either way. */
+  /** With `b`: events about a message between these two servers, in either direction. */
   a?: number;
   b?: number;
   kinds?: readonly EventView['kind'][];

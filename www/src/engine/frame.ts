@@ -141,7 +141,7 @@ function readMessage(data: Float64Array, base: number, at: FrameMessage, into: F
 
 const NOTHING = new Float64Array();
 
-/** The state that one frame shows. Valid until the next call of `Cluster.frame()`, which fills the same objects. */
+/** The state of a cluster as numbers, for drawing. The next call of `cluster.frame()` overwrites it. */
 export class Frame {
   readonly header: FrameHeader;
   readonly servers: FrameServer[] = [];
@@ -153,6 +153,7 @@ export class Frame {
   /** What the objects were filled from. */
   #data: Float64Array = NOTHING;
 
+  /** @internal */
   constructor(layout: FrameLayout) {
     this.#readers = {
       header: new Reader(HEADER, layout.header, 'header'),
@@ -164,7 +165,7 @@ export class Frame {
     this.header = this.#readers.header.blank();
   }
 
-  /** What the leader `leader` knows about `peer`; meaningful only while it leads. */
+  /** The leader's replication progress for `peer`. Valid only while `leader` is leader. */
   progress(leader: number, peer: number): FrameProgress {
     return this.#progress[(leader - 1) * this.header.servers + peer - 1] as FrameProgress;
   }
@@ -174,16 +175,17 @@ export class Frame {
     return this.link(from, to)?.cut === 1;
   }
 
-  /** The direction `from` → `to`: whether it is cut now, keeps its messages, or breaks and recovers by itself. */
+  /** Whether the direction `from` → `to` is cut, holds messages or flaps. */
   link(from: number, to: number): FrameLink | undefined {
     return this.#links[(from - 1) * this.header.servers + to - 1];
   }
 
-  /** Whether there is a fault between any two servers that `heal` would mend. */
+  /** Whether any link has a fault that `heal()` would repair. */
   get hasBadLink(): boolean {
     return this.#links.some(({ cut, held, flapping }) => cut + held + flapping > 0);
   }
 
+  /** @internal */
   decode(data: Float64Array): void {
     const { header, server, progress, link, message } = this.#readers;
     const servers = data[header.offsets.servers] as number;

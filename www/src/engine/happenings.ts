@@ -124,6 +124,7 @@ export interface Refusals {
   snapshotTooLarge: { bytes: number; limit: number };
   transferUnderway: { target: number };
 }
+/** Why a server declined a request. */
 export type Refusal = { [K in keyof Refusals]: { type: K } & Refusals[K] }[keyof Refusals];
 
 /** A broken invariant; `null` where the moment that is looked at comes before it was found. */
@@ -203,26 +204,26 @@ export type EventKind = keyof EventData;
 /** A kind of event with its data. */
 type Of<Name extends string> = { [K in EventKind]: { [N in Name]: K } & { data: EventData[K] } }[EventKind];
 
-/** What a sentence is made from. */
+/** The data from which the text of an event is formatted. */
 export type Happening = Of<'kind'> & { server: number | null };
 
-/** One thing that happened. `text` says it in English; `data` is what `kind` and `server` do not say. */
+/** An event. `text` describes it in English, and `data` depends on `kind`. */
 export type EventView = Omit<EventRecord, 'kind' | 'data'> & Of<'kind'> & { text: string };
 
-/** Something that a reader may want to jump to; `event` is the kind of the event, `id` its number. */
+/** A notable event, as the timeline shows it. `event` is its kind and `id` its id. */
 export type Marker = Omit<MarkerRecord, 'event' | 'data'> & Of<'event'> & { text: string };
 
 /** A message in flight. */
 export type MessageView = Omit<MessageRecord, 'data'> & { data: MessageData; summary: string };
 
-/** A contradiction that the checker found, as data and in English. */
+/** An invariant violation, as data and in English. */
 export type ViolationView = Omit<ViolationRecord, 'facts'> & {
   contradiction: [Fact, Fact];
   text: string;
   facts: [string, string];
 };
 
-/** Everything about one server. What waits there stands here as data, and in English. */
+/** The state of one server, with the reasons why a commit, a read or a transfer is blocked. */
 export type ServerView = Omit<ServerRecord, 'commitBlock' | 'readBlock' | 'transferBlock'> & {
   commitBlock: CommitBlock | null;
   readBlock: ReadBlock | null;

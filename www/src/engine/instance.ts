@@ -9,11 +9,11 @@ import { CallRecorder } from './recording.js';
 /** Where the engine of a cluster comes from. */
 export interface EngineSource extends WasmSource {
   /**
-   * An engine that can also judge histories, for conditions `history` in `act` and `runUntil`. It is several times as large.
-   * Scenarios and recordings that need it get it by themselves.
+   * Uses the larger engine that includes the consistency checkers, for `history` conditions. Scenarios and recordings
+   * that need it select it automatically.
    */
   judges?: boolean;
-  /** Where that one comes from when the default, a file beside this one, cannot be fetched. */
+  /** The wasm of that engine, if it is not beside the script. */
   workshop?: WasmSource['wasm'];
   /** @deprecated Has no effect: the engine is one module. */
   eager?: boolean;

@@ -92,7 +92,7 @@ export interface SweepSummary {
 
 /** How a search ended. */
 export interface Exploration extends ExplorerProgress {
-  /** The shortest way to what is broken, if something is. */
+  /** The shortest path to a violation, if there is one. */
   counterexample: CounterexampleView | null;
 }
 
