@@ -10,6 +10,7 @@ import { manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
 import { rulesReference } from './reference/rules.mjs';
 import { scenarioReference } from './reference/scenario.mjs';
+import { tokensReference } from './reference/tokens.mjs';
 import { sectionsOf } from './sections.mjs';
 
 /** The text after the marker is for readers on a code host. */
@@ -42,6 +43,7 @@ async function withReferences(texts) {
   const entries = texts.flatMap((text) => GENERATED.exec(text)?.[1].match(/(?<=^api ).*/) ?? []);
   const references = new Map([
     ['scenario', scenarioReference()],
+    ['tokens', tokensReference()],
     ['rules', await rulesReference()],
     ...Object.entries(apiReferences(entries)).map(([entry, text]) => [`api ${entry}`, text]),
   ]);
