@@ -200,6 +200,7 @@ export class HistoryView extends WideView {
     const report = this.#report;
     const isEmpty = this.#lanes.length === 0;
     if (state.stale) {
+      if (this.width === 0) return;
       render(
         isEmpty ? html`<p class="quiet">${words.noneInFigure}</p>` : [this.#chart(state), this.#verdict(state.stale)],
         this.root,

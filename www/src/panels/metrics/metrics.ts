@@ -86,7 +86,8 @@ export class MetricsView extends WideView {
     const words = this.t.metrics;
     const { report } = state;
     if (state.only) {
-      render(this.#compact(state, state.only), this.root);
+      // Before the width is known, the charts would be painted in the wrong places.
+      if (this.width > 0) render(this.#compact(state, state.only), this.root);
       return;
     }
     render(

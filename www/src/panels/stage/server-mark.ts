@@ -125,7 +125,7 @@ function pill(name: string, text: string, x: number, y: number, size: number, di
 /** The role, then as many details as fit. */
 function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t: Strings): SVGTemplateResult[] {
   const { radius, timer, font, lines } = geometry;
-  const { above, left, right } = placeOf(geometry, server.id);
+  const { x: center, above, left, right } = placeOf(geometry, server.id);
   const look = appearance(server);
   const role = notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look];
   const asked = revealed(server, notes, t);
@@ -140,7 +140,9 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
   const first = above ? -(radius + timer + 8 + (rows.length - 1) * step) : radius + timer + 3 + font;
   return rows.map((row, i) => {
     const half = widthOf(row.join(SEPARATOR), font) / 2;
-    const x = 2 * half > left + right ? (right - left) / 2 : Math.max(half - left, Math.min(0, right - half));
+    const inRoom = 2 * half > left + right ? (right - left) / 2 : Math.max(half - left, Math.min(0, right - half));
+    // A label that is wider than its room still stays on the stage.
+    const x = Math.max(half - center, Math.min(inRoom, geometry.width - center - half));
     const parts = row.map((part, k) => {
       const kind = i + k === 0 ? 'word' : notes.stale && part === notes.values[0] ? 'detail stale' : 'detail';
       return svg`<tspan class=${asked.includes(part) ? `${kind} revealed` : kind}>${k > 0 ? SEPARATOR + part : part}</tspan>`;
