@@ -103,7 +103,7 @@ export class LogsView extends View {
     this.root.part.toggle('dense-logs', state.rows.length >= DENSE.servers || entries >= DENSE.entries);
     this.root.classList.toggle('many', state.rows.length > MANY_SERVERS);
     this.root.classList.toggle('compact', this.#look.compact);
-    this.root.style.setProperty('--rows', String(state.rows.length));
+    if (this.#look.compact) this.root.style.setProperty('--rows', String(state.rows.length));
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) this.#placeScrollbar();
