@@ -14,11 +14,11 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
 /** Servers can import this file too: there it defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
-const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset'];
+const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset', 'start'];
 /** Those that name another run by themselves. */
 const OWN_SOURCES = ['scenario', 'src', 'servers'];
 /** A figure that is given one of these begins again. */
-const STORY_ATTRIBUTES = ['start', 'end', 'compare'];
+const STORY_ATTRIBUTES = ['end', 'compare'];
 /** These take effect without a new run or new views. */
 const LIVE_ATTRIBUTES = ['layout', 'tab', 'speed', 'home', 'highlight', 'height'];
 let instances = 0;
@@ -46,14 +46,14 @@ export interface RaftMoment {
  * @attr seed - Seed of the run. It overrides a scenario's seed; recordings and links keep theirs.
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
  * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`.
- * @attr start - Where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
+ * @attr start - Where the run opens, and where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
  * @attr end - Where a figure ends, in the same form. Default: the end of the script.
  * @attr loop - A playing figure starts over at its end.
  * @attr compare - A figure shows the run with its rule and without it.
  * @attr highlight - What the views point out, such as `S2 #3 quorums`.
  * @attr home - The URL of the site that opens links. Default: the page's `raft-playground-home` meta tag, or the site beside the script.
  * @attr height - The height of a figure in pixels. Default: what its views need.
- * @attr layout - With `full` controls: `sandbox` (the default) or `lab`.
+ * @attr layout - With `full` controls: `sandbox` (the default) or `lab`. For a figure: `lesson`, which has no border, puts the logs below the stage and lets the user act on the stage.
  * @attr tab - With `full` controls: the open tab, such as `rules` or `metrics`. It selects its layout.
  * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
  * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
@@ -69,6 +69,7 @@ export interface RaftMoment {
  * @event leaderchange - `{ leader, term }`; `leader` is null when there is none.
  * @event violation - The checker has found a safety violation: `{ invariant, name, step, text }`.
  * @event breakpoint - A playing run has stopped at breakpoints: `{ ids, event, branch, step, timeMs }`.
+ * @event momentchange - Another numbered caption has been reached, or the scripted run has been left: `{ number, inStory }`. `number` is 0 before the first.
  * @event viewchange - Another tab or layout is shown: `{ layout, tab }`.
  * @event error - A run could not be opened, or an action failed: `{ code, message }`.
  * @slot - The poster: shown until the cluster is ready, and if it cannot be opened.
@@ -135,7 +136,7 @@ export class RaftPlayground extends Base {
     if (OWN_SOURCES.includes(name)) this.#text = undefined;
     if (LIVE_ATTRIBUTES.includes(name)) {
       this.#apply(name);
-      return;
+      if (name !== 'layout') return;
     }
     // A figure that could not be opened tries again after any change.
     const isNewStory = figureOf(this) && (STORY_ATTRIBUTES.includes(name) || (name === 'show' && !this.cluster));
@@ -171,6 +172,12 @@ export class RaftPlayground extends Base {
   /** Pauses and shows a moment: the number of a caption (`3`), or a time (`'1200ms'`). A lazy element loads for it. */
   goTo(moment: number | string): void {
     this.#later((playground) => playground.goTo(String(moment)));
+    void this.#activate();
+  }
+
+  /** Plays on to a numbered caption and stops there. It jumps if that is not ahead, or if the user prefers reduced motion. */
+  playTo(number: number): void {
+    this.#later((playground) => playground.playTo(Number(number)));
     void this.#activate();
   }
 
@@ -287,7 +294,7 @@ export class RaftPlayground extends Base {
         speed: speedOf(this),
         figure: () => figureOf(this),
         notify: (type, detail) => this.#notify(type, detail),
-        switchRule: (on) => this.#reflectRule(on),
+        reflect: (name, value) => this.#reflect(name, value),
       });
       this.#drawn = this.#look(language);
     } catch (error) {
@@ -319,13 +326,15 @@ export class RaftPlayground extends Base {
     }
   }
 
-  /** The switch of a scenario that the attribute names is reflected in `rule`, so that the page can follow it. */
-  #reflectRule(on: boolean): boolean {
-    const value = on ? 'on' : 'off';
+  /** The controls of a scenario that the attribute names are reflected in `rule` and `variant`, so that the page can follow them. */
+  #reflect(name: string, value: string | undefined): boolean {
     const { scenario, text } = this.#playground?.store.loader.source ?? {};
-    if (text !== undefined || scenario !== this.getAttribute('scenario') || this.getAttribute('rule') === value)
-      return false;
-    this.setAttribute('rule', value);
+    const isSame = (this.getAttribute(name) ?? undefined) === value;
+    if (text !== undefined || scenario !== this.getAttribute('scenario') || isSame) return false;
+    // The steps of another run have other numbers.
+    this.removeAttribute('start');
+    if (value === undefined) this.removeAttribute(name);
+    else this.setAttribute(name, value);
     return true;
   }
 
@@ -350,6 +359,8 @@ export class RaftPlayground extends Base {
       this.#queue.length = 0;
       return;
     }
+    const start = this.getAttribute('start');
+    if (isNew && start !== null && !figureOf(this)) playground.goTo(start);
     this.#catchUp();
     if (!this.#isSettled) return;
     if (this.hasAttribute('autoplay') && isNew && !store.state.still) this.play();
@@ -426,7 +437,13 @@ export class RaftPlayground extends Base {
   /** What the frame around the cluster depends on. `zh` and `zh-Hans` have the same words. */
   #look(language: string): string {
     const figure = figureOf(this);
-    return [figure?.show, figure?.controls, figure?.compare, language.toLowerCase().split('-')[0]].join();
+    return [
+      figure?.show,
+      figure?.controls,
+      figure?.compare,
+      figure?.isLesson,
+      language.toLowerCase().split('-')[0],
+    ].join();
   }
 }
 

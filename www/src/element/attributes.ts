@@ -37,6 +37,7 @@ export function sourceOf(element: Element, text: string | undefined): Source {
     servers: number('servers'),
     seed: number('seed'),
     preset: read('preset'),
+    start: read('start'),
   };
 }
 
@@ -48,6 +49,7 @@ export function figureOf(element: Element): FigureOptions | null {
     show: element.getAttribute('show') ?? (controls === 'mini' ? 'ring logs caption' : 'ring caption'),
     controls: controls !== 'none',
     compare: element.hasAttribute('compare'),
+    isLesson: element.getAttribute('layout') === 'lesson',
     loop: element.hasAttribute('loop'),
     start: element.getAttribute('start'),
     end: element.getAttribute('end'),

@@ -72,6 +72,8 @@ export interface Commands {
   reset: undefined;
   /** Begin the experiment again with the rule that it is about on or off. */
   tryRule: boolean;
+  /** Open a variant of the lesson's scenario, or its main run. */
+  variant: string | undefined;
   copyLink: undefined;
   /** Start or stop the consistency check of the client history. */
   judge: boolean;

@@ -11,6 +11,8 @@ export interface FigureOptions {
   controls: boolean;
   compare: boolean;
   loop: boolean;
+  /** The figure of a lesson page: it fills the page's box, and the user can act on the stage. */
+  isLesson: boolean;
   start: string | null;
   end: string | null;
 }

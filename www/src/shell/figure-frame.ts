@@ -10,7 +10,7 @@ export function figureFrame(props: FrameProps, figure: FigureOptions): TemplateR
   // Without controls, a click still stops what moves.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
   return html`
-    <div class="playground figure ${figure.compare ? 'compared' : ''} ${status}" data-layout="figure" part="playground" lang=${t.tag}>
+    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${status}" data-layout="figure" part="playground" lang=${t.tag}>
       <div class="main">
         <div class="runs" @click=${toggle}>
           <div class="run">${runFrame(figure)}</div>

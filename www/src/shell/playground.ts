@@ -4,11 +4,10 @@ import { checkViews, type FigureOptions } from '../model/figure.js';
 import { type Highlight, NO_HIGHLIGHT, parseHighlight } from '../model/highlight.js';
 import { momentAt } from '../model/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
-import { part } from '../state/failure.js';
+import { part, whileAlive } from '../state/failure.js';
 import { findHome } from '../state/home.js';
 import type { Notify } from '../state/run-monitor.js';
 import { Store } from '../state/store.js';
-import { runAhead } from '../state/story.js';
 import { offerTour } from '../state/tour.js';
 import { Comparison } from './comparison.js';
 import { RenderScheduler } from './scheduler.js';
@@ -25,7 +24,7 @@ export interface PlaygroundOptions {
   /** The element's current options, if it is a figure. */
   figure(): FigureOptions | null;
   notify: Notify;
-  switchRule(on: boolean): boolean;
+  reflect(attribute: 'rule' | 'variant', value: string | undefined): boolean;
 }
 
 /** What stands behind one `<raft-playground>`: a store, a render scheduler, and the shell that shows them. */
@@ -42,7 +41,7 @@ export class Playground {
   #home: string | null | undefined;
 
   constructor(root: ShadowRoot, options: PlaygroundOptions) {
-    const { t, speed, figure, notify, switchRule } = options;
+    const { t, speed, figure, notify, reflect } = options;
     this.#root = root;
     this.#options = options;
     const { signal } = this.#lifetime;
@@ -57,11 +56,11 @@ export class Playground {
           if (type === 'ready' || type === 'breakpoint') this.#scheduler.flush();
           notify(type, detail);
         },
-        switchRule,
+        reflect,
         figure,
         announce: (kind, text) => this.#shell.announcer?.say(kind, text),
       },
-      { speed, still: motion.matches, compact: figure() !== null },
+      { speed, still: motion.matches, ...modeOf(figure()) },
     );
     root.adoptedStyleSheets = [styles(), ...root.adoptedStyleSheets];
     this.#shell = this.#mount();
@@ -78,9 +77,9 @@ export class Playground {
     store.say('');
     try {
       const { cluster } = store;
-      const story = figure && cluster && (store.state.story ?? runAhead(cluster, figure));
+      const isSameKind = store.state.compact === (figure !== null);
       if (figure) checkViews(figure.show);
-      store.set({ compact: figure !== null, story });
+      store.set({ ...modeOf(figure), story: isSameKind || !cluster ? store.state.story : store.storyFor(cluster) });
     } catch (error) {
       store.set({ compact: true });
       store.fail(error, true);
@@ -100,6 +99,14 @@ export class Playground {
   goTo(moment: string): void {
     this.#shell.dispatch({ name: 'moment', detail: moment });
     this.#compared?.comparison.goTo(moment);
+  }
+
+  /** Plays on to a numbered caption. If that is not ahead, or the user prefers reduced motion, it is shown at once. */
+  playTo(number: number): void {
+    const { store } = this;
+    if (!store.story) this.goTo(number > 1 ? String(number - 1) : '0ms');
+    if (store.state.still || !store.playTo(number)) this.goTo(String(number));
+    this.refresh();
   }
 
   highlight(by: 'attribute' | 'prose', text: string | null): void {
@@ -165,7 +172,7 @@ export class Playground {
           type === 'error' && queueMicrotask(() => other.state.fatal && store.fail(other.state.fatal.error, true)),
         announce: () => {},
       },
-      { compact: true },
+      { compact: true, interactive: false },
     );
     this.#compared = {
       comparison: new Comparison(store, other),
@@ -188,12 +195,27 @@ export class Playground {
     this.store.set({ highlight: Object.values(this.#highlights).flat() });
   }
 
-  /** Points out what the current caption names. Returns a function that stops it. */
+  /** Points out what the current caption names, and dispatches `momentchange`. Returns a function that stops it. */
   #followMoments(): () => void {
-    return effect(() => {
+    const current = () => {
       const { cluster, story } = this.store;
-      const moment = cluster && story && momentAt(story, cluster.frame().header);
-      this.#setHighlight('moment', moment?.highlight ?? NO_HIGHLIGHT);
+      return { cluster, story, moment: cluster && story ? momentAt(story, cluster.frame().header) : undefined };
+    };
+    let reported: Partial<ReturnType<typeof current>> = {};
+    const report = () => {
+      const now = whileAlive(current);
+      if (
+        !now?.cluster ||
+        (now.cluster === reported.cluster && now.story === reported.story && now.moment === reported.moment)
+      )
+        return;
+      reported = now;
+      this.#options.notify('momentchange', { number: now.moment?.number ?? 0, inStory: now.story !== null });
+    };
+    return effect(() => {
+      this.#setHighlight('moment', whileAlive(current)?.moment?.highlight ?? NO_HIGHLIGHT);
+      // After the calls that were queued for a new run, so that a page that opens at step 3 is not told of step 0.
+      setTimeout(report);
     });
   }
 
@@ -212,3 +234,5 @@ export class Playground {
     });
   }
 }
+
+const modeOf = (figure: FigureOptions | null) => ({ compact: figure !== null, interactive: figure?.isLesson ?? true });

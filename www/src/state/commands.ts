@@ -86,7 +86,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     const { headStep } = cluster.frame().header;
     store.say('');
     if (store.breakpoints.aim(null)) player.rush(headStep);
-    else if (store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY);
+    else if (store.state.compact && store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY);
     else player.seek(headStep);
   }),
   seekStep: onRun(({ player }, step) => player.seek(step)),
@@ -129,8 +129,13 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
 
   reset: (store) => store.loader.reset(),
   tryRule: (store, on) => {
-    if (!store.host.switchRule?.(on)) void store.loader.again({ rule: on ? 'on' : 'off' });
+    const rule = on ? 'on' : 'off';
+    if (!store.host.reflect?.('rule', rule)) void store.loader.again({ rule });
   },
+  variant: onRun(({ store, cluster }, variant) => {
+    const source = { scenario: cluster.experiment.id, variant, text: undefined, file: undefined, src: undefined };
+    if (!store.host.reflect?.('variant', variant)) void store.loader.again(source);
+  }),
   visit: (store, visit) => void store.loader.visit(visit),
   openFiles: (store, files) => void store.loader.openFile(files),
   historyFile: (store, historyFile) => store.set({ historyFile }),
@@ -213,7 +218,7 @@ function explain({ store, cluster }: Context, event: number | null, subject: Sel
 function showMoment(store: Store, cluster: Cluster, moment: string): void {
   const { story } = store.state;
   const run = pacedRun(cluster);
-  if (story) cluster.switchBranch(story.branch, cluster.frame().header.branch === story.branch ? run.step : 0);
+  if (story && cluster.frame().header.branch !== story.branch) cluster.switchBranch(story.branch, 0);
   const before = positionOf(run);
   try {
     moveTo(run, resolveMoment(cluster, moment, story?.moments ?? captionMoments(cluster)));
@@ -228,7 +233,7 @@ function showMoment(store: Store, cluster: Cluster, moment: string): void {
 function jumpToMark({ store, cluster, player }: Context, direction: 1 | -1): void {
   const { markers } = store.summary;
   const { header } = cluster.frame();
-  const stops = store.story?.stops ?? [];
+  const stops = (store.state.compact && store.story?.stops) || [];
   const stop =
     direction > 0 ? stops.find((one) => !hasReached(header, one)) : stops.findLast((one) => !hasReached(one, header));
   if (stop) COMMANDS.moment(store, String(stop.number));

@@ -3,6 +3,7 @@ import { parseHighlight } from '../model/highlight.js';
 import type { Condition, Scenario } from '../model/index.js';
 import { type Anchor, type LessonRun, plainText, runKey } from '../model/lesson.js';
 import type { Moment, Story } from '../model/story.js';
+import type { RunLesson } from './lessons.js';
 import { type PacedRun, positionOf } from './pacing.js';
 import { lessonOf, scenarioJson, scenarioNames } from './scenarios.js';
 import { pacedRun, storyOf } from './story.js';
@@ -41,19 +42,25 @@ function reach({ run, linesCarriedOut, runUntil }: ScriptedRun, { line = 0, when
   return afterMs === undefined || run.advanceTo(run.timeMs + afterMs, MAX_STEPS) < MAX_STEPS;
 }
 
-/** The story of a built-in lesson, if `scenario` is exactly one of its runs. It is played in a cluster of its own. */
-export async function builtInStory(scenario: Scenario): Promise<Story | null> {
+/** The built-in lesson of a run, if `scenario` is exactly one of its runs. It is played in a cluster of its own. */
+export async function builtInLesson(scenario: Scenario): Promise<RunLesson | null> {
   if (!scenarioNames().includes(scenario.id)) return null;
   const [lesson, json] = await Promise.all([lessonOf(scenario.id), scenarioJson(scenario.id)]);
   if (!lesson) return null;
   const base = await Cluster.fromScenario(json);
   const found = base.runs().find((run) => behaviourOf(run.scenario) === behaviourOf(scenario));
+  const { variants = [], title } = base.experiment;
   base.dispose();
   const run = found && lesson.runs[runKey(found.name)];
   if (!run) return null;
   const cluster = await Cluster.fromScenario(JSON.stringify(found.scenario));
   try {
-    return lessonStory(scriptedRun(cluster), run);
+    const main = { id: undefined, title: lesson.runs.main?.label ?? title };
+    return {
+      story: lessonStory(scriptedRun(cluster), run),
+      variants: variants.length > 0 ? [main, ...variants] : [],
+      variant: variants.find(({ id }) => runKey(found.name).split('/')[0] === id)?.id,
+    };
   } finally {
     cluster.dispose();
   }

@@ -30,7 +30,7 @@ export function advanceWithin(run: Playable, limit: Position, maxSteps = Number.
 }
 
 export function moveTo(run: Playable, position: Position): void {
-  run.seek(position.step);
+  run.seek(Math.min(position.step, run.headStep));
   advanceWithin(run, position);
 }
 

@@ -11,6 +11,7 @@ export interface PlaygroundEvents {
   leaderchange: { leader: number | null; term: number };
   violation: { invariant: string; name: string; step: number; text: string };
   breakpoint: Hit;
+  momentchange: { number: number; inStory: boolean };
   viewchange: { layout: Layout; tab: Tab };
   error: { code: string; message: string };
 }

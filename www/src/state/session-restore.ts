@@ -8,7 +8,7 @@ import type { BranchNotes } from './branches.js';
 import { MAX_BREAKPOINTS } from './breakpoints.js';
 import { isMissing } from './failure.js';
 import type { KeptRun, Session } from './session.js';
-import { openSource, type Source } from './source.js';
+import { findLesson, openSource, type Source } from './source.js';
 import type { Store } from './store.js';
 import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
 import type { StackedRun } from './ui-state.js';
@@ -108,6 +108,7 @@ async function openKept(run: KeptRun, store: Store): Promise<StackedRun | null> 
   try {
     const from = source(run.source, 'source');
     const cluster = run.recording === null ? await openSource(from) : await Cluster.load(run.recording);
+    if (run.recording !== null) await findLesson(cluster).catch(() => {});
     const { servers } = cluster.frame().header;
     const selected = orNull(selection(servers));
     store.branches.recall(cluster, sound(branchNotes, run.notes, { names: [], deletions: [] }));

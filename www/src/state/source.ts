@@ -3,6 +3,7 @@ import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.j
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
 import { parseJsonc } from '../util/json.js';
 import { part } from './failure.js';
+import { rememberLesson } from './lessons.js';
 
 /** Where a cluster comes from; the first of these that is given counts. */
 export interface Source {
@@ -25,6 +26,8 @@ export interface Source {
   seed?: number | string | undefined;
   /** For a free cluster: `paper` or `production`. It also gives the cluster spare servers. */
   preset?: string | undefined;
+  /** The moment at which the application opens the run. It also tells stored sessions apart. */
+  start?: string | undefined;
   /** An invariant that the run is known to break, where its scenario does not say so. */
   breaks?: string | undefined;
 }
@@ -39,6 +42,28 @@ const SNIFFED = 20_000;
 const UNTITLED = 'Raft';
 
 export async function openSource(source: Source): Promise<Cluster> {
+  const cluster = await openRun(source);
+  try {
+    await findLesson(cluster);
+  } catch (error) {
+    // A link or a file is worth opening without the lesson's text.
+    if (source.scenario === undefined) return cluster;
+    cluster.dispose();
+    throw error;
+  }
+  return cluster;
+}
+
+/** Looks for the lesson of a run whose script has no captions of its own. */
+export async function findLesson(cluster: Cluster): Promise<void> {
+  const { script = [] } = cluster.experiment;
+  if (script.length === 0 || script.some(({ caption }) => caption)) return;
+  const { builtInLesson } = await part(import('./lesson-story.js'));
+  const lesson = await builtInLesson(cluster.experiment);
+  if (lesson) rememberLesson(cluster, lesson);
+}
+
+async function openRun(source: Source): Promise<Cluster> {
   if (source.text !== undefined) return openText(source.text, source);
   if (source.script !== undefined) return openInPlace(source.script, source);
   if (source.file) return openText(await source.file.text(), source);

@@ -1,4 +1,4 @@
-import { batch, type Signal, signal, untracked } from '@preact/signals-core';
+import { batch, computed, type Signal, signal, untracked } from '@preact/signals-core';
 import { onSettledChange } from '../engine/settled-change.js';
 import { type Cluster, RaftError } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
@@ -6,13 +6,14 @@ import type { Hit } from '../model/breakpoints.js';
 import { captionOf } from '../model/caption.js';
 import type { FigureOptions } from '../model/figure.js';
 import type { Words } from '../model/index.js';
-import { type Moment, momentAt, type Story } from '../model/story.js';
+import { endOf, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
 import { layoutOf, type Tab } from '../model/tabs.js';
 import { type Going, Player, type Scheduler } from '../player.js';
 import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';
 import { errorText } from './failure.js';
+import { lessonFor } from './lessons.js';
 import { Operator } from './operator.js';
 import { PanelState } from './panel-state.js';
 import { PlayableRun } from './playable.js';
@@ -23,14 +24,17 @@ import { pacedRun, runAhead } from './story.js';
 import { readingMs, StoryPlayer } from './story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
 
+/** The default speed. */
+const READING_SPEED = 0.04;
+
 /** What the store needs from the page. */
 export interface Host {
   /** Gives the player its frames. */
   scheduler: Scheduler;
   /** Dispatches an event of the element. */
   notify: Notify;
-  /** Offers the page a switch of the experiment's rule. `true`: the page reopens the run itself. */
-  switchRule?(on: boolean): boolean;
+  /** Offers the page another rule state or variant of the scenario. `true`: the page reopens the run itself. */
+  reflect?(attribute: 'rule' | 'variant', value: string | undefined): boolean;
   /** The element's options, if it is a figure. */
   figure?(): FigureOptions | null;
   /** Speaks through the live region. A later text of the same kind replaces one that is still waiting. */
@@ -65,6 +69,7 @@ export class Store {
   readonly loader = new RunLoader(this);
   readonly #fields: { [K in keyof UiState]: Signal<UiState[K]> };
   readonly #revision = signal(0);
+  readonly #firstAction = computed(() => this.cluster?.actions(0, 0, 1)[0]);
   #run: OpenRun | null = null;
   #suspended = false;
   /** The breakpoint hit that the player is stopping at. */
@@ -95,11 +100,14 @@ export class Store {
     return this.#run?.storyPlayer ?? null;
   }
 
-  /** The run's story, unless the user or a script has left it for another branch or gone past its recorded end. */
+  /** The run's story, unless the user or a script has left it: for another branch, by an action, or past a figure's end. */
   get story(): Story | null {
-    const { story } = this.state;
-    const header = this.cluster?.frame().header;
-    return story && header?.branch === story.branch && header.headStep <= story.headStep ? story : null;
+    const { cluster, state } = this;
+    const { story } = state;
+    if (!cluster || !story) return null;
+    const { branch, step } = cluster.frame().header;
+    const last = state.compact ? story.headStep : (this.#firstAction.value?.step ?? Number.POSITIVE_INFINITY);
+    return branch === story.branch && step <= last ? story : null;
   }
 
   /** The caption of the current position. */
@@ -150,11 +158,10 @@ export class Store {
 
   /** Shows a run from its current step. `breaks` names an invariant that it is known to violate. */
   open(cluster: Cluster, view: RunView = newRunView(), breaks?: string): void {
-    const figure = this.host.figure?.();
-    const story = figure ? runAhead(cluster, figure) : null;
+    const story = this.storyFor(cluster);
     this.breakpoints.meet(cluster);
     const storyPlayer = new StoryPlayer(new PlayableRun(cluster, this.breakpoints), pacedRun(cluster), {
-      story: () => this.story,
+      story: () => this.#pacedStory(),
       loops: () => this.host.figure?.()?.loop ?? false,
       restAt: (moment) => this.#restAt(moment),
     });
@@ -184,6 +191,22 @@ export class Store {
     this.changed();
     const { seed, experiment } = cluster;
     this.host.notify('ready', { servers: cluster.frame().header.servers, seed, scenario: experiment.id });
+  }
+
+  /** A figure plays its run ahead. The application records only what has been played, and knows only the stories of lessons. */
+  storyFor(cluster: Cluster): Story | null {
+    const figure = this.host.figure?.();
+    return figure ? runAhead(cluster, figure) : (lessonFor(cluster)?.story ?? null);
+  }
+
+  /** Plays on to a numbered caption and stops there. `false`: it is not ahead. */
+  playTo(number: number): boolean {
+    const { story, storyPlayer } = this;
+    const stop = story?.stops.find((one) => one.number === number);
+    if (!stop || !storyPlayer || stop.at <= storyPlayer.timeMs) return false;
+    this.play();
+    storyPlayer.goal = stop.at;
+    return true;
   }
 
   /** Stops showing the run. With `keep`, the caller disposes of its cluster later. */
@@ -257,11 +280,19 @@ export class Store {
     this.panels.dispose();
   }
 
-  /** How long a figure rests at a caption so that it can be read, in simulated time. */
+  /** The story that sets the pace of playback. In the application the run continues after it. */
+  #pacedStory(): Story | null {
+    const { story, cluster } = this;
+    if (!story || !cluster || this.state.compact) return story;
+    return this.player?.rushing || hasReached(cluster.frame().header, endOf(story)) ? null : story;
+  }
+
+  /** How long playback rests at a caption so that it can be read, in simulated time. Faster playback rests for less. */
   #restAt(moment: Moment | undefined): number {
     const { speed } = this.state;
-    const isShown = moment && this.host.figure?.()?.show.includes('caption');
-    return Number.isFinite(speed) ? readingMs(isShown ? this.t.words(moment.text) : '') * speed : 0;
+    const figure = this.host.figure?.();
+    const isShown = moment && (!figure || figure.isLesson || figure.show.includes('caption'));
+    return readingMs(isShown ? this.t.words(moment.text) : '') * Math.min(speed, READING_SPEED);
   }
 
   #onSteps(): void {
@@ -285,7 +316,7 @@ export class Store {
     const hit = this.breakpoints.take();
     this.#hit = hit;
     // A story has its own end, and goes on past a violation.
-    const goesOn = how === 'go' || this.story !== null;
+    const goesOn = how === 'go' || this.#pacedStory() !== null;
     const reason = hit ? this.t.stoppedAt(hit) : goesOn ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
     if (reason) this.say(reason);
     this.#run?.monitor.followLeader();

@@ -82,7 +82,7 @@ export class StoryPlayer implements Playable {
       const steps = advanceWithin(this.#run, limit, maxSteps);
       const isDue = this.#run.step < limit.step && this.#run.nextTimeMs <= limit.timeMs;
       this.#note(isDue ? Math.min(to, Math.max(from, placeOf(story, this.#run))) - Number.EPSILON * to : to);
-      if (this.#at === stop?.at || this.#at === end) this.#rest = this.#options.restAt(stop);
+      if (this.#at === stop?.at || this.#at === end) this.#rest = this.goal === null ? this.#options.restAt(stop) : 0;
       return steps;
     }
     return 0;

@@ -5,7 +5,7 @@ import { MAX_SPAN } from './pacing.js';
 import { pacedRun, runAhead } from './story.js';
 import { StoryPlayer } from './story-player.js';
 
-const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, start: null, end: null };
+const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, isLesson: false, start: null, end: null };
 
 async function played() {
   const cluster = await Cluster.fromScenario(

@@ -1,6 +1,7 @@
 import { type Cluster, MESSAGE_KIND, RaftError } from '../engine.js';
 import { checkViews, type FigureOptions } from '../model/figure.js';
 import {
+  endOf,
   hasReached,
   type Knot,
   type Moment,
@@ -9,6 +10,7 @@ import {
   type Story,
   unknownMoment,
 } from '../model/story.js';
+import { lessonFor } from './lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
 
 /** A figure runs its script ahead for at most this many steps. */
@@ -26,7 +28,9 @@ export function runAhead(cluster: Cluster, { show, compare, loop, start, end }: 
     throw new RaftError('invalidScenario', 'compare needs a scenario that names a rule');
   const run = pacedRun(cluster);
   const shown = positionOf(run);
-  const moments = captionMoments(cluster);
+  const isUntouched = cluster.frame().header.branch === 0 && cluster.actions(0, 0, 1).length === 0;
+  const lesson = isUntouched ? lessonFor(cluster) : null;
+  const moments = lesson ? recordedMoments(run, lesson.story) : captionMoments(cluster);
   const recorded = recordedEnd(cluster);
   const last = end === null ? recorded : resolveMoment(cluster, end, moments);
   const first = start === null ? { step: 0, timeMs: 0 } : resolveMoment(cluster, start, moments);
@@ -66,6 +70,11 @@ export function resolveMoment(cluster: Cluster, text: string, moments: readonly 
   if (moment > endTimeMs && cluster.advanceTo(Math.min(moment, 1e9), { maxSteps }) === maxSteps)
     throw unknownMoment(text, `${Math.floor(run.timeMs)}ms`);
   return positionOf(run);
+}
+
+function recordedMoments(run: PacedRun, story: Story): Moment[] {
+  moveTo(run, endOf(story));
+  return [...story.moments];
 }
 
 /** Plays the script from the start, and notes where each caption appears. */

@@ -67,7 +67,9 @@ export interface UiState extends RunView {
   hurrying: boolean;
   /** A figure: only playback can be controlled. */
   compact: boolean;
-  /** What a figure knows of its run from playing it ahead. */
+  /** The user can act on the stage: in the application and in a lesson. */
+  interactive: boolean;
+  /** What is known of the run from playing it ahead. */
   story: Story | null;
   /** The second run of a figure that compares two. */
   compared: { readonly caption: Words | null } | null;
@@ -108,6 +110,7 @@ export function initialState(): UiState {
     speed: 1,
     hurrying: false,
     compact: false,
+    interactive: true,
     story: null,
     compared: null,
     home: null,

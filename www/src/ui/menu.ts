@@ -85,7 +85,7 @@ export class Menu {
   update({ title, groups }: MenuContent): void {
     const item = (one: MenuItem) =>
       html`<button type="button" role="menuitem" tabindex="-1" data-item=${one.name} aria-disabled=${one.disabled ?? false}
-        aria-keyshortcuts=${one.key ?? nothing} @click=${() => one.disabled || this.close(one)}
+        aria-keyshortcuts=${one.key || nothing} @click=${() => one.disabled || this.close(one)}
         >${one.label}${one.key ? html`<span class="menu-key" aria-hidden="true">${one.key}</span>` : nothing}</button>`;
     this.#element.ariaLabel = title;
     render(

@@ -25,7 +25,9 @@ export function mount({ store, t, root, invalidate }: PanelContext<Strings>): Pa
 
   return {
     update(cluster) {
-      const { playing, home } = store.state;
+      const { playing, interactive } = store.state;
+      // A lesson's page has its own link.
+      const home = interactive ? null : store.state.home;
       if (home) followLink(cluster, home);
       const label = playing ? t.pause : t.play;
       render(

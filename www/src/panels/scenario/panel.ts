@@ -1,5 +1,5 @@
 import type { Strings } from '../../i18n/index.js';
-import { captionOf } from '../../model/caption.js';
+import { lessonFor } from '../../state/lessons.js';
 import type { Panel, PanelContext } from '../../ui/panel.js';
 import { ScenarioView } from './scenario.js';
 
@@ -11,7 +11,8 @@ export function mount(context: PanelContext<Strings>): Panel {
       const { scenario, rules, rulesOff } = context.store.summary;
       view.update({
         scenario,
-        caption: captionOf(scenario, cluster.linesCarriedOut()),
+        caption: context.store.caption,
+        lesson: lessonFor(cluster),
         expectations: cluster.expectations(),
         rulesOff,
         rule: rules.find(({ name }) => name === scenario.rule) ?? null,

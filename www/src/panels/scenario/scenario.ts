@@ -1,11 +1,14 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import type { ExpectationView, RuleView, Scenario, Words } from '../../model/index.js';
+import type { RunLesson } from '../../state/lessons.js';
 import { View } from '../../ui/view.js';
 
 export interface ScenarioState {
   scenario: Scenario;
   /** What the script says about the present moment. */
   caption: Words | null;
+  lesson?: RunLesson | null;
   expectations: readonly ExpectationView[];
   /** Rules that are switched off. */
   rulesOff: readonly RuleView[];
@@ -18,12 +21,13 @@ const LONGEST = 3;
 
 /** The experiment: its title and question, what is happening now, and what it claims. */
 export class ScenarioView extends View {
-  update({ scenario, caption, expectations, rulesOff, rule }: ScenarioState): void {
+  update({ scenario, caption, lesson, expectations, rulesOff, rule }: ScenarioState): void {
     const { t } = this;
     render(
       html`
         <div class="headline">
           <h2 part="title">${t.words(scenario.title)}</h2>
+          ${lesson?.variants.length ? this.#variants(lesson) : nothing}
           ${
             rulesOff.length > 0
               ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>⚠ ${t.modifiedWithout(rulesOff.map(({ name }) => name))}</span>`
@@ -41,7 +45,7 @@ export class ScenarioView extends View {
             : nothing
         }
         <div class="captions">
-          ${this.#longest(scenario).map((text) => html`<p class="room" aria-hidden="true">${text}</p>`)}
+          ${this.#longest(scenario, lesson).map((text) => html`<p class="room" aria-hidden="true">${text}</p>`)}
           ${scenario.question ? html`<p class="opening ${caption ? 'room' : ''}" aria-hidden=${caption ? 'true' : nothing}>${t.words(scenario.question)}</p>` : nothing}
           ${caption ? html`<p class="caption" part="caption">${t.words(caption)}</p>` : nothing}
         </div>
@@ -54,9 +58,17 @@ export class ScenarioView extends View {
     if (control && rule) control.checked = rule.on;
   }
 
+  #variants({ variants, variant }: RunLesson): TemplateResult {
+    const choose = (event: Event) => this.emit('variant', (event.target as HTMLSelectElement).value || undefined);
+    return html`<select data-do="variant" aria-label=${this.t.figure.variant} @change=${choose}>
+      ${variants.map(({ id, title }) => html`<option value=${id ?? ''} .selected=${live(id === variant)}>${this.t.words(title)}</option>`)}
+    </select>`;
+  }
+
   /** What needs the most room of all that will be said: it is kept free, so that nothing moves when a caption comes or goes. */
-  #longest({ script = [] }: Scenario): string[] {
-    const texts = script.flatMap(({ caption }) => (caption ? [this.t.words(caption)] : []));
+  #longest({ script = [] }: Scenario, lesson?: RunLesson | null): string[] {
+    const captions = lesson?.story.moments.map(({ text }) => text) ?? script.map(({ caption }) => caption);
+    const texts = captions.flatMap((caption) => (caption ? [this.t.words(caption)] : []));
     return texts.toSorted((a, b) => b.length - a.length).slice(0, LONGEST);
   }
 

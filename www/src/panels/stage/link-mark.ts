@@ -17,7 +17,7 @@ export interface LinksState {
   links: LinkQualities;
   selection: Selection | null;
   highlight: Highlight;
-  compact: boolean;
+  interactive: boolean;
 }
 
 function wayState({ frame, links }: LinksState, from: number, to: number): WayState {
@@ -38,7 +38,7 @@ function wayState({ frame, links }: LinksState, from: number, to: number): WaySt
 
 /** The link between two servers: one line, or one for each direction if they differ. Its labels go into a layer above all lines. */
 export function linkMark(a: number, b: number, state: LinksState, geometry: Geometry, t: Strings) {
-  const { selection, compact } = state;
+  const { selection, interactive } = state;
   const selected = selection?.kind === 'link' && selection.a === a && selection.b === b;
   const highlighted = targetsOf(state.highlight, 'link').some((link) => link.a === a && link.b === b);
   const [from, to] = [placeOf(geometry, a), placeOf(geometry, b)];
@@ -58,7 +58,7 @@ export function linkMark(a: number, b: number, state: LinksState, geometry: Geom
     highlighted && 'highlighted',
   ];
   const line = svg`<g part="link" role="button" tabindex="-1" data-link="${a} ${b}" class=${classes.filter(Boolean).join(' ')}
-      aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${compact ? nothing : 'menu'}>
+      aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${interactive ? 'menu' : nothing}>
     <path class="target" d=${linkPath(from, to, 0, false)}></path>
     ${ways.map((one) => way(...one, isAlike))}
   </g>`;

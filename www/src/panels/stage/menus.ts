@@ -19,11 +19,13 @@ export interface MenuContext {
   dispatch(command: Command): void;
   /** Opens the inspector's list of other actions. */
   showMore(): void;
+  /** The application's panels and keys are there. A lesson has neither. */
+  hasPanels: boolean;
 }
 
 /** The menu of a server, a message or a link; `null` if it is gone. Items that do not apply are disabled, so that none moves. */
 export function menuOf(selection: Selection, context: MenuContext): MenuContent | null {
-  const { cluster, t, dispatch } = context;
+  const { cluster, t, dispatch, hasPanels } = context;
   const frame = cluster.frame();
   const words = t.cluster.menu;
   const item = (name: Name, run: () => void, more: Partial<MenuItem> = {}): MenuItem => ({
@@ -31,7 +33,9 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
     label: words[name],
     run,
     ...more,
+    ...(!hasPanels && { key: '' }),
   });
+  const inPanels = (...items: MenuItem[]) => (hasPanels ? [items] : []);
   const send = (detail: Action) => dispatch({ name: 'act', detail });
   const act = (name: Name, action: Action, more?: Partial<MenuItem>) => item(name, () => send(action), more);
   const why = item('why', () => dispatch({ name: 'why', detail: selection }), { key: 'Y' });
@@ -71,7 +75,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
         ? act('addLearner', { type: 'changeMembership', addLearner: server })
         : act('remove', { type: 'changeMembership', remove: server }, { disabled: !leader }),
     ];
-    return { title: `S${server}`, groups: [faults, requests, operations, [why, more]] };
+    return { title: `S${server}`, groups: [faults, requests, operations, ...inPanels(why, more)] };
   }
 
   function messageMenu(message: number): MenuContent | null {
@@ -88,7 +92,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
       },
       isHeld ? act('release', { type: 'release', message }) : act('hold', { type: 'hold', message }),
     ];
-    return { title: `${KIND_NAMES[found.kind]} S${found.from} → S${found.to}`, groups: [items, [why]] };
+    return { title: `${KIND_NAMES[found.kind]} S${found.from} → S${found.to}`, groups: [items, ...inPanels(why)] };
   }
 
   function linkMenu(a: number, b: number): MenuContent {
@@ -103,10 +107,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
     const edit = item('edit', () => dispatch({ name: 'editLink', detail: { a, b } }), { key: 'L' });
     return {
       title: t.linkTitle(a, b),
-      groups: [
-        [both, oneWay(a, b), oneWay(b, a)],
-        [edit, why, more],
-      ],
+      groups: [[both, oneWay(a, b), oneWay(b, a)], ...inPanels(edit, why, more)],
     };
   }
 

@@ -38,18 +38,34 @@ export function mount(context: PanelContext<Strings>): Panel {
   }
 
   function draw(cluster: Cluster, isExport = false): void {
-    const { picked, still, playing, compact, highlight } = store.state;
+    const { picked, still, playing, compact, interactive, highlight } = store.state;
     // A figure has no inspector, so a selection would mean nothing.
     const selection = compact ? null : store.state.selection;
     const isNew = cluster !== facts?.cluster;
     if (!facts || isNew || !playing || highlight !== facts.highlight) facts = readFacts(cluster);
     const frame = cluster.frame();
     const jumps = still || isNew || isExport;
-    ring.update({ ...facts, frame, selection, picked, still, jumps, compact, losses: losses.recent(cluster, frame) });
+    ring.update({
+      ...facts,
+      frame,
+      selection,
+      picked,
+      still,
+      jumps,
+      compact,
+      interactive,
+      losses: losses.recent(cluster, frame),
+    });
   }
 
   const contentOf = (cluster: Cluster, selection: Selection) =>
-    menuOf(selection, { cluster, t, showMore, dispatch: ({ name, detail }) => dispatch(root, name, detail) });
+    menuOf(selection, {
+      cluster,
+      t,
+      showMore,
+      hasPanels: !store.state.compact,
+      dispatch: ({ name, detail }) => dispatch(root, name, detail),
+    });
 
   function showMore(): void {
     dispatch(root, 'showPanel', 'inspect');
@@ -99,6 +115,7 @@ export function mount(context: PanelContext<Strings>): Panel {
     update(cluster) {
       if (store.state.playing && facts?.cluster === cluster) facts = readFacts(cluster);
       legend.root.hidden = store.state.compact;
+      updateMenu(cluster);
       if (store.state.compact) return;
       const { quorums, links } = store.summary.facts;
       const frame = cluster.frame();
@@ -108,7 +125,6 @@ export function mount(context: PanelContext<Strings>): Panel {
         quorums: showsQuorums() ? quorums : null,
         network: usual === links.usual ? null : usual,
       });
-      updateMenu(cluster);
     },
     figure() {
       if (store.cluster) draw(store.cluster, true);

@@ -35,6 +35,8 @@ export interface RingState extends Data {
   still: boolean;
   /** A figure: it has no menus and no gestures. */
   compact: boolean;
+  /** Servers, links and messages have menus. */
+  interactive: boolean;
   /** The script has clients, so their room is reserved from the start. */
   expectsClients: boolean;
   /** `null` unless quorums and votes are shown. */
@@ -252,7 +254,7 @@ export class RingView extends View {
 
   readonly #onClick = (event: MouseEvent): void => {
     const mark = (event.target as Element).closest<SVGElement>(MARKS);
-    if (!mark || (event.type === 'contextmenu' && this.#state?.compact)) return;
+    if (!mark || (event.type === 'contextmenu' && !this.#state?.interactive)) return;
     event.preventDefault();
     // A click that a screen reader makes has no pointer.
     const hasPointer = event.detail > 0 || event.button === 2;
@@ -276,7 +278,7 @@ export class RingView extends View {
       ? { kind: 'link', a, b }
       : { kind: server ? 'server' : 'message', id: Number(server ?? message) };
     this.emit('select', selection);
-    if (!picked && !this.#state?.compact) this.#hooks.toggleMenu(selection, mark, at);
+    if (!picked && this.#state?.interactive) this.#hooks.toggleMenu(selection, mark, at);
   }
 
   #partition(group: number[]): void {
@@ -288,7 +290,7 @@ export class RingView extends View {
 
 function notesOf(
   id: number,
-  { frame, written, selection, picked, quorums, values, clients, compact, highlight }: RingState,
+  { frame, written, selection, picked, quorums, values, clients, compact, interactive, highlight }: RingState,
 ): ServerNotes {
   const server = frame.servers[id - 1];
   const own = values.get(id) ?? [];
@@ -308,6 +310,6 @@ function notesOf(
     showsVote: reveals(highlight, 'votes') ? 'any' : quorums && !compact ? 'others' : null,
     showsTimeout: reveals(highlight, 'timeouts'),
     showsState: reveals(highlight, 'state'),
-    hasMenu: !compact,
+    hasMenu: interactive,
   };
 }

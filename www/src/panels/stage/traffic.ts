@@ -18,7 +18,7 @@ export interface TrafficState {
   selection: Selection | null;
   highlight: Highlight;
   still: boolean;
-  compact: boolean;
+  interactive: boolean;
 }
 
 /** The messages in flight. Each keeps its element, and so the focus, until it arrives. */
@@ -27,7 +27,7 @@ export class Traffic {
   readonly #marks = new Map<number, MessageMark>();
   #dense = false;
 
-  update({ frame, selection, highlight, still, compact }: TrafficState, geometry: Geometry, t: Strings): void {
+  update({ frame, selection, highlight, still, interactive }: TrafficState, geometry: Geometry, t: Strings): void {
     const count = Math.min(frame.header.messages, MAX_DRAWN);
     this.#dense = count > (this.#dense ? SPARSE : DENSE);
     const arrived = new Set(this.#marks.keys());
@@ -43,7 +43,14 @@ export class Traffic {
       const kind = KIND_NAMES[message.kind];
       const highlighted =
         hasMessage(highlight, kind, from, to) || (kind === 'InstallSnapshot' && reveals(highlight, 'snapshot'));
-      const state = { selected, highlighted, cut: frame.cut(from, to), still, dense: this.#dense, hasMenu: !compact };
+      const state = {
+        selected,
+        highlighted,
+        cut: frame.cut(from, to),
+        still,
+        dense: this.#dense,
+        hasMenu: interactive,
+      };
       mark.update(message, frame.header.timeMs, geometry, t, state);
     }
     for (const id of arrived) {
