@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { type Highlight, NO_HIGHLIGHT, reveals, targetsOf } from '../../model/highlight.js';
 import { type Cell, cellsOf, LETTER, type LogRow, type LogState, type Mark } from '../../model/log-cells.js';
+import { adopt } from '../../ui/sheet.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { type Axis, capacity, centred, clampFirst, firstAt, lastFirst, reveal, scrollAt, travelOf } from './axis.js';
 import { gridOf, indexOfCell, type Place } from './grid.js';
@@ -103,7 +104,7 @@ export class LogsView extends View {
     this.root.part.toggle('dense-logs', state.rows.length >= DENSE.servers || entries >= DENSE.entries);
     this.root.classList.toggle('many', state.rows.length > MANY_SERVERS);
     this.root.classList.toggle('compact', this.#look.compact);
-    if (this.#look.compact) this.root.style.setProperty('--rows', String(state.rows.length));
+    if (this.#look.compact) this.#setRows(state.rows.length);
     this.#draw();
     this.#placeFocus();
     if (firstAt(this.#axis, this.#scroll, this.#cellPx) !== this.#first) this.#placeScrollbar();
@@ -111,6 +112,12 @@ export class LogsView extends View {
 
   dispose(): void {
     this.#resize.disconnect();
+  }
+
+  /** Tells logs.css how many rows share the height. The element uses no style attributes. */
+  #setRows(count: number): void {
+    adopt(this.root, `.log-view[data-rows="${count}"] { --rows: ${count}; }`);
+    this.root.dataset.rows = String(count);
   }
 
   /** Notes give way to entries: a row that is too full shows its role as a letter. */
