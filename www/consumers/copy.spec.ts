@@ -70,7 +70,7 @@ test('an update replaces the files of an earlier version, and leaves all others'
   await writeFile(project.at('update/home.json'), '{ "home": "/sandbox/" }');
   await copy('update');
   expect(await read('update/home.json')).toContain('/sandbox/');
-  expect(await read('update/raft-playground.js')).toContain('customElements');
+  expect(await read('update/raft-playground.js')).toContain('RaftPlayground');
   expect(await read('update/assets/mine.js')).toBe('mine');
 });
 
