@@ -10,7 +10,7 @@ const NOT_PRECACHED = [
   // For debugging.
   /\.map$|raft_debug/,
   // For the npm package.
-  /^(bundlers|types)\/|^(?!home\.json)[^/]+\.(json|md)$/,
+  /^(bundlers|types)\/|^(?!home\.json)[^/]+\.(json|md|txt)$/,
   // For the host, link previews and the worker itself.
   /^[._]|^(404\.html|social\.png|sw\.js|build-id\.txt)$/,
 ];

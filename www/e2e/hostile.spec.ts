@@ -268,7 +268,7 @@ for (const where of ['header', 'page'] as const) {
     await openPanel(element, 'history');
     const started = page.waitForEvent('worker');
     await element.locator('[data-do="judge"]').click();
-    expect((await started).url()).toContain('/worker-');
+    expect((await started).url()).toContain('/raft-worker-');
     await expect.poll(() => element.locator('.rung').count()).toBe(6);
     expect(problems).toEqual([]);
   });
