@@ -151,7 +151,7 @@ test('an experiment that is chosen while the engine is still on its way is the o
   const page = await (await site.newContext()).newPage();
   const release = await holdBack(page, '**/*.wasm');
   const asked = page.waitForRequest('**/*.wasm');
-  await page.goto(site.url);
+  await page.goto(`${site.url}#sandbox`);
   await asked;
   await page.selectOption('#experiments', 'scenario=two-f-plus-one');
   release();

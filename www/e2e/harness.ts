@@ -18,7 +18,8 @@ export interface Site {
   newContext(options?: BrowserContextOptions): Promise<BrowserContext>;
   /**
    * Opens a page of the site, as in a new tab of somebody who has chosen and kept nothing so far.
-   * `path` is relative to the site ("#s=…"). "host-page.html" is a plain page with two embeds.
+   * `path` is relative to the site: "" is the landing page, and the default is the Sandbox.
+   * "host-page.html" is a plain page with two embeds.
    */
   visit(path?: string, options?: VisitOptions): Promise<Visit>;
 }
@@ -56,7 +57,7 @@ async function openSite(): Promise<Site> {
     url,
     browser,
     newContext: (options = {}) => newContext(options),
-    async visit(path = '', { returning = true, alone = !returning, ...options } = {}) {
+    async visit(path = '#sandbox', { returning = true, alone = !returning, ...options } = {}) {
       const page = await home.newPage(options, alone);
       if (process.env.E2E_TIMEOUT) page.setDefaultTimeout(Number(process.env.E2E_TIMEOUT));
       if (returning)

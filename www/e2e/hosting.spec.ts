@@ -20,7 +20,7 @@ const pages = () => readdirSync(dist, { recursive: true, encoding: 'utf8' }).fil
 
 /** Visits the host, and waits until the site is stored. */
 async function install(host: StaticHost) {
-  const visit = await site.visit(host.url, WITH_WORKER);
+  const visit = await site.visit(`${host.url}#sandbox`, WITH_WORKER);
   await visit.page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
   return visit;
 }
@@ -72,7 +72,7 @@ test('the site runs in a sub-folder of a host with no special headers and no MIM
   await page.goto(`${host.url}no-such-page.html`);
   await page.locator('main').getByRole('link', { name: 'Sandbox' }).click();
   await ready(page);
-  expect(page.url()).toBe(host.url);
+  expect(page.url()).toBe(`${host.url}#sandbox`);
 });
 
 test('after one visit, the site reloads offline and opens what was not opened before', {
@@ -252,7 +252,7 @@ test('Embed takes a scenario by name, and a changed run as a link', async () => 
 });
 
 test('on a phone the bar fits, and More leads to the article and closes like a menu', async () => {
-  const { page } = await site.visit('', { viewport: { width: 390, height: 844 } });
+  const { page } = await site.visit('#sandbox', { viewport: { width: 390, height: 844 } });
   const article = page.locator('.site-bar [data-t="article"]');
   await page.locator('.site-bar summary').click();
   expect(await article.isVisible()).toBe(true);

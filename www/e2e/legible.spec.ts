@@ -15,7 +15,11 @@ for (const [width, height, locale] of [
   [390, 844, 'zh-CN'],
 ] as const) {
   test(`3 to 9 servers show role, term and value, uncovered: ${width} px, ${locale}`, async () => {
-    const { page, problems } = await site.visit('', { viewport: { width, height }, locale, reducedMotion: 'reduce' });
+    const { page, problems } = await site.visit('#sandbox', {
+      viewport: { width, height },
+      locale,
+      reducedMotion: 'reduce',
+    });
     const element = await ready(page);
     for (let servers = 3; servers <= 9; servers++) {
       await load(element, servers);

@@ -7,11 +7,11 @@ import { useSite } from './harness.js';
 
 const site = useSite();
 
-for (const path of ['', 'host-page.html']) {
+for (const path of ['#sandbox', 'host-page.html']) {
   for (const width of [320, 360, 720, 1280]) {
     test(`/${path} fits into ${width} px without scrolling sideways`, async () => {
       const { page, problems } = await site.visit(path, { viewport: { width, height: 800 } });
-      await ready(page, path === '' ? '#playground' : '#split-brain');
+      await ready(page, path === '#sandbox' ? '#playground' : '#split-brain');
       await page.evaluate(() => document.querySelector('raft-playground')?.cluster?.advance(3_000));
       await page.evaluate(() => document.querySelector('raft-playground')?.refresh());
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
@@ -21,7 +21,7 @@ for (const path of ['', 'host-page.html']) {
 
   test(`/${path} has no accessibility fault that axe can find`, async () => {
     const { page } = await site.visit(path);
-    await ready(page, path === '' ? '#playground' : '#split-brain');
+    await ready(page, path === '#sandbox' ? '#playground' : '#split-brain');
     await page.evaluate(() => document.querySelector('raft-playground')?.pause());
     expect(await faults(page)).toEqual([]);
   });
@@ -60,7 +60,7 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
 });
 
 test('the theme follows the system until the reader chooses, and the choice is kept', async () => {
-  const { page } = await site.visit('', { colorScheme: 'dark' });
+  const { page } = await site.visit('#sandbox', { colorScheme: 'dark' });
   const element = await ready(page);
   const paper = () => element.locator('.playground').evaluate((node) => getComputedStyle(node).backgroundColor);
   const dark = await paper();
@@ -113,7 +113,7 @@ for (const width of [360, 1280]) {
 }
 
 test('with reduced motion nothing plays by itself and messages stand still', { tags: 'quick' }, async () => {
-  const { page } = await site.visit('', { reducedMotion: 'reduce' });
+  const { page } = await site.visit('#sandbox', { reducedMotion: 'reduce' });
   const element = await ready(page);
   expect(await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing)).toBe(false);
 });

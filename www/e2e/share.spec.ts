@@ -243,7 +243,7 @@ test('what is no run gives a readable message, and the page keeps its state', as
 test('what is no run, dropped before there is one, is told, and the page opens', async () => {
   page = await (await site.newContext()).newPage();
   const release = await holdBack(page, '**/*.wasm');
-  await page.goto(site.url);
+  await page.goto(`${site.url}#sandbox`);
   element = page.locator('raft-playground');
   await element.locator('.stage').waitFor({ state: 'attached' });
   await drop('cut.json', '{"version":');

@@ -6,7 +6,7 @@ import { useSite } from './harness.js';
 
 const site = useSite();
 
-for (const path of ['', 'blog-post.html']) {
+for (const path of ['#sandbox', 'blog-post.html']) {
   test(`/${path} loads under a sub-path and a strict content security policy`, { tags: 'quick' }, async () => {
     const { page, problems } = await site.visit(path);
     await page.waitForFunction(() => customElements.get('raft-playground') !== undefined);
@@ -41,7 +41,7 @@ for (const [where, viewport] of [
   ['on a telephone', { width: 360, height: 780 }],
 ] as const) {
   test(`nothing moves away from the reader while the page comes, ${where}`, async () => {
-    const { page } = await site.visit('', { viewport, alone: true, reducedMotion: 'reduce' });
+    const { page } = await site.visit('#sandbox', { viewport, alone: true, reducedMotion: 'reduce' });
     await ready(page, '#playground');
     const shift = await page.evaluate(
       () =>

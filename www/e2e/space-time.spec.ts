@@ -348,7 +348,7 @@ test('acting in the past begins another picture, and the old one comes back with
 });
 
 test('it has no accessibility fault that axe can find, and fits into 360 px', async () => {
-  const { page, stage } = await open('', 900, { viewport: { width: 360, height: 800 } });
+  const { page, stage } = await open('#sandbox', 900, { viewport: { width: 360, height: 800 } });
   await stage.focus();
   await page.keyboard.press('ArrowLeft');
   expect(await faults(page)).toEqual([]);

@@ -26,7 +26,7 @@ const native = async (...args: string[]) => {
 
 test('the first load of the playground and of an article fetches nothing of the workshop', async () => {
   for (const [path, element] of [
-    ['', '#playground'],
+    ['#sandbox', '#playground'],
     ['host-page.html', '#split-brain'],
   ] as const) {
     const context = await site.newContext();

@@ -10,9 +10,17 @@ type Element = HTMLElementTagNameMap['raft-playground'];
 
 const site = useSite();
 
-async function firstVisit(path = '', options: BrowserContextOptions = {}) {
-  const { page, problems } = await site.visit(path, { reducedMotion: 'reduce', returning: false, ...options });
-  const element = await ready(page, '#playground, #split-brain');
+/** The site does not set the attribute, so the tests do. */
+const offerTour = (element: Locator) =>
+  element.evaluate((node: Element) => {
+    node.setAttribute('tour', '');
+    node.reset();
+  });
+
+async function firstVisit(options: BrowserContextOptions = {}) {
+  const { page, problems } = await site.visit('#sandbox', { reducedMotion: 'reduce', returning: false, ...options });
+  const element = await ready(page);
+  await offerTour(element);
   return { page, problems, element, card: element.locator('.tour-card') };
 }
 
@@ -94,7 +102,7 @@ for (const viewport of [
   { width: 1280, height: 800 },
 ]) {
   test(`the first card leaves the stage uncovered, ${viewport.width} px`, async () => {
-    const { page, element, card } = await firstVisit('', { viewport });
+    const { page, element, card } = await firstVisit({ viewport });
     await comes(card);
     await page.evaluate(() => scrollTo(0, 0));
     await expect
@@ -143,8 +151,8 @@ test('skipped or finished, it does not come again, but the help sheet brings it 
   await expect.poll(async () => JSON.stringify(await page.context().storageState())).toContain('raft-playground-tour');
   // A tab of its own, which goes on with nothing.
   const other = await page.context().newPage();
-  await other.goto(site.url);
-  await ready(other);
+  await other.goto(`${site.url}#sandbox`);
+  await offerTour(await ready(other));
   await other.waitForLoadState('networkidle');
   expect(await other.locator('.tour-card').count()).toBe(0);
   await other.close();
@@ -171,9 +179,10 @@ test('where nothing can be stored it comes once, and choosing another experiment
       },
     }),
   );
-  await page.goto(site.url);
+  await page.goto(`${site.url}#sandbox`);
   const element = await ready(page);
   const card = element.locator('.tour-card');
+  await offerTour(element);
   await comes(card);
   await card.locator('[data-do="skipTour"]').click();
   await page.locator('#experiments').selectOption('servers=3&preset=paper');
@@ -182,9 +191,10 @@ test('where nothing can be stored it comes once, and choosing another experiment
   expect(problems).toEqual([]);
 });
 
-test('it stays away from links and from articles', async () => {
-  for (const path of ['#servers=3&seed=5', '#scenario=figure-8', 'host-page.html']) {
-    const { page, card } = await firstVisit(path);
+test('without the attribute it is not offered', async () => {
+  for (const path of ['#sandbox', '#scenario=figure-8', 'host-page.html']) {
+    const { page } = await site.visit(path, { returning: false });
+    const card = (await ready(page, '#playground, #split-brain')).locator('.tour-card');
     await page.waitForLoadState('networkidle');
     expect(await card.count(), path).toBe(0);
   }
@@ -201,7 +211,7 @@ test('it goes on in the other language', async () => {
 });
 
 test('it has no accessibility fault that axe can find, and fits into 360 px', async () => {
-  const { page, card } = await firstVisit('', { viewport: { width: 360, height: 740 } });
+  const { page, card } = await firstVisit({ viewport: { width: 360, height: 740 } });
   await comes(card);
   for (let i = 0; i < TARGETS.length; i++) {
     const box = await card.boundingBox();
