@@ -6,6 +6,7 @@ import { bundlerImports } from './scripts/lib/package/bundlers.mjs';
 import { pageStyleSheet } from './scripts/lib/page-styles.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
+import { searchEntriesModule } from './scripts/lib/search-entries.mjs';
 import { sitePages } from './scripts/lib/site-pages.mjs';
 
 const page = (name: string) => `${import.meta.dirname}/www/${name}.html`;
@@ -54,6 +55,7 @@ export default defineConfig({
     sitePages,
     leanSchema,
     scenarioTitles,
+    searchEntriesModule,
     lessonFiles,
     plainImports,
     pageStyleSheet,

@@ -1,6 +1,8 @@
 // The curriculum and the glossary of lessons/course/, for the scripts that build pages.
 
+import { readFileSync } from 'node:fs';
 import { readLesson } from './lesson-files.mjs';
+import { at } from './paths.mjs';
 
 /** @typedef {'en' | 'zh'} Language */
 /** @typedef {{ id: string, en: string, zh: string, lessons: string[] }} Chapter */
@@ -13,3 +15,11 @@ export const readCurriculum = () => readLesson('course/curriculum');
 
 /** @returns {Term[]} */
 export const readGlossary = () => readLesson('course/glossary');
+
+/**
+ * The title and the question of a lesson, which are its scenario's.
+ *
+ * @param {string} id
+ * @returns {Record<'title' | 'question', Record<Language, string>>}
+ */
+export const readHeading = (id) => JSON.parse(readFileSync(at('scenarios', `${id}.json`), 'utf8'));

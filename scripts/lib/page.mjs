@@ -16,8 +16,16 @@ const LOCALES = { en: 'en_US', zh: 'zh_CN' };
 export const LANGUAGE_TAGS = { en: 'en', zh: 'zh-Hans' };
 export const SOCIAL_IMAGE = { file: 'social.png', width: 1200, height: 630 };
 
-const MAIN_LINKS = { sandbox: '#sandbox', lab: '#lab', embed: 'embed-builder.html', docs: 'docs/' };
+const MAIN_LINKS = { learn: '', sandbox: '#sandbox', lab: '#lab', embed: 'embed-builder.html', docs: 'docs/' };
 const MORE_LINKS = { article: 'blog-post.html', tabs: 'tabs.html' };
+
+/**
+ * The path of a lesson or of `glossary`. These pages exist once for each language.
+ *
+ * @param {string} name
+ * @param {Language} language
+ */
+export const learnPath = (name, language) => `learn/${language === 'zh' ? 'zh/' : ''}${name}.html`;
 
 /** @param {string} text */
 export const escapeHtml = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -69,9 +77,26 @@ export function sharedTags({ root, path, title, description, language = 'en' }, 
         `<meta ${key.startsWith('og:') ? 'property' : 'name'}="${key}" content="${escapeHtml(value)}" />`,
     ),
     ...(url ? [`<link rel="canonical" href="${escapeHtml(url)}" />`] : []),
+    ...translationLinks(root, path, site),
     `<link rel="icon" href="${root}icon.svg" type="image/svg+xml" />`,
     `<script defer src="${root}file-notice.js"></script>`,
   ].join('\n');
+}
+
+/**
+ * The language menu follows `data-href`, which stays on this host also if the site's URL is another.
+ *
+ * @param {string} root
+ * @param {string} path
+ * @param {URL | null} site
+ */
+function translationLinks(root, path, site) {
+  const [, name] = /^learn\/(?:zh\/)?([^/]+)\.html$/.exec(path) ?? [];
+  if (!name) return [];
+  return Object.entries(LANGUAGE_TAGS).map(([language, tag]) => {
+    const target = learnPath(name, /** @type {Language} */ (language));
+    return `<link rel="alternate" hreflang="${tag}" href="${escapeHtml((site ?? root) + target)}" data-href="${root}${target}" />`;
+  });
 }
 
 /**
@@ -92,7 +117,7 @@ ${sharedTags(page)}
 
 /**
  * The site bar. `current` names the page's own link, and `controls` is HTML that belongs to this page only.
- * With `heading`, the brand is the page's `<h1>` instead of a link.
+ * With `heading`, the brand is the page's `<h1>`. The manual has a search of its own, so its pages get none here.
  *
  * @param {{ root: string, language?: Language, current?: string, controls?: string, heading?: boolean }} options
  */
@@ -109,15 +134,22 @@ export function siteBar({ root, language = 'en', current, controls = '', heading
         return `<a href="${href}"${layout}${name === current ? ' aria-current="page"' : ''} ${text(name)}</a>`;
       })
       .join('\n');
+  const brand = `<a class="brand" href="${root}" ${text('brand')}</a>`;
+  const search = `<search class="site-search">
+<input type="text" role="combobox" aria-autocomplete="list" aria-expanded="false" aria-controls="site-results" ${label('search')} placeholder="${t.searchHint}" data-t-placeholder="searchHint" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="search" />
+<div id="site-results" role="listbox" ${label('search')} hidden></div>
+<p role="status"></p>
+</search>`;
   return `<header class="site-bar">
-${heading ? `<h1 class="brand" ${text('brand')}</h1>` : `<a class="brand" href="${root}" ${text('brand')}</a>`}
+${heading ? `<h1>${brand}</h1>` : brand}
 <nav ${label('site')}>
 ${links(MAIN_LINKS)}
 <details><summary ${text('more')}</summary><div>
-${links(MORE_LINKS)}
+${links({ glossary: learnPath('glossary', language), ...MORE_LINKS })}
 </div></details>
 </nav>
 <div class="page-controls">${controls}</div>
+${current === 'docs' ? '' : search}
 <select id="language" ${label('language')}>
 <option value="en" lang="en">English</option>
 <option value="zh" lang="zh-Hans"${language === 'zh' ? ' selected' : ''}>中文</option>

@@ -1,8 +1,11 @@
-// The Vite plugin that gives the hand-written pages in www/ the shared tags and the site bar.
+// The Vite plugin that gives the hand-written pages in www/ the shared tags and the site bar, and adds the generated ones.
 
-import { pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
+import { glossaryPage } from './glossary-page.mjs';
+import { landingPage } from './landing-page.mjs';
+import { learnPath, pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
 
 const SITE_BAR = /<site-bar(?: current="(\w+)")?( heading)?>([\s\S]*?)<\/site-bar>/;
+const LANGUAGES = /** @type {const} */ (['en', 'zh']);
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"' };
 
 /** @type {(html: string, pattern: RegExp) => string | undefined} */
@@ -16,6 +19,7 @@ function completePage(html, path) {
   const root = '../'.repeat(path.split('/').length - 1) || './';
   return html
     .replace('</head>', () => `${sharedTags({ root, path, title, description })}\n</head>`)
+    .replace('<landing-page></landing-page>', () => LANGUAGES.map(landingPage).join('\n'))
     .replace(SITE_BAR, (_, current, heading, controls) => siteBar({ root, current, controls, heading: !!heading }));
 }
 
@@ -33,8 +37,8 @@ ${pageHead({ root, path: '404.html', title: 'Page not found · Raft playground',
 ${siteBar({ root })}
 <main class="message-page">
 <h1>Page not found</h1>
-<p>${description} Run a cluster in the <a href="${root}">Sandbox</a>, look for the topic in the <a href="${root}docs/">docs</a>, or go to <a href="/">this host's home page</a>.</p>
-<p lang="zh-Hans">页面不存在。可以到<a href="${root}">沙盒</a>里运行集群，或查阅<a href="${root}docs/">文档</a>。</p>
+<p>${description} Run a cluster in the <a href="${root}#sandbox">Sandbox</a>, look for the topic in the <a href="${root}docs/">docs</a>, or go to <a href="/">this host's home page</a>.</p>
+<p lang="zh-Hans">页面不存在。可以到<a href="${root}#sandbox">沙盒</a>里运行集群，或查阅<a href="${root}docs/">文档</a>。</p>
 </main>
 </body>
 </html>
@@ -47,5 +51,7 @@ export const sitePages = {
   transformIndexHtml: (html, { path }) => completePage(html, path.slice(1)),
   generateBundle() {
     this.emitFile({ type: 'asset', fileName: '404.html', source: notFoundPage() });
+    for (const language of LANGUAGES)
+      this.emitFile({ type: 'asset', fileName: learnPath('glossary', language), source: glossaryPage(language) });
   },
 };

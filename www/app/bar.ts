@@ -1,14 +1,28 @@
 // The behaviour of the site bar, whose markup comes from scripts/lib/page.mjs.
 
-import { followLanguage, type LanguageListener } from './language.js';
+import type { Language } from '../src/i18n/index.js';
+import { followLanguage, followTranslations, type LanguageListener } from './language.js';
+import { learnUrl } from './learn-url.js';
 import { enableOffline } from './offline/register.js';
+import { startSearchField } from './search/field.js';
 import { followTheme } from './theme.js';
 
-/** A page that exists in every language passes `onLanguage`. On any other page only the bar is translated. */
+/** A page that exists in every language passes `onLanguage`. On an English page only the bar is translated. */
 export function startSiteBar(onLanguage?: LanguageListener): void {
   const bar = document.querySelector('.site-bar') as HTMLElement;
   followTheme(bar.querySelector('#theme'));
-  followLanguage(bar.querySelector('#language'), onLanguage ?? (() => {}), onLanguage ? document.documentElement : bar);
+  const menu = bar.querySelector('#language') as HTMLSelectElement;
+  const glossary = bar.querySelector('[data-t="glossary"]') as HTMLAnchorElement;
+  const search = bar.querySelector('search');
+  let language: Language = 'en';
+  const onChange: LanguageListener = (chosen, tag, isWanted) => {
+    language = chosen;
+    glossary.href = learnUrl('glossary', chosen);
+    onLanguage?.(chosen, tag, isWanted);
+  };
+  if (document.querySelector('link[hreflang]')) followTranslations(menu, onChange);
+  else followLanguage(menu, onChange, onLanguage ? document.documentElement : bar);
+  if (search) startSearchField(search, () => language);
   dismissLikeMenu(bar.querySelector('details') as HTMLDetailsElement);
   enableOffline();
 }

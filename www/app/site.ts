@@ -1,4 +1,4 @@
-// The playground page: keeps the address, the bar and the element in step.
+// The home page: shows the landing page or the Sandbox, and keeps the address, the bar and the element in step.
 
 import type { RaftPlayground } from '../src/raft-playground.js';
 import '../src/raft-playground.js';
@@ -6,10 +6,14 @@ import type { Language } from '../src/i18n/index.js';
 import { type Layout, layoutOf, TABS, type Tab } from '../src/model/tabs.js';
 import { type Address, formatAddress, parseAddress } from './address.js';
 import { startSiteBar } from './bar.js';
-import { CONTRASTS, PARTS, titlesIn } from './experiments.js';
+import { CHAPTERS, CONTRASTS, titlesIn } from './experiments.js';
+import { showFigure, showProgress } from './landing/landing.js';
+import { learnUrl } from './learn-url.js';
 
 const DEFAULT_RUN = 'servers=5&preset=paper';
-const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'servers', 'seed', 'preset', 'src'];
+const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'start', 'servers', 'seed', 'preset', 'src'];
+/** The element changes these when the user switches a scenario's rule or variant. */
+const REFLECTED_ATTRIBUTES = ['variant', 'rule', 'start'];
 
 /** Errors that mean that the address names no run. */
 const ADDRESS_ERRORS = new Set([
@@ -17,24 +21,42 @@ const ADDRESS_ERRORS = new Set([
   ...['outOfRange', 'tooManyServers', 'unsupportedVersion'],
 ]);
 
-const playground = document.querySelector('raft-playground') as RaftPlayground;
+const root = document.documentElement;
+const main = document.querySelector('main') as HTMLElement;
+const playground = document.querySelector('#playground') as RaftPlayground;
 /** Takes the place of the playground while a design other than Raft is shown. */
 const contrast = document.createElement('raft-contrast');
 const chooser = document.querySelector('#experiments') as HTMLSelectElement;
 const missing = document.querySelector('#missing') as HTMLElement;
 const unknown = document.querySelector('#unknown') as HTMLElement;
-const layoutLinks = [...document.querySelectorAll<HTMLAnchorElement>('.site-bar [data-layout]')];
+const layoutLinks = [...document.querySelectorAll<HTMLAnchorElement>('a[data-layout]')];
+const learnLink = document.querySelector('.site-bar [data-t="learn"]') as HTMLAnchorElement;
+const lessonLink = document.querySelector('#lesson') as HTMLAnchorElement;
 const embedLink = document.querySelector('.site-bar [data-t="embed"]') as HTMLAnchorElement;
 
+let language: Language = 'en';
+let hasStarted = false;
 let shown: Address = { run: '', tab: null };
 /** The run of the playground, also while it is hidden behind another design. The history entry keeps it for a reload. */
 let raftRun = String(history.state?.under ?? '');
 const lastTabs: Record<Layout, Tab> = { sandbox: TABS.sandbox[0], lab: TABS.lab[0] };
 
+const isLanding = (): boolean => location.hash === '';
 const isContrast = (run: string): boolean => CONTRASTS.has(new URLSearchParams(run).get('scenario') ?? '');
 
-/** Shows what the address names. `isFirst`: the page is loading, and a restored session may choose the tab. */
-function follow(isFirst = false): void {
+/** Shows what the address names. */
+function follow(): void {
+  root.dataset.view = isLanding() ? 'landing' : 'sandbox';
+  showFigure(isLanding() ? language : null);
+  if (!isLanding()) followRun();
+  updateBar();
+}
+
+function followRun(): void {
+  // The playground starts when it is first needed. Only then may a restored session choose the tab.
+  const isFirst = !hasStarted;
+  hasStarted = true;
+  if (!playground.isConnected) missing.before(playground);
   const address = parseAddress(location.hash.slice(1));
   unknown.hidden = address !== null;
   if (!address) return;
@@ -46,7 +68,6 @@ function follow(isFirst = false): void {
   const tab = address.tab && layoutOf(address.tab) === 'lab' ? address.tab : null;
   if (tab) playground.setAttribute('tab', tab);
   else if (!isFirst) playground.setAttribute('tab', lastTabs.sandbox);
-  updateBar();
 }
 
 function openRun(run: string): void {
@@ -80,7 +101,11 @@ function sayMissing(): void {
 function updateBar(): void {
   const parts = (shown.run || DEFAULT_RUN).split('&');
   chooser.value = [...chooser.options].find(({ value }) => parts.includes(value.split('&')[0] ?? ''))?.value ?? '';
-  const current = isContrast(shown.run) ? null : layoutOf(shown.tab ?? lastTabs.sandbox);
+  const scenario = new URLSearchParams(shown.run).get('scenario') ?? '';
+  lessonLink.hidden = !CHAPTERS.some(({ lessons }) => lessons.includes(scenario));
+  if (!lessonLink.hidden) lessonLink.href = learnUrl(scenario, language);
+  learnLink.ariaCurrent = isLanding() ? 'page' : null;
+  const current = isLanding() || isContrast(shown.run) ? null : layoutOf(shown.tab ?? lastTabs.sandbox);
   embedLink.hash = raftRun;
   for (const link of layoutLinks) {
     const layout = link.dataset.layout as Layout;
@@ -93,26 +118,34 @@ function updateBar(): void {
 function record(change: Partial<Address>, how: 'pushState' | 'replaceState'): void {
   const before = formatAddress(shown);
   shown = { ...shown, ...change };
-  if (formatAddress(shown) !== before) history[how](history.state, '', `#${formatAddress(shown)}`);
+  if (formatAddress(shown) !== before && !isLanding()) history[how](history.state, '', `#${formatAddress(shown)}`);
   unknown.hidden = true;
   updateBar();
 }
 
-async function listExperiments(language: Language, tag: string, isWanted: () => boolean): Promise<void> {
+async function listExperiments(tag: string, isWanted: () => boolean): Promise<void> {
   const titles = await titlesIn(language).catch(() => null);
   if (!isWanted()) return;
   for (const group of chooser.querySelectorAll('optgroup')) group.remove();
-  for (const [i, { title, ids }] of PARTS.entries()) {
+  for (const chapter of CHAPTERS) {
     const group = document.createElement('optgroup');
-    group.label = titles?.parts[i] ?? title;
-    group.append(...ids.map((id) => new Option(titles?.scenarios[id] ?? id, `scenario=${id}`)));
+    group.label = chapter[language];
+    group.append(...chapter.lessons.map((id) => new Option(titles?.[id] ?? id, `scenario=${id}`)));
     chooser.append(group);
   }
   chooser.lang = tag;
   updateBar();
 }
 
-addEventListener('hashchange', () => follow());
+addEventListener('hashchange', follow);
+// These links would load the page again, and lose the run.
+for (const link of [learnLink, document.querySelector('.brand') as HTMLElement])
+  link.addEventListener('click', (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    if (!isLanding()) history.pushState(null, '', location.pathname + location.search);
+    follow();
+  });
 chooser.addEventListener('change', () => {
   location.hash = formatAddress({ run: chooser.value, tab: isContrast(chooser.value) ? null : shown.tab });
 });
@@ -122,12 +155,16 @@ playground.addEventListener('viewchange', (event) => {
   playground.setAttribute('tab', tab);
   if (!playground.hidden) record({ tab }, layout === layoutOf(shown.tab ?? 'inspect') ? 'replaceState' : 'pushState');
 });
-// The element reflects the switch of an experiment's rule in its attribute.
 playground.addEventListener('ready', () => {
   const query = new URLSearchParams(raftRun);
-  const rule = playground.getAttribute('rule');
-  if (playground.hidden || rule === null || !query.has('scenario') || rule === query.get('rule')) return;
-  query.set('rule', rule);
+  const changed = REFLECTED_ATTRIBUTES.filter((name) => playground.getAttribute(name) !== query.get(name));
+  if (playground.hidden || !query.has('scenario') || !playground.hasAttribute('scenario') || changed.length === 0)
+    return;
+  for (const name of changed) {
+    const value = playground.getAttribute(name);
+    if (value === null) query.delete(name);
+    else query.set(name, value);
+  }
   raftRun = String(query);
   record({ run: raftRun }, 'pushState');
 });
@@ -136,7 +173,7 @@ playground.addEventListener('error', (event) => {
   const { code } = (event as unknown as CustomEvent<{ code: string }>).detail;
   if (playground.cluster || !ADDRESS_ERRORS.has(code)) return;
   openRun('');
-  playground.addEventListener('ready', () => follow(), { once: true });
+  playground.addEventListener('ready', follow, { once: true });
 });
 contrast.addEventListener('error', sayMissing);
 // The address describes a scenario only until the user changes the run. Any other run goes to the builder as a link.
@@ -152,17 +189,20 @@ embedLink.addEventListener('click', async (event) => {
 // The skip link must not replace the run in the address.
 document.querySelector('.skip')?.addEventListener('click', (event) => {
   event.preventDefault();
-  const target = missing.hidden ? (playground.hidden ? contrast : playground) : missing;
+  const target = [...main.children].find((child) => child.checkVisibility()) as HTMLElement;
   target.tabIndex = -1;
   target.focus();
 });
 
-follow(true);
-playground.toggleAttribute('tour', location.hash === '');
-startSiteBar((language, tag, isWanted) => {
-  void listExperiments(language, tag, isWanted);
+if (isLanding()) playground.remove();
+startSiteBar((chosen, tag, isWanted) => {
+  language = chosen;
+  void listExperiments(tag, isWanted);
   playground.lang = contrast.lang = tag;
+  if (isLanding()) showFigure(language);
 });
+follow();
+showProgress();
 
 // For the console: `raft` is the element, with the methods that `raft.help()` lists. The page works without them.
 Object.assign(globalThis, { raft: playground });

@@ -1,6 +1,7 @@
 // Full-text search over the sections of the manual. It is downloaded when the search dialog first opens.
 
 import MiniSearch from 'minisearch';
+import { tokenize } from '../app/search/tokenize.js';
 
 /** One entry of `search.json`. */
 export interface Section {
@@ -21,7 +22,7 @@ const EXCERPT = { before: 40, length: 160 };
 export function createSearch(sections: Section[]): (query: string) => Hit[] {
   const index = new MiniSearch({
     fields: ['heading', 'page', 'text'],
-    tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
+    tokenize,
     searchOptions: {
       boost: { heading: 4, page: 2 },
       combineWith: 'AND',

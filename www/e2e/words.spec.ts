@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { readCurriculum } from '../../scripts/lib/course.mjs';
 import barStrings from '../app/bar-strings.json';
-import { parts } from '../app/zh.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
 import { faults } from './axe.js';
@@ -21,7 +21,7 @@ const speaks = (element: Locator, name: string) =>
 const language = (page: Page) => page.evaluate(() => document.documentElement.lang);
 
 test('the language follows the browser, then the user, and the choice is kept but goes into no link', async () => {
-  const { page, problems } = await site.visit('', { locale: 'zh-CN' });
+  const { page, problems } = await site.visit('#sandbox', { locale: 'zh-CN' });
   const element = await ready(page);
   await speaks(element, zh.panels.inspect);
   expect(await language(page)).toBe('zh-Hans');
@@ -78,7 +78,9 @@ test('the whole page changes, and changes back word for word', async () => {
   const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));
   expect(await element.locator('[part="title"]').textContent()).toBe(title.zh);
   expect(await page.locator('#experiments').inputValue()).toBe('scenario=figure-8');
-  expect(await page.locator('#experiments optgroup').first().getAttribute('label')).toBe(parts[0]);
+  expect(await page.locator('#experiments optgroup').first().getAttribute('label')).toBe(
+    readCurriculum().chapters[0]?.zh,
+  );
   await page.locator('#language').selectOption('en');
   await speaks(element, en.panels.inspect);
   await expect.poll(words).toBe(english);
@@ -111,7 +113,7 @@ test('in Chinese the claims of an experiment and what is refused are said in Chi
 });
 
 test('the words of the other language are fetched only when they are asked for', async () => {
-  const { page } = await site.visit('', { reducedMotion: 'reduce' });
+  const { page } = await site.visit('#sandbox', { reducedMotion: 'reduce' });
   await ready(page);
   const fetched = () =>
     page.evaluate(() =>
@@ -127,13 +129,13 @@ test('the words of the other language are fetched only when they are asked for',
 });
 
 test('in Chinese there is no accessibility fault that axe can find', async () => {
-  const { page } = await site.visit('', { locale: 'zh-CN', reducedMotion: 'reduce' });
+  const { page } = await site.visit('#sandbox', { locale: 'zh-CN', reducedMotion: 'reduce' });
   await speaks(await ready(page), zh.panels.inspect);
   expect(await faults(page)).toEqual([]);
 });
 
 test('in Chinese the page fits into 360 px', async () => {
-  const { page } = await site.visit('', { locale: 'zh-CN', viewport: { width: 360, height: 800 } });
+  const { page } = await site.visit('#sandbox', { locale: 'zh-CN', viewport: { width: 360, height: 800 } });
   await speaks(await ready(page), zh.panels.inspect);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });

@@ -5,7 +5,7 @@ import { optionsIn } from '../../src/element/fences.js';
 import type { Language } from '../../src/i18n/index.js';
 import { VIEWS } from '../../src/model/figure.js';
 import type { Scenario } from '../../src/model/index.js';
-import { CONTRASTS, PARTS, type Titles } from '../experiments.js';
+import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
 import type { Attributes, Choices } from './choices.js';
 import { checkbox, type Option, segmented, select } from './fields.js';
 import type { Preview } from './preview.js';
@@ -106,9 +106,9 @@ function source(context: FormContext): TemplateResult {
 function scenario({ t, language, titles, variants, choices, preview, change }: FormContext): TemplateResult {
   const chosen = choices.scenario;
   const open = (scenario: Attributes) => change({ scenario, options: { ...choices.options, ...PER_RUN } });
-  const groups = PARTS.map(({ title, ids }, i) => ({
-    group: titles?.parts[i] ?? title,
-    options: ids.filter((id) => !CONTRASTS.has(id)).map((id): Option => [id, titles?.scenarios[id] ?? id]),
+  const groups = CHAPTERS.map((chapter) => ({
+    group: chapter[language],
+    options: chapter.lessons.filter((id) => !CONTRASTS.has(id)).map((id): Option => [id, titles?.[id] ?? id]),
   }));
   const offered = variants.map(({ id, title }): Option => [id, title?.[language] ?? title?.en ?? id]);
   const rules: Option[] = [

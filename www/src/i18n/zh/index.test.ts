@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import barStrings from '../../../app/bar-strings.json';
-import { PARTS, titlesIn } from '../../../app/experiments.js';
+import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
 import { author as authorEn } from '../en/author.js';
 import { contrast as contrastEn } from '../en/contrast.js';
@@ -152,9 +152,7 @@ describe('the scenarios', () => {
   });
 
   test('and their list has one of each title, too', async () => {
-    const { parts, scenarios } = await titlesIn('zh');
-    expect(parts.length).toBe(PARTS.length);
-    const titles = [...parts, ...Object.values(scenarios)];
+    const titles = [...CHAPTERS.map((chapter) => chapter.zh), ...Object.values(await titlesIn('zh'))];
     expect(titles.filter((title) => !CHINESE.test(title))).toEqual([]);
   });
 });

@@ -1,0 +1,41 @@
+import type { Language } from '../../src/i18n/index.js';
+
+const CAPTIONS = {
+  en: [
+    'S1 is the leader. It copies each write to the other servers.',
+    'S1 crashes. The others stop hearing its heartbeats, and their timers run down.',
+    'They elect a new leader, which already has x = 1.',
+    'Writes continue, because four of five servers are a majority.',
+    'S1 restarts as a follower and catches up. Nothing was lost.',
+  ],
+  zh: [
+    'S1 是 Leader，它把每次写入复制给其他节点。',
+    'S1 宕机。其他节点收不到心跳，选举计时器陆续走向超时。',
+    '它们选出了新的 Leader，x = 1 就在它的日志里。',
+    '五个节点还剩四个，仍是多数派，写入照常进行。',
+    'S1 重启后成为 Follower，补齐了日志。数据没有丢失。',
+  ],
+};
+
+/** The scenario of the landing page's figure, in the text form. */
+export function story(language: Language): string {
+  const [replicated, crashed, elected, continued, recovered] = CAPTIONS[language];
+  return `servers 5
+timeouts 250ms 450ms
+elect S1
+write x = 1
+> ${replicated}
+wait 250ms
+crash S1
+> ${crashed}
+wait for leader
+> ${elected}
+wait 200ms
+write x = 2
+> ${continued}
+wait 200ms
+restart S1
+wait 100ms
+> ${recovered}
+wait 250ms`;
+}

@@ -1,0 +1,77 @@
+// The search field of the site bar: a combobox whose options are links.
+
+import type { Language } from '../../src/i18n/index.js';
+import strings from '../bar-strings.json';
+import { learnUrl } from '../learn-url.js';
+import type { Entry } from './search.js';
+
+const loadSearch = () => import('./lesson-index.js').catch(() => null);
+
+export function startSearchField(root: HTMLElement, language: () => Language): void {
+  const input = root.querySelector('input') as HTMLInputElement;
+  const list = root.querySelector('[role="listbox"]') as HTMLElement;
+  const status = root.querySelector('[role="status"]') as HTMLElement;
+  let options: HTMLAnchorElement[] = [];
+  let active = 0;
+
+  function activate(index: number): void {
+    active = (index + options.length) % options.length;
+    for (const [i, option] of options.entries()) option.ariaSelected = String(i === active);
+    input.setAttribute('aria-activedescendant', options[active]?.id ?? '');
+    options[active]?.scrollIntoView({ block: 'nearest' });
+  }
+
+  function show(entries: Entry[], message = ''): void {
+    options = entries.map((entry) => optionFor(entry, language()));
+    list.replaceChildren(...options);
+    list.hidden = options.length === 0;
+    input.ariaExpanded = String(!list.hidden);
+    status.textContent = message;
+    activate(0);
+  }
+
+  async function update(): Promise<void> {
+    const index = await loadSearch();
+    if (document.activeElement !== input) return;
+    const t = strings[language()];
+    const found = index?.search(input.value) ?? [];
+    if (found.length > 0 || input.value.trim() === '') show(found);
+    else show([], index ? t.searchEmpty : t.searchFailed);
+  }
+
+  input.addEventListener('focus', update);
+  input.addEventListener('input', update);
+  input.addEventListener('blur', () => show([]));
+  input.addEventListener('keydown', async (event) => {
+    // An input method uses these keys to choose characters.
+    if (event.isComposing) return;
+    if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
+      event.preventDefault();
+      if (list.hidden) void update();
+      else activate(active + (event.key === 'ArrowDown' ? 1 : -1));
+    } else if (event.key === 'Enter') {
+      if (list.hidden) await update();
+      options[active]?.click();
+    } else if (event.key === 'Escape') {
+      if (list.hidden) input.value = '';
+      show([]);
+    }
+  });
+  // The field keeps the focus, or the list would close before the click.
+  list.addEventListener('mousedown', (event) => event.preventDefault());
+  // A term of the glossary may be on this page.
+  addEventListener('hashchange', () => input.blur());
+}
+
+function optionFor({ kind, id, title, detail }: Entry, language: Language): HTMLAnchorElement {
+  const line = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent });
+  const option = Object.assign(document.createElement('a'), {
+    id: `search-${kind}-${id}`,
+    href: kind === 'lesson' ? learnUrl(id, language) : `${learnUrl('glossary', language)}#${id}`,
+    role: 'option',
+    tabIndex: -1,
+  });
+  const prefix = kind === 'term' ? `${strings[language].glossary} · ` : '';
+  option.append(line('span', title[language]), line('small', prefix + detail[language]));
+  return option;
+}

@@ -1,0 +1,134 @@
+// The landing page, the search and the glossary, and the way between them and the Sandbox.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { readCurriculum } from '../../scripts/lib/course.mjs';
+import { faults } from './axe.js';
+import { position, ready } from './element.js';
+import { useSite } from './harness.js';
+
+type Element = HTMLElementTagNameMap['raft-playground'];
+
+const site = useSite();
+const { core } = readCurriculum();
+const PROGRESS = 'raft-playground:finished-lessons';
+
+const landing = (page: Page) => page.locator('.landing:visible');
+const barLink = (page: Page, name: string) => page.locator(`.site-bar [data-t="${name}"]`);
+
+async function reloadWithProgress(page: Page, stored: string): Promise<void> {
+  await page.evaluate(([key = '', value = '']) => localStorage.setItem(key, value), [PROGRESS, stored]);
+  await page.reload();
+}
+
+test('the landing page shows a cluster and the progress, and the search finds a lesson', {
+  tags: 'quick',
+}, async () => {
+  const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
+  const start = landing(page).locator('.start');
+  expect(await start.getAttribute('href')).toContain(`learn/${core[0]}.html`);
+
+  await reloadWithProgress(page, JSON.stringify(core.slice(0, 2)));
+  await ready(page, '.landing raft-playground');
+  expect(await start.textContent()).toBe('Continue learning');
+  expect(await start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
+  expect(await landing(page).locator('.progress').textContent()).toBe('2 / 12 finished');
+
+  const field = page.getByRole('combobox', { name: 'Search the lessons' });
+  await field.fill('split brain');
+  await page.locator('#search-lesson-split-brain[aria-selected="true"]').waitFor();
+  expect(await faults(page)).toEqual([]);
+  await field.press('ArrowUp');
+  await field.press('Enter');
+  await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
+  expect(await page.locator(':target dt').textContent()).toBe('Split brain');
+  expect(problems).toEqual([]);
+});
+
+test('the figure replaces a crashed leader', async () => {
+  const { page } = await site.visit('', { reducedMotion: 'reduce' });
+  const figure = await ready(page, '.landing raft-playground');
+  await figure.evaluate((node: Element) => node.goTo(3));
+  const { roles, statuses } = await position(figure);
+  expect(statuses).toEqual([1, 0, 0, 0, 0]);
+  expect(roles.slice(1)).toContain(3);
+});
+
+test('damaged progress counts as none', async () => {
+  const { page, problems } = await site.visit('');
+  for (const stored of ['{', '{"a":1}', '[1,null,"no-such-lesson"]']) {
+    await reloadWithProgress(page, stored);
+    expect(await landing(page).locator('.core .next').getAttribute('data-lesson')).toBe(core[0]);
+  }
+  expect(problems).toEqual([]);
+});
+
+test('without JavaScript it lists all lessons', async () => {
+  const { page } = await site.visit('', { javaScriptEnabled: false, returning: false });
+  expect(await landing(page).locator('.chapters a').count()).toBe(75);
+  expect(await page.locator('#playground').isVisible()).toBe(false);
+});
+
+test('the address of a run never shows the landing page, also before the modules have run', async () => {
+  const page = await (await site.newContext()).newPage();
+  await page.route('**/assets/*.js', (route) => route.abort());
+  await page.goto(`${site.url}#scenario=figure-8`);
+  expect(await landing(page).count()).toBe(0);
+  expect(await page.locator('#playground').isVisible()).toBe(true);
+});
+
+test('the run of the Sandbox survives Learn, Back and a reload of the landing page', async () => {
+  const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
+  await landing(page).getByRole('link', { name: 'Open the Sandbox' }).click();
+  const element = await ready(page, '#playground');
+  await element.locator('.inspector [data-act="crash"]').click();
+  const crashed = async () => (await position(element)).statuses.filter((status) => status === 1).length;
+  await expect.poll(crashed).toBe(1);
+
+  await barLink(page, 'learn').click();
+  expect([page.url(), await element.isVisible()]).toEqual([site.url, false]);
+  await page.goBack();
+  await element.waitFor();
+  expect([await landing(page).count(), await crashed()]).toEqual([0, 1]);
+
+  await page.goBack();
+  await landing(page).waitFor();
+  await page.reload();
+  await barLink(page, 'sandbox').click();
+  await ready(page, '#playground');
+  expect(await crashed()).toBe(1);
+  expect(problems).toEqual([]);
+});
+
+test('the Sandbox opens at a step, links to the lesson, and keeps the rule and the variant in its address', async () => {
+  const { page, problems } = await site.visit('#scenario=stale-read&start=3', { reducedMotion: 'reduce' });
+  const element = await ready(page);
+  await expect.poll(async () => (await position(element)).step).toBeGreaterThan(0);
+  expect(await page.locator('#lesson').getAttribute('href')).toBe('./learn/stale-read.html');
+  await element.locator('[data-do="tryRule"]').click();
+  await page.waitForURL(/#scenario=stale-read&rule=off$/);
+
+  await page.locator('#experiments').selectOption('scenario=two-f-plus-one');
+  await element.locator('[data-do="variant"]').selectOption('seven');
+  await page.waitForURL(/#scenario=two-f-plus-one&variant=seven$/);
+  expect(problems).toEqual([]);
+});
+
+test('on a phone, in Chinese, the search leads to the glossary, whose menu leads to the English page', async () => {
+  const viewport = { width: 390, height: 844 };
+  const { page, problems } = await site.visit('', { locale: 'zh-CN', viewport, reducedMotion: 'reduce' });
+  expect(await landing(page).getAttribute('lang')).toBe('zh-Hans');
+  const field = page.getByRole('combobox', { name: '搜索课程' });
+  await field.fill('qqqqzzzz');
+  await page.getByText('没有找到').waitFor();
+  await field.fill('脑裂');
+  const term = page.locator('#search-term-split-brain');
+  await term.waitFor();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+  await term.click();
+  await page.waitForURL(`${site.url}learn/zh/glossary.html#split-brain`);
+  expect(await faults(page)).toEqual([]);
+  await page.locator('#language').selectOption('en');
+  await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
+  expect(problems).toEqual([]);
+});
