@@ -127,13 +127,13 @@ test('axe finds no fault', async () => {
   expect(await faults(page)).toEqual([]);
 });
 
-test('without JavaScript, each figure is a poster or its own text', async () => {
+test('without JavaScript, each figure is a poster, a description or its own text', async () => {
   const { page, problems } = await site.visit('blog-post.html', { javaScriptEnabled: false, returning: false });
-  for (const id of FIGURES.slice(0, -1)) {
-    const poster = page.locator(`#${id} img`);
-    expect(await poster.isVisible(), id).toBe(true);
+  for (const id of FIGURES) expect(await page.locator(`#${id} :is(img, .fallback, pre)`).isVisible(), id).toBe(true);
+  const posters = await page.locator('article img').all();
+  expect(posters).toHaveLength(6);
+  for (const poster of posters) {
     await expect.poll(() => poster.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(300);
   }
-  expect(await page.locator('#no-majority pre').isVisible()).toBe(true);
   expect(problems.filter((problem) => !/\.js\b/.test(problem))).toEqual([]);
 });
