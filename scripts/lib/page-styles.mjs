@@ -15,6 +15,7 @@ function pageStyles() {
 }
 
 const NAME = 'raft-playground.css';
+const IMPORT = `@import "${NAME}";`;
 
 /**
  * Emits the sheet. The site's own pages get it with `@import "raft-playground.css"`.
@@ -24,7 +25,10 @@ const NAME = 'raft-playground.css';
 export const pageStyleSheet = {
   name: 'page-style-sheet',
   enforce: 'pre',
-  transform: (code, id) => (/\.css($|\?)/.test(id) ? code.replace(`@import "${NAME}";`, pageStyles) : null),
+  transform: (code, id) =>
+    /\.css($|\?)/.test(id) && code.includes(IMPORT)
+      ? { code: code.replace(IMPORT, pageStyles), map: { mappings: '' } }
+      : null,
   generateBundle() {
     this.emitFile({ type: 'asset', fileName: NAME, source: pageStyles() });
   },

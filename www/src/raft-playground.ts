@@ -14,11 +14,11 @@ import type { PlaygroundEvents } from './state/run-monitor.js';
 /** Servers can import this file too: there it defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
-const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset', 'start'];
+const SOURCE_ATTRIBUTES = ['scenario', 'variant', 'src', 'rule', 'servers', 'seed', 'preset', 'start', 'end'];
 /** Those that name another run by themselves. */
 const OWN_SOURCES = ['scenario', 'src', 'servers'];
 /** A figure that is given one of these begins again. */
-const STORY_ATTRIBUTES = ['end', 'compare'];
+const STORY_ATTRIBUTES = ['compare'];
 /** These take effect without a new run or new views. */
 const LIVE_ATTRIBUTES = ['layout', 'tab', 'speed', 'home', 'highlight', 'height'];
 let instances = 0;
@@ -47,7 +47,7 @@ export interface RaftMoment {
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
  * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`.
  * @attr start - Where the run opens, and where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
- * @attr end - Where a figure ends, in the same form. Default: the end of the script.
+ * @attr end - Where a figure ends, in the same form. Default: the end of the script. With `full` controls, the rest of the script is dropped, so that the user takes over.
  * @attr loop - A playing figure starts over at its end.
  * @attr compare - A figure shows the run with its rule and without it.
  * @attr highlight - What the views point out, such as `S2 #3 quorums`.
@@ -332,7 +332,7 @@ export class RaftPlayground extends Base {
     const isSame = (this.getAttribute(name) ?? undefined) === value;
     if (text !== undefined || scenario !== this.getAttribute('scenario') || isSame) return false;
     // The steps of another run have other numbers.
-    this.removeAttribute('start');
+    for (const moment of ['start', 'end']) this.removeAttribute(moment);
     if (value === undefined) this.removeAttribute(name);
     else this.setAttribute(name, value);
     return true;

@@ -38,6 +38,7 @@ export function sourceOf(element: Element, text: string | undefined): Source {
     seed: number('seed'),
     preset: read('preset'),
     start: read('start'),
+    end: figureOf(element) ? undefined : read('end'),
   };
 }
 

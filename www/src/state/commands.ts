@@ -133,7 +133,14 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     if (!store.host.reflect?.('rule', rule)) void store.loader.again({ rule });
   },
   variant: onRun(({ store, cluster }, variant) => {
-    const source = { scenario: cluster.experiment.id, variant, text: undefined, file: undefined, src: undefined };
+    const source = {
+      scenario: cluster.experiment.id,
+      variant,
+      end: undefined,
+      text: undefined,
+      file: undefined,
+      src: undefined,
+    };
     if (!store.host.reflect?.('variant', variant)) void store.loader.again(source);
   }),
   visit: (store, visit) => void store.loader.visit(visit),

@@ -2,11 +2,11 @@ import { Cluster, RaftError } from '../engine.js';
 import { parseHighlight } from '../model/highlight.js';
 import type { Condition, Scenario } from '../model/index.js';
 import { type Anchor, type LessonRun, plainText, runKey } from '../model/lesson.js';
-import type { Moment, Story } from '../model/story.js';
-import type { RunLesson } from './lessons.js';
-import { type PacedRun, positionOf } from './pacing.js';
+import { hasReached, type Moment, type Story } from '../model/story.js';
+import { lessonFor, type RunLesson, rememberLesson } from './lessons.js';
+import { moveTo, type PacedRun, positionOf } from './pacing.js';
 import { lessonOf, scenarioJson, scenarioNames } from './scenarios.js';
-import { pacedRun, storyOf } from './story.js';
+import { captionMoments, pacedRun, resolveMoment, storyOf } from './story.js';
 
 const MAX_STEPS = 100_000;
 
@@ -64,6 +64,22 @@ export async function builtInLesson(scenario: Scenario): Promise<RunLesson | nul
   } finally {
     cluster.dispose();
   }
+}
+
+/** A new run of the same scenario, without the lines of its script that come after a moment. Moves `whole`. */
+export async function withScriptCut(whole: Cluster, end: string): Promise<Cluster> {
+  const lesson = lessonFor(whole);
+  const run = pacedRun(whole);
+  const moments = lesson?.story.moments ?? captionMoments(whole);
+  const last = resolveMoment(whole, end, moments);
+  moveTo(run, last);
+  const { variants: _variants, breaks: _breaks, script = [], ...scenario } = whole.scenario();
+  const cluster = await Cluster.fromScenario(
+    JSON.stringify({ ...scenario, script: script.slice(0, whole.linesCarriedOut()) }),
+  );
+  const reached = moments.filter((moment) => hasReached(last, moment));
+  if (lesson) rememberLesson(cluster, { ...lesson, story: storyOf(run, 0, reached, { step: 0, timeMs: 0 }, last) });
+  return cluster;
 }
 
 /** What decides a run. Rules are on unless a scenario switches them off. */

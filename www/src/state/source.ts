@@ -28,6 +28,8 @@ export interface Source {
   preset?: string | undefined;
   /** The moment at which the application opens the run. It also tells stored sessions apart. */
   start?: string | undefined;
+  /** The moment after which the application drops the rest of the script, so that the user takes over. */
+  end?: string | undefined;
   /** An invariant that the run is known to break, where its scenario does not say so. */
   breaks?: string | undefined;
 }
@@ -51,7 +53,13 @@ export async function openSource(source: Source): Promise<Cluster> {
     cluster.dispose();
     throw error;
   }
-  return cluster;
+  if (source.end === undefined) return cluster;
+  try {
+    const { withScriptCut } = await part(import('./lesson-story.js'));
+    return await withScriptCut(cluster, source.end);
+  } finally {
+    cluster.dispose();
+  }
 }
 
 /** Looks for the lesson of a run whose script has no captions of its own. */
