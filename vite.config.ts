@@ -2,6 +2,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { debugModule } from './scripts/lib/debug-module.mjs';
 import { leanSchema } from './scripts/lib/lean-schema.mjs';
 import { lessonFiles } from './scripts/lib/lesson-files.mjs';
+import { lessonPages } from './scripts/lib/lesson-pages/plugin.js';
 import { bundlerImports } from './scripts/lib/package/bundlers.mjs';
 import { pageStyleSheet } from './scripts/lib/page-styles.mjs';
 import { policyInPages } from './scripts/lib/policy.mjs';
@@ -57,6 +58,7 @@ export default defineConfig({
     scenarioTitles,
     searchEntriesModule,
     lessonFiles,
+    lessonPages,
     plainImports,
     pageStyleSheet,
     debugModule,
@@ -91,6 +93,8 @@ export default defineConfig({
         // For pages that are generated after this build.
         page: `${import.meta.dirname}/www/app/page.ts`,
         'page-styles': `${import.meta.dirname}/www/app/page-styles.css`,
+        'lesson-page': `${import.meta.dirname}/www/app/lesson/main.ts`,
+        'lesson-styles': `${import.meta.dirname}/www/app/lesson/lesson.css`,
         'raft-playground': library('raft-playground'),
         'raft-contrast': library('raft-contrast'),
         engine: library('engine'),

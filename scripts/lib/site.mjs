@@ -23,6 +23,7 @@ const INPUTS = [
   'scripts/lib/package/bundlers.mjs',
   'scripts/lib/lean-schema.mjs',
   'scripts/lib/scenario-titles.mjs',
+  'scripts/lib/lesson-pages',
   'scripts/lib/page.mjs',
   'scripts/lib/site-pages.mjs',
   'scripts/lib/course.mjs',

@@ -1,0 +1,44 @@
+// The lessons that have a text, each with its place in the course.
+
+import { existsSync, readFileSync } from 'node:fs';
+import type { Scenario } from '../../../www/src/model/index.js';
+import type { Bilingual, Lesson } from '../../../www/src/model/lesson.js';
+import { readCurriculum } from '../course.mjs';
+import { readLesson } from '../lesson-files.mjs';
+import { at } from '../paths.mjs';
+
+export interface PlacedLesson {
+  scenario: Scenario;
+  lesson: Lesson;
+  chapter: Bilingual;
+  /** For a lesson of the core path, counted from 1. */
+  core: { number: number; of: number } | null;
+  /** For any other lesson: the core lesson that it belongs to. */
+  parent: Scenario | null;
+  deeper: Scenario[];
+  next: Scenario | null;
+}
+
+export function placedLessons(): PlacedLesson[] {
+  const { core, chapters, deeper } = readCurriculum();
+  const hasText = (id: string) => existsSync(at('lessons', `${id}.yaml`));
+  const ids = chapters.flatMap(({ lessons }) => lessons).filter(hasText);
+  const scenarios = new Map<string | undefined, Scenario>(
+    ids.map((id) => [id, JSON.parse(readFileSync(at('scenarios', `${id}.json`), 'utf8'))]),
+  );
+  return chapters.flatMap((chapter) =>
+    chapter.lessons.filter(hasText).map((id) => {
+      const isCore = core.includes(id);
+      const path = isCore ? core.filter(hasText) : ids;
+      return {
+        scenario: scenarios.get(id) as Scenario,
+        lesson: readLesson(id),
+        chapter,
+        core: isCore ? { number: core.indexOf(id) + 1, of: core.length } : null,
+        parent: scenarios.get(core.find((parent) => deeper[parent]?.includes(id))) ?? null,
+        deeper: (deeper[id] ?? []).flatMap((other) => scenarios.get(other) ?? []),
+        next: scenarios.get(path[path.indexOf(id) + 1]) ?? null,
+      };
+    }),
+  );
+}

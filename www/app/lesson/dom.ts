@@ -1,0 +1,25 @@
+// Access to the markup that scripts/lib/lesson-pages/ writes.
+
+import type { Language } from '../../src/i18n/index.js';
+import { WORDS } from './words.js';
+
+export const language: Language = document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
+export const t = WORDS[language];
+
+/** An element that the markup always has. */
+export function one<E extends HTMLElement = HTMLElement>(selector: string, root: ParentNode = document): E {
+  const element = root.querySelector<E>(selector);
+  if (!element) throw new Error(`the lesson page has no ${selector}`);
+  return element;
+}
+
+export const all = <E extends HTMLElement = HTMLElement>(selector: string, root: ParentNode = document): E[] => [
+  ...root.querySelectorAll<E>(selector),
+];
+
+export const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
+
+/** Scrolls the text column as little as possible. If the elements do not all fit, the later ones win. */
+export function reveal(...elements: (Element | null | undefined)[]): void {
+  for (const element of elements) element?.scrollIntoView({ block: 'nearest' });
+}

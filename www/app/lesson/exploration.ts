@@ -1,0 +1,126 @@
+import type { ContrastCluster } from '../../src/engine/contrast.js';
+import type { Cluster } from '../../src/engine.js';
+import { decimal } from '../../src/i18n/numbers.js';
+import type { Failure, Scenario } from '../../src/model/index.js';
+import type { Readout } from '../../src/model/lesson.js';
+import { staleReads } from '../../src/model/stale-reads.js';
+import { all, language, one, t } from './dom.js';
+import type { Figure } from './figure.js';
+import { setValue, valueAt, withoutExpectations } from './patch.js';
+
+const pointersOf = (slider: HTMLInputElement): string[] => slider.dataset.set?.split(' ') ?? [];
+
+/** Sliders that change a run's scenario, and what is measured at the end of the changed run. */
+export class Exploration {
+  readonly element: HTMLElement;
+  /** The run that it changes. */
+  readonly run: string;
+  readonly #figure: Figure;
+  readonly #sliders: HTMLInputElement[];
+  readonly #refusal: HTMLElement;
+  /** With the values of the sliders. `null` while the exploration is not shown. */
+  #scenario: Scenario | null = null;
+  #hasValues = false;
+  #isRunning = false;
+  #isOutdated = false;
+
+  constructor(element: HTMLElement, figure: Figure) {
+    this.element = element;
+    this.run = element.dataset.explores as string;
+    this.#figure = figure;
+    this.#sliders = all<HTMLInputElement>('input', element);
+    this.#refusal = one('.refusal', element);
+    for (const slider of this.#sliders)
+      slider.addEventListener('input', () => {
+        this.#apply(slider);
+        void this.#rerun();
+      });
+  }
+
+  /** Begins with the scenario of a run, or with the values that the learner has set before. */
+  async start(run: string): Promise<void> {
+    this.stop();
+    if (!(await this.#figure.open(run)) || this.element.hidden) return;
+    const cluster = this.#cluster();
+    this.#scenario = structuredClone(typeof cluster.scenario === 'function' ? cluster.scenario() : cluster.scenario);
+    if (this.#hasValues) for (const slider of this.#sliders) this.#apply(slider);
+    this.#hasValues = true;
+    await this.#rerun();
+  }
+
+  get isStarted(): boolean {
+    return this.#scenario !== null;
+  }
+
+  stop(): void {
+    this.#scenario = null;
+  }
+
+  async showRefusal(failure: Failure): Promise<void> {
+    const { loadStrings } = await import('../../src/i18n/index.js');
+    this.#refusal.textContent = t.refused((await loadStrings(language)).error(failure));
+    this.#refusal.hidden = false;
+    for (const readout of all('dd', this.element)) readout.textContent = '–';
+  }
+
+  #cluster(): Cluster | ContrastCluster {
+    return this.#figure.element.cluster as Cluster | ContrastCluster;
+  }
+
+  #apply(slider: HTMLInputElement): void {
+    if (this.#scenario)
+      for (const pointer of pointersOf(slider)) setValue(this.#scenario, pointer, slider.valueAsNumber);
+  }
+
+  /** One run at a time. If a slider moves meanwhile, its latest value is run next. */
+  async #rerun(): Promise<void> {
+    const scenario = this.#scenario;
+    if (!scenario) return;
+    for (const slider of this.#sliders) showValue(slider, valueAt(scenario, pointersOf(slider)[0] as string));
+    this.#isOutdated = this.#isRunning;
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    const hasRun = await this.#figure.load(withoutExpectations(scenario));
+    this.#isRunning = false;
+    if (hasRun) this.#showReadouts();
+    if (this.#isOutdated) await this.#rerun();
+  }
+
+  #showReadouts(): void {
+    this.#refusal.hidden = true;
+    const cluster = this.#cluster();
+    const { totals } = cluster.metrics();
+    for (const readout of all('dd', this.element)) {
+      const name = readout.dataset.readout as Readout;
+      const harm = harmOf(cluster, name);
+      // A metric of each server is given by its highest value.
+      const [total] = totals.filter((one) => one.name === name).sort((a, b) => b.value - a.value);
+      const measured = total ? t.quantity(decimal(total.value, total.value < 100 ? 1 : 0), total.unit) : '–';
+      readout.textContent = harm === null ? measured : String(harm);
+      readout.classList.toggle('harm', Boolean(harm));
+    }
+  }
+}
+
+function showValue(slider: HTMLInputElement, value: number): void {
+  const { unit } = slider.dataset;
+  const text = unit === '‰' ? `${decimal(value / 10)}%` : `${decimal(value)} ${unit}`.trim();
+  slider.valueAsNumber = value;
+  slider.ariaValueText = text;
+  one('.value', slider.parentElement as HTMLElement).textContent = text;
+}
+
+/** The count for a readout of something that should not happen, or `null` for a metric. */
+function harmOf(cluster: Cluster | ContrastCluster, name: Readout): number | null {
+  const isRaft = 'frame' in cluster;
+  switch (name) {
+    case 'staleReads':
+      return isRaft ? staleReads(cluster.history(), cluster.frame().header.timeMs).length : cluster.view().staleReads;
+    case 'conflicts':
+      return isRaft ? 0 : cluster.view().conflicts;
+    case 'violations':
+      return isRaft ? cluster.violations().length : 0;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,152 @@
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { markFinished } from '../progress.js';
+import { formatHash, isRuleOff, type Place, runOf, variantOf } from './address.js';
+import { Column, type LessonState } from './column.js';
+import { all, one } from './dom.js';
+import { Exploration } from './exploration.js';
+import { Figure } from './figure.js';
+import { RunText } from './run-text.js';
+
+/** Keeps the text, the figure and the address at the same place in a lesson. */
+export class Lesson {
+  readonly column: Column;
+  readonly #runs: Map<string, RunText>;
+  readonly #figure: Figure;
+  readonly #exploration: Exploration | null;
+  #state: LessonState;
+
+  constructor(root: HTMLElement, element: RaftPlayground) {
+    const on = { step: (step: number) => this.#show(this.#state.run, step), answer: () => this.#set({}) };
+    this.#runs = new Map(all('.run', root).map((run) => [run.dataset.run as string, new RunText(run, on)]));
+    this.column = new Column(root, this.#runs);
+    this.#figure = new Figure(element, {
+      moment: (step, inStory) => this.#follow(step, inStory),
+      failure: (failure) => {
+        if (this.#state.phase === 'explore' && this.#exploration?.isStarted)
+          void this.#exploration.showRefusal(failure);
+        else root.classList.add('text-only');
+      },
+    });
+    const sliders = root.querySelector<HTMLElement>('.exploration');
+    this.#exploration = sliders && new Exploration(sliders, this.#figure);
+    this.#state = { run: this.#run('main'), step: 0, phase: 'step', inStory: true };
+  }
+
+  /** Shows a place. What the lesson does not have is replaced by the nearest that it has. */
+  open({ run: key, at }: Place): void {
+    const run = this.#run(key);
+    const last = run.steps.length;
+    if (at === 'takeaway') this.#show(run, last, 'takeaway');
+    else if (at !== 'explore') this.#show(run, Math.min(at, last));
+    else if (this.#exploration) this.explore(isRuleOff(key));
+    else this.#show(run, 0);
+  }
+
+  next(): void {
+    const { run, step, phase, inStory } = this.#state;
+    const prediction = run.steps[step]?.prediction;
+    if (phase === 'explore') this.backToStory();
+    else if (phase === 'takeaway') this.column.onward.click();
+    else if (step === run.steps.length) this.#show(run, step, 'takeaway');
+    else if (inStory && this.#figure.element.playing) this.#show(run, step + 1);
+    else if (phase === 'step' && prediction && !prediction.isAnswered) this.#show(run, step, 'predict');
+    else this.#playNextStep();
+  }
+
+  back(): void {
+    const { run, step, phase } = this.#state;
+    this.#show(run, phase === 'step' ? Math.max(0, step - 1) : step);
+  }
+
+  backToStory(): void {
+    const { run, step, phase } = this.#state;
+    this.#show(run, step, phase === 'takeaway' || phase === 'predict' ? phase : 'step');
+  }
+
+  chooseVariant(variant: string, ruleOff = false): void {
+    this.#switchTo(this.#run(runOf(variant, ruleOff)));
+  }
+
+  switchRule(on: boolean): void {
+    if (this.#state.phase === 'explore') this.explore(!on);
+    else this.chooseVariant(variantOf(this.#state.run.key), !on);
+  }
+
+  explore(ruleOff = isRuleOff(this.#state.run.key)): void {
+    if (!this.#exploration) return;
+    const run = this.#run(runOf(variantOf(this.#exploration.run), ruleOff));
+    const step = run === this.#state.run ? this.#state.step : 0;
+    this.#set({ run, step, phase: 'explore', inStory: true });
+    void this.#exploration.start(run.key);
+  }
+
+  /** The hash that opens the run in the Sandbox, if the learner has made it differ from the lesson's. */
+  changedRun(): Promise<string> | undefined {
+    const { phase, inStory } = this.#state;
+    return phase === 'explore' || !inStory ? this.#figure.element.cluster?.link?.() : undefined;
+  }
+
+  #run(key: string): RunText {
+    return (this.#runs.get(key) ?? this.#runs.get(variantOf(key)) ?? this.#runs.get('main')) as RunText;
+  }
+
+  /** Another run begins at the last step that it shares with this one. */
+  #switchTo(other: RunText): void {
+    const { run, step, phase } = this.#state;
+    if (other === run && phase !== 'explore') return;
+    const shared = other === run ? step : Math.min(step, run.sharedSteps(other));
+    this.#show(other, shared);
+    if (shared === 0 && step > 0) this.#playNextStep();
+  }
+
+  #show(run: RunText, step: number, phase: LessonState['phase'] = 'step'): void {
+    this.#exploration?.stop();
+    void this.#figure.open(run.key);
+    this.#figure.goTo(step);
+    this.#set({ run, step, phase, inStory: true });
+  }
+
+  #playNextStep(): void {
+    const { run, step } = this.#state;
+    const { element, isOpen } = this.#figure;
+    run.steps[step]?.prediction?.skip();
+    element.playTo(step + 1);
+    // With reduced motion it is there already.
+    const hasArrived = isOpen && !element.playing;
+    this.#set(hasArrived ? { step: step + 1, phase: 'step', inStory: true } : { phase: 'playing', inStory: true });
+  }
+
+  #follow(step: number, inStory: boolean): void {
+    const state = this.#state;
+    if (state.phase === 'explore') return;
+    if (!inStory) this.#set({ inStory, phase: state.phase === 'playing' ? 'step' : state.phase });
+    else if (step !== state.step) this.#set({ inStory, step, phase: 'step' });
+    else if (!state.inStory) this.#set({ inStory });
+    if (inStory) void this.#stateViolation();
+  }
+
+  #set(change: Partial<LessonState>): void {
+    this.#state = { ...this.#state, ...change };
+    const { run, step, phase } = this.#state;
+    this.#figure.showView(run.viewAt(phase === 'explore' ? run.steps.length : phase === 'playing' ? step + 1 : step));
+    if (this.#exploration) this.#exploration.element.hidden = phase !== 'explore';
+    this.column.draw(this.#state);
+    this.column.present(this.#state);
+    if (phase === 'takeaway') markFinished(one('main').dataset.lesson as string);
+    const hash = formatHash({ run: run.key, at: phase === 'takeaway' || phase === 'explore' ? phase : step });
+    if (hash !== location.hash) history.replaceState(null, '', location.pathname + location.search + hash);
+  }
+
+  async #stateViolation(): Promise<void> {
+    const { run } = this.#state;
+    const { cluster, moments } = this.#figure.element;
+    // The other designs have no invariant checker.
+    if (!cluster?.violations?.().length) return;
+    const { violationOf } = await import('./violation.js');
+    const violation = cluster === this.#figure.element.cluster && (await violationOf(cluster));
+    const first = violation && run.steps[moments.findIndex(({ step }) => step >= violation.step)];
+    if (!first || run !== this.#state.run) return;
+    this.column.showViolation(first.item, violation.text);
+    this.column.present(this.#state);
+  }
+}

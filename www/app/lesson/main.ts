@@ -1,0 +1,56 @@
+// The script of a lesson page. Without it, the page shows the whole text.
+
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { parseHash } from './address.js';
+import { all, one } from './dom.js';
+import { Lesson } from './lesson.js';
+
+const root = one('main');
+const element = one<RaftPlayground>(':scope > [layout="lesson"]', root);
+
+// The element's script comes first in the page.
+if (customElements.get(element.localName)) start(new Lesson(root, element));
+else root.classList.add('text-only');
+
+function start(lesson: Lesson): void {
+  const onClick = (selector: string, act: (data: DOMStringMap) => void) => {
+    for (const button of all(selector, root)) button.addEventListener('click', () => act(button.dataset));
+  };
+  onClick('.controls .next', () => lesson.next());
+  onClick('.controls .back', () => lesson.back());
+  onClick('.left-story button', () => lesson.backToStory());
+  onClick('[data-rule]', ({ rule }) => lesson.switchRule(rule === 'on'));
+  onClick('[data-variant]', ({ variant }) => lesson.chooseVariant(variant as string));
+  onClick('[data-explore]', () => lesson.explore());
+
+  const { sandbox } = lesson.column;
+  sandbox.addEventListener('click', async (event) => {
+    const changed = lesson.changedRun();
+    if (!changed || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    location.assign(new URL(`#${(await changed).replace(/^#/, '')}`, sandbox.href));
+  });
+
+  addEventListener('keydown', (event) => {
+    if (!isForLesson(event)) return;
+    event.preventDefault();
+    // A key that is held would run through one lesson after another.
+    if (event.repeat) return;
+    if (event.key === 'ArrowRight') lesson.next();
+    else lesson.back();
+  });
+
+  // The skip link's hash names no place.
+  addEventListener('hashchange', () => location.hash === '#lesson' || lesson.open(parseHash(location.hash)));
+  lesson.open(parseHash(location.hash));
+}
+
+/** Whether an arrow key is pressed that no field, menu or dialog has a use for. */
+function isForLesson(event: KeyboardEvent): boolean {
+  const { key, defaultPrevented, altKey, ctrlKey, metaKey, shiftKey } = event;
+  if ((key !== 'ArrowLeft' && key !== 'ArrowRight') || defaultPrevented) return false;
+  if (altKey || ctrlKey || metaKey || shiftKey || root.classList.contains('text-only')) return false;
+  return !event
+    .composedPath()
+    .some((node) => node instanceof Element && node.matches('input, select, dialog, [role="menu"]'));
+}
