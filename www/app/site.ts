@@ -11,9 +11,9 @@ import { showFigure, showProgress } from './landing/landing.js';
 import { learnUrl } from './learn-url.js';
 
 const DEFAULT_RUN = 'servers=5&preset=paper';
-const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'start', 'servers', 'seed', 'preset', 'src'];
+const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'start', 'end', 'servers', 'seed', 'preset', 'src'];
 /** The element changes these when the user switches a scenario's rule or variant. */
-const REFLECTED_ATTRIBUTES = ['variant', 'rule', 'start'];
+const REFLECTED_ATTRIBUTES = ['variant', 'rule', 'start', 'end'];
 
 /** Errors that mean that the address names no run. */
 const ADDRESS_ERRORS = new Set([
