@@ -203,6 +203,7 @@ startSiteBar((chosen, tag, isWanted) => {
 });
 follow();
 showProgress();
+root.dataset.started = '';
 
 // For the console: `raft` is the element, with the methods that `raft.help()` lists. The page works without them.
 Object.assign(globalThis, { raft: playground });

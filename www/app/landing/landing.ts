@@ -4,7 +4,7 @@ import type { Language } from '../../src/i18n/index.js';
 import { followProgress } from '../progress.js';
 import { story } from './story.js';
 
-const FIGURE = { show: 'ring logs caption', speed: '0.08', loading: 'eager', loop: '', autoplay: '' };
+const FIGURE = { show: 'ring logs caption', start: '1', speed: '0.07', loading: 'eager', loop: '', autoplay: '' };
 
 /** Plays the figure in one language's copy of the page. `null` removes it, so that it costs the Sandbox nothing. */
 export function showFigure(language: Language | null): void {
