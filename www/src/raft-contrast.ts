@@ -1,5 +1,8 @@
+import { json } from './engine/arguments.js';
 import type { ContrastCluster } from './engine/contrast.js';
+import type { RaftMoment } from './raft-playground.js';
 import type { Baseline } from './shell/baseline.js';
+import type { BaselineSource } from './shell/baseline-source.js';
 
 /** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
@@ -13,11 +16,14 @@ let instances = 0;
  * The engine and the views are downloaded when the element is connected.
  *
  * @attr scenario - `write-all`, `async-primary` or `read-write-quorums`.
- * @attr variant - The id of one of the scenario's variants.
+ * @attr variant - The id of one of the scenario's variants. The element's own control updates it.
+ * @attr start - Where the run opens: the number of a step of the lesson (`3`) or a time (`1200ms`, `1.2s`).
+ * @attr layout - `lesson`: only the stage, the client history and the lesson's timeline, for a page that shows the text itself.
  * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
  * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
  * @attr speed - Initial ratio of simulated time to real time. Default: 0.04.
  * @event ready - A scenario or a variant has been opened, and `cluster` can be used.
+ * @event momentchange - Another step of the lesson has been reached, or its run has been left: `{ number, inStory }`. `number` is 0 before the first.
  * @event error - `{ code, message }`.
  * @slot - Shown until the cluster is ready.
  * @csspart playground - The outer box.
@@ -30,12 +36,18 @@ let instances = 0;
  * @csspart caption - The current caption.
  */
 export class RaftContrast extends Base {
-  static readonly observedAttributes = ['scenario', 'variant', 'lang'];
+  static readonly observedAttributes = ['scenario', 'variant', 'start', 'layout', 'lang'];
 
   readonly #id = `raft-contrast-${++instances}`;
   #baseline: Baseline | null = null;
   /** Aborted when attributes change or the element is removed, so that the latest request wins. */
   #request = new AbortController();
+  /** The scenario that `load` was given. */
+  #text: string | undefined;
+  /** The run that is wanted. `null`: the attributes have to be read again. */
+  #source: BaselineSource | null = null;
+  /** Calls that wait for the run that is on its way. `null`: it has been opened. */
+  #queue: ((baseline: Baseline) => void)[] | null = [];
   #observer: IntersectionObserver | undefined;
   #visible = true;
 
@@ -53,11 +65,15 @@ export class RaftContrast extends Base {
     this.#observer?.disconnect();
     this.#baseline?.dispose();
     this.#baseline = null;
+    this.#queue = [];
     this.shadowRoot?.replaceChildren(document.createElement('slot'));
   }
 
-  attributeChangedCallback(_name: string, before: string | null, after: string | null): void {
-    if (before !== after && this.isConnected) void this.#show();
+  attributeChangedCallback(name: string, before: string | null, after: string | null): void {
+    if (before === after) return;
+    if (name === 'scenario') this.#text = undefined;
+    if (name !== 'lang') this.#source = null;
+    if (this.isConnected) void this.#show();
   }
 
   /** The headless cluster, for the console and for scripts; `null` until `ready`. Acting on it redraws the element. */
@@ -69,12 +85,39 @@ export class RaftContrast extends Base {
     return this.#baseline?.store.open?.player.playing ?? false;
   }
 
+  /** The steps of the lesson, in the element's language. Empty until `ready`. */
+  get moments(): RaftMoment[] {
+    return this.#baseline?.moments ?? [];
+  }
+
+  /** Pauses and shows a moment: the number of a step (`3`), or a time (`'1200ms'`). This undoes the user's actions. */
+  goTo(moment: number | string): void {
+    this.#later((baseline) => baseline.store.goTo(String(moment)));
+  }
+
+  /** Plays on to a step and stops there. It jumps if that is not ahead, or if the user prefers reduced motion. */
+  playTo(number: number): void {
+    this.#later((baseline) => baseline.playTo(Number(number)));
+  }
+
   play(): void {
-    this.#baseline?.store.open?.player.play();
+    this.#later(({ store }) => store.play());
   }
 
   pause(): void {
-    this.#baseline?.store.open?.player.pause();
+    this.#later(({ store }) => store.open?.player.pause());
+  }
+
+  /** Shows a recorded step of the current branch. */
+  seek(step: number): void {
+    this.#later(({ store }) => store.open?.player.seek(step));
+  }
+
+  /** Replaces the cluster by a scenario of another design than Raft, given as JSON or as the parsed object. */
+  load(scenario: string | object): void {
+    this.#text = json(scenario, 'scenario');
+    this.#source = null;
+    if (this.isConnected) void this.#show();
   }
 
   /** Redraws at once instead of in the next frame. */
@@ -88,25 +131,70 @@ export class RaftContrast extends Base {
     this.#request = new AbortController();
     const { signal } = this.#request;
     const scenario = this.getAttribute('scenario');
-    if (scenario === null) return;
+    if (scenario === null && this.#text === undefined) return;
+    if (!this.#source) this.#queue ??= [];
+    this.#source ??= {
+      scenario: scenario ?? '',
+      text: this.#text,
+      variant: this.getAttribute('variant'),
+      start: this.#text === undefined ? this.getAttribute('start') : null,
+      isLesson: this.getAttribute('layout') === 'lesson',
+    };
+    const source = this.#source;
     try {
       const { Baseline } = await import('./shell/baseline.js');
       if (signal.aborted) return;
       const speed = Number(this.getAttribute('speed'));
       this.#baseline ??= new Baseline(this, this.#id, {
         speed: speed > 0 ? speed : DEFAULT_SPEED,
-        onReady: () => this.#notify('ready'),
+        notify: (type, detail) => {
+          if (type === 'ready') this.#runQueue();
+          this.#notify(type, detail);
+        },
+        onVariant: (id) => this.#reflectVariant(id),
       });
       this.#baseline.store.suspend(!this.#visible);
-      await this.#baseline.show({ scenario, variant: this.getAttribute('variant') }, this.#language(), signal);
+      await this.#baseline.show(source, this.#language(), signal);
     } catch (error) {
       if (signal.aborted) return;
-      const { code = 'internal', message = String(error) } = error as { code?: string; message?: string };
-      this.#notify('error', { code, message });
+      this.#queue = null;
+      this.#notifyError(error);
     }
   }
 
-  #notify(type: 'ready' | 'error', detail?: unknown): void {
+  #later(work: (baseline: Baseline) => void): void {
+    if (this.#queue) this.#queue.push(work);
+    else this.#call(work);
+  }
+
+  #runQueue(): void {
+    const queue = this.#queue ?? [];
+    this.#queue = null;
+    for (const work of queue) this.#call(work);
+  }
+
+  #call(work: (baseline: Baseline) => void): void {
+    try {
+      if (this.#baseline) work(this.#baseline);
+    } catch (error) {
+      this.#notifyError(error);
+    }
+    this.refresh();
+  }
+
+  #reflectVariant(id: string | undefined): void {
+    // The steps of another run have other numbers.
+    this.removeAttribute('start');
+    if (id === undefined) this.removeAttribute('variant');
+    else this.setAttribute('variant', id);
+  }
+
+  #notifyError(error: unknown): void {
+    const { code = 'internal', message = String(error) } = error as { code?: string; message?: string };
+    this.#notify('error', { code, message });
+  }
+
+  #notify(type: 'ready' | 'momentchange' | 'error', detail?: unknown): void {
     this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
 

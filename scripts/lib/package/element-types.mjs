@@ -3,7 +3,8 @@
 /** For each element, the type that maps the names of its events to their details. */
 const DETAILS = {
   'raft-playground': "import('./state/run-monitor.js').PlaygroundEvents",
-  'raft-contrast': '{ ready: null; error: { code: string; message: string } }',
+  'raft-contrast':
+    '{ ready: null; momentchange: { number: number; inStory: boolean }; error: { code: string; message: string } }',
 };
 
 /** @param {import('./manifest.mjs').Element} element */

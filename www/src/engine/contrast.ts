@@ -19,18 +19,22 @@ import { arriving, instantiate, type WasmSource, workshopModule } from './module
  */
 export class ContrastCluster {
   readonly scenario: Scenario;
+  readonly #create: () => ContrastSimulation;
   readonly #simulation: ContrastSimulation;
   readonly #listeners = new Set<() => void>();
   #view: ContrastView | null = null;
+  #isModified = false;
 
-  private constructor(simulation: ContrastSimulation) {
-    this.#simulation = simulation;
-    this.scenario = simulation.scenario();
+  private constructor(create: () => ContrastSimulation) {
+    this.#create = create;
+    this.#simulation = guard(create);
+    this.scenario = this.#simulation.scenario();
   }
 
   static async fromScenario(scenario: Scenario, source: WasmSource = {}): Promise<ContrastCluster> {
     const { ContrastSimulation: Simulation } = await engine(source);
-    return guard(() => new ContrastCluster(Simulation.fromScenario(is.json(scenario, 'scenario'))));
+    const json = is.json(scenario, 'scenario');
+    return new ContrastCluster(() => Simulation.fromScenario(json));
   }
 
   /** A scenario, then its variants, each as a complete scenario with its own title. */
@@ -39,6 +43,16 @@ export class ContrastCluster {
     const runs = guard(() => scenarioRuns(json));
     const { variants = [] } = JSON.parse(json) as Scenario;
     return runs.map(({ scenario }, i) => ({ ...scenario, title: variants[i - 1]?.title ?? scenario.title }));
+  }
+
+  /** A new cluster at the start of the same scenario. */
+  fresh(): ContrastCluster {
+    return new ContrastCluster(this.#create);
+  }
+
+  /** Whether `act` has changed the run, so that it may differ from its scenario. */
+  get isModified(): boolean {
+    return this.#isModified;
   }
 
   /** The current state. */
@@ -80,7 +94,10 @@ export class ContrastCluster {
 
   /** Carries out an action now. In the past it opens a branch. */
   act(action: Action): void {
-    this.#change(() => this.#simulation.act(action));
+    this.#change(() => {
+      this.#simulation.act(action);
+      this.#isModified = true;
+    });
   }
 
   /** The run as JSON, for the workshop's consistency checkers and exports. */

@@ -6,7 +6,7 @@ import { Cluster } from '../engine.js';
 import type { Scenario } from '../model/index.js';
 import { type Bilingual, type Lesson, type LessonRun, plainText, runKey } from '../model/lesson.js';
 import { hasReached, type Moment, type Story } from '../model/story.js';
-import { BaselineRun } from '../panels/baseline/run.js';
+import { scriptedBaseline } from '../panels/baseline/run.js';
 import { lessonStory, type ScriptedRun, scriptedRun } from '../state/lesson-story.js';
 import { Workshop } from '../workshop.js';
 import { baselineState, raftState } from './describe.js';
@@ -63,11 +63,8 @@ async function openBaseline(scenario: Scenario, modules: Modules): Promise<Opene
   const workshop = new Workshop({ worker: false, ...modules.workshop });
   const play = async (script = scenario.script) =>
     (await workshop.playScenario(JSON.stringify({ ...scenario, script }))).problems;
-  const run = new BaselineRun(cluster);
   return {
-    run: Object.assign(run, { isBusy: () => !run.quiet }),
-    linesCarriedOut: () => cluster.view().linesCarriedOut,
-    runUntil: () => false,
+    ...scriptedBaseline(cluster),
     state: () => baselineState(cluster),
     async holds({ at: { line, afterMs }, claim }) {
       const script = scenario.script

@@ -18,6 +18,8 @@ type Shared =
   | 'end'
   | 'seekStep'
   | 'seekTime'
+  | 'seekStory'
+  | 'moment'
   | 'judge'
   | 'showPanel'
   | 'reset';

@@ -1,29 +1,26 @@
-import { html, nothing, render, type TemplateResult } from 'lit';
+import { render } from 'lit';
 import type { ContrastWords } from '../i18n/en/contrast.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { BaselineCommand } from '../model/baseline.js';
 import { captionOf } from '../model/caption.js';
 import { COMMAND_EVENT } from '../model/commands.js';
+import { NO_HIGHLIGHT } from '../model/highlight.js';
 import type { Design } from '../model/index.js';
+import { staleReads } from '../model/stale-reads.js';
+import { endOf } from '../model/story.js';
 import css from '../panels/baseline/baseline.css?inline';
 import type { BaselineProps } from '../panels/baseline/props.js';
-import { eventList, inspector, summary } from '../panels/baseline/side.js';
-import { BaselineStage } from '../panels/baseline/stage.js';
-import { toolbar } from '../panels/baseline/toolbar.js';
 import { HistoryView } from '../panels/history/history.js';
 import { ScenarioView } from '../panels/scenario/scenario.js';
 import { TransportView } from '../panels/transport/transport.js';
-import { errorText } from '../state/failure.js';
 import { holdFocus } from '../ui/focus.js';
-import { icon } from '../ui/icons.js';
 import { sheetOf } from '../ui/sheet.js';
+import { lessonFrame, sandboxFrame } from './baseline-frames.js';
+import { BaselineStage } from './baseline-stage.js';
 import { BASELINE_COMMANDS, type BaselineStore, type OpenRun } from './baseline-store.js';
-import { tabList } from './frame.js';
 import { pressOf, transportCommands } from './keyboard.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
 import { styles } from './styles.js';
-
-const TABS = ['inspect', 'events'] as const;
 
 export interface BaselineHost {
   root: ShadowRoot;
@@ -33,16 +30,17 @@ export interface BaselineHost {
   words: ContrastWords;
 }
 
-/** The views of one `<raft-contrast>` in one language: the Sandbox's layout, with the client history in place of the logs. */
+/** The views of one `<raft-contrast>` in one language and one layout. The client history takes the place of the logs. */
 export class BaselineShell {
+  readonly isLesson: boolean;
   readonly #host: BaselineHost;
   readonly #store: BaselineStore;
   readonly #scheduler: RenderScheduler;
   readonly #container = document.createElement('div');
-  readonly #scenario: ScenarioView;
   readonly #stage: BaselineStage;
   readonly #history: HistoryView;
-  readonly #transport: TransportView;
+  /** The views that the lesson layout does not have. */
+  readonly #sandbox: { scenario: ScenarioView; transport: TransportView } | null;
   readonly #tasks: TaskHandle[];
   /** The run that the history view was last given. */
   #drawn: OpenRun | null = null;
@@ -52,21 +50,24 @@ export class BaselineShell {
     this.#host = host;
     this.#store = store;
     this.#scheduler = scheduler;
-    const { root, id, t, words } = host;
+    const { root, id, t } = host;
+    const first = store.open as OpenRun;
+    this.isLesson = first.source.request.isLesson;
     root.adoptedStyleSheets = [styles(), sheetOf(css)];
     this.#container.className = 'shell';
     root.replaceChildren(this.#container);
-    render(this.#frame(store.open as OpenRun), this.#container);
+    this.#drawFrame(first);
     const slot = (name: string) => this.#container.querySelector(`[data-slot="${name}"]`) as HTMLElement;
     const viewHost = (name: string) => ({ root: slot(name), t, id: `${id}-${name}` });
-    const stageTask = this.#addTask(({ cluster }) => this.#stage.update(cluster.view()), true);
+    const stageTask = this.#addTask((open) => this.#drawStage(open), true);
     this.#tasks = [stageTask, this.#addTask((open) => this.#drawText(open), false)];
-    this.#scenario = new ScenarioView(viewHost('scenario'));
-    this.#stage = new BaselineStage(slot('stage'), words, stageTask.invalidate);
+    this.#stage = new BaselineStage(slot('stage'), t, stageTask.invalidate);
     this.#history = new HistoryView(viewHost('history'), {
       recall: (timeMs) => store.open?.run.stateAt(timeMs) ?? null,
     });
-    this.#transport = new TransportView(viewHost('transport'));
+    this.#sandbox = this.isLesson
+      ? null
+      : { scenario: new ScenarioView(viewHost('scenario')), transport: new TransportView(viewHost('transport')) };
     this.#container.addEventListener(COMMAND_EVENT, (event) => this.#dispatch((event as CustomEvent).detail));
     this.#container.addEventListener('keydown', (event) => this.#press(event));
     scheduler.flush();
@@ -106,68 +107,47 @@ export class BaselineShell {
     }, perFrame);
   }
 
+  #props({ cluster }: OpenRun): BaselineProps {
+    const design = cluster.scenario.cluster.design as Design;
+    return { words: this.#host.words, view: cluster.view(), design, dispatch: this.#dispatch };
+  }
+
+  #drawFrame(open: OpenRun): void {
+    const frame = this.isLesson ? lessonFrame : sandboxFrame;
+    const { id, t } = this.#host;
+    render(frame({ id, t, root: this.#container, store: this.#store, open }, this.#props(open)), this.#container);
+  }
+
+  #drawStage(open: OpenRun): void {
+    this.#stage.update(this.#props(open), open.run.operations, this.#store.moment?.highlight ?? NO_HIGHLIGHT);
+  }
+
   #drawText(open: OpenRun): void {
-    const { cluster, run, player } = open;
-    const { scenario } = cluster;
+    const { cluster, run, player, source } = open;
+    const { story, moment, check } = this.#store;
     const { timeMs, endMs: endTimeMs, step, headStep, linesCarriedOut } = cluster.view();
     const { markers, operations } = run;
     const { playing, speed, hurrying } = player;
-    render(this.#frame(open), this.#container);
-    const caption = captionOf(scenario, linesCarriedOut);
-    this.#scenario.update({ scenario, caption, expectations: [], rulesOff: [], rule: null });
+    this.#drawFrame(open);
     if (open !== this.#drawn) this.#history.reset();
     this.#drawn = open;
-    const judgement = this.#store.check.value;
-    this.#history.update({ operations, ticks: new Map(), markers, timeMs, endTimeMs, playing, judgement });
-    this.#transport.update({
+    this.#history.update({
+      ...{ operations, ticks: new Map(), markers, timeMs, endTimeMs, playing, judgement: check.value },
+      storySpan: this.isLesson && story ? { fromMs: 0, toMs: endOf(story).timeMs } : null,
+      stale: this.isLesson ? staleReads(operations, timeMs) : undefined,
+    });
+    this.#sandbox?.scenario.update({
+      scenario: source.variant.scenario,
+      caption: moment?.text ?? captionOf(cluster.scenario, linesCarriedOut),
+      // The control for the variants is in the side column.
+      lesson: source.variant.text && open.story ? { story: open.story, variants: [], variant: undefined } : null,
+      ...{ expectations: [], rulesOff: [], rule: null },
+    });
+    this.#sandbox?.transport.update({
       ...{ playing, speed, hurrying, timeMs, endTimeMs, step, headStep, markers },
       commitsMs: [],
       branches: [],
       compact: true,
     });
-  }
-
-  #frame({ cluster, run, variants, variant, settings }: OpenRun): TemplateResult {
-    const { id, t, words } = this.#host;
-    const [tab, notice] = [this.#store.tab.value, this.#store.notice.value];
-    const dispatch = this.#dispatch;
-    const props: BaselineProps = {
-      words,
-      view: cluster.view(),
-      design: cluster.scenario.cluster.design as Design,
-      dispatch,
-    };
-    const titles = variants.map(({ title }, i) => (i === 0 ? words.original : t.words(title)));
-    const isProblem = notice !== null && notice !== 'forked';
-    const tabPanel = (name: (typeof TABS)[number], content: () => TemplateResult) => html`
-      <div class="panel" role="tabpanel" id="${id}-panel-${name}" aria-labelledby="${id}-tab-${name}" tabindex="-1" ?hidden=${name !== tab}>${name === tab ? content() : nothing}</div>`;
-    return html`
-      <div class="playground full baseline" data-layout="sandbox" part="playground" lang=${t.tag}>
-        <div class="main">
-          <header class="top">
-            <div class="scenario" data-slot="scenario"></div>
-            <div class="group corner">
-              <span class="modified">${words.notRaft}</span>
-              <button type="button" class="icon-button" data-do="reset" title=${t.reset} aria-label=${t.reset} @click=${() => dispatch({ name: 'reset', detail: undefined })}>${icon('reset')}</button>
-            </div>
-          </header>
-          <div class="tools">${toolbar(props, settings.traffic === true)}</div>
-          <div class="stage" data-slot="stage"></div>
-          <div class="logs"><div class="history" data-slot="history"></div></div>
-          <div class="dock">
-            <p class="notice ${isProblem ? 'problem' : ''}" role="status">${isProblem ? errorText(notice.error, t) : notice ? words.forked : ''}</p>
-            <div class="transport" part="toolbar" data-slot="transport"></div>
-          </div>
-          <div class="side">
-            ${summary(props, titles, variant)}
-            <div class="panels">
-              ${tabList({ t, id, state: { tab }, dispatch }, TABS)}
-              ${tabPanel('inspect', () => inspector(props))}
-              ${tabPanel('events', () => eventList(props, run.events))}
-            </div>
-          </div>
-        </div>
-      </div>
-    `;
   }
 }

@@ -1,9 +1,10 @@
 import type { ContrastCluster } from '../../engine/contrast.js';
 import type { ContrastEvent, ContrastServer, Marker, OperationView } from '../../model/index.js';
-import type { Playable } from '../../player.js';
+import type { ScriptedRun } from '../../state/lesson-story.js';
+import type { PacedRun } from '../../state/pacing.js';
 
 /** A baseline cluster as the player and the views see it. It caches the events and operations that it has read. */
-export class BaselineRun implements Playable {
+export class BaselineRun implements PacedRun {
   readonly #cluster: ContrastCluster;
   #events: ContrastEvent[] = [];
   #branch = 0;
@@ -41,6 +42,10 @@ export class BaselineRun implements Playable {
     return this.#cluster.view().messages.length === 0;
   }
 
+  isBusy(): boolean {
+    return !this.quiet;
+  }
+
   advanceTo(timeMs: number, maxSteps: number): number {
     return this.#cluster.advanceTo(timeMs, maxSteps);
   }
@@ -49,8 +54,9 @@ export class BaselineRun implements Playable {
     return this.#cluster.step();
   }
 
+  /** A step that has not been recorded yet stands for the last one that has. */
   seek(step: number): void {
-    this.#cluster.seek(step);
+    this.#cluster.seek(Math.min(step, this.headStep));
   }
 
   /** The events of the current branch that have been read, including those after the current step. */
@@ -101,6 +107,13 @@ export class BaselineRun implements Playable {
     return { holdings: { servers: running.map(({ id }) => id), keys } };
   }
 }
+
+/** Only a script can evaluate a condition on these designs, so the steps of their lessons are script lines. */
+export const scriptedBaseline = (cluster: ContrastCluster): ScriptedRun => ({
+  run: new BaselineRun(cluster),
+  linesCarriedOut: () => cluster.view().linesCarriedOut,
+  runUntil: () => false,
+});
 
 /** A key may be named like a method of objects, such as `constructor`. */
 function storedValue({ state }: ContrastServer, key: string): string | null {

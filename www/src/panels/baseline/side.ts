@@ -1,6 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import type { QuorumDesign } from '../../model/baseline.js';
-import type { Action, ContrastEvent, ContrastServer } from '../../model/index.js';
+import type { ContrastEvent, ContrastServer } from '../../model/index.js';
+import { serverActions } from './actions.js';
 import { type BaselineProps, linksOf, roleOf } from './props.js';
 
 /** How many of the latest events are listed. */
@@ -9,22 +11,24 @@ const MAX_EVENTS = 60;
 const input = (event: Event) => event.target as HTMLInputElement;
 
 /** The design, the choice of a variant, and the anomalies so far. */
-export function summary(
-  { words, view, design, dispatch }: BaselineProps,
-  titles: string[],
-  variant: number,
-): TemplateResult {
-  const counter = (name: 'staleReads' | 'conflicts') =>
-    html`<div class=${view[name] > 0 ? 'bad' : ''}><dt>${words[name]}</dt><dd data-count=${name}>${view[name]}</dd></div>`;
+export function summary(props: BaselineProps, titles: string[], variant: number): TemplateResult {
+  const { words, design, dispatch } = props;
   const choice = html`
     <label class="variant"><span class="quiet">${words.variant}</span>
       <select data-do="variant" @change=${(event: Event) => dispatch({ name: 'variant', detail: Number(input(event).value) })}>
-        ${titles.map((title, i) => html`<option value=${i} .selected=${i === variant}>${title}</option>`)}
+        ${titles.map((title, i) => html`<option value=${i} .selected=${live(i === variant)}>${title}</option>`)}
       </select></label>`;
   return html`
     <p class="design">${design.type === 'raft' ? nothing : words.about[design.type]}</p>
     ${titles.length > 1 ? choice : nothing}
-    <dl class="counters">${counter('staleReads')} ${design.type === 'quorum' ? counter('conflicts') : nothing}</dl>`;
+    ${counters(props)}`;
+}
+
+/** The anomalies so far. */
+export function counters({ words, view, design }: BaselineProps): TemplateResult {
+  const counter = (name: 'staleReads' | 'conflicts') =>
+    html`<div class=${view[name] > 0 ? 'bad' : ''}><dt>${words[name]}</dt><dd data-count=${name}>${view[name]}</dd></div>`;
+  return html`<dl class="counters">${counter('staleReads')} ${design.type === 'quorum' ? counter('conflicts') : nothing}</dl>`;
 }
 
 /** The quorum sizes, the servers and the links, each with its actions. */
@@ -74,14 +78,10 @@ function quorums({ words, view, dispatch }: BaselineProps, design: QuorumDesign)
 }
 
 function serverRow({ words, design, dispatch }: BaselineProps, server: ContrastServer): TemplateResult {
-  const { id, status, isPrimary } = server;
-  const button = (label: string, type: 'crash' | 'restart' | 'pause' | 'resume' | 'heartbeat' | 'timeout') =>
-    html`<button type="button" class="small" data-act="${type} ${id}" aria-label="${label} S${id}" @click=${() => dispatch({ name: 'act', detail: { type, server: id } as Action })}>${label}</button>`;
-  const failover = isPrimary ? button(words.replicate, 'heartbeat') : button(words.promote, 'timeout');
-  return html`
-    <li class="buttons"><b>S${id}</b> <span class="quiet">${words.role[roleOf(server)]}</span>
-      ${status === 'crashed' ? button(words.restart, 'restart') : button(words.crash, 'crash')}
-      ${status === 'crashed' ? nothing : status === 'paused' ? button(words.resume, 'resume') : button(words.pause, 'pause')}
-      ${status === 'up' && design.type === 'asyncPrimary' ? failover : nothing}
-    </li>`;
+  const { id } = server;
+  const buttons = serverActions(server, design, words).map(
+    ({ label, action }) =>
+      html`<button type="button" class="small" data-act="${action.type} ${id}" aria-label="${label} S${id}" @click=${() => dispatch({ name: 'act', detail: action })}>${label}</button>`,
+  );
+  return html`<li class="buttons"><b>S${id}</b> <span class="quiet">${words.role[roleOf(server)]}</span> ${buttons}</li>`;
 }
