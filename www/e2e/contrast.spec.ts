@@ -55,8 +55,10 @@ test('with R + W > N a read sees the latest write; with smaller quorums it does 
 test('a primary that answers first loses a write when it dies: by hand, with the keyboard', async () => {
   const { page, element, problems } = await open('async-primary');
   await element.locator('[data-do="variant"]').selectOption({ index: 1 });
-  await expect.poll(() => element.locator('h2').textContent()).toContain('Without fail-over');
+  expect(await element.getAttribute('variant')).toBe('no-fail-over');
+  await page.waitForFunction(() => document.querySelector('raft-contrast')?.moments.length === 3);
   await advance(element, 165);
+  expect(await element.locator('[part="caption"]').textContent()).toContain('Failover is off');
   await element.locator('[data-act="crash 1"]').press('Enter');
   await element.locator('[data-act="timeout 2"]').press('Enter');
   await element.locator('.request button[value="read"]').press('Enter');
@@ -70,6 +72,60 @@ test('a primary that answers first loses a write when it dies: by hand, with the
   expect(await past()).toBeLessThan(step ?? 0);
   await page.keyboard.press('End');
   expect(await past()).toBe(step);
+  expect(problems).toEqual([]);
+});
+
+test('the lesson layout plays to a step, lets the user leave the story and return, and runs a changed scenario', {
+  tags: 'quick',
+}, async () => {
+  const { page, element, problems } = await open('read-write-quorums', { reducedMotion: 'no-preference' });
+  const heard = await element.evaluateHandle((node: Contrast) => {
+    const details: unknown[] = [];
+    node.addEventListener('momentchange', (event) => details.push((event as CustomEvent).detail));
+    node.setAttribute('layout', 'lesson');
+    node.setAttribute('start', '1');
+    return details;
+  });
+  const reaches = (number: number, inStory: boolean) =>
+    expect.poll(() => heard.evaluate((all) => all.at(-1)), { timeout: 20_000 }).toEqual({ number, inStory });
+  await reaches(1, true);
+  expect(await element.locator('.story-track .moment').count()).toBe(4);
+
+  await element.evaluate((node: Contrast) => node.playTo(2));
+  await reaches(2, true);
+  await page.waitForFunction(() => !document.querySelector('raft-contrast')?.playing);
+  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(190);
+  await element.locator('[data-server="3"].highlighted').waitFor();
+  await element.locator('[data-client-mark="a"].highlighted').waitFor();
+  expect(await faultsIn(element)).toEqual([]);
+
+  await element.locator('[data-server="2"]').press('Enter');
+  await page.keyboard.press('Enter');
+  await element.locator('[data-server="2"].crashed').waitFor();
+  await reaches(0, false);
+  await element.evaluate((node: Contrast) => node.goTo(4));
+  await reaches(4, true);
+  expect(await element.locator('.replica-mark.crashed').count()).toBe(0);
+
+  const harmWith = (r: number, w: number) =>
+    element.evaluate(
+      async (node: Contrast, sizes) => {
+        const ready = () => new Promise((resolve) => node.addEventListener('ready', resolve, { once: true }));
+        node.removeAttribute('scenario');
+        node.setAttribute('scenario', 'read-write-quorums');
+        node.setAttribute('variant', 'lossy-network');
+        await ready();
+        const scenario = structuredClone(node.cluster?.scenario);
+        Object.assign(scenario?.cluster.design ?? {}, sizes);
+        node.load(scenario ?? {});
+        await ready();
+        node.seek(Number.MAX_SAFE_INTEGER);
+        return [node.cluster?.view().staleReads, node.cluster?.view().conflicts, node.moments.length];
+      },
+      { r, w },
+    );
+  expect(await harmWith(1, 1)).toEqual([8, 6, 0]);
+  expect(await harmWith(1, 5)).toEqual([0, 0, 0]);
   expect(problems).toEqual([]);
 });
 

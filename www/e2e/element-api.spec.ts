@@ -267,12 +267,12 @@ test('<raft-contrast>: attributes, events, methods, parts and custom properties'
   expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(15);
   const { variants } = JSON.parse(readFileSync(new URL('../../scenarios/async-primary.json', import.meta.url), 'utf8'));
   await reopen(element, { scenario: 'async-primary', variant: variants[0].id });
-  expect(await element.locator('[part="title"]').textContent()).toBe(variants[0].title.zh);
+  expect(await element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
   await set(element, { scenario: 'writeall', variant: null });
   expect(await next(page, 'error')).toEqual({
     code: 'unknownScenario',
     message: expect.stringContaining('"write-all"'),
   });
-  expect(await element.locator('[part="title"]').textContent()).toBe(variants[0].title.zh);
+  expect(await element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
   expect(problems).toEqual([]);
 });
