@@ -116,6 +116,17 @@ ${sharedTags(page)}
 }
 
 /**
+ * A page with `pageHead` for Vite's development server, which has no built files and cannot work under the policy.
+ *
+ * @param {string} html
+ */
+export const forDevServer = (html) =>
+  html
+    .replace(/<meta http-equiv="Content-Security-Policy".*/, '')
+    .replace('/page.js"', '/app/page.ts"')
+    .replace('/page-styles.css"', '/app/page-styles.css"');
+
+/**
  * The site bar. `current` names the page's own link, and `controls` is HTML that belongs to this page only.
  * With `heading`, the brand is the page's `<h1>`. The manual has a search of its own, so its pages get none here.
  *

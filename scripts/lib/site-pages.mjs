@@ -2,7 +2,7 @@
 
 import { glossaryPage } from './glossary-page.mjs';
 import { landingPage } from './landing-page.mjs';
-import { learnPath, pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
+import { forDevServer, learnPath, pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
 
 const SITE_BAR = /<site-bar(?: current="(\w+)")?( heading)?>([\s\S]*?)<\/site-bar>/;
 const LANGUAGES = /** @type {const} */ (['en', 'zh']);
@@ -49,6 +49,12 @@ ${siteBar({ root })}
 export const sitePages = {
   name: 'site-pages',
   transformIndexHtml: (html, { path }) => completePage(html, path.slice(1)),
+  configureServer({ middlewares }) {
+    for (const language of LANGUAGES)
+      middlewares.use(`/${learnPath('glossary', language)}`, (_, response) =>
+        response.writeHead(200, { 'Content-Type': 'text/html' }).end(forDevServer(glossaryPage(language))),
+      );
+  },
   generateBundle() {
     this.emitFile({ type: 'asset', fileName: '404.html', source: notFoundPage() });
     for (const language of LANGUAGES)

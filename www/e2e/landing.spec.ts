@@ -115,7 +115,7 @@ test('the Sandbox opens at a step, links to the lesson, and keeps the rule and t
 });
 
 test('on a phone, in Chinese, the search leads to the glossary, whose menu leads to the English page', async () => {
-  const viewport = { width: 390, height: 844 };
+  const viewport = { width: 360, height: 780 };
   const { page, problems } = await site.visit('', { locale: 'zh-CN', viewport, reducedMotion: 'reduce' });
   expect(await landing(page).getAttribute('lang')).toBe('zh-Hans');
   const field = page.getByRole('combobox', { name: '搜索课程' });
@@ -125,6 +125,7 @@ test('on a phone, in Chinese, the search leads to the glossary, whose menu leads
   const term = page.locator('#search-term-split-brain');
   await term.waitFor();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+  expect((await term.boundingBox())?.x).toBeGreaterThanOrEqual(0);
   await term.click();
   await page.waitForURL(`${site.url}learn/zh/glossary.html#split-brain`);
   expect(await faults(page)).toEqual([]);
