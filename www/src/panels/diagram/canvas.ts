@@ -253,10 +253,10 @@ export class DiagramCanvas {
   }
 
   /** The part that is shown, as a figure of a usual width. */
-  figure(): { scene: Scene; palette: Palette; font: string; fromMs: number; toMs: number } | null {
+  figure(width = FIGURE_WIDTH): { scene: Scene; palette: Palette; font: string; fromMs: number; toMs: number } | null {
     const { picture, axis } = this;
     if (!picture || !axis) return null;
-    const geometry = new Geometry(picture.history, axis, this.#view, FIGURE_WIDTH);
+    const geometry = new Geometry(picture.history, axis, this.#view, width);
     const [fromMs, toMs] = [
       axis.toTime(Math.max(0, this.#view.fromU)),
       axis.toTime(this.#view.fromU + this.#view.span),

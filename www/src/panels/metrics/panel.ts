@@ -28,7 +28,8 @@ export const mount: Mount = (context) => {
       metricsWindow: (windowMs) => metrics.measurer.window(windowMs),
       pin: (_, cluster) => store.say(metrics.pin(t.words(cluster.experiment.title)) ?? ''),
     },
-    figure: () => metrics.figure(),
+    // A poster shows what its figure shows.
+    figure: () => (store.state.compact ? context.root.querySelector('svg') && context.root : metrics.figure()),
     dispose: () => metrics.dispose(),
   };
 };

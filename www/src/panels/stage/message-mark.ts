@@ -9,6 +9,8 @@ const TAIL = 0.16;
 export interface MessageState {
   selected: boolean;
   highlighted: boolean;
+  /** Its name is written beside it. */
+  named: boolean;
   cut: boolean;
   /** Reduced motion: messages stay in the middle of their path. */
   still: boolean;
@@ -31,7 +33,7 @@ export class MessageMark {
     const { id, kind, from, to, term, entries, success } = message;
     const held = message.arrivesMs < 0;
     const classes = `${held ? ' held' : ''}${state.cut ? ' cut' : ''}${state.selected ? ' selected' : ''}${state.highlighted ? ' highlighted' : ''}`;
-    const key = `${id} ${kind} ${from} ${to} ${term} ${entries} ${success} ${geometry.message} ${state.dense}${classes}`;
+    const key = `${id} ${kind} ${from} ${to} ${term} ${entries} ${success} ${geometry.message} ${state.dense} ${state.named}${classes}`;
     if (key !== this.#key) this.#build(message, geometry.message, classes, t, state);
     this.#key = key;
     const { start, end } = lane(geometry, from, to);
@@ -61,6 +63,7 @@ export class MessageMark {
     if (!state.dense || state.selected || state.highlighted)
       element.prepend(svg('circle', { class: 'target', r: size + 7 }));
     if (this.#tail) element.prepend(this.#tail);
+    if (state.named) element.append(nameTag(message, size));
     if (sign) element.append(svg('path', { class: 'sign', d: sign }));
     else if (look.shape === 'box') {
       const label = svg('text', { class: 'label', 'aria-hidden': 'true', 'font-size': Math.min(11, size * 1.4) });
@@ -68,6 +71,12 @@ export class MessageMark {
       element.append(label);
     }
   }
+}
+
+function nameTag({ kind, term }: FrameMessage, size: number): SVGTextElement {
+  const tag = svg('text', { class: 'name-tag', 'aria-hidden': 'true', y: size + 20 });
+  tag.textContent = `${KIND_NAMES[kind]} T${term}`;
+  return tag;
 }
 
 type Look = {

@@ -135,7 +135,10 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
     ...activity(server, notes, t),
     ...(notes.showsState ? [] : notes.values),
   ];
-  const rows = flow(role, details, left + right, font, lines);
+  const withRole = flow(role, details, left + right, font, lines);
+  // What a highlight asks for matters more than the role, which the shape shows too.
+  const isTooWide = asked.length > 0 && widthOf((withRole[0] ?? []).join(SEPARATOR), font) > left + right;
+  const rows = isTooWide ? [asked.slice(0, 1)] : withRole;
   const step = lineHeight(font);
   const first = above ? -(radius + timer + 8 + (rows.length - 1) * step) : radius + timer + 3 + font;
   return rows.map((row, i) => {

@@ -1,7 +1,7 @@
 import { nothing, type SVGTemplateResult, svg as template } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { type Highlight, hasMessage, reveals } from '../../model/highlight.js';
-import { type Frame, KIND_NAMES, type Selection } from '../../model/index.js';
+import { type Frame, type FrameMessage, KIND_NAMES, type Selection } from '../../model/index.js';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import { between, type Geometry, lane } from './geometry.js';
 import { bodyPath, cross, lookOf, MessageMark } from './message-mark.js';
@@ -12,6 +12,8 @@ const MAX_DRAWN = 400;
 /** Above the first number messages lose their tails, until there are fewer than the second. */
 const DENSE = 60;
 const SPARSE = 40;
+/** Highlighted messages show their names, unless there are more than this. */
+const MAX_NAMED = 2;
 
 export interface TrafficState {
   frame: Frame;
@@ -31,7 +33,12 @@ export class Traffic {
     const count = Math.min(frame.header.messages, MAX_DRAWN);
     this.#dense = count > (this.#dense ? SPARSE : DENSE);
     const arrived = new Set(this.#marks.keys());
-    for (const message of frame.messages.slice(0, count)) {
+    const messages = frame.messages.slice(0, count);
+    const isHighlighted = ({ kind, from, to }: FrameMessage) =>
+      hasMessage(highlight, KIND_NAMES[kind], from, to) ||
+      (KIND_NAMES[kind] === 'InstallSnapshot' && reveals(highlight, 'snapshot'));
+    const highlighted = messages.filter(isHighlighted);
+    for (const message of messages) {
       const { id, from, to } = message;
       if (!geometry.places.has(from) || !geometry.places.has(to)) continue;
       const mark = this.#marks.get(id) ?? new MessageMark();
@@ -40,12 +47,10 @@ export class Traffic {
         this.element.append(mark.element);
       }
       const selected = selection?.kind === 'message' && selection.id === id;
-      const kind = KIND_NAMES[message.kind];
-      const highlighted =
-        hasMessage(highlight, kind, from, to) || (kind === 'InstallSnapshot' && reveals(highlight, 'snapshot'));
       const state = {
         selected,
-        highlighted,
+        highlighted: highlighted.includes(message),
+        named: highlighted.length <= MAX_NAMED && highlighted.includes(message),
         cut: frame.cut(from, to),
         still,
         dense: this.#dense,
