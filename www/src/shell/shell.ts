@@ -199,6 +199,8 @@ export class Shell {
       const drawFrame = whenShown((cluster) => panel.frame?.(cluster));
       tasks.push(this.#addTask(drawFrame, true));
     }
+    // A view's empty frame must not be painted, because its content would move it.
+    this.#scheduler.flush();
     return panel;
   }
 
