@@ -8,7 +8,7 @@ import { zh } from '../../../www/src/i18n/zh/index.js';
 import type { RuleName, Scenario, Words } from '../../../www/src/model/index.js';
 import { type Exploration, type LessonRun, type Prediction, plainText } from '../../../www/src/model/lesson.js';
 import type { Term } from '../course.mjs';
-import { escapeHtml, LANGUAGE_TAGS, pageHead, siteBar } from '../page.mjs';
+import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';
 import type { PlacedLesson } from './course.js';
 import { inlineHtml, withTerms } from './text.js';
 
@@ -29,9 +29,6 @@ interface Context extends PlacedLesson {
   /** A `rich` for texts that follow the lesson's question in this order. It also links terms. */
   reading(texts: Words[]): (text: Words) => string;
 }
-
-export const lessonPath = (id: string, language: Language): string =>
-  `learn/${language === 'zh' ? 'zh/' : ''}${id}.html`;
 
 export function lessonPage(placed: PlacedLesson, language: Language, assets: Assets, glossary: Term[]): string {
   const { scenario, lesson } = placed;
@@ -55,7 +52,7 @@ export function lessonPage(placed: PlacedLesson, language: Language, assets: Ass
   const page = {
     root,
     language,
-    path: lessonPath(scenario.id, language),
+    path: learnPath(scenario.id, language),
     title: `${source(scenario.title)} · ${t.site}`,
     description: plainText(source(question)),
   };
@@ -92,7 +89,7 @@ ${ending(context)}
 <p class="left-story" hidden><span>${t.leftStory}</span> <button type="button">${t.backToStory}</button></p>
 <button type="button" class="back" aria-disabled="true">${t.back}</button>
 <button type="button" class="next">${t.start}</button>
-<a class="sandbox" href="${sandboxUrl(context, 0)}">${t.openInSandbox}</a>
+<a class="sandbox" href="${root}index.html${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
 <p class="announcer" role="status"></p>
 </div>
 <${tag} layout="lesson" scenario="${scenario.id}" show="${`ring logs ${lesson.runs.main?.view ?? ''}`.trim()}" loading="eager"></${tag}>
@@ -107,8 +104,10 @@ function runKeys({ scenario: { variants = [] }, lesson }: PlacedLesson): string[
   return names.flatMap((name) => [name, `${name}/off`]).filter((key) => key in lesson.runs);
 }
 
-const sandboxUrl = ({ root, scenario }: Context, step: number): string =>
-  escapeHtml(`${root}index.html${sandboxHash(scenario.id, 'main', step)}`);
+/** The Sandbox at a step of the main run. The script ends there, so that it does not undo what the learner tries. */
+function taskUrl({ root, scenario, lesson: { tryIt } }: Context): string {
+  return escapeHtml(`${root}index.html${sandboxHash(scenario.id, 'main', tryIt.step)}&end=${tryIt.step}`);
+}
 
 const lessonLink = ({ plain }: Context, { id, title }: Scenario, attributes = ''): string =>
   `<a href="${id}.html"${attributes}>${plain(title)}</a>`;
@@ -211,7 +210,7 @@ function ending(context: Context): string {
 ${lesson.explore ? `<button type="button" data-explore>${t.explore}</button>` : ''}
 </div>
 <h2>${t.tryIt}</h2>
-<p>${rich(lesson.tryIt)} <a class="try-it" href="${sandboxUrl(context, lesson.tryIt.step)}">${t.openTask(lesson.tryIt.step)}</a></p>
+<p>${rich(lesson.tryIt)} <a class="try-it" href="${taskUrl(context)}">${t.openTask(lesson.tryIt.step)}</a></p>
 <h2>${next ? t.nextLesson : t.whatNext}</h2>
 <p>${next ? lessonLink(context, next, ' class="onward" rel="next"') : `<a class="onward" href="${root}index.html#chapters">${t.allLessons}</a>`}</p>
 ${more && `<h2>${t.goDeeper}</h2>\n<ul>\n${more}\n</ul>`}

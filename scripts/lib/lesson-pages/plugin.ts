@@ -2,8 +2,9 @@
 
 import type { Plugin } from 'vite';
 import { readGlossary } from '../course.mjs';
+import { learnPath } from '../page.mjs';
 import { placedLessons } from './course.js';
-import { type Assets, lessonPage, lessonPath } from './page.js';
+import { type Assets, lessonPage } from './page.js';
 
 const LANGUAGES = ['en', 'zh'] as const;
 const SOURCES: Assets = {
@@ -26,7 +27,7 @@ export const lessonPages: Plugin = {
       const glossary = readGlossary();
       for (const placed of placedLessons())
         for (const language of LANGUAGES) {
-          const fileName = lessonPath(placed.scenario.id, language);
+          const fileName = learnPath(placed.scenario.id, language);
           this.emitFile({ type: 'asset', fileName, source: lessonPage(placed, language, assets, glossary) });
         }
     },
