@@ -57,7 +57,7 @@ runs:
         zh: 这次 S1 只预留了 1% 的漂移余量，以为租约仍然有效。写入 new 已经完成，客户端 b 却读到了 *old*。
       - at: { line: 12 }
         view: history
-        claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: history, level: linearizable, holds: false }] }
+        claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: read, client: b, value: old }, { type: violation, invariant: I29 }] }
         highlight: client:b
         en: S1 steps down, too late. The history shows b's stale read. Every server followed the protocol; only the assumption about clocks was wrong.
         zh: S1 退位了，但为时已晚，历史里留下了 b 的过期读。每个节点都遵守了协议，错的只是对时钟的假设。
