@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { writeBundlerModules } from './package/bundlers.mjs';
 import { writeContents } from './package/contents.mjs';
 import { writeDeclarations } from './package/declarations.mjs';
-import { writeLicenses } from './package/licenses.mjs';
 import { writeManifest } from './package/manifest.mjs';
 import { dist } from './paths.mjs';
 import { fingerprint, isCurrent, remember } from './stamp.mjs';
@@ -18,6 +17,8 @@ export const buildPackage = () =>
     const print = fingerprint(INPUTS);
     if (isCurrent('package', print, [join(dist, '.npmignore')])) return note('ready');
     writeBundlerModules();
+    // It imports an npm package, which a fresh clone has only after the set-up.
+    const { writeLicenses } = await import('./package/licenses.mjs');
     writeLicenses();
     await writeDeclarations(await writeManifest());
     writeContents();

@@ -1,0 +1,28 @@
+// The npm scripts install the packages themselves, so they must start without any.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const ROOT = new URL('../../', import.meta.url);
+
+/** The packages that a module needs before its first line runs. */
+function packagesOf(module: URL, seen = new Set<string>()): string[] {
+  if (seen.has(module.href)) return [];
+  seen.add(module.href);
+  const imports = [...readFileSync(module, 'utf8').matchAll(/^(?:import|export) (?:[^;'=(]*from )?'([^']+)';/gm)];
+  return imports.flatMap(([, name = '']) => {
+    if (name.startsWith('.')) return packagesOf(new URL(name, module), seen);
+    return name.startsWith('node:') ? [] : [`${name} in ${module.href.slice(ROOT.href.length)}`];
+  });
+}
+
+test.each(['start', 'test', 'build', 'dev', 'bench', 'format', 'prepare'])(
+  'scripts/%s.mjs starts in a fresh clone',
+  (name) => {
+    expect(packagesOf(new URL(`scripts/${name}.mjs`, ROOT))).toEqual([]);
+  },
+);
+
+test('the check sees a package behind another module', () => {
+  expect(packagesOf(new URL('scripts/lib/course.mjs', ROOT))).toContain('yaml in scripts/lib/lesson-files.mjs');
+});
