@@ -38,6 +38,24 @@ async function firstLoad(page, url) {
   console.log(`First load of the Sandbox: ${files.length} files, ${(packed / 1000).toFixed(0)} kB gzipped.`);
 }
 
+/** A page with one figure, far below its first screen. */
+const FIGURE_PAGE = `<!doctype html><link rel="icon" href="data:,"><script type="module" src="raft-playground.js"></script>
+  <raft-playground scenario="split-brain" show="ring logs caption" style="margin-top: 3000px"></raft-playground>`;
+
+/** @param {import('playwright-core').Page} page @param {string} url */
+async function figureLoad(page, url) {
+  const packed = async () => {
+    await page.waitForLoadState('networkidle');
+    const files = await filesOf(page, url, ['figure.html']);
+    return `${(files.reduce((sum, file) => sum + file.packed, 0) / 1000).toFixed(1)} kB in ${files.length} files`;
+  };
+  await page.goto(`${url}figure.html`);
+  const before = await packed();
+  await page.locator('raft-playground').scrollIntoViewIfNeeded();
+  await page.locator('.caption, .opening').waitFor();
+  console.log(`A figure, gzipped: ${before} before it nears the viewport, and ${await packed()} when it is live.`);
+}
+
 /** @param {import('playwright-core').Page} page */
 async function frames(page) {
   const { messages, gaps } = await page.evaluate(
@@ -90,12 +108,13 @@ async function clicks(page) {
 main(async () => {
   await buildSite();
   await ensureBrowser('chromium');
-  const site = await serveSite({ port: 0 });
+  const site = await serveSite({ port: 0, pages: { 'figure.html': FIGURE_PAGE } });
   const args = ['--no-sandbox', '--disable-gpu'];
   const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args });
   console.log(`\nChromium ${browser.version()}, headless, no GPU; load of the machine ${loadavg()[0].toFixed(1)}\n`);
   try {
     const page = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 1366, height: 660 } });
+    await figureLoad(page, site.url);
     await firstLoad(page, site.url);
     await frames(page);
     await clicks(page);

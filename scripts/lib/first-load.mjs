@@ -10,14 +10,16 @@ import { dist } from './paths.mjs';
  *
  * @param {import('playwright-core').Page} page
  * @param {string} site Address of the site, ending in a slash.
+ * @param {string[]} [ignored] Files that are not in dist/.
  */
-export async function filesOf(page, site) {
+export async function filesOf(page, site, ignored = []) {
   const urls = await page.evaluate(() => [
     location.href,
     ...performance.getEntriesByType('resource').map(({ name }) => name),
   ]);
   const root = new URL(site).pathname;
   const paths = new Set(urls.map((url) => new URL(url).pathname.slice(root.length) || 'index.html'));
+  for (const path of ignored) paths.delete(path);
   return [...paths].map((path) => {
     const content = readFileSync(join(dist, path));
     return { path, bytes: content.length, packed: gzipSync(content, { level: 9 }).length };
