@@ -2,7 +2,7 @@
 
 import type { Plugin } from 'vite';
 import { readGlossary } from '../course.mjs';
-import { learnPath } from '../page.mjs';
+import { forDevServer, learnPath } from '../page.mjs';
 import { placedLessons } from './course.js';
 import { type Assets, lessonPage } from './page.js';
 
@@ -37,11 +37,7 @@ export const lessonPages: Plugin = {
       const [, chinese, id] = /^\/learn\/(zh\/)?([\w-]+)\.html$/.exec(request.url ?? '') ?? [];
       const placed = id && placedLessons().find(({ scenario }) => scenario.id === id);
       if (!placed) return next();
-      const html = lessonPage(placed, chinese ? 'zh' : 'en', SOURCES, readGlossary())
-        // Vite's development server cannot work under the policy.
-        .replace(/<meta http-equiv="Content-Security-Policy".*/, '')
-        .replace('/page.js"', '/app/page.ts"')
-        .replace('/page-styles.css"', '/app/page-styles.css"');
+      const html = forDevServer(lessonPage(placed, chinese ? 'zh' : 'en', SOURCES, readGlossary()));
       response.writeHead(200, { 'Content-Type': 'text/html' }).end(html);
     });
   },
