@@ -158,20 +158,20 @@ runs:
   lossy-network:
     steps:
       - at: { line: 2 }
-        claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: operation, client: b, outcome: pending }] }
-        highlight: "client:a client:b"
-        en: Five replicas use R = W = 3 on a network that loses 30% of all messages. Client a has written x = 1, and client b now reads through another server.
-        zh: 五个副本，R = W = 3，网络会丢掉 30% 的消息。客户端 a 已写入 x = 1，客户端 b 接着通过另一个节点读取。
-      - at: { line: 6 }
+        claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: not, condition: { type: agree } }] }
+        highlight: "client:a"
+        en: Five replicas use R = W = 3 on a network that loses 30% of all messages. Client a's write of x = 1 is complete, although some replicas do not have it.
+        zh: 五个副本，R = W = 3，网络会丢掉 30% 的消息。客户端 a 写入 x = 1 已经完成，但并非每个副本都收到了。
+      - at: { line: 10 }
         claim: { type: all, conditions: [{ type: operations, client: a, outcome: ok, atLeast: 3, atMost: 3 }, { type: not, condition: { type: agree } }] }
         highlight: "client:a"
-        en: The two clients take turns. A coordinator stops resending once W replicas have confirmed, so the replicas disagree even after the write of x = 3 is complete.
-        zh: 两个客户端轮流读写。协调节点收到 W 个确认后就不再重发，所以 x = 3 写入完成时，各副本的值并不一致。
-      - at: { line: 17 }
+        en: After each write, client b reads through another server. A coordinator stops resending once W replicas have confirmed, so they still disagree after the write of x = 3.
+        zh: 每次写入后，客户端 b 都换一个节点读取。协调节点收到 W 个确认后就不再重发，所以 x = 3 写入完成时，各副本的值并不一致。
+      - at: { line: 33 }
         claim: { type: all, conditions: [{ type: read, client: b, value: "8" }, { type: tally, of: staleReads, atMost: 0 }, { type: tally, of: conflicts, atMost: 0 }] }
         highlight: "client:b"
-        en: After eight writes and eight reads, no read was stale and no write was lost, because 3 + 3 > 5. Smaller quorums give no such guarantee.
-        zh: 八次写入、八次读取之后，没有过期读，也没有丢失写入，因为 3 + 3 > 5。R 或 W 再小一些，就没有这个保证了。
+        en: After eight writes and eight reads, there is no stale read and no conflict, because 3 + 3 > 5. Smaller quorums give no such guarantee.
+        zh: 八次写入、八次读取之后，没有过期读，也没有写冲突，因为 3 + 3 > 5。R 或 W 再小一些，就没有这个保证了。
     takeaway:
       en: With one request at a time, any R and W with R + W > N are safe. Below that, a correct result is luck. Raft uses majorities both to commit and to elect, so both continue while a minority is down (§2).
       zh: 请求不并发时，只要 R + W > N 就不会出错；不满足时，结果正确只是运气。Raft 的提交和选举都使用多数派，因此少数节点宕机时两者都能继续（§2）。

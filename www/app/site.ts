@@ -12,6 +12,7 @@ import { learnUrl } from './learn-url.js';
 
 const DEFAULT_RUN = 'servers=5&preset=paper';
 const RUN_ATTRIBUTES = ['scenario', 'variant', 'rule', 'start', 'end', 'servers', 'seed', 'preset', 'src'];
+const CONTRAST_ATTRIBUTES = ['scenario', 'variant', 'start', 'end'];
 /** The element changes these when the user switches a scenario's rule or variant. */
 const REFLECTED_ATTRIBUTES = ['variant', 'rule', 'start', 'end'];
 
@@ -64,7 +65,7 @@ function followRun(): void {
   if (isContrast(address.run)) history.replaceState({ under: raftRun }, '');
   else raftRun = address.run;
   openRun(raftRun);
-  showContrast(isContrast(address.run) ? new URLSearchParams(address.run).get('scenario') : null);
+  showContrast(isContrast(address.run) ? new URLSearchParams(address.run) : null);
   const tab = address.tab && layoutOf(address.tab) === 'lab' ? address.tab : null;
   if (tab) playground.setAttribute('tab', tab);
   else if (!isFirst) playground.setAttribute('tab', lastTabs.sandbox);
@@ -81,12 +82,16 @@ function openRun(run: string): void {
   playground.toggleAttribute('autoplay', !wanted.has('scenario') && !wanted.has('src'));
 }
 
-function showContrast(scenario: string | null): void {
-  playground.hidden = scenario !== null;
+function showContrast(run: URLSearchParams | null): void {
+  playground.hidden = run !== null;
   missing.hidden = true;
   contrast.remove();
-  if (scenario === null) return;
-  contrast.setAttribute('scenario', scenario);
+  if (run === null) return;
+  for (const name of CONTRAST_ATTRIBUTES) {
+    const value = run.get(name);
+    if (value === null) contrast.removeAttribute(name);
+    else contrast.setAttribute(name, value);
+  }
   playground.after(contrast);
   import('../src/raft-contrast.js').catch(sayMissing);
 }
@@ -176,6 +181,11 @@ playground.addEventListener('error', (event) => {
   playground.addEventListener('ready', follow, { once: true });
 });
 contrast.addEventListener('error', sayMissing);
+contrast.addEventListener('ready', () => {
+  if (contrast.getAttribute('variant') === new URLSearchParams(shown.run).get('variant')) return;
+  const names = CONTRAST_ATTRIBUTES.filter((name) => contrast.hasAttribute(name));
+  record({ run: names.map((name) => `${name}=${contrast.getAttribute(name)}`).join('&') }, 'pushState');
+});
 // The address describes a scenario only until the user changes the run. Any other run goes to the builder as a link.
 embedLink.addEventListener('click', async (event) => {
   const { cluster } = playground;

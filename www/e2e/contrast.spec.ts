@@ -129,6 +129,17 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
   expect(problems).toEqual([]);
 });
 
+test('an address opens a step of a variant, and `end` drops the rest of the script', async () => {
+  const { page, element, problems } = await open('write-all&variant=primary-down&start=1&end=1');
+  expect(await element.locator('[part="caption"]').textContent()).toContain('the server that crashes is the primary');
+  await advance(element, 1_000);
+  expect(await element.evaluate((node: Contrast) => node.cluster?.history().length)).toBe(1);
+  await element.locator('[data-do="variant"]').selectOption({ index: 0 });
+  await page.waitForFunction(() => document.querySelector('raft-contrast')?.moments.length === 5);
+  expect(new URL(page.url()).hash).toBe('#scenario=write-all');
+  expect(problems).toEqual([]);
+});
+
 test('one server down stops all writes where all must have them, and says so in Chinese', async () => {
   const { page, element, problems } = await open('write-all');
   await page.locator('#language').selectOption('zh');

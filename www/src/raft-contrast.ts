@@ -18,6 +18,7 @@ let instances = 0;
  * @attr scenario - `write-all`, `async-primary` or `read-write-quorums`.
  * @attr variant - The id of one of the scenario's variants. The element's own control updates it.
  * @attr start - Where the run opens: the number of a step of the lesson (`3`) or a time (`1200ms`, `1.2s`).
+ * @attr end - A moment in the same form. The rest of the script is dropped, so that the user takes over.
  * @attr layout - `lesson`: only the stage, the client history and the lesson's timeline, for a page that shows the text itself.
  * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
  * @attr lang - Language of the interface, `en` or `zh`. Default: the page's.
@@ -36,7 +37,7 @@ let instances = 0;
  * @csspart caption - The current caption.
  */
 export class RaftContrast extends Base {
-  static readonly observedAttributes = ['scenario', 'variant', 'start', 'layout', 'lang'];
+  static readonly observedAttributes = ['scenario', 'variant', 'start', 'end', 'layout', 'lang'];
 
   readonly #id = `raft-contrast-${++instances}`;
   #baseline: Baseline | null = null;
@@ -138,6 +139,7 @@ export class RaftContrast extends Base {
       text: this.#text,
       variant: this.getAttribute('variant'),
       start: this.#text === undefined ? this.getAttribute('start') : null,
+      end: this.#text === undefined ? this.getAttribute('end') : null,
       isLesson: this.getAttribute('layout') === 'lesson',
     };
     const source = this.#source;
@@ -184,7 +186,7 @@ export class RaftContrast extends Base {
 
   #reflectVariant(id: string | undefined): void {
     // The steps of another run have other numbers.
-    this.removeAttribute('start');
+    for (const moment of ['start', 'end']) this.removeAttribute(moment);
     if (id === undefined) this.removeAttribute('variant');
     else this.setAttribute('variant', id);
   }

@@ -2,10 +2,10 @@ import { ContrastCluster } from '../engine/contrast.js';
 import { RaftError } from '../engine/error.js';
 import type { Scenario, Words } from '../model/index.js';
 import type { LessonRun } from '../model/lesson.js';
-import type { Story } from '../model/story.js';
+import { parseMoment, type Story } from '../model/story.js';
 import { scriptedBaseline } from '../panels/baseline/run.js';
 import { lessonStory } from '../state/lesson-story.js';
-import { positionOf } from '../state/pacing.js';
+import { moveTo, positionOf } from '../state/pacing.js';
 import { baselineJson, lessonOf } from '../state/scenarios.js';
 import { storyOf } from '../state/story.js';
 
@@ -19,6 +19,7 @@ export interface BaselineSource {
   text: string | undefined;
   variant: string | null;
   start: string | null;
+  end: string | null;
   /** In the lesson layout the story is recorded ahead, and playback ends with it. */
   isLesson: boolean;
 }
@@ -48,10 +49,33 @@ export async function findRuns(
     return { id, label: label ?? text?.label, scenario: { ...run, title }, text };
   });
   const variant = isBuiltIn ? variants.find(({ id }) => (id ?? null) === source.variant) : variants[0];
-  if (variant) return { variants, variant };
+  if (variant) {
+    const wanted = source.end === null ? variant : await withScriptCut(variant, source.end);
+    return { variants: variants.with(variants.indexOf(variant), wanted), variant: wanted };
+  }
   const known = named.map(({ id }) => id).join(', ') || 'none';
   const message = `${source.scenario} has no variant ${JSON.stringify(source.variant)}; it has: ${known}`;
   throw new RaftError('unknownScenario', message);
+}
+
+/** The same run without the lines of its script, and the steps of its lesson, that come after a moment. */
+async function withScriptCut(variant: BaselineVariant, end: string): Promise<BaselineVariant> {
+  const { scenario, text } = variant;
+  const cluster = await ContrastCluster.fromScenario(scenario);
+  try {
+    const { run, linesCarriedOut } = scriptedBaseline(cluster);
+    const moment = parseMoment(end, baselineStory(cluster, text).moments);
+    if (typeof moment === 'number') run.advanceTo(Math.min(moment, 1e9), MAX_STEPS);
+    else moveTo(run, moment);
+    const lines = linesCarriedOut();
+    return {
+      ...variant,
+      scenario: { ...scenario, script: scenario.script?.slice(0, lines) ?? [] },
+      text: text && { ...text, steps: text.steps.filter(({ at }) => (at.line ?? 0) <= lines) },
+    };
+  } finally {
+    cluster.dispose();
+  }
 }
 
 /** The steps of a lesson, or else the whole script without steps. It is played in a cluster of its own. */

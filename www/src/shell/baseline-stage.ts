@@ -13,6 +13,8 @@ import { Menu, type MenuContent } from '../ui/menu.js';
 
 /** The clients of this many of the latest operations can be shown. */
 const RECENT = 20;
+/** The labels of more messages than this would cover each other. */
+const MAX_LABELS = 4;
 
 /** The servers of a baseline design with their values and menus, the links, the messages in flight, and the clients. */
 export class BaselineStage {
@@ -57,7 +59,7 @@ export class BaselineStage {
         <svg class="baseline-stage" part="stage" role="group" aria-label=${words.servers}>
           ${linksOf(view).map(({ a, b, isCut }) => linkMark(at(a), at(b), isCut, isNamed(a, b)))}
           ${clients.map(({ line }) => line)} ${marks} ${clients.map(({ mark }) => mark)}
-          ${messages.map((one) => messageMark(one, at(one.from), at(one.to), timeMs))}
+          ${messages.map((one) => messageMark(one, at(one.from), at(one.to), timeMs, messages.length <= MAX_LABELS))}
         </svg>`,
       this.#root,
     );

@@ -16,7 +16,7 @@ export const contrast = {
   differs: 'The servers disagree on this key',
   server: (id: number, role: string, values: string): string => `S${id}, ${role}, ${values}`,
   staleReads: 'Stale reads',
-  conflicts: 'Lost writes',
+  conflicts: 'Write conflicts',
   quorums: 'Quorum sizes',
   quorum: { n: 'N (replicas)', r: 'R (read quorum)', w: 'W (write quorum)' },
   writeBack: 'Write back before a read returns',

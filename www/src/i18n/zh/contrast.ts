@@ -16,7 +16,7 @@ export const contrast: ContrastWords = {
   differs: '各节点上这个键的值不一致',
   server: (id, role, values) => `节点 S${id}：${role}，${values}`,
   staleReads: '过期读',
-  conflicts: '丢失的写入',
+  conflicts: '写冲突',
   quorums: '读写 quorum 的大小',
   quorum: { n: 'N（副本数）', r: 'R（读 quorum）', w: 'W（写 quorum）' },
   writeBack: '读请求返回前先回写',

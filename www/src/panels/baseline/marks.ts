@@ -13,13 +13,15 @@ export const LINE = 16;
 const LANE = 10;
 /** How many keys a server's label shows. */
 const MAX_KEYS = 3;
-/** A server and its label, which is beside S1 and below the others. */
+/** A server and its label, which is beside S1 and otherwise outside the ring. */
 export function serverMark({ words, view }: BaselineProps, server: ContrastServer): TemplateResult {
   const role = roleOf(server);
   const epoch = server.epoch === null || role === 'crashed' ? '' : ` · ${words.epoch(server.epoch)}`;
   const entries = Object.entries(server.state).slice(0, MAX_KEYS);
   const isBeside = server.id === 1;
-  const [x, y] = isBeside ? [RADIUS + 14, -6 - (entries.length * LINE) / 2] : [0, RADIUS + LINE + 4];
+  const isAbove = Math.cos((2 * Math.PI * (server.id - 1)) / view.servers.length) > 0.1;
+  const height = entries.length * LINE;
+  const [x, y] = isBeside ? [RADIUS + 14, -6 - height / 2] : [0, isAbove ? -RADIUS - 10 - height : RADIUS + LINE + 4];
   const values = entries.map(([key, value], i) => {
     const differs = view.servers.some((other) => other.state[key] !== value);
     return svg`<text class="value ${differs ? 'differs' : ''}" y=${LINE * (i + 1)}>${differs ? svg`<title>${words.differs}</title>⚠ ` : nothing}${key} = ${value}</text>`;
@@ -45,6 +47,7 @@ export function messageMark(
   from: Point,
   to: Point,
   nowMs: number,
+  hasLabel: boolean,
 ): TemplateResult {
   const progress = arrivesMs === null ? 0.5 : (nowMs - sentMs) / Math.max(arrivesMs - sentMs, Number.EPSILON);
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
@@ -56,7 +59,7 @@ export function messageMark(
   return svg`
     <g class="packet ${isReply ? 'reply' : ''}" part="message" transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
       <rect class="shape" x="-9" y="-6" width="18" height="12" rx="3"></rect>
-      <text y=${ux > 0 ? 19 : -11} text-anchor="middle">${kind} ${about}</text>
+      ${hasLabel ? svg`<text y=${ux > 0 ? 19 : -11} text-anchor="middle">${kind} ${about}</text>` : svg`<title>${kind} ${about}</title>`}
     </g>`;
 }
 
