@@ -160,8 +160,8 @@ runs:
       - at: { line: 2 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: not, condition: { type: agree } }] }
         highlight: "client:a"
-        en: Five replicas use R = W = 3 on a network that loses 30% of all messages. Client a's write of x = 1 is complete, although some replicas do not have it.
-        zh: 五个副本，R = W = 3，网络会丢掉 30% 的消息。客户端 a 写入 x = 1 已经完成，但并非每个副本都收到了。
+        en: Five replicas use R = W = 3 on a network that loses 30% of all messages. Client a's write of x = 1 is complete, although S2 does not have it yet.
+        zh: 五个副本，R = W = 3，网络会丢掉 30% 的消息。客户端 a 写入 x = 1 已经完成，而 S2 还没有收到。
       - at: { line: 10 }
         claim: { type: all, conditions: [{ type: operations, client: a, outcome: ok, atLeast: 3, atMost: 3 }, { type: not, condition: { type: agree } }] }
         highlight: "client:a"
