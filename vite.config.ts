@@ -118,7 +118,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'pause', test: /\/util\/yield\.ts$|preload-helper/ },
-            { name: 'boundary', test: /\/engine\/(error|load|arguments)\.ts$/ },
+            { name: 'boundary', test: /\/engine\/(error|arguments)\.ts$/ },
             { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
             { name: 'i18n', test: WORDS },
           ],
