@@ -38,5 +38,5 @@ runs:
 
 tryIt:
   step: 2
-  en: Crash S1 and heal the partition. Choose "Time out" on S3, then on S2. Which of them can win, and is S1 removed in the end?
-  zh: 让 S1 宕机并恢复分区，先后对 S3 和 S2 触发选举超时。谁能当选？S1 最终被移除了吗？
+  en: Crash S1, let a second pass, and heal the partition. Choose "Time out" on S3, then on S2. Which of them can win, and is S1 removed in the end?
+  zh: 让 S1 宕机，过一秒再恢复分区，然后先后对 S3 和 S2 触发选举超时。谁能当选？S1 最终被移除了吗？

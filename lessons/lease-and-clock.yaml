@@ -93,8 +93,8 @@ runs:
 
 tryIt:
   step: 2
-  en: Pause S1, which also stops its clock. Time out S2 until it leads, and write x there. Resume S1 and send it a lease read from "More actions". What does it answer?
-  zh: 暂停 S1（它的时钟也会停）。对 S2 触发选举超时直到它当选，再向它写入 x。恢复 S1，在“更多操作”里向它发一次租约读。它返回什么？
+  en: Pause S1, which also stops its clock. Time out S2 until it leads, and write x there. Resume S1 and send it a lease read. What does it answer?
+  zh: 暂停 S1（它的时钟也会停）。对 S2 触发选举超时直到它当选，再向它写入 x。恢复 S1，向它发一次租约读。它返回什么？
 
 explore:
   sliders:

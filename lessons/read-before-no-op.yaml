@@ -59,5 +59,5 @@ runs:
 
 tryIt:
   step: 3
-  en: While client b waits, send S2 a local read of x from "More actions". What does it return, and which completed write does that miss?
-  zh: 趁客户端 b 还在等待，从“更多操作”向 S2 发一次 x 的本地读。它返回什么？漏掉了哪次已完成的写入？
+  en: While client b waits, send S2 a local read of x. What does it return, and which completed write does that miss?
+  zh: 趁客户端 b 还在等待，向 S2 发一次 x 的本地读。它返回什么？漏掉了哪次已完成的写入？

@@ -65,5 +65,5 @@ runs:
 
 tryIt:
   step: 2
-  en: Use "Time out" to elect S2 instead of S3, and retry the write of client a from "More actions". Is the result the same?
-  zh: 用“触发选举超时”让 S2 而不是 S3 当选，再从“更多操作”重试客户端 a 的写入。结果一样吗？
+  en: Use "Time out" to elect S2 instead of S3, and retry the write of client a. Is the result the same?
+  zh: 用“触发选举超时”让 S2 而不是 S3 当选，再重试客户端 a 的写入。结果一样吗？
