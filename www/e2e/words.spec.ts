@@ -73,7 +73,14 @@ test('the whole page changes, and changes back word for word', async () => {
   await expect.poll(words).toContain(barStrings.zh.sandbox);
   const text = await words();
   // What stays in Latin letters are names: of the protocol, of servers, of keys, and of the languages.
-  const latin = text.match(/[A-Za-z]{4,}/g) ?? [];
+  // The titles of lessons also name their topic in English, where Chinese engineers do.
+  const titles = await page.locator('#experiments optgroup option').allTextContents();
+  const latin =
+    text
+      .split('\n')
+      .filter((line) => !titles.includes(line.trim()))
+      .join(' ')
+      .match(/[A-Za-z]{4,}/g) ?? [];
   expect([...new Set(latin)].filter((word) => !NAMES.has(word))).toEqual([]);
   const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));
   expect(await element.locator('[part="title"]').textContent()).toBe(title.zh);

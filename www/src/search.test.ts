@@ -53,6 +53,10 @@ test('a term of the glossary is found by a synonym', () => {
   expect(search('quorum')).toContainEqual(expect.objectContaining({ kind: 'term', id: 'majority' }));
 });
 
+test('a word that exists is not taken for a typo', () => {
+  expect(search('stale').map(({ id }) => id)).not.toContain('state-machine');
+});
+
 test.each(['', '  ', '?!', 'qqqqzzzz'])('"%s" finds nothing', (query) => {
   expect(search(query)).toEqual([]);
 });

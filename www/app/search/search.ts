@@ -23,6 +23,9 @@ const WORD_FIELDS = ['names', 'text'];
 
 const phrase = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
 
+/** How many edits a word may be away from a match. Two swapped letters count as two. */
+const fuzzy = (term: string): number | false => /^[a-z]{4,}$/.test(term) && (term.length < 6 ? 1 : 2);
+
 export function createSearch(entries: Entry[]): (query: string) => Entry[] {
   const index = new MiniSearch({
     fields: [...PHRASE_FIELDS, ...WORD_FIELDS],
@@ -30,9 +33,6 @@ export function createSearch(entries: Entry[]): (query: string) => Entry[] {
     searchOptions: {
       boost: { topics: 12, keywords: 4, names: 2 },
       prefix: true,
-      // Two swapped letters count as two edits.
-      fuzzy: (term) => (/^[a-z]{4,}$/.test(term) ? (term.length < 6 ? 1 : 2) : false),
-      weights: { prefix: 0.4, fuzzy: 0.15 },
     },
   });
   index.addAll(
@@ -49,9 +49,10 @@ export function createSearch(entries: Entry[]): (query: string) => Entry[] {
     const query = input.normalize('NFKC');
     const whole: Query = { queries: [query], fields: PHRASE_FIELDS, tokenize: (text) => [phrase(text)] };
     const words = (combineWith: 'AND' | 'OR'): Query => ({ queries: [query], fields: WORD_FIELDS, combineWith });
-    const strict = index.search({ queries: [whole, words('AND')] });
-    // A question in the user's own words rarely has all of them in one entry.
-    const found = (strict.length > 0 ? strict : index.search(words('OR'))).map(({ id }) => entries[id] as Entry);
+    const all: Query = { queries: [whole, words('AND')] };
+    // Typos are assumed only if nothing matches, or "stale" would find "state". A question rarely has all its words in one entry.
+    const attempts = [all, { ...all, fuzzy }, words('OR')].map((attempt) => index.search(attempt));
+    const found = (attempts.find((results) => results.length > 0) ?? []).map(({ id }) => entries[id] as Entry);
     return Object.entries(LIMITS).flatMap(([kind, limit]) =>
       found.filter((entry) => entry.kind === kind).slice(0, limit),
     );
