@@ -10,6 +10,7 @@ import { staleReads } from '../model/stale-reads.js';
 import { endOf } from '../model/story.js';
 import css from '../panels/baseline/baseline.css?inline';
 import type { BaselineProps } from '../panels/baseline/props.js';
+import { MomentCheck } from '../panels/history/check.js';
 import { HistoryView } from '../panels/history/history.js';
 import { ScenarioView } from '../panels/scenario/scenario.js';
 import { TransportView } from '../panels/transport/transport.js';
@@ -39,6 +40,7 @@ export class BaselineShell {
   readonly #container = document.createElement('div');
   readonly #stage: BaselineStage;
   readonly #history: HistoryView;
+  readonly #momentCheck: MomentCheck;
   /** The views that the lesson layout does not have. */
   readonly #sandbox: { scenario: ScenarioView; transport: TransportView } | null;
   readonly #tasks: TaskHandle[];
@@ -60,7 +62,9 @@ export class BaselineShell {
     const slot = (name: string) => this.#container.querySelector(`[data-slot="${name}"]`) as HTMLElement;
     const viewHost = (name: string) => ({ root: slot(name), t, id: `${id}-${name}` });
     const stageTask = this.#addTask((open) => this.#drawStage(open), true);
-    this.#tasks = [stageTask, this.#addTask((open) => this.#drawText(open), false)];
+    const textTask = this.#addTask((open) => this.#drawText(open), false);
+    this.#tasks = [stageTask, textTask];
+    this.#momentCheck = new MomentCheck(textTask.invalidate);
     this.#stage = new BaselineStage(slot('stage'), t, stageTask.invalidate);
     this.#history = new HistoryView(viewHost('history'), {
       recall: (timeMs) => store.open?.run.stateAt(timeMs) ?? null,
@@ -76,6 +80,7 @@ export class BaselineShell {
   dispose(): void {
     for (const task of this.#tasks) task.remove();
     this.#stage.dispose();
+    this.#momentCheck.dispose();
     this.#history.dispose();
     this.#container.remove();
   }
@@ -131,8 +136,10 @@ export class BaselineShell {
     this.#drawFrame(open);
     if (open !== this.#drawn) this.#history.reset();
     this.#drawn = open;
+    const checked = { frameKey: run.position, playing, operations: operations.length, save: () => cluster.save() };
     this.#history.update({
-      ...{ operations, ticks: new Map(), markers, timeMs, endTimeMs, playing, judgement: check.value },
+      ...{ operations, ticks: new Map(), markers, timeMs, endTimeMs, playing },
+      judgement: this.isLesson ? this.#momentCheck.at(cluster, checked) : check.value,
       storySpan: this.isLesson && story ? { fromMs: 0, toMs: endOf(story).timeMs } : null,
       stale: this.isLesson ? staleReads(operations, timeMs) : undefined,
     });

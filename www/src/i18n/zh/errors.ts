@@ -154,6 +154,7 @@ const MESSAGES: readonly Phrase[] = [
   [/^there is no moment (".*")$/s, (name) => `时刻 ${name} 不存在`],
   [/^end (".*") is before start (".*")$/s, (end, start) => `end ${end} 早于 start ${start}`],
   [/^compare needs a scenario that names a rule$/, () => 'compare 要求场景指定一条规则'],
+  [/^step (\d+) of the lesson is never reached$/, (step) => `课程的第 ${step} 步无法到达`],
   [/^there is no branch (\d+)$/, (id) => `分支 ${id} 不存在`],
   [/^(\S+) must be a function$/, (name) => `${name} 须为函数`],
   [/^there is no breakpoint (\d+)$/, (id) => `断点 ${id} 不存在`],

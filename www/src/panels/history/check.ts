@@ -1,4 +1,5 @@
 import type { HistoryReport } from '../../model/index.js';
+import { judge } from '../../state/consistency-check.js';
 import { failureOf } from '../../state/failure.js';
 import type { Hooks, JudgeProgress } from '../../workshop.js';
 import type { Judgement } from './history.js';
@@ -44,5 +45,41 @@ export class Check {
   #set(state: Judgement): void {
     this.state = state;
     this.#onChange();
+  }
+}
+
+/** A lesson's histories are short. A longer one is left to the Lab. */
+const MAX_OPERATIONS = 300;
+
+interface CheckedRun {
+  frameKey: string;
+  playing: boolean;
+  operations: number;
+  save(): string;
+}
+
+/** Checks a lesson's history up to each moment at which the run pauses. */
+export class MomentCheck {
+  readonly #check: Check;
+  #key = '';
+  #run: object | null = null;
+
+  constructor(onChange: () => void) {
+    this.#check = new Check(onChange);
+  }
+
+  /** The result for the current moment of `run`. `frameKey` differs for each moment. */
+  at(run: object, { frameKey, playing, operations, save }: CheckedRun): Judgement {
+    const key = playing || operations === 0 || operations > MAX_OPERATIONS ? '' : frameKey;
+    if (key !== this.#key || run !== this.#run) {
+      [this.#key, this.#run] = [key, run];
+      this.#check.clear();
+      if (key) this.#check.start(0, (hooks) => judge(save(), hooks));
+    }
+    return this.#check.state;
+  }
+
+  dispose(): void {
+    this.#check.cancel();
   }
 }

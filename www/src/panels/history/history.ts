@@ -13,7 +13,7 @@ import css from './history.css?inline';
 import type { ImportedHistory } from './imported.js';
 import { type Lane, lay, neighbour, type Placed } from './lanes.js';
 import { legend } from './legend.js';
-import { levels } from './levels.js';
+import { levels, levelsInBrief } from './levels.js';
 import { firstError, Points, pointsOf, unplaced } from './points.js';
 import type { Recalled } from './values.js';
 import { everything, follow, pan, reveal, type Span, zoom } from './window.js';
@@ -69,7 +69,7 @@ const ZOOM = 1.6;
 const DRAG_PX = 4;
 const LEVELS = 6;
 /** The height of the verdict in a figure, as in history.css, and of the borders of the lanes. */
-const VERDICT_HEIGHT = 22;
+const VERDICT_HEIGHT = 32;
 
 /** What the view asks about the run. */
 export interface Past {
@@ -238,6 +238,7 @@ export class HistoryView extends WideView {
 
   #verdict([read]: readonly OperationView[]): TemplateResult {
     const words = this.t.history;
+    if (this.#report) return levelsInBrief(this.#report, this.t);
     return html`<p class="judged moment">${read ? html`<b class="violated">${words.summary.violated}</b> ${words.staleRead(read.client)}` : words.noStaleRead}</p>`;
   }
 
@@ -309,7 +310,7 @@ export class HistoryView extends WideView {
       height: innerHeight,
       active: this.#active,
       points: this.#points,
-      unplaced: stale ? new Set(stale.map(({ id }) => id)) : this.#unplaced(),
+      unplaced: stale && !this.#report ? new Set(stale.map(({ id }) => id)) : this.#unplaced(),
       timeMs,
       imported,
     };

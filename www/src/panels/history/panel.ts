@@ -10,10 +10,10 @@ import type { Notes, Resumable } from '../../state/panel-state.js';
 import { having, orNull, span } from '../../state/stored-shapes.js';
 import { pictured } from '../../ui/figure/portrait.js';
 import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
-import { Check } from './check.js';
+import { Check, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';
 import { fileHeader, filePicker } from './file-controls.js';
-import { HistoryView, type Outlook } from './history.js';
+import { HistoryView, type Judgement, type Outlook } from './history.js';
 import { ImportedHistory, initialOption } from './imported.js';
 import { eventOf } from './operation-event.js';
 import { StateAtTime } from './state-at-time.js';
@@ -39,6 +39,7 @@ class HistoryPanel implements Panel, Resumable {
   readonly #stateAtTime = new StateAtTime();
   readonly #runCheck: Check;
   readonly #fileCheck: Check;
+  readonly #momentCheck: MomentCheck;
   #cluster: Cluster | null = null;
   /** The branch that `#runCheck` is about. */
   #checkedBranch = -1;
@@ -58,6 +59,7 @@ class HistoryPanel implements Panel, Resumable {
     this.#context = context;
     this.#runCheck = new Check(context.invalidate);
     this.#fileCheck = new Check(context.invalidate);
+    this.#momentCheck = new MomentCheck(context.invalidate);
     this.#view = new HistoryView(context, {
       recall: (timeMs) => {
         const holdings = whileAlive(() => this.#cluster && this.#stateAtTime.at(this.#cluster, timeMs));
@@ -108,6 +110,7 @@ class HistoryPanel implements Panel, Resumable {
   dispose(): void {
     this.#runCheck.cancel();
     this.#fileCheck.cancel();
+    this.#momentCheck.dispose();
     this.#view.dispose();
   }
 
@@ -120,16 +123,25 @@ class HistoryPanel implements Panel, Resumable {
       this.#view.reset();
     }
     if (this.#wasChecked) this.#checkRun(cluster);
-    const { branch, timeMs, endTimeMs } = cluster.frame().header;
+    const { branch, step, timeMs, endTimeMs } = cluster.frame().header;
+    const { compact, interactive, playing } = store.state;
     const story = store.state.compact ? store.story : null;
     const { operations, ticks } = this.#feed.read(cluster);
+    const moment = {
+      frameKey: `${branch} ${step}`,
+      playing,
+      operations: operations.length,
+      save: () => cluster.save(),
+    };
+    const checked: Judgement = branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' };
     this.#view.update({
       operations,
       ticks,
       storySpan: story && { fromMs: startOf(story).timeMs, toMs: endOf(story).timeMs },
       stale: store.state.compact ? staleReads(operations, timeMs) : undefined,
-      ...{ timeMs, endTimeMs, markers: store.summary.markers, playing: store.state.playing },
-      judgement: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },
+      ...{ timeMs, endTimeMs, markers: store.summary.markers, playing },
+      // A figure in an article does not download the checkers.
+      judgement: compact && interactive ? this.#momentCheck.at(cluster, moment) : checked,
       tools: filePicker(root, t),
     });
   }
