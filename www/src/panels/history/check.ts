@@ -49,7 +49,7 @@ export class Check {
 }
 
 /** A lesson's histories are short. A longer one is left to the Lab. */
-const MAX_OPERATIONS = 300;
+export const MAX_OPERATIONS = 300;
 
 interface CheckedRun {
   frameKey: string;

@@ -147,7 +147,9 @@ export class HistoryView extends WideView {
     const isNew = report !== this.#report;
     if (isNew) this.#setReport(report);
     if (!this.#chosen) this.#span = this.#defaultSpan(state);
-    if (this.#following && !state.imported) this.#keepInView(state);
+    const isWhole =
+      state.storySpan && !this.#chosen && this.#lanes.every(({ all }) => all.length <= DEFAULT_OPERATIONS);
+    if (this.#following && !state.imported && !isWhole) this.#keepInView(state);
     this.#render(state);
     if (isNew && state.imported) this.#showViolation(state);
   }
@@ -172,7 +174,7 @@ export class HistoryView extends WideView {
     if (storySpan && crowd <= 1) {
       // The operations that are under way at the start belong to the picture.
       const { fromMs, toMs } = storySpan;
-      const margin = Math.max(MIN_DEFAULT_MS, (toMs - fromMs) * MARGIN);
+      const margin = Math.max(MIN_DEFAULT_MS / 2, (toMs - fromMs) * MARGIN);
       return { fromMs: Math.max(0, fromMs - margin), toMs: toMs + margin };
     }
     const length = Math.max(MIN_DEFAULT_MS, (endTimeMs - firstMs) * (1 + 2 * MARGIN));

@@ -1,8 +1,9 @@
 import * as is from '../../engine/arguments.js';
 import type { Cluster } from '../../engine.js';
 import type { HistoryFile } from '../../model/history-file.js';
+import type { OperationView } from '../../model/index.js';
 import { staleReads } from '../../model/stale-reads.js';
-import { endOf, startOf } from '../../model/story.js';
+import { endOf, type Story, startOf } from '../../model/story.js';
 import { judge, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
 import { atHead } from '../../state/keep-position.js';
@@ -10,7 +11,7 @@ import type { Notes, Resumable } from '../../state/panel-state.js';
 import { having, orNull, span } from '../../state/stored-shapes.js';
 import { pictured } from '../../ui/figure/portrait.js';
 import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
-import { Check, MomentCheck } from './check.js';
+import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';
 import { fileHeader, filePicker } from './file-controls.js';
 import { HistoryView, type Judgement, type Outlook } from './history.js';
@@ -135,9 +136,11 @@ class HistoryPanel implements Panel, Resumable {
     };
     const checked: Judgement = branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' };
     this.#view.update({
-      operations,
-      ticks,
-      storySpan: story && { fromMs: startOf(story).timeMs, toMs: endOf(story).timeMs },
+      // A figure must not give away what its story has not reached.
+      ...(story && operations.length <= MAX_OPERATIONS
+        ? { operations: cluster.history(), ticks: new Map() }
+        : { operations, ticks }),
+      storySpan: story && spanOf(story, operations),
       stale: store.state.compact ? staleReads(operations, timeMs) : undefined,
       ...{ timeMs, endTimeMs, markers: store.summary.markers, playing },
       // A figure in an article does not download the checkers.
@@ -178,4 +181,12 @@ class HistoryPanel implements Panel, Resumable {
       imported.renumber(await runCheck((workshop) => workshop.check(text, { ...initialOption(initial), ...hooks }))),
     );
   }
+}
+
+/** The part of a story in which clients are active. */
+function spanOf(story: Story, operations: readonly OperationView[]): { fromMs: number; toMs: number } {
+  const [startMs, endMs] = [startOf(story).timeMs, endOf(story).timeMs];
+  const fromMs = Math.min(endMs, Math.max(startMs, operations[0]?.calledMs ?? 0));
+  const lastMs = operations.reduce((last, { returnedMs }) => Math.max(last, returnedMs ?? endMs), fromMs);
+  return { fromMs, toMs: Math.min(endMs, lastMs) };
 }
