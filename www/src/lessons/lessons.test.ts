@@ -1,0 +1,98 @@
+// Every lesson, in every variant, with its rule and without it.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readCurriculum } from '../../../scripts/lib/course.mjs';
+import { readLesson } from '../../../scripts/lib/lesson-files.mjs';
+import type { LessonRun, Step } from '../model/lesson.js';
+import { lessonFor } from '../state/lessons.js';
+import { moveTo } from '../state/pacing.js';
+import { scenarioNames } from '../state/scenarios.js';
+import { openSource, type Source } from '../state/source.js';
+import { pacedRun } from '../state/story.js';
+import { Workshop } from '../workshop.js';
+import { checkLesson } from './check.js';
+
+const at = (path: string) => new URL(`../../../${path}`, import.meta.url);
+const scenarioText = (id: string) => readFileSync(at(`scenarios/${id}.json`), 'utf8');
+const namesIn = (folder: string, ending: string) =>
+  readdirSync(at(folder))
+    .filter((name) => name.endsWith(ending) && name !== 'expected-hashes.json')
+    .map((name) => name.slice(0, -ending.length))
+    .sort();
+const IDS = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
+
+type Run = Omit<LessonRun, 'steps'> & { steps: [Step, Step, Step, Step, Step] };
+
+test('every row of the curriculum has one scenario and one lesson', () => {
+  expect(IDS).toHaveLength(75);
+  expect(namesIn('scenarios', '.json')).toEqual(IDS.toSorted());
+  expect(namesIn('lessons', '.yaml')).toEqual(IDS.toSorted());
+});
+
+test.each(IDS)('%s: each step is reached in order and in time, its claim holds, and a takeaway follows', async (id) => {
+  expect(await checkLesson(scenarioText(id), readLesson(id))).toEqual([]);
+});
+
+test.each<[string, (runs: { main: Run; 'main/off'?: Run }) => unknown, string]>([
+  ['a false claim', ({ main }) => (main.steps[0].claim = { type: 'leader', server: 3 }), 'main: the claim of step 1'],
+  ['a missing translation', ({ main }) => (main.steps[1].zh = main.steps[1].en), 'step 2 needs English and Chinese'],
+  ['a run without text', (runs) => delete runs['main/off'], 'main/off: the run has no text'],
+  ['a step out of order', ({ main }) => (main.steps[3].at = { line: 1 }), 'step 4 is at the same moment as step 3'],
+  ['a step that never comes', ({ main }) => (main.steps[4].at = { line: 99 }), 'step 5 of the lesson is never reached'],
+  ['no citation', ({ main }) => (main.takeaway.en = 'Check first.'), 'the takeaway cites no section'],
+])('the check finds %s', async (_, damage, expected) => {
+  const lesson = readLesson('stale-read');
+  damage(lesson.runs);
+  expect((await checkLesson(scenarioText('stale-read'), lesson)).join('\n')).toContain(expected);
+});
+
+test('a run gets the text of exactly that run, also from a link', async () => {
+  const lastStep = async (source: Source) => {
+    const cluster = await openSource(source);
+    const [text, link] = [lessonFor(cluster)?.story.moments.at(-1)?.text.en, await cluster.link()];
+    cluster.dispose();
+    return { text, link };
+  };
+  const { runs } = readLesson('stale-read');
+  const off = await lastStep({ scenario: 'stale-read', rule: 'off' });
+  expect(off.text).toBe(runs['main/off'].steps.at(-1).en);
+  expect((await lastStep({ src: off.link })).text).toBe(off.text);
+  expect((await lastStep({ scenario: 'stale-read', rule: 'on' })).text).toBe(runs.main.steps.at(-1).en);
+  expect((await lastStep({ scenario: 'stale-read', seed: 99 })).text).toBeUndefined();
+});
+
+test.each(scenarioNames())('%s: the task opens at its step, with no script left to interfere', async (scenario) => {
+  const { step } = readLesson(scenario).tryIt;
+  const states = [];
+  for (const end of [undefined, String(step)]) {
+    const cluster = await openSource({ scenario, end });
+    const moment = lessonFor(cluster)?.story.moments[step - 1];
+    if (!moment) throw new Error(`there is no step ${step}`);
+    moveTo(pacedRun(cluster), moment);
+    const { timeMs, servers, messages } = cluster.view();
+    states.push({ timeMs, servers, messages });
+    if (end) expect(cluster.linesCarriedOut()).toBe(cluster.experiment.script?.length ?? 0);
+    cluster.dispose();
+  }
+  expect(states[1]).toEqual(states[0]);
+});
+
+// The engine of a page has no consistency checkers, so a claim cannot state these.
+test.each([
+  ['consistency-ladder', undefined, []],
+  ['consistency-ladder', 'sequential', ['linearizable']],
+  ['consistency-ladder', 'backwards', ['linearizable', 'sequential', 'monotonic-reads', 'monotonic-writes']],
+  ['consistency-ladder', 'own-write', ['linearizable', 'sequential', 'read-your-writes']],
+  ['linearizable-or-not', undefined, []],
+  ['linearizable-or-not', 'overlap', []],
+  ['linearizable-or-not', 'none', ['linearizable']],
+])('%s %s violates the levels that its text names', async (scenario, variant, violated) => {
+  const cluster = await openSource({ scenario, variant });
+  const workshop = new Workshop({ worker: false });
+  cluster.runScript();
+  const { levels } = await workshop.judge(cluster.save());
+  expect(levels.filter(({ verdict }) => verdict === 'violated').map(({ level }) => level)).toEqual(violated);
+  workshop.dispose();
+  cluster.dispose();
+});
