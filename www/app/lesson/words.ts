@@ -72,7 +72,7 @@ const en = {
     maxUnapplied: 'Most unapplied entries',
     maxUncommitted: 'Most uncommitted entries',
     staleReads: 'Stale reads',
-    conflicts: 'Write conflicts',
+    conflicts: 'Lost writes',
     violations: 'Safety violations',
   } satisfies Record<Readout, string>,
   /** A number with a unit of the engine. What is counted is left to the label. */
@@ -151,7 +151,7 @@ const zh: LessonWords = {
     maxUnapplied: '未应用条目峰值',
     maxUncommitted: '未提交条目峰值',
     staleReads: '过期读次数',
-    conflicts: '写冲突次数',
+    conflicts: '丢失的写入',
     violations: '违反安全性的次数',
   },
   quantity: (value, unit) =>
