@@ -117,7 +117,7 @@ tryIt:
 
 explore:
   sliders:
-    - { en: Shortest election timeout, zh: 选举超时下限, min: 110, max: 2000, step: 10, unit: ms, set: [/cluster/options/electionTimeoutMs/0] }
-    - { en: Longest election timeout, zh: 选举超时上限, min: 110, max: 2000, step: 10, unit: ms, set: [/cluster/options/electionTimeoutMs/1] }
+    - { en: Shortest election timeout, zh: 选举超时下限, min: 50, max: 2000, step: 10, unit: ms, set: [/cluster/options/electionTimeoutMs/0] }
+    - { en: Longest election timeout, zh: 选举超时上限, min: 50, max: 2000, step: 10, unit: ms, set: [/cluster/options/electionTimeoutMs/1] }
     - { en: Longest network latency, zh: 网络延迟上限, min: 10, max: 300, step: 10, unit: ms, set: [/cluster/network/latencyMs/1] }
   readouts: [elections, downtime]
