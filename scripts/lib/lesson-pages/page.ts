@@ -10,6 +10,7 @@ import { type Exploration, type LessonRun, type Prediction, plainText } from '..
 import type { Term } from '../course.mjs';
 import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';
 import type { PlacedLesson } from './course.js';
+import { exploredScenario } from './explored.js';
 import { inlineHtml, withTerms } from './text.js';
 
 /** Paths from the site's root. */
@@ -185,7 +186,11 @@ function prediction({ t, plain, rich }: Context, predict: Prediction): string {
 </div>`;
 }
 
-function exploration({ t, plain }: Context, { run = 'main', sliders, readouts }: Exploration): string {
+function exploration({ t, plain, scenario, lesson }: Context, explore: Exploration): string {
+  const { run = 'main', sliders, readouts } = explore;
+  // The changed run is shown with the view and the charts of the last step.
+  const charts = lesson.runs[run]?.steps.at(-1)?.highlight?.match(/chart:\w+/g) ?? [];
+  const data = escapeHtml(JSON.stringify(exploredScenario(scenario, explore)));
   const inputs = sliders.map(
     (slider, i) => `<div class="slider">
 <label for="slider-${i}">${plain(slider)}</label><span class="value"></span>
@@ -193,7 +198,7 @@ function exploration({ t, plain }: Context, { run = 'main', sliders, readouts }:
 </div>`,
   );
   const values = readouts.map((name) => `<div><dt>${t.readouts[name]}</dt><dd data-readout="${name}">–</dd></div>`);
-  return `<section class="exploration" data-explores="${run}" hidden>
+  return `<section class="exploration" data-explores="${run}" data-charts="${charts.join(' ')}" data-scenario="${data}" hidden>
 <h2>${t.explore}</h2>
 ${inputs.join('\n')}
 <div aria-live="polite" aria-atomic="true"><p class="refusal" hidden></p><dl>${values.join('')}</dl></div>

@@ -4,9 +4,9 @@ import { decimal } from '../../src/i18n/numbers.js';
 import type { Failure, Scenario } from '../../src/model/index.js';
 import type { Readout } from '../../src/model/lesson.js';
 import { staleReads } from '../../src/model/stale-reads.js';
-import { all, language, one, t } from './dom.js';
+import { all, one, t } from './dom.js';
 import type { Figure } from './figure.js';
-import { setValue, valueAt, withoutExpectations } from './patch.js';
+import { setValue, valueAt } from './patch.js';
 
 const pointersOf = (slider: HTMLInputElement): string[] => slider.dataset.set?.split(' ') ?? [];
 
@@ -18,69 +18,50 @@ export class Exploration {
   readonly #figure: Figure;
   readonly #sliders: HTMLInputElement[];
   readonly #refusal: HTMLElement;
-  /** With the values of the sliders. `null` while the exploration is not shown. */
-  #scenario: Scenario | null = null;
-  #hasValues = false;
+  /** With the values of the sliders. */
+  readonly #scenario: Scenario;
   #isRunning = false;
   #isOutdated = false;
 
   constructor(element: HTMLElement, figure: Figure) {
     this.element = element;
     this.run = element.dataset.explores as string;
+    this.#scenario = JSON.parse(element.dataset.scenario as string);
     this.#figure = figure;
     this.#sliders = all<HTMLInputElement>('input', element);
     this.#refusal = one('.refusal', element);
     for (const slider of this.#sliders)
       slider.addEventListener('input', () => {
-        this.#apply(slider);
+        for (const pointer of pointersOf(slider)) setValue(this.#scenario, pointer, slider.valueAsNumber);
         void this.#rerun();
       });
   }
 
-  /** Begins with the scenario of a run, or with the values that the learner has set before. */
-  async start(run: string): Promise<void> {
-    this.stop();
-    if (!(await this.#figure.open(run)) || this.element.hidden) return;
-    const cluster = this.#cluster();
-    this.#scenario = structuredClone(typeof cluster.scenario === 'function' ? cluster.scenario() : cluster.scenario);
-    if (this.#hasValues) for (const slider of this.#sliders) this.#apply(slider);
-    this.#hasValues = true;
-    await this.#rerun();
+  /** Runs the current values, with the scenario's rule on or off. */
+  start(ruleOn: boolean): void {
+    const { rule, cluster } = this.#scenario;
+    if (rule) cluster.rules = { ...cluster.rules, [rule]: ruleOn };
+    void this.#rerun();
   }
 
-  get isStarted(): boolean {
-    return this.#scenario !== null;
-  }
-
-  stop(): void {
-    this.#scenario = null;
-  }
-
-  async showRefusal(failure: Failure): Promise<void> {
-    const { loadStrings } = await import('../../src/i18n/index.js');
-    this.#refusal.textContent = t.refused((await loadStrings(language)).error(failure));
+  /** States why the engine has refused the values. */
+  showRefusal({ message }: Failure): void {
+    const [, heartbeatMs] = /twice the heartbeat interval \((\d+)/.exec(message) ?? [];
+    const withoutPath = message.replace(/^[\w.[\]]+: /, '');
+    this.#refusal.textContent = t.refused(heartbeatMs ? t.timeoutTooShort(heartbeatMs) : withoutPath);
     this.#refusal.hidden = false;
     for (const readout of all('dd', this.element)) readout.textContent = '–';
-  }
-
-  #cluster(): Cluster | ContrastCluster {
-    return this.#figure.element.cluster as Cluster | ContrastCluster;
-  }
-
-  #apply(slider: HTMLInputElement): void {
-    if (this.#scenario)
-      for (const pointer of pointersOf(slider)) setValue(this.#scenario, pointer, slider.valueAsNumber);
   }
 
   /** One run at a time. If a slider moves meanwhile, its latest value is run next. */
   async #rerun(): Promise<void> {
     const scenario = this.#scenario;
-    if (!scenario) return;
+    if (this.element.hidden) return;
     for (const slider of this.#sliders) showValue(slider, valueAt(scenario, pointersOf(slider)[0] as string));
     this.#isOutdated = this.#isRunning;
     if (this.#isRunning) return;
     this.#isRunning = true;
-    const hasRun = await this.#figure.load(withoutExpectations(scenario));
+    const hasRun = await this.#figure.load(scenario, this.element.dataset.charts || null);
     this.#isRunning = false;
     if (hasRun) this.#showReadouts();
     if (this.#isOutdated) await this.#rerun();
@@ -88,7 +69,7 @@ export class Exploration {
 
   #showReadouts(): void {
     this.#refusal.hidden = true;
-    const cluster = this.#cluster();
+    const cluster = this.#figure.element.cluster as Cluster | ContrastCluster;
     const { totals } = cluster.metrics();
     for (const readout of all('dd', this.element)) {
       const name = readout.dataset.readout as Readout;

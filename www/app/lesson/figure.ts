@@ -16,13 +16,16 @@ export class Figure {
   /** The lesson's run that the element was asked for, or `null` for a changed scenario. */
   #run: string | null = 'main';
   #opening: Promise<boolean> | null = null;
+  #isReady = false;
   #settle: (isOpen: boolean) => void = () => {};
 
   constructor(element: RaftPlayground, listener: FigureListener) {
     this.element = element;
     this.#scenario = element.getAttribute('scenario') as string;
     if (!element.cluster) void this.#expectRun();
-    element.addEventListener('ready', () => this.#settle(true));
+    element.addEventListener('ready', () => {
+      this.#isReady = true;
+    });
     element.addEventListener('error', (event) => {
       // Any other error is an action that was refused, which the element reports itself.
       if (!this.#opening) return;
@@ -31,6 +34,8 @@ export class Figure {
     });
     element.addEventListener('momentchange', (event) => {
       const { number, inStory } = (event as CustomEvent<{ number: number; inStory: boolean }>).detail;
+      // The first one of a new run comes after the calls that were queued for it.
+      if (this.#isReady) this.#settle(true);
       if (!this.#opening && this.#run !== null) listener.moment(number, inStory);
     });
   }
@@ -39,30 +44,30 @@ export class Figure {
     return this.#opening === null;
   }
 
-  /** Shows a run of the lesson. Resolves to false if it fails, or if another run is asked for first. */
-  async open(run: string): Promise<boolean> {
-    if (run === this.#run) return this.#opening ?? true;
+  /** Shows a run of the lesson. */
+  open(run: string): void {
+    if (run === this.#run) return;
     const { element } = this;
     const variant = variantOf(run);
-    const opened = this.#expectRun();
+    void this.#expectRun();
     if (this.#run === null) element.removeAttribute('scenario');
     this.#run = run;
     this.#set('scenario', this.#scenario);
+    this.#set('highlight', null);
     this.#set('variant', variant === 'main' ? null : variant);
     this.#set('rule', isRuleOff(run) ? 'off' : null);
-    return opened;
   }
 
-  /** Shows a changed scenario at its end. Resolves like `open`. */
-  async load(scenario: Scenario): Promise<boolean> {
+  /** Shows a changed scenario at its end. Resolves to false if it fails, or if another run is asked for first. */
+  load(scenario: Scenario, highlight: string | null): Promise<boolean> {
     const opened = this.#expectRun();
     this.#run = null;
     this.#set('variant', null);
     this.#set('rule', null);
+    this.#set('highlight', highlight);
     this.element.load(scenario);
-    if (!(await opened)) return false;
     this.element.seek(Number.MAX_SAFE_INTEGER);
-    return true;
+    return opened;
   }
 
   goTo(step: number): void {
@@ -80,6 +85,7 @@ export class Figure {
 
   #expectRun(): Promise<boolean> {
     this.#settle(false);
+    this.#isReady = false;
     const opening = new Promise<boolean>((resolve) => {
       this.#settle = (isOpen) => {
         this.#opening = null;

@@ -22,8 +22,7 @@ export class Lesson {
     this.#figure = new Figure(element, {
       moment: (step, inStory) => this.#follow(step, inStory),
       failure: (failure) => {
-        if (this.#state.phase === 'explore' && this.#exploration?.isStarted)
-          void this.#exploration.showRefusal(failure);
+        if (this.#state.phase === 'explore') this.#exploration?.showRefusal(failure);
         else root.classList.add('text-only');
       },
     });
@@ -77,7 +76,7 @@ export class Lesson {
     const run = this.#run(runOf(variantOf(this.#exploration.run), ruleOff));
     const step = run === this.#state.run ? this.#state.step : 0;
     this.#set({ run, step, phase: 'explore', inStory: true });
-    void this.#exploration.start(run.key);
+    this.#exploration.start(!isRuleOff(run.key));
   }
 
   /** The hash that opens the run in the Sandbox, if the learner has made it differ from the lesson's. */
@@ -100,8 +99,7 @@ export class Lesson {
   }
 
   #show(run: RunText, step: number, phase: LessonState['phase'] = 'step'): void {
-    this.#exploration?.stop();
-    void this.#figure.open(run.key);
+    this.#figure.open(run.key);
     this.#figure.goTo(step);
     this.#set({ run, step, phase, inStory: true });
   }
@@ -119,8 +117,11 @@ export class Lesson {
   #follow(step: number, inStory: boolean): void {
     const state = this.#state;
     if (state.phase === 'explore') return;
+    // A first step at 0 ms waits for Start like any other.
+    const isAtStart =
+      state.step === 0 && state.phase === 'step' && this.#figure.element.moments[step - 1]?.timeMs === 0;
     if (!inStory) this.#set({ inStory, phase: state.phase === 'playing' ? 'step' : state.phase });
-    else if (step !== state.step) this.#set({ inStory, step, phase: 'step' });
+    else if (step !== state.step && !isAtStart) this.#set({ inStory, step, phase: 'step' });
     else if (!state.inStory) this.#set({ inStory });
     if (inStory) void this.#stateViolation();
   }

@@ -42,6 +42,8 @@ const en = {
   cannotRun: 'The cluster could not be started. The whole lesson is shown as text.',
   explore: 'Try your own values',
   refused: (reason: string): string => `These values cannot run: ${reason}`,
+  timeoutTooShort: (heartbeatMs: string): string =>
+    `the shortest election timeout must be more than twice the heartbeat interval of ${heartbeatMs} ms. Otherwise one lost heartbeat would start an election.`,
   readouts: {
     throughput: 'Throughput',
     writes: 'Writes',
@@ -121,6 +123,8 @@ const zh: LessonWords = {
   cannotRun: '集群无法启动，下面是本课的全部文字。',
   explore: '自己调参数',
   refused: (reason) => `这组参数无法运行：${reason}`,
+  timeoutTooShort: (heartbeatMs) =>
+    `选举超时下限必须大于心跳间隔（${heartbeatMs} ms）的两倍，否则丢一次心跳就会触发选举。`,
   readouts: {
     throughput: '吞吐量',
     writes: '写入',

@@ -1,0 +1,302 @@
+// The lesson pages. Every text that is expected comes from the lesson files.
+
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { readCurriculum } from '../../scripts/lib/course.mjs';
+import { readLesson } from '../../scripts/lib/lesson-files.mjs';
+import { learnPath } from '../../scripts/lib/page.mjs';
+import { WORDS } from '../app/lesson/words.js';
+import type { Language } from '../src/i18n/index.js';
+import type { Scenario } from '../src/model/index.js';
+import { type Bilingual, type Lesson, type LessonRun, plainText, type Readout } from '../src/model/lesson.js';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { faults } from './axe.js';
+import { useSite, type VisitOptions } from './harness.js';
+
+const site = useSite();
+const LAPTOP = { width: 1366, height: 660 };
+const PHONE = { width: 390, height: 844 };
+const FIGURE = 'main > [layout="lesson"]';
+const CURRENT = '.run.shown li[aria-current="step"] .step p';
+
+const lessonOf = (id: string): Lesson => readLesson(id);
+const runOf = (id: string, key = 'main') => lessonOf(id).runs[key] as LessonRun;
+const scenarioOf = (id: string): Scenario =>
+  JSON.parse(readFileSync(new URL(`../../scenarios/${id}.json`, import.meta.url), 'utf8'));
+const plain = (text: Bilingual | undefined, language: Language = 'en') => plainText(text?.[language] ?? 'no such text');
+
+async function openLesson(id: string, hash = '', options: VisitOptions & { language?: Language } = {}) {
+  const { language = 'en', ...rest } = options;
+  const visit = await site.visit(learnPath(id, language) + hash, {
+    viewport: LAPTOP,
+    reducedMotion: 'reduce',
+    ...rest,
+  });
+  await visit.page.locator(`${FIGURE} [part~="node"]`).first().waitFor();
+  return visit;
+}
+
+/** The number of the step at which the cluster is, or 0. */
+const clusterStep = (page: Page) =>
+  page.locator(FIGURE).evaluate(({ cluster, moments, playing }: RaftPlayground) => {
+    const at = cluster?.frame().header;
+    if (!at || playing) return 0;
+    const moment = moments.findLast(({ step, timeMs }) => step === at.step && timeMs === at.timeMs);
+    return moment?.number ?? 0;
+  });
+
+async function expectStep(page: Page, run: LessonRun, number: number, language: Language = 'en'): Promise<void> {
+  await expect.poll(() => page.locator(CURRENT).allTextContents()).toEqual([plain(run.steps[number - 1], language)]);
+  await expect.poll(() => clusterStep(page)).toBe(number);
+}
+
+/** Those of the selectors whose element is missing, cut off by a scrolling box, or outside the viewport. */
+async function outOfView(page: Page, selectors: string[]): Promise<string[]> {
+  const share = (node: Element) =>
+    new Promise<number>((resolve) =>
+      new IntersectionObserver(([entry], observer) => {
+        observer.disconnect();
+        resolve(entry && entry.boundingClientRect.height > 0 ? entry.intersectionRatio : 0);
+      }).observe(node),
+    );
+  const shares = await Promise.all(selectors.map((selector) => page.locator(selector).evaluate(share)));
+  return selectors.filter((_, i) => (shares[i] ?? 0) < 0.98);
+}
+
+test('a lesson steps on and back, asks first, runs without its rule, and takes a learner back', {
+  tags: 'quick',
+}, async () => {
+  const [run, off] = [runOf('stale-read'), runOf('stale-read', 'main/off')];
+  const asked = run.steps.findIndex(({ predict }) => predict);
+  const predict = run.steps[asked]?.predict;
+  const { page, problems } = await openLesson('stale-read', `#step=${asked - 1}`, { reducedMotion: 'no-preference' });
+  await expectStep(page, run, asked - 1);
+  await page.click('.next');
+  await expectStep(page, run, asked);
+
+  await page.click('.next');
+  const reason = page.locator('.shown .reason');
+  expect(await reason.isVisible()).toBe(false);
+  await page.getByRole('button', { name: plain(predict?.options.find(({ correct }) => !correct)) }).click();
+  expect(await reason.innerText()).toBe(`${WORDS.en.incorrect} ${plain(predict?.reason)}`);
+  expect(await page.locator('.next:focus').count()).toBe(1);
+  // The second press skips the playback.
+  await page.locator('.next').evaluate((next: HTMLElement) => [next.click(), next.click()]);
+  await expectStep(page, run, asked + 1);
+  expect(await reason.isVisible()).toBe(true);
+  expect(
+    await page
+      .getByRole('status')
+      .filter({ hasText: plain(run.steps[asked]) })
+      .count(),
+  ).toBe(1);
+  await page.click('.back');
+  await expectStep(page, run, asked);
+
+  await page.click('.rule [data-rule="off"]');
+  await page.locator(`${FIGURE} .modified`).waitFor();
+  await page
+    .locator(FIGURE)
+    .getByRole('button', { name: `Step ${off.steps.length}` })
+    .click();
+  await expectStep(page, off, off.steps.length);
+  await page.locator('.shown .violation').waitFor();
+  expect(new URL(page.url()).hash).toBe(`#rule=off&step=${off.steps.length}`);
+
+  await page.locator(`${FIGURE} [part~="node"]`).first().click();
+  await page.getByRole('menuitem', { name: 'Crash' }).first().click();
+  await page.click('.left-story button');
+  await expectStep(page, off, off.steps.length);
+  expect(await page.locator(`${FIGURE} .server.crashed`).count()).toBe(0);
+  expect(await page.isVisible('.left-story')).toBe(false);
+  expect(problems).toEqual([]);
+});
+
+test.for([
+  { language: 'en', viewport: LAPTOP },
+  { language: 'zh', viewport: LAPTOP },
+  { language: 'en', viewport: PHONE },
+  { language: 'zh', viewport: PHONE },
+] as const)(
+  'the core path can be walked by keyboard in $language at $viewport.width px',
+  { timeout: 900_000 },
+  async ({ language, viewport }) => {
+    const { core } = readCurriculum();
+    const { page, problems } = await openLesson(core[0] as string, '', { language, viewport });
+    page.on('console', (message) => problems.push(`${message.type()}: ${message.text()}`));
+    const together = [CURRENT, `${FIGURE} [data-view="ring"]`, `${FIGURE} [data-view="logs"]`, '.next'];
+    // axe is slow, so it sees each language at one size.
+    const checkAxe = async (id: string) => {
+      if ((language === 'en') === (viewport === LAPTOP)) expect.soft(await faults(page), id).toEqual([]);
+    };
+    for (const id of core) {
+      const run = runOf(id);
+      await page.waitForURL(site.url + learnPath(id, language));
+      await page.locator(`${FIGURE} [part~="node"]`).first().waitFor();
+      expect(await page.textContent('h1')).toBe(scenarioOf(id).title[language]);
+      for (const [i, { predict }] of run.steps.entries()) {
+        if (predict) {
+          await page.keyboard.press('ArrowRight');
+          const question = '.shown [data-state="predict"] .prediction';
+          expect.soft(await outOfView(page, [question]), `${id}, before step ${i + 1}`).toEqual([]);
+          await checkAxe(id);
+          // The options come just before Back and Next.
+          await page.focus('.next');
+          for (const key of ['Shift+Tab', 'Shift+Tab', 'Enter']) await page.keyboard.press(key);
+          expect(await page.innerText(`${question} .reason`)).toContain(plain(predict.reason, language));
+          await page.keyboard.press('Enter');
+        } else await page.keyboard.press('ArrowRight');
+        await expectStep(page, run, i + 1, language);
+        expect.soft(await outOfView(page, together), `${id}, step ${i + 1}`).toEqual([]);
+      }
+      await page.keyboard.press('ArrowRight');
+      expect(await page.innerText('.shown .takeaway p')).toBe(plain(run.takeaway, language));
+      expect.soft(await outOfView(page, ['.shown .takeaway p']), id).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
+      await checkAxe(id);
+      if (id !== core.at(-1)) await page.keyboard.press('ArrowRight');
+    }
+    const finished = await page.evaluate(() => localStorage.getItem('raft-playground:finished-lessons'));
+    expect(JSON.parse(finished ?? '[]')).toEqual(core);
+    expect(problems).toEqual([]);
+  },
+);
+
+test('the play button of the timeline takes the text along, and an earlier step can be clicked', async () => {
+  const run = runOf('stale-read');
+  const { page } = await openLesson('stale-read', '#step=1', { reducedMotion: 'no-preference' });
+  await page.locator(FIGURE).getByRole('button', { name: 'Play' }).click();
+  await page.locator('.shown li:nth-child(2)[data-read]').waitFor();
+  await page.click('.shown li:first-child .step button');
+  await expectStep(page, run, 1);
+});
+
+test('a chip opens a variant, and the other language opens at the same step of it', async () => {
+  const [variant] = scenarioOf('joint-consensus').variants ?? [];
+  const run = runOf('joint-consensus', variant?.id);
+  const { page, problems } = await openLesson('joint-consensus');
+  await page
+    .locator('.chips')
+    .getByRole('button', { name: variant?.title.en as string })
+    .click();
+  await page.keyboard.press('ArrowRight');
+  await expectStep(page, run, 1);
+  expect(await page.getAttribute(FIGURE, 'variant')).toBe(variant?.id);
+  await page.selectOption('#language', 'zh');
+  await page.waitForURL(`${site.url}learn/zh/joint-consensus.html#variant=${variant?.id}&step=1`);
+  await expectStep(page, run, 1, 'zh');
+  expect(problems).toEqual([]);
+});
+
+test('an address with an unknown variant or step opens the nearest place', async () => {
+  const run = runOf('stale-read');
+  const { page, problems } = await openLesson('stale-read', '#variant=none&step=99');
+  await expectStep(page, run, run.steps.length);
+  expect(problems).toEqual([]);
+});
+
+test('the task opens its step in the Sandbox', async () => {
+  const { step } = lessonOf('stale-read').tryIt;
+  const { page, problems } = await openLesson('stale-read', '#step=takeaway');
+  expect(await page.getAttribute('.shown .takeaway .citation', 'href')).toBe('https://raft.github.io/raft.pdf');
+  await page.click('.try-it');
+  await page.locator('[controls] [part~="caption"]', { hasText: plain(runOf('stale-read').steps[step - 1]) }).waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('without JavaScript the whole lesson can be read', async () => {
+  const { runs, tryIt } = lessonOf('figure-8');
+  const context = await site.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  for (const language of ['en', 'zh'] as const) {
+    await page.goto(site.url + learnPath('figure-8', language));
+    const shown = await page.innerText('main');
+    const texts = Object.values(runs).flatMap(({ steps, takeaway }) => [
+      ...steps.flatMap(({ predict, ...step }) => (predict ? [step, predict, predict.reason] : [step])),
+      takeaway,
+    ]);
+    for (const text of [scenarioOf('figure-8').question as Bilingual, ...texts, tryIt])
+      expect(shown).toContain(plain(text, language));
+    expect(await page.title()).toContain(scenarioOf('figure-8').title[language]);
+    expect(await page.locator('link[rel="alternate"][hreflang]').count()).toBeGreaterThanOrEqual(2);
+    expect(await page.isVisible('a[rel="next"]')).toBe(true);
+  }
+  await context.close();
+});
+
+test('if the engine cannot be downloaded, the lesson is shown as text', async () => {
+  const { page } = await site.visit('about:blank', { alone: true });
+  await page.route('**/*.wasm', (route) => route.abort());
+  await page.goto(site.url + learnPath('stale-read', 'en'));
+  await page.getByText(WORDS.en.cannotRun).waitFor();
+  expect(await page.innerText('main')).toContain(plain(runOf('stale-read', 'main/off').takeaway));
+});
+
+/** Moves the slider that sets a value whose JSON pointer ends like this. */
+const slide = (page: Page, pointer: string, value: number) =>
+  page.fill(`.slider input[data-set$="${pointer}"]`, String(value));
+const readout = (page: Page, name: Readout) =>
+  expect.poll(async () => Number.parseFloat((await page.innerText(`[data-readout="${name}"]`)).replaceAll(',', '')));
+
+test('sliders: disk latency caps the throughput only without group commit', async () => {
+  const { page, problems } = await openLesson('fsync-ceiling');
+  await page.click('.chips [data-explore]');
+  await readout(page, 'throughput').toBeGreaterThan(300);
+  await page.click('.rule [data-rule="off"]');
+  await readout(page, 'throughput').toBeLessThanOrEqual(100);
+  await slide(page, '/disk/latencyMs', 50);
+  await readout(page, 'throughput').toBeLessThanOrEqual(20);
+  await page.click('.rule [data-rule="on"]');
+  await readout(page, 'throughput').toBeGreaterThan(300);
+  expect(await page.inputValue('.slider input[data-set$="/disk/latencyMs"]')).toBe('50');
+  expect(await faults(page)).toEqual([]);
+
+  await page.getByRole('button', { name: WORDS.en.backToStory }).click();
+  await page.click('.next');
+  await expectStep(page, runOf('fsync-ceiling'), 1);
+  expect(problems).toEqual([]);
+});
+
+test('sliders: narrow timeouts cost elections, long ones cost downtime, and short ones are refused', async () => {
+  const { page, problems } = await openLesson('timeout-bounds', '#step=explore');
+  await readout(page, 'elections').toBeLessThan(5);
+  await slide(page, '/electionTimeoutMs/0', 2000);
+  expect(await page.inputValue('.slider input[data-set$="/electionTimeoutMs/0"]')).toBe('300');
+  await readout(page, 'elections').toBeGreaterThan(10);
+  await slide(page, '/electionTimeoutMs/1', 2000);
+  await slide(page, '/electionTimeoutMs/0', 1000);
+  await readout(page, 'elections').toBeLessThan(5);
+  await readout(page, 'downtime').toBeGreaterThan(900);
+
+  await slide(page, '/electionTimeoutMs/0', 50);
+  await page.getByText(WORDS.en.timeoutTooShort('50')).waitFor();
+  await page.getByRole('button', { name: WORDS.en.backToStory }).click();
+  await page.click('.next');
+  await expectStep(page, runOf('timeout-bounds'), 1);
+  expect(problems).toEqual([]);
+});
+
+test('sliders: a clock that drifts beyond the margin makes a lease read stale', async () => {
+  const { page, problems } = await openLesson('lease-and-clock', '#step=explore');
+  await readout(page, 'staleReads').toBe(0);
+  await slide(page, '/permille', 500);
+  await readout(page, 'staleReads').toBe(1);
+  await page.click('.sandbox');
+  await page.waitForURL(/index\.html#v1:/);
+  await page.locator('[controls] .violation-card').waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('sliders: small quorums read stale values, and R and W stay within N', async () => {
+  const { page, problems } = await openLesson('read-write-quorums', '#step=explore');
+  await readout(page, 'staleReads').toBe(0);
+  await slide(page, '/r', 1);
+  await slide(page, '/w', 1);
+  await readout(page, 'staleReads').toBeGreaterThan(0);
+  await slide(page, '/n', 3);
+  await slide(page, '/w', 5);
+  expect(await page.inputValue('.slider input[data-set$="/w"]')).toBe('3');
+  await readout(page, 'staleReads').toBe(0);
+  expect(problems).toEqual([]);
+});
