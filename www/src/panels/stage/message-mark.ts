@@ -55,7 +55,6 @@ export class MessageMark {
     element.removeAttribute(state.dense ? 'transform' : 'style');
     element.dataset.message = String(message.id);
     element.setAttribute('class', `message ${look.family} ${look.shape}${classes}`);
-    element.setAttribute('aria-label', t.messageLabel(message, KIND_NAMES[message.kind] ?? 'AppendEntries'));
     element.setAttribute('aria-pressed', String(state.selected));
     if (state.hasMenu) element.setAttribute('aria-haspopup', 'menu');
     this.#tail = state.dense ? null : svg('line', { class: 'tail' });
@@ -70,6 +69,9 @@ export class MessageMark {
       label.textContent = `+${message.entries}`;
       element.append(label);
     }
+    // Someone who uses voice control says the text that they see.
+    const visible = state.named ? `${element.textContent}: ` : '';
+    element.setAttribute('aria-label', visible + t.messageLabel(message, KIND_NAMES[message.kind] ?? 'AppendEntries'));
   }
 }
 
