@@ -19,6 +19,8 @@ const LAPTOP = { width: 1366, height: 660 };
 const PHONE = { width: 390, height: 844 };
 const FIGURE = 'main > [layout="lesson"]';
 const CURRENT = '.run.shown li[aria-current="step"] .step p';
+const NEXT = '.controls > .next';
+const BACK = '.controls > .back';
 
 const lessonOf = (id: string): Lesson => readLesson(id);
 const runOf = (id: string, key = 'main') => lessonOf(id).runs[key] as LessonRun;
@@ -72,17 +74,17 @@ test('a lesson steps on and back, asks first, runs without its rule, and takes a
   const predict = run.steps[asked]?.predict;
   const { page, problems } = await openLesson('stale-read', `#step=${asked - 1}`, { reducedMotion: 'no-preference' });
   await expectStep(page, run, asked - 1);
-  await page.click('.next');
+  await page.click(NEXT);
   await expectStep(page, run, asked);
 
-  await page.click('.next');
+  await page.click(NEXT);
   const reason = page.locator('.shown .reason');
   expect(await reason.isVisible()).toBe(false);
   await page.getByRole('button', { name: plain(predict?.options.find(({ correct }) => !correct)) }).click();
   expect(await reason.innerText()).toBe(`${WORDS.en.incorrect} ${plain(predict?.reason)}`);
-  expect(await page.locator('.next:focus').count()).toBe(1);
+  expect(await page.locator(`${NEXT}:focus`).count()).toBe(1);
   // The second press skips the playback.
-  await page.locator('.next').evaluate((next: HTMLElement) => [next.click(), next.click()]);
+  await page.locator(NEXT).evaluate((next: HTMLElement) => [next.click(), next.click()]);
   await expectStep(page, run, asked + 1);
   expect(await reason.isVisible()).toBe(true);
   expect(
@@ -91,7 +93,7 @@ test('a lesson steps on and back, asks first, runs without its rule, and takes a
       .filter({ hasText: plain(run.steps[asked]) })
       .count(),
   ).toBe(1);
-  await page.click('.back');
+  await page.click(BACK);
   await expectStep(page, run, asked);
 
   await page.click('.rule [data-rule="off"]');
@@ -125,7 +127,7 @@ test.for([
     const { core } = readCurriculum();
     const { page, problems } = await openLesson(core[0] as string, '', { language, viewport });
     page.on('console', (message) => problems.push(`${message.type()}: ${message.text()}`));
-    const together = [CURRENT, `${FIGURE} [data-view="ring"]`, `${FIGURE} [data-view="logs"]`, '.next'];
+    const together = [CURRENT, `${FIGURE} [data-view="ring"]`, `${FIGURE} [data-view="logs"]`, NEXT];
     // axe is slow, so it sees each language at one size.
     const checkAxe = async (id: string) => {
       if ((language === 'en') === (viewport === LAPTOP)) expect.soft(await faults(page), id).toEqual([]);
@@ -142,7 +144,7 @@ test.for([
           expect.soft(await outOfView(page, [question]), `${id}, before step ${i + 1}`).toEqual([]);
           await checkAxe(id);
           // The options come just before Back and Next.
-          await page.focus('.next');
+          await page.focus(NEXT);
           for (const key of ['Shift+Tab', 'Shift+Tab', 'Enter']) await page.keyboard.press(key);
           expect(await page.innerText(`${question} .reason`)).toContain(plain(predict.reason, language));
           await page.keyboard.press('Enter');
@@ -253,7 +255,7 @@ test('sliders: disk latency caps the throughput only without group commit', asyn
   expect(await faults(page)).toEqual([]);
 
   await page.getByRole('button', { name: WORDS.en.backToStory }).click();
-  await page.click('.next');
+  await page.click(NEXT);
   await expectStep(page, runOf('fsync-ceiling'), 1);
   expect(problems).toEqual([]);
 });
@@ -272,7 +274,7 @@ test('sliders: narrow timeouts cost elections, long ones cost downtime, and shor
   await slide(page, '/electionTimeoutMs/0', 50);
   await page.getByText(WORDS.en.timeoutTooShort('50')).waitFor();
   await page.getByRole('button', { name: WORDS.en.backToStory }).click();
-  await page.click('.next');
+  await page.click(NEXT);
   await expectStep(page, runOf('timeout-bounds'), 1);
   expect(problems).toEqual([]);
 });
