@@ -1,9 +1,7 @@
 // `import entries from 'search-entries'`: what the search of the site bar looks through.
 
-import { existsSync } from 'node:fs';
 import { readCurriculum, readGlossary, readHeading } from './course.mjs';
 import { readLesson } from './lesson-files.mjs';
-import { at } from './paths.mjs';
 
 const MODULE = 'search-entries';
 
@@ -16,7 +14,7 @@ export function searchEntries() {
   const lessons = readCurriculum().chapters.flatMap(({ en, zh, lessons: ids }) =>
     ids.map((id) => {
       const { title, question } = readHeading(id);
-      const { keywords, runs } = existsSync(at('lessons', `${id}.yaml`)) ? readLesson(id) : { keywords: [], runs: {} };
+      const { keywords, runs } = readLesson(id);
       const texts = [question, ...Object.values(runs).map(({ takeaway }) => takeaway)];
       return {
         kind: /** @type {const} */ ('lesson'),
