@@ -165,13 +165,17 @@ test.for([
   },
 );
 
-test('the play button of the timeline takes the text along, and an earlier step can be clicked', async () => {
+test('the timeline, the list of steps and the arrow keys keep the text and the cluster together', async () => {
   const run = runOf('stale-read');
   const { page } = await openLesson('stale-read', '#step=1', { reducedMotion: 'no-preference' });
   await page.locator(FIGURE).getByRole('button', { name: 'Play' }).click();
   await page.locator('.shown li:nth-child(2)[data-read]').waitFor();
   await page.click('.shown li:first-child .step button');
   await expectStep(page, run, 1);
+  await page.locator(FIGURE).getByRole('button', { name: 'Step 3' }).click();
+  await expectStep(page, run, 3);
+  await page.keyboard.press('ArrowLeft');
+  await expectStep(page, run, 2);
 });
 
 test('a chip opens a variant, and the other language opens at the same step of it', async () => {

@@ -5,6 +5,9 @@ import { parseHash } from './address.js';
 import { all, one } from './dom.js';
 import { Lesson } from './lesson.js';
 
+/** Fields, menus, the logs and the charts. */
+const USES_ARROWS = 'input, select, dialog, [role="menu"], .view:not([data-view="ring"])';
+
 const root = one('main');
 const element = one<RaftPlayground>(':scope > [layout="lesson"]', root);
 
@@ -31,26 +34,27 @@ function start(lesson: Lesson): void {
     location.assign(new URL(`#${(await changed).replace(/^#/, '')}`, sandbox.href));
   });
 
-  addEventListener('keydown', (event) => {
+  const onKey = (event: KeyboardEvent) => {
     if (!isForLesson(event)) return;
     event.preventDefault();
+    event.stopPropagation();
     // A key that is held would run through one lesson after another.
     if (event.repeat) return;
     if (event.key === 'ArrowRight') lesson.next();
     else lesson.back();
-  });
+  };
+  // Before the element, which would move by one event of the simulation.
+  addEventListener('keydown', onKey, { capture: true });
 
   // The skip link's hash names no place.
   addEventListener('hashchange', () => location.hash === '#lesson' || lesson.open(parseHash(location.hash)));
   lesson.open(parseHash(location.hash));
 }
 
-/** Whether an arrow key is pressed that no field, menu or dialog has a use for. */
+/** Whether an arrow key is pressed that nothing else has a use for. */
 function isForLesson(event: KeyboardEvent): boolean {
-  const { key, defaultPrevented, altKey, ctrlKey, metaKey, shiftKey } = event;
-  if ((key !== 'ArrowLeft' && key !== 'ArrowRight') || defaultPrevented) return false;
+  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  if (key !== 'ArrowLeft' && key !== 'ArrowRight') return false;
   if (altKey || ctrlKey || metaKey || shiftKey || root.classList.contains('text-only')) return false;
-  return !event
-    .composedPath()
-    .some((node) => node instanceof Element && node.matches('input, select, dialog, [role="menu"]'));
+  return !event.composedPath().some((node) => node instanceof Element && node.matches(USES_ARROWS));
 }

@@ -37,7 +37,7 @@ const en = {
   openTask: (step: number): string => `Open step ${step} in the Sandbox`,
   goDeeper: 'Go deeper',
   openInSandbox: 'Open in Sandbox',
-  leftStory: 'You have left the story, so the text may not match the cluster.',
+  leftStory: 'You have left the story. The text may no longer match.',
   backToStory: 'Back to the story',
   cannotRun: 'The cluster could not be started. The whole lesson is shown as text.',
   explore: 'Try your own values',
@@ -74,7 +74,7 @@ const en = {
     maxUnapplied: 'Most unapplied entries',
     maxUncommitted: 'Most uncommitted entries',
     staleReads: 'Stale reads',
-    conflicts: 'Lost writes',
+    conflicts: 'Write conflicts',
     violations: 'Safety violations',
   } satisfies Record<Readout, string>,
   /** A number with a unit of the engine. What is counted is left to the label. */
@@ -155,7 +155,7 @@ const zh: LessonWords = {
     maxUnapplied: '未应用条目峰值',
     maxUncommitted: '未提交条目峰值',
     staleReads: '过期读次数',
-    conflicts: '丢失的写入',
+    conflicts: '写冲突次数',
     violations: '违反安全性的次数',
   },
   quantity: (value, unit) =>
