@@ -51,8 +51,9 @@ export function createSearch(entries: Entry[]): (query: string) => Entry[] {
     const words = (combineWith: 'AND' | 'OR'): Query => ({ queries: [query], fields: WORD_FIELDS, combineWith });
     const all: Query = { queries: [whole, words('AND')] };
     // Typos are assumed only if nothing matches, or "stale" would find "state". A question rarely has all its words in one entry.
-    const attempts = [all, { ...all, fuzzy }, words('OR')].map((attempt) => index.search(attempt));
-    const found = (attempts.find((results) => results.length > 0) ?? []).map(({ id }) => entries[id] as Entry);
+    const attempts: Query[] = [all, { ...all, fuzzy }, words('OR')];
+    const best = attempts.map((attempt) => index.search(attempt)).find((results) => results.length > 0);
+    const found = (best ?? []).map(({ id }) => entries[id] as Entry);
     return Object.entries(LIMITS).flatMap(([kind, limit]) =>
       found.filter((entry) => entry.kind === kind).slice(0, limit),
     );
