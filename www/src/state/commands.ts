@@ -205,7 +205,8 @@ function restartWith({ store, cluster }: Context, change: Commands['restartWith'
 
 function sayForked({ store, cluster }: Context): void {
   const branch = store.branches.current(cluster);
-  if (branch) store.say(store.t.forked(store.t.branchTitle(branch.name)));
+  // A lesson's page has words of its own for this.
+  if (branch && !store.state.compact) store.say(store.t.forked(store.t.branchTitle(branch.name)));
 }
 
 function select(store: Store, selection: Selection): void {
