@@ -6,13 +6,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { lessonFiles, readLesson } from './lib/lesson-files.mjs';
-import { at, generated, target } from './lib/paths.mjs';
+import { at, generated } from './lib/paths.mjs';
 import { fingerprint, isCurrent, remember } from './lib/stamp.mjs';
 
-/** Node cannot run the TypeScript sources, so they are bundled first. */
+/** Node cannot run the TypeScript sources, so they are bundled first: beside the wasm modules, where the engine looks for them. */
 async function loadTool() {
-  const outDir = join(target, 'lesson-tool');
-  const file = join(outDir, 'tool.mjs');
+  const file = join(generated, 'lesson-tool.mjs');
   const print = fingerprint(['lessons', 'engine', 'model', 'state'].map((name) => `www/src/${name}`));
   if (!isCurrent('lesson-tool', print, [file])) {
     const { build } = await import('vite');
@@ -23,8 +22,9 @@ async function loadTool() {
       ssr: { noExternal: true },
       build: {
         ssr: at('www/src/lessons/tool.ts'),
-        outDir,
-        rolldownOptions: { output: { entryFileNames: 'tool.mjs' } },
+        outDir: generated,
+        emptyOutDir: false,
+        rolldownOptions: { output: { entryFileNames: 'lesson-tool.mjs', codeSplitting: false } },
       },
     });
     remember('lesson-tool', print);
@@ -41,19 +41,14 @@ if (ids.length === 0) {
   process.exit(2);
 }
 const { checkLesson, traceScript } = await loadTool();
-const modules = {
-  engine: { wasm: await WebAssembly.compile(readFileSync(join(generated, 'raft_wasm_bg.wasm'))) },
-  workshop: { wasm: pathToFileURL(join(generated, 'raft_workshop_bg.wasm')) },
-};
 for (const id of ids) {
   /** @type {string[]} */
   let problems = [];
   try {
     const json = readFileSync(at('scenarios', `${id}.json`), 'utf8');
     if (!values.quiet) console.log(`\n##### ${id}`);
-    if (values.trace) await traceScript(json, values.trace, modules, console.log);
-    else
-      problems = await checkLesson(json, readLesson(id), { ...modules, log: values.quiet ? undefined : console.log });
+    if (values.trace) await traceScript(json, values.trace, console.log);
+    else problems = await checkLesson(json, readLesson(id), values.quiet ? undefined : console.log);
   } catch (error) {
     problems = [error instanceof Error ? error.message : String(error)];
   }

@@ -1,7 +1,6 @@
 // Plays every run of a lesson and checks its text against it. The tests and `npm run lesson` use this.
 
 import { ContrastCluster } from '../engine/contrast.js';
-import type { WasmSource } from '../engine/load.js';
 import { Cluster } from '../engine.js';
 import type { Scenario } from '../model/index.js';
 import { type Bilingual, type Lesson, type LessonRun, plainText, runKey } from '../model/lesson.js';
@@ -18,11 +17,6 @@ const MAX_CHINESE = 130;
 const MAX_SPAN = 5_000 * 0.04;
 const CITATION = /§\s?\d|Figure \d|图 ?\d/;
 
-export interface Modules {
-  engine?: WasmSource;
-  workshop?: WasmSource;
-}
-
 /** A run that has been opened for checking. */
 export interface OpenedRun extends ScriptedRun {
   state(): string;
@@ -33,21 +27,21 @@ export interface OpenedRun extends ScriptedRun {
 }
 
 /** The runs of a scenario, by their keys in a lesson. */
-export async function runsOf(json: string, modules: Modules = {}): Promise<Map<string, Scenario>> {
+export async function runsOf(json: string): Promise<Map<string, Scenario>> {
   const { cluster, variants = [] } = JSON.parse(json) as Scenario;
   if (cluster.design) {
-    const runs = await ContrastCluster.variants(json, modules.workshop);
+    const runs = await ContrastCluster.variants(json);
     return new Map(runs.map((run, i) => [variants[i - 1]?.id ?? 'main', run]));
   }
-  const base = await Cluster.fromScenario(json, modules.engine);
+  const base = await Cluster.fromScenario(json);
   const runs = base.runs();
   base.dispose();
   return new Map(runs.map(({ name, scenario }) => [runKey(name), scenario]));
 }
 
-export async function openRun(scenario: Scenario, modules: Modules = {}): Promise<OpenedRun> {
-  if (scenario.cluster.design) return openBaseline(scenario, modules);
-  const cluster = await Cluster.fromScenario(JSON.stringify(scenario), modules.engine);
+export async function openRun(scenario: Scenario): Promise<OpenedRun> {
+  if (scenario.cluster.design) return openBaseline(scenario);
+  const cluster = await Cluster.fromScenario(JSON.stringify(scenario));
   return {
     ...scriptedRun(cluster),
     state: () => raftState(cluster),
@@ -58,9 +52,9 @@ export async function openRun(scenario: Scenario, modules: Modules = {}): Promis
 }
 
 /** Only a script can evaluate a condition on another design, so its steps are script lines and a claim becomes an expectation. */
-async function openBaseline(scenario: Scenario, modules: Modules): Promise<OpenedRun> {
-  const cluster = await ContrastCluster.fromScenario(scenario, modules.workshop);
-  const workshop = new Workshop({ worker: false, ...modules.workshop });
+async function openBaseline(scenario: Scenario): Promise<OpenedRun> {
+  const cluster = await ContrastCluster.fromScenario(scenario);
+  const workshop = new Workshop({ worker: false });
   const play = async (script = scenario.script) =>
     (await workshop.playScenario(JSON.stringify({ ...scenario, script }))).problems;
   return {
@@ -81,19 +75,15 @@ async function openBaseline(scenario: Scenario, modules: Modules): Promise<Opene
 }
 
 /** What is wrong with a lesson. `log` gets the text and the state of each step. */
-export async function checkLesson(
-  json: string,
-  written: unknown,
-  { log, ...modules }: Modules & { log?: (text: string) => void } = {},
-): Promise<string[]> {
+export async function checkLesson(json: string, written: unknown, log?: (text: string) => void): Promise<string[]> {
   const lesson = checkedLesson(written);
-  const runs = await runsOf(json, modules);
+  const runs = await runsOf(json);
   const problems = textProblems(JSON.parse(json), lesson);
   for (const key of Object.keys(lesson.runs)) if (!runs.has(key)) problems.push(`${key}: the scenario has no such run`);
   for (const [key, scenario] of runs) {
     const text = lesson.runs[key];
     log?.(`\n=== ${key}`);
-    const found = text ? await runProblems(await openRun(scenario, modules), text, log) : ['the run has no text'];
+    const found = text ? await runProblems(await openRun(scenario), text, log) : ['the run has no text'];
     problems.push(...found.map((problem) => `${key}: ${problem}`));
   }
   return problems;

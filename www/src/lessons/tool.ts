@@ -1,21 +1,16 @@
 // What `npm run lesson` does, once scripts/lesson.mjs has bundled it.
 
 import type { Scenario } from '../model/index.js';
-import { type Modules, openRun, runsOf } from './check.js';
+import { openRun, runsOf } from './check.js';
 
 export { checkLesson } from './check.js';
 
 /** Prints each line of a run's script with the state after it. */
-export async function traceScript(
-  json: string,
-  key: string,
-  modules: Modules,
-  log: (text: string) => void,
-): Promise<void> {
-  const runs = await runsOf(json, modules);
+export async function traceScript(json: string, key: string, log: (text: string) => void): Promise<void> {
+  const runs = await runsOf(json);
   const scenario: Scenario | undefined = runs.get(key);
   if (!scenario) throw new Error(`there is no run "${key}"; the runs are: ${[...runs.keys()].join(', ')}`);
-  const opened = await openRun(scenario, modules);
+  const opened = await openRun(scenario);
   const { script = [] } = scenario;
   let shown: string[] = [];
   for (let done = 0; done < script.length && opened.run.step < 100_000 && opened.run.stepOnce(); ) {
