@@ -17,7 +17,7 @@ const ARTICLE = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Pro
     <span id="other" data-raft-highlight="S3" data-raft-figure="second">S3</span></p>
   <raft-playground id="first" scenario="figure-8" show="ring logs caption" start="2"></raft-playground>
   ${'<p>Text.</p>'.repeat(80)}
-  <figure id="second"><raft-playground scenario="stale-read" rule="off" show="ring logs diagram history metrics"></raft-playground></figure>
+  <figure id="second"><raft-playground scenario="stale-read" rule="off" start="1" show="ring logs diagram history metrics"></raft-playground></figure>
   <p id="fn:1">A footnote.</p>
 </main>`;
 const SECOND = '#second raft-playground';
@@ -48,7 +48,7 @@ test('a link shows a moment and a mention highlights, without changing the addre
   await expect.poll(() => servers(first)).toEqual(['3']);
   await page.click('#near');
   await expect.poll(() => step(first)).toBe(start);
-  await expect.poll(() => servers(first)).toEqual([]);
+  await expect.poll(() => servers(first)).not.toContain('3');
   expect(await page.evaluate(() => [location.hash, scrollY])).toEqual(['', 0]);
   expect(problems).toEqual([]);
 });
@@ -65,13 +65,15 @@ test('a link loads a distant figure and scrolls to it; a footnote is left alone'
 
 test('mentions are reached by keyboard, and Escape clears the highlight', async () => {
   const { page, first } = await openArticle();
+  await first.locator('.log-cell.highlighted').first().waitFor();
+  const ofCaption = await entries(first);
   await page.keyboard.press('Tab');
   await expect.poll(() => servers(first)).toEqual(['2']);
   await page.keyboard.press('Tab');
   await expect.poll(() => entries(first)).toEqual(['1:1:1']);
   await expect.poll(() => servers(first)).toEqual([]);
   await page.keyboard.press('Escape');
-  await expect.poll(() => entries(first)).toEqual([]);
+  await expect.poll(() => entries(first)).toEqual(ofCaption);
 });
 
 test('a tapped mention stays highlighted until the next tap', async () => {
@@ -81,7 +83,7 @@ test('a tapped mention stays highlighted until the next tap', async () => {
   await page.tap('#other');
   await expect.poll(() => servers(page.locator(SECOND))).toEqual(['3']);
   await page.evaluate(() => scrollTo(0, 0));
-  await expect.poll(() => servers(first)).toEqual([]);
+  await expect.poll(() => servers(first)).not.toContain('2');
 });
 
 test('each target marks or reveals something', async () => {

@@ -34,6 +34,10 @@ export function viewsIn(show: string): ViewName[] {
   return VIEWS.filter((view) => namesIn(show).includes(view));
 }
 
+/** Whether the user can read the captions. `null` is the application. */
+export const showsText = (figure: FigureOptions | null): boolean =>
+  !figure || figure.isLesson || viewsIn(figure.show).includes('caption');
+
 /** Throws unless `show` names views, and nothing else. */
 export function checkViews(show: string): void {
   const names = namesIn(show);

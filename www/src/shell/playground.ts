@@ -1,6 +1,6 @@
 import { effect } from '@preact/signals-core';
 import { loadStrings, type Strings } from '../i18n/index.js';
-import { checkViews, type FigureOptions } from '../model/figure.js';
+import { checkViews, type FigureOptions, showsText } from '../model/figure.js';
 import { type Highlight, NO_HIGHLIGHT, parseHighlight } from '../model/highlight.js';
 import { momentAt } from '../model/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
@@ -192,7 +192,10 @@ export class Playground {
   #setHighlight(by: 'attribute' | 'prose' | 'moment', highlight: Highlight): void {
     if (highlight === this.#highlights[by]) return;
     this.#highlights[by] = highlight;
-    this.store.set({ highlight: Object.values(this.#highlights).flat() });
+    const { attribute, prose, moment } = this.#highlights;
+    // While the user points at a mention, only that is marked. A caption's choice of chart stays.
+    const ofMoment = prose.length > 0 ? moment.filter(({ kind }) => kind === 'chart') : moment;
+    this.store.set({ highlight: [...ofMoment, ...attribute, ...prose] });
   }
 
   /** Points out what the current caption names, and dispatches `momentchange`. Returns a function that stops it. */
@@ -213,7 +216,8 @@ export class Playground {
       this.#options.notify('momentchange', { number: now.moment?.number ?? 0, inStory: now.story !== null });
     };
     return effect(() => {
-      this.#setHighlight('moment', whileAlive(current)?.moment?.highlight ?? NO_HIGHLIGHT);
+      const highlight = whileAlive(current)?.moment?.highlight;
+      this.#setHighlight('moment', (showsText(this.#options.figure()) && highlight) || NO_HIGHLIGHT);
       // After the calls that were queued for a new run, so that a page that opens at step 3 is not told of step 0.
       setTimeout(report);
     });

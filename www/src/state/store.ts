@@ -4,7 +4,7 @@ import { type Cluster, RaftError } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
 import { captionOf } from '../model/caption.js';
-import type { FigureOptions } from '../model/figure.js';
+import { type FigureOptions, showsText } from '../model/figure.js';
 import type { Words } from '../model/index.js';
 import { endOf, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
 import { layoutOf, type Tab } from '../model/tabs.js';
@@ -290,8 +290,7 @@ export class Store {
   /** How long playback rests at a caption so that it can be read, in simulated time. Faster playback rests for less. */
   #restAt(moment: Moment | undefined): number {
     const { speed } = this.state;
-    const figure = this.host.figure?.();
-    const isShown = moment && (!figure || figure.isLesson || figure.show.includes('caption'));
+    const isShown = moment && showsText(this.host.figure?.() ?? null);
     return readingMs(isShown ? this.t.words(moment.text) : '') * Math.min(speed, READING_SPEED);
   }
 
