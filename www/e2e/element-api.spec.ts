@@ -192,6 +192,7 @@ test('<raft-playground>: controls, layouts, language, parts and custom propertie
   await set(element, { controls: '', lang: 'zh' });
   await expect.poll(visible).toEqual([true, true, true]);
   await element.evaluate((node: Playground) => {
+    node.goTo(1);
     while (node.cluster?.frame().header.messages === 0) node.step();
   });
   const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));

@@ -239,12 +239,12 @@ test('short logs zoom to fit from index 1, and no text is cut, on a laptop and o
 });
 
 test('a snapshot is one cell with its last index and term', async () => {
-  await open('#scenario=compaction');
+  await open('#scenario=snapshot-is-the-table');
   await element.evaluate((node: Element) => {
     node.pause();
     node.cluster?.runScript();
-    for (const { id, status } of node.cluster?.frame().servers ?? [])
-      if (status === 0 && id !== 2) node.cluster?.snapshot(id);
+    for (const { id, lastApplied, lastIncludedIndex } of node.cluster?.frame().servers ?? [])
+      if (lastApplied > lastIncludedIndex && id !== 2) node.cluster?.snapshot(id);
     node.cluster?.advance(500);
     node.refresh();
   });
