@@ -5,7 +5,7 @@ import type { ContrastServer, OperationView } from '../model/index.js';
 import type { ClientFact } from '../model/stage-facts.js';
 import { staleReads } from '../model/stale-reads.js';
 import { serverMenu } from '../panels/baseline/actions.js';
-import { LINE, linkMark, messageMark, RADIUS, serverMark } from '../panels/baseline/marks.js';
+import { LINE, linkMark, messageMark, RADIUS, serverLabel, serverMark } from '../panels/baseline/marks.js';
 import { type BaselineProps, linksOf, roleOf, valuesOf } from '../panels/baseline/props.js';
 import { clientMarks } from '../panels/stage/client-mark.js';
 import { type Geometry, layOut, placeOf } from '../panels/stage/geometry.js';
@@ -52,7 +52,8 @@ export class BaselineStage {
       return svg`
         <g class="replica-mark ${roleOf(server)} ${hasServer(highlight, id) ? 'highlighted' : ''}" part="node" data-server=${id} transform="translate(${at(id).x} ${at(id).y})"
           role="button" tabindex="0" aria-haspopup="menu" aria-label=${words.server(id, words.role[roleOf(server)], valuesOf(server).join(', ') || words.noData)}
-          @click=${toggle} @keydown=${(event: KeyboardEvent) => ['Enter', ' '].includes(event.key) && toggle(event)}>${serverMark(props, server)}</g>`;
+          @click=${toggle} @keydown=${(event: KeyboardEvent) => ['Enter', ' '].includes(event.key) && toggle(event)}>${serverMark(server)}</g>
+        <g class="replica-label ${roleOf(server)}" aria-hidden="true" transform="translate(${at(id).x} ${at(id).y})">${serverLabel(props, server)}</g>`;
     });
     render(
       html`

@@ -14,7 +14,16 @@ const LANE = 10;
 /** How many keys a server's label shows. */
 const MAX_KEYS = 3;
 /** A server and its label, which is beside S1 and otherwise outside the ring. */
-export function serverMark({ words, view }: BaselineProps, server: ContrastServer): TemplateResult {
+export function serverMark(server: ContrastServer): TemplateResult {
+  const role = roleOf(server);
+  return svg`
+    <circle class="halo" r=${RADIUS + 7}></circle>
+    ${role === 'primary' ? svg`<path class="shape" d=${hexagon(RADIUS * 1.15)}></path>` : svg`<circle class="shape" r=${RADIUS}></circle>`}
+    <text class="id" y="5" text-anchor="middle">S${server.id}</text>`;
+}
+
+/** The role and the values beside a server. The name of its button says the same. */
+export function serverLabel({ words, view }: BaselineProps, server: ContrastServer): TemplateResult {
   const role = roleOf(server);
   const epoch = server.epoch === null || role === 'crashed' ? '' : ` · ${words.epoch(server.epoch)}`;
   const entries = Object.entries(server.state).slice(0, MAX_KEYS);
@@ -27,9 +36,6 @@ export function serverMark({ words, view }: BaselineProps, server: ContrastServe
     return svg`<text class="value ${differs ? 'differs' : ''}" y=${LINE * (i + 1)}>${differs ? svg`<title>${words.differs}</title>⚠ ` : nothing}${key} = ${value}</text>`;
   });
   return svg`
-    <circle class="halo" r=${RADIUS + 7}></circle>
-    ${role === 'primary' ? svg`<path class="shape" d=${hexagon(RADIUS * 1.15)}></path>` : svg`<circle class="shape" r=${RADIUS}></circle>`}
-    <text class="id" y="5" text-anchor="middle">S${server.id}</text>
     <g class="label" text-anchor=${isBeside ? 'start' : 'middle'} transform="translate(${x} ${y})">
       <text class="role">${words.role[role]}${epoch}</text>${values}
     </g>`;

@@ -111,14 +111,21 @@ export function bars(scene: Scene, t: PanelStrings): TemplateResult {
 
 const baseline = ({ bar }: Sizes): number => bar / 2 + 4;
 
+interface Label {
+  text: string;
+  drawn: TemplateResult;
+}
+
 /** The label of the bar `items[at]`: inside it, or in the free space after it or, at the right edge, before it. */
-function labelOf(items: readonly (Bar | Clump)[], at: number, scene: Scene): TemplateResult {
+function labelOf(items: readonly (Bar | Clump)[], at: number, scene: Scene): Label {
   const { placed, x, width } = items[at] as Bar;
   const text = brief(placed.op).replaceAll(' ', '');
   const [left, right] = [Math.max(0, x), Math.min(x + width, scene.width)];
   const mark = placed.op.outcome === 'ok' ? 0 : 12;
-  const label = (from: number, room: number, side = '') =>
-    svg`<text class="label ${side}" x=${from} y=${baseline(scene.sizes)}>${shorten(text, room)}</text>`;
+  const label = (from: number, room: number, side = '') => ({
+    text: shorten(text, room),
+    drawn: svg`<text class="label ${side}" x=${from} y=${baseline(scene.sizes)}>${shorten(text, room)}</text>`,
+  });
   const inside = right - left - 8 - mark;
   if (!scene.labelsBeside || shorten(text, inside) === text) return label(left + 5, inside);
   const [previous, next] = [items[at - 1], items[at + 1]];
@@ -131,7 +138,7 @@ function labelOf(items: readonly (Bar | Clump)[], at: number, scene: Scene): Tem
 
 function bar(
   item: Bar,
-  label: TemplateResult,
+  label: Label,
   scene: Scene,
   past: number,
   entry: number | null,
@@ -154,13 +161,16 @@ function bar(
   const mark = outcome === 'fail' ? '✕' : outcome === 'unknown' ? '?' : outcome === 'pending' ? '…' : '';
   const location = scene.imported?.locations[op.id];
   const when = location ? t.history.file.location(location) : t.history.called(op.calledMs);
+  // The name of a button includes its visible text, for users of voice control.
+  const visible = [label.text, mark, width >= NUMBERED && scene.points.get(op.id)?.number].filter(Boolean).join(' ');
+  const name = t.history.operationLabel(op.client, wordsOf(op, t), t.history.outcome[outcome], when);
   return svg`<g class=${classes.join(' ')} data-op=${op.id} role="button" tabindex=${op.id === entry ? 0 : -1}
-      aria-label=${t.history.operationLabel(op.client, wordsOf(op, t), t.history.outcome[outcome], when)}>
+      aria-label=${visible ? `${name}, ${visible}` : name}>
     <rect class="hit" x=${x - 2} y="-1" width=${width + 4} height=${row - 2}></rect>
     ${tail === null ? nothing : svg`<line class="tail" x1=${right} x2=${tail} y1=${height / 2} y2=${height / 2}></line>`}
     <rect class="bar" x=${x} y="0" width=${width} height=${height} rx="3"></rect>
     ${outcome === 'unknown' || outcome === 'pending' ? svg`<line class="open-end" x1=${right} x2=${right} y1="1" y2=${height - 1}></line>` : nothing}
-    ${label}
+    ${label.drawn}
     ${mark && width > 12 ? svg`<text class="mark" x=${Math.min(right, scene.width) - 11} y=${y}>${mark}</text>` : nothing}
     ${mark && width <= 12 ? svg`<text class="mark" x=${right + 1} y=${y}>${mark}</text>` : nothing}
     ${pointOf(item, scene)}
