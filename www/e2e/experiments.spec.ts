@@ -4,13 +4,15 @@ import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { readLesson } from '../../scripts/lib/lesson-files.mjs';
 import { raftSim, root } from '../../scripts/lib/paths.mjs';
+import { plainText } from '../src/model/lesson.js';
 import { holdBack, playToTheEnd, position, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
 
-test('Figure 8 with the rule off: the checker shows a committed entry overwritten, and the page stops there', async () => {
+test('Figure 8 with the rule off: the checker shows a committed entry overwritten', async () => {
   const { page, problems } = await site.visit('#scenario=figure-8');
   const element = await ready(page);
   const rule = element.locator('[data-do="tryRule"]');
@@ -180,3 +182,32 @@ async function runNatively(scenario: string, rule: string): Promise<{ steps: num
   if (!steps || !trace || !state) throw new Error(`raft-sim says something else: ${stdout}`);
   return { steps: Number(steps), trace, state };
 }
+
+test.each([
+  ['joint-consensus', 'main'],
+  ['why-no-op', 'main/off'],
+  ['split-brain', 'main/off'],
+  ['catch-up-first', 'main'],
+])('the Sandbox plays %s %s through every caption of that run, also past a violation', async (id, run) => {
+  const rule = run.endsWith('/off') ? '&rule=off' : '';
+  const { page, problems } = await site.visit(`#scenario=${id}${rule}`);
+  const element = await ready(page);
+  const texts: string[] = readLesson(id).runs[run].steps.map(({ en }: { en: string }) => plainText(en));
+  const reached = await element.evaluate(
+    (node: HTMLElementTagNameMap['raft-playground'], last) =>
+      new Promise<number[]>((resolve) => {
+        const numbers: number[] = [];
+        node.addEventListener('momentchange', (event) => {
+          const { number } = (event as CustomEvent).detail;
+          if (number > 0) numbers.push(number);
+          if (number === last) resolve(numbers);
+        });
+        node.setAttribute('speed', '0.4');
+        node.play();
+      }),
+    texts.length,
+  );
+  expect(reached).toEqual(texts.map((_, i) => i + 1));
+  await expect.poll(() => element.locator('[part="caption"]').textContent()).toBe(texts.at(-1));
+  expect(problems).toEqual([]);
+});
