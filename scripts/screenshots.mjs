@@ -14,7 +14,9 @@ import { main, step } from './lib/step.mjs';
 
 const OUT = join(root, 'docs');
 
-/** The scenario of the README's picture. */
+/** The README's picture. */
+const LESSON = 'learn/stale-read.html#rule=off&step=4';
+/** The picture of the Sandbox. */
 const STORY = '#scenario=stale-read&rule=off';
 
 /** Panels that a document of the same name tells of, and how each is brought to show something. */
@@ -69,6 +71,10 @@ main(async () => {
         viewport: { width: 1366, height: 720 },
         deviceScaleFactor: 1.5,
       });
+      await page.goto(`${site.url}${LESSON}`);
+      await page.locator('.run-status .violated').waitFor();
+      await page.waitForTimeout(800);
+      await page.screenshot({ path: join(OUT, `lesson-${colorScheme}.png`) });
       await page.goto(`${site.url}${STORY}`);
       await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
       await page.evaluate(() => {
@@ -99,6 +105,8 @@ main(async () => {
     await browser.close();
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
-    note(`the Sandbox, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`);
+    note(
+      `a lesson, the Sandbox, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
+    );
   });
 });
