@@ -12,7 +12,7 @@ runs:
         zh: 客户端每秒发来 400 个写入。S3 的磁盘刚刚变慢，每秒只能写 50 条。它那些点线框的条目还在内存里等待落盘。
       - at: { line: 3 }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 7, atMost: 8 }, { type: durable, server: 3, index: 80 }, { type: behind, server: 3, atLeast: 340 }] }
-        highlight: S3#81-88 durable
+        highlight: S3#80 durable
         en: S1 allows each follower eight unacknowledged AppendEntries, one entry each here. S3 has 80 entries on disk and only eight waiting. S1 sends the next when S3 acknowledges one.
         zh: S1 对每个 Follower 最多保留 8 条未确认的 AppendEntries（这里每条只带一个条目）。S3 已落盘 80 条，等待落盘的只有 8 条。它每确认一条，S1 才再发一条。
       - at: { line: 4 }
@@ -45,14 +45,14 @@ runs:
       - *slow-disk
       - at: { line: 3 }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 345, atMost: 355 }, { type: durable, server: 3, index: 80 }] }
-        highlight: S3#81-88 durable
+        highlight: S3#80 durable
         en: Without flow control, S1 ignores the window and sends every entry at once. S3 has 80 entries on disk, as it would with the window, and about 350 more in memory.
         zh: 没有流量控制，S1 不管窗口，每条日志都立刻发出。S3 落盘的仍然只有 80 条，内存里却多压了约 350 条。
       - at: { line: 4 }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 695, atMost: 705 }, { type: durable, server: 3, index: 130 }] }
-        highlight: S3#131-138 durable
-        en: A second later, about 700 entries are waiting. The queue grows by 350 a second. A real server would run out of memory, and clients would be one failure away from an outage.
-        zh: 又过了一秒，等待落盘的已有约 700 条，而且每秒增加 350 条。真实的节点迟早会耗尽内存，那时再坏一个节点，服务就中断了。
+        highlight: S3#130 durable
+        en: A second later, S3's disk has reached entry 130, and about 700 are waiting. The queue grows by 350 a second. A real server would run out of memory, and clients would be one failure away from an outage.
+        zh: 又过了一秒，S3 只落盘到第 130 条，等待的已有约 700 条，而且每秒增加 350 条。真实的节点迟早会耗尽内存，那时再坏一个节点，服务就中断了。
     takeaway:
       en: Sending faster does not make a follower's disk faster. Pipelining (dissertation §10.2.2) without a limit only moves the backlog into the memory of the slowest server.
       zh: 发得再快，Follower 的磁盘也不会变快。不加限制的流水线（博士论文 §10.2.2）只是把积压转移到了最慢节点的内存里。

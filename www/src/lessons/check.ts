@@ -2,10 +2,12 @@
 
 import { ContrastCluster } from '../engine/contrast.js';
 import { Cluster } from '../engine.js';
+import { hasMessage, type Target } from '../model/highlight.js';
 import type { Scenario } from '../model/index.js';
 import { type Bilingual, type Lesson, type LessonRun, plainText, runKey } from '../model/lesson.js';
 import { hasReached, type Moment, type Story } from '../model/story.js';
 import { scriptedBaseline } from '../panels/baseline/run.js';
+import { recentOperations } from '../panels/stage/facts.js';
 import { lessonStory, type ScriptedRun, scriptedRun } from '../state/lesson-story.js';
 import { Workshop } from '../workshop.js';
 import { baselineState, raftState } from './describe.js';
@@ -20,6 +22,8 @@ const CITATION = /§\s?\d|Figure \d|图 ?\d/;
 /** A run that has been opened for checking. */
 export interface OpenedRun extends ScriptedRun {
   state(): string;
+  /** Whether a highlight's target is on the screen. */
+  shows(target: Target): boolean;
   holds(step: LessonRun['steps'][number]): boolean | Promise<boolean>;
   /** What goes wrong with the scenario's own script and expectations. */
   problems(): Promise<string[]>;
@@ -45,10 +49,27 @@ export async function openRun(scenario: Scenario): Promise<OpenedRun> {
   return {
     ...scriptedRun(cluster),
     state: () => raftState(cluster),
+    shows: (target) => isOnScreen(cluster, target),
     holds: ({ claim }) => cluster.runUntil(claim, { maxSteps: 0 }).held,
     problems: async () => (cluster.runScript() ? cluster.problems() : ['the script does not end']),
     dispose: () => cluster.dispose(),
   };
+}
+
+function isOnScreen(cluster: Cluster, target: Target): boolean {
+  const { servers } = cluster.frame();
+  switch (target.kind) {
+    case 'server':
+      return target.id <= servers.length;
+    case 'entries':
+      return servers.some(({ id, lastIndex }) => id === (target.server ?? id) && lastIndex >= target.first);
+    case 'messages':
+      return cluster.messages({ payloads: false }).some(({ kind, from, to }) => hasMessage([target], kind, from, to));
+    case 'client':
+      return recentOperations(cluster).some(({ client }) => client === target.name);
+    default:
+      return true;
+  }
 }
 
 /** Only a script can evaluate a condition on another design, so its steps are script lines and a claim becomes an expectation. */
@@ -60,6 +81,7 @@ async function openBaseline(scenario: Scenario): Promise<OpenedRun> {
   return {
     ...scriptedBaseline(cluster),
     state: () => baselineState(cluster),
+    shows: (target) => target.kind !== 'client' || cluster.history().some(({ client }) => client === target.name),
     async holds({ at: { line, afterMs }, claim }) {
       const script = scenario.script
         ?.slice(0, line)
@@ -91,7 +113,10 @@ export async function checkLesson(json: string, written: unknown, log?: (text: s
 
 async function runProblems(opened: OpenedRun, text: LessonRun, log?: (text: string) => void): Promise<string[]> {
   const claims: (boolean | Promise<boolean>)[] = [];
-  const onStep = ({ number, text: { en } }: Moment) => {
+  const unseen: string[] = [];
+  const onStep = ({ number, text: { en }, highlight = [] }: Moment) => {
+    for (const target of highlight)
+      if (!opened.shows(target)) unseen.push(`step ${number} highlights what is not there: ${JSON.stringify(target)}`);
     const step = text.steps[number - 1];
     if (step) claims.push(opened.holds(step));
     log?.(`${number}. ${en}\n${opened.state()}`);
@@ -101,6 +126,7 @@ async function runProblems(opened: OpenedRun, text: LessonRun, log?: (text: stri
     const held = await Promise.all(claims);
     return [
       ...held.flatMap((holds, i) => (holds ? [] : [`the claim of step ${i + 1} does not hold`])),
+      ...unseen,
       ...paceProblems(story),
       ...(await opened.problems()),
     ];

@@ -25,7 +25,8 @@ export function recentOperations(cluster: Cluster): OperationView[] {
   return cluster.history({ since: Math.max(0, cluster.frame().header.clients - WINDOW), limit: WINDOW });
 }
 
-export function readData(cluster: Cluster, violations: readonly ViolationView[]): Data {
+/** `named` are clients that a highlight names. They are shown even if others have made later requests. */
+export function readData(cluster: Cluster, violations: readonly ViolationView[], named: readonly string[]): Data {
   const operations = recentOperations(cluster);
   const keys = operations.map(({ key }) => key);
   const values = new Map<number, string[]>();
@@ -38,8 +39,10 @@ export function readData(cluster: Cluster, violations: readonly ViolationView[])
     );
   }
   const clients = new Map<string, ClientFact>();
+  const latest = [...new Set(operations.map(({ client }) => client).reverse())];
+  const shown = latest.toSorted((a, b) => Number(named.includes(b)) - Number(named.includes(a))).slice(0, MAX_CLIENTS);
   for (const operation of operations.toReversed()) {
-    if (clients.has(operation.client) || clients.size === MAX_CLIENTS) continue;
+    if (clients.has(operation.client) || !shown.includes(operation.client)) continue;
     const stale = isStale(operation, operations) || violations.some((violation) => isAbout(violation, operation));
     clients.set(operation.client, { operation, server: operation.server ?? serverAsked(cluster, operation), stale });
   }

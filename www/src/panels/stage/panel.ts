@@ -1,6 +1,6 @@
 import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
-import { reveals } from '../../model/highlight.js';
+import { reveals, targetsOf } from '../../model/highlight.js';
 import type { Selection } from '../../model/index.js';
 import { Menu } from '../../ui/menu.js';
 import { childHost, type Panel, type PanelContext } from '../../ui/panel.js';
@@ -29,7 +29,11 @@ export function mount(context: PanelContext<Strings>): Panel {
     const { summary } = store;
     return {
       cluster,
-      ...readData(cluster, summary.violations),
+      ...readData(
+        cluster,
+        summary.violations,
+        targetsOf(store.state.highlight, 'client').map(({ name }) => name),
+      ),
       expectsClients: summary.clients.length > 0,
       highlight: store.state.highlight,
       quorums: showsQuorums() ? summary.facts.quorums : null,
