@@ -229,7 +229,7 @@ test('<raft-playground>: loading, autoplay, tour, page-keys and keep', QUICK, as
   await element.locator('.tour-card').waitFor();
   const playing = () => element.evaluate((node: Playground) => node.playing);
   expect(await playing()).toBe(true);
-  await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+  await element.evaluate((node) => (node.shadowRoot?.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('k');
   expect(await playing()).toBe(false);
 

@@ -80,7 +80,8 @@ test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'qu
   await choose(leader, 'write');
   await element.locator('[data-do="play"]').click();
   const focused = () => menu().locator(':focus').getAttribute('data-item');
-  await server(leader).press('ContextMenu');
+  // WebDriver has no code for the menu key.
+  await server(leader).press(browserName === 'chromium' ? 'ContextMenu' : 'Shift+F10');
   expect(await focused()).toBe('crash');
   expect(await menu().locator('[data-item="transfer"]').isDisabled()).toBe(true);
   expect(await faults(page)).toEqual([]);
