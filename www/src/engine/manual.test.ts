@@ -1,5 +1,6 @@
 // Driving a cluster by hand: ticks, deliveries, outcomes, and what the API reports about them.
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster, type ClusterConfig, RaftError, type RpcView } from '../engine.js';
 import { chineseEvent } from '../i18n/zh/events.js';
@@ -233,6 +234,14 @@ describe('a stale lease read', () => {
 
   test('is not blamed on a forced election when a clock caused it', async () => {
     const cluster = await staleRead((it) => it.tickServer(2, 300));
+    expect(first(cluster.violations()).contradiction[1].type).toBe('answered');
+  });
+
+  test('is not blamed on an election that was forced after the shortest timeout', async () => {
+    const lesson = await Cluster.fromScenario(readFileSync('scenarios/lease-and-clock.json', 'utf8'));
+    const beyond = first(lesson.runs().filter(({ name }) => name.includes('/beyond')));
+    const cluster = await Cluster.fromScenario(beyond.scenario);
+    cluster.runScript();
     expect(first(cluster.violations()).contradiction[1].type).toBe('answered');
   });
 });

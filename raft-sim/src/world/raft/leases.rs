@@ -3,7 +3,7 @@
 //! A lease relies on each follower waiting for its election timeout before it votes, even for itself (dissertation §6.4.1).
 //! [`Action::Timeout`](crate::Action::Timeout) skips that wait.
 
-use raft_core::{Node, NodeId, Rule};
+use raft_core::{NodeId, Rule, Timer};
 
 use super::World;
 use crate::base::time::Time;
@@ -12,14 +12,20 @@ use crate::model::event::OperationId;
 use crate::parts::client::OperationKind;
 
 impl World {
-    /// Fires a server's election timer early.
+    /// Fires a server's election timer now.
     pub(super) fn force_election(&mut self, id: NodeId) {
-        let is_leader = self.server(id).node().is_some_and(|node| node.role().is_leader());
-        if self.options.lease_drift_permille.is_some() && !is_leader {
+        let shortest = self.options.election_timeout_min;
+        let mut skips_wait = false;
+        self.with_node(id, |node| {
+            // After the shortest timeout the timer could have fired by itself, and a lease has to allow for that.
+            skips_wait =
+                matches!(node.timer(), Timer::Election { left, total } if total.0.saturating_sub(left.0) < shortest.0);
+            node.campaign();
+        });
+        if self.options.lease_drift_permille.is_some() && skips_wait {
             self.forced_elections.retain(|(candidate, _)| *candidate != id);
             self.forced_elections.push((id, self.now));
         }
-        self.with_node(id, Node::campaign);
     }
 
     /// The forced election that voided the lease under which `leader` answers a read: its candidate and its time.
