@@ -7,10 +7,11 @@ use serde::{Serialize, Serializer};
 /// Longest time that can be named, in milliseconds (about 11 days): code `outOfRange`.
 pub const MAX_TIME_MS: f64 = 1e9;
 
-/// A moment or a span of simulated time, in microseconds. One tick of a clock that runs at its normal rate is one
-/// millisecond. In JSON a number of milliseconds.
+/// A moment or a span of simulated time: microseconds in Rust, milliseconds in JSON and JavaScript. One tick of a clock
+/// that runs at its normal rate is one millisecond.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Time(pub u64);
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+pub struct Time(#[cfg_attr(feature = "ts", tsify(type = "number"))] pub u64);
 
 impl Time {
     /// Microseconds in a tick of a clock that runs at its normal rate.

@@ -9,8 +9,6 @@ import { elementTypes, reactTypes } from './element-types.mjs';
 const ENTRIES = ['raft-playground', 'raft-contrast', 'engine', 'workshop', 'devtools', 'node'];
 /** `Symbol.dispose` is declared there, and an application's `lib` may be older. */
 const PREAMBLE = '/// <reference lib="esnext.disposable" />\n';
-/** tsify names Rust's `Time` in `Action`, but does not declare it. */
-const TIME = '\n/** Simulated time in milliseconds. */\nexport type Time = number;\n';
 const IMPORT = /(?:^(?:import|export)\b[^;'"]*?\bfrom |^import |\bimport\()['"]([^'"]+)['"]/gm;
 
 /** @param {import('./manifest.mjs').Element[]} elements */
@@ -28,7 +26,6 @@ export async function writeDeclarations(elements) {
     const element = elements.find(({ tagName }) => tagName === module);
     let text = readFileSync(file, 'utf8');
     if (element) text += elementTypes(element);
-    if (module.startsWith('generated/') && text.includes(': Time ') && !text.includes('type Time ')) text += TIME;
     for (const [, specifier] of text.matchAll(IMPORT)) {
       if (!specifier.startsWith('.')) {
         throw new Error(
