@@ -15,7 +15,7 @@ import {
 } from '../model/story.js';
 import type { Tab } from '../model/tabs.js';
 import { BaselineRun } from '../panels/baseline/run.js';
-import type { Judgement } from '../panels/history/history.js';
+import type { Judgement } from '../panels/history/state.js';
 import { Player, type Scheduler } from '../player.js';
 import { judge } from '../state/consistency-check.js';
 import { failureOf } from '../state/failure.js';

@@ -2,7 +2,7 @@ import type { HistoryReport } from '../../model/index.js';
 import { judge } from '../../state/consistency-check.js';
 import { failureOf } from '../../state/failure.js';
 import type { Hooks, JudgeProgress } from '../../workshop.js';
-import type { Judgement } from './history.js';
+import type { Judgement } from './state.js';
 
 /** A consistency check that runs in the worker, and its latest result. */
 export class Check {

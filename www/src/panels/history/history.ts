@@ -1,86 +1,31 @@
-import { extent } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
-import type { Failure, HistoryReport, Level, Marker, OperationView } from '../../model/index.js';
+import type { HistoryReport, Level, Marker, OperationView } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
 import { AXIS_HEIGHT, axis, FILE_AXIS_HEIGHT, fileAxis, marksInView, type WorldMark, worldMarks } from './axis.js';
-import { bars, FULL_SIZES, orderPath, type Scene, type Sizes, sizesFor, type Tick, tops } from './bars.js';
+import { bars, FULL_SIZES, orderPath, type Scene, type Sizes, sizesFor, tops } from './bars.js';
+import { defaultSpan, isCrowded, violationSpan } from './default-span.js';
 import { type DetailsProps, details } from './details.js';
 import css from './history.css?inline';
-import type { ImportedHistory } from './imported.js';
 import { type Lane, lay, neighbour, type Placed } from './lanes.js';
 import { legend } from './legend.js';
-import { levels, levelsInBrief } from './levels.js';
+import { levels } from './levels.js';
 import { firstError, Points, pointsOf, unplaced } from './points.js';
-import type { Recalled } from './values.js';
+import type { HistoryState, Outlook, Past } from './state.js';
+import { checkStatus, figureVerdict } from './status.js';
 import { everything, follow, pan, reveal, type Span, zoom } from './window.js';
 
-/** The state of a consistency check. */
-export type Judgement =
-  | { status: 'none' }
-  | { status: 'judging'; decided: number }
-  | { status: 'failed'; failure: Failure }
-  /** `untilMs` is the end of the history that was checked. */
-  | { status: 'judged'; report: HistoryReport; untilMs: number };
-
-export interface HistoryState {
-  /** All operations of the branch, also those after the present moment. */
-  operations: readonly OperationView[];
-  ticks: ReadonlyMap<string, readonly Tick[]>;
-  markers: readonly Marker[];
-  timeMs: number;
-  endTimeMs: number;
-  playing: boolean;
-  judgement: Judgement;
-  /** Set if the operations come from a file. Then there is no run to seek in. */
-  imported?: ImportedHistory;
-  /** Shown above the toolbar, and in it. */
-  header?: TemplateResult;
-  tools?: TemplateResult;
-  /** From a figure's start to its end. */
-  storySpan?: Span | null;
-  /** Set in a figure, which has no controls: the stale reads up to the present moment. */
-  stale?: readonly OperationView[] | undefined;
-}
-
-/** The visible part of the history. */
-export interface Outlook {
-  /** `null`: chosen automatically. */
-  span: Span | null;
-  /** The playhead is kept in view. */
-  follows: boolean;
-}
-
-/** How many operations of a lane the default window shows. */
-const DEFAULT_OPERATIONS = 12;
-const MIN_DEFAULT_MS = 100;
-/** The share of the window that is left free on each side. */
-const MARGIN = 0.08;
 /** From this width on, the verdicts stand beside the chart. Their column and its gap are as wide as in history.css. */
 const BESIDE_FROM = 800;
 const BESIDE_WIDTH = 396;
-/** The least context on each side of a violation in a file, in the file's time units. */
-const VIOLATION_MARGIN = 8;
 const ZOOM = 1.6;
 /** A press that moves further is a drag. */
 const DRAG_PX = 4;
-const LEVELS = 6;
 /** The height of the verdict in a figure, as in history.css, and of the borders of the lanes. */
 const VERDICT_HEIGHT = 32;
-
-/** What the view asks about the run. */
-export interface Past {
-  /** The state machines at a time. */
-  recall(timeMs: number): Recalled | null;
-  /**
-   * The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. Only Raft has
-   * causes of events.
-   */
-  eventOf?(operation: OperationView): number | null;
-}
 
 /** Client operations as intervals over time, one lane per client, with the result of the consistency check. */
 export class HistoryView extends WideView {
@@ -146,9 +91,8 @@ export class HistoryView extends WideView {
     const report = state.judgement.status === 'judged' ? state.judgement.report : null;
     const isNew = report !== this.#report;
     if (isNew) this.#setReport(report);
-    if (!this.#chosen) this.#span = this.#defaultSpan(state);
-    const isWhole =
-      state.storySpan && !this.#chosen && this.#lanes.every(({ all }) => all.length <= DEFAULT_OPERATIONS);
+    if (!this.#chosen) this.#span = defaultSpan(state, this.#lanes);
+    const isWhole = state.storySpan && !this.#chosen && !isCrowded(this.#lanes);
     if (this.#following && !state.imported && !isWhole) this.#keepInView(state);
     this.#render(state);
     if (isNew && state.imported) this.#showViolation(state);
@@ -165,22 +109,6 @@ export class HistoryView extends WideView {
     this.#level = level;
     const result = this.#report?.levels.find((one) => one.level === level);
     this.#points = result ? pointsOf(this.#operations ?? [], result) : new Points();
-  }
-
-  #defaultSpan({ operations, endTimeMs, timeMs, imported, storySpan }: HistoryState): Span {
-    const crowd = this.#lanes.reduce((most, { all }) => Math.max(most, all.length), 1) / DEFAULT_OPERATIONS;
-    if (imported) return { fromMs: 0, toMs: Math.max(1, endTimeMs / Math.max(1, crowd)) };
-    const firstMs = operations[0]?.calledMs ?? 0;
-    if (storySpan && crowd <= 1) {
-      // The operations that are under way at the start belong to the picture.
-      const { fromMs, toMs } = storySpan;
-      const margin = Math.max(MIN_DEFAULT_MS / 2, (toMs - fromMs) * MARGIN);
-      return { fromMs: Math.max(0, fromMs - margin), toMs: toMs + margin };
-    }
-    const length = Math.max(MIN_DEFAULT_MS, (endTimeMs - firstMs) * (1 + 2 * MARGIN));
-    if (crowd > 1) return follow(timeMs, Math.max(MIN_DEFAULT_MS, length / crowd), endTimeMs);
-    const fromMs = Math.max(0, firstMs - length * MARGIN);
-    return { fromMs, toMs: fromMs + length };
   }
 
   #keepInView({ timeMs, endTimeMs, playing }: HistoryState): void {
@@ -204,7 +132,9 @@ export class HistoryView extends WideView {
     if (state.stale) {
       if (this.width === 0) return;
       render(
-        isEmpty ? html`<p class="quiet">${words.noneInFigure}</p>` : [this.#chart(state), this.#verdict(state.stale)],
+        isEmpty
+          ? html`<p class="quiet">${words.noneInFigure}</p>`
+          : [this.#chart(state), figureVerdict(state.stale, report, t)],
         this.root,
       );
       return;
@@ -228,7 +158,7 @@ export class HistoryView extends WideView {
             ${figureButtons(t, 'history', (command) => this.emit('figure', command), isEmpty)}
           </span>
         </div>
-        <p class="judged" role="status">${this.#status(state)}</p>
+        <p class="judged" role="status">${checkStatus(state, this.#foundNoError, t)}</p>
         <div class="history-body ${this.#isBeside ? 'beside' : ''}">
           <div class="history-main">${isEmpty ? html`<p class="quiet">${words.none}</p>` : html`${this.#chart(state)}${legend(t, imported === undefined)}`}</div>
           ${report ? levels({ report, operations, imported, shown: this.#level, onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }, t) : nothing}
@@ -236,12 +166,6 @@ export class HistoryView extends WideView {
       `,
       this.root,
     );
-  }
-
-  #verdict([read]: readonly OperationView[]): TemplateResult {
-    const words = this.t.history;
-    if (this.#report) return levelsInBrief(this.#report, this.t);
-    return html`<p class="judged moment">${read ? html`<b class="violated">${words.summary.violated}</b> ${words.staleRead(read.client)}` : words.noStaleRead}</p>`;
   }
 
   get #sizes(): Sizes {
@@ -342,26 +266,6 @@ export class HistoryView extends WideView {
     };
   }
 
-  #status({ judgement, operations }: HistoryState): TemplateResult | string {
-    const words = this.t.history;
-    switch (judgement.status) {
-      case 'none':
-        return this.#foundNoError ? words.noFailure : '';
-      case 'judging':
-        return words.checking(judgement.decided, LEVELS);
-      case 'failed':
-        return words.failed(this.t.error(judgement.failure));
-      case 'judged': {
-        const { report } = judgement;
-        const verdict = report.levels[0]?.verdict ?? 'exhausted';
-        const isNews = ({ kind, calledMs, returnedMs }: OperationView) =>
-          kind !== 'sync' && Math.max(calledMs, returnedMs ?? 0) > judgement.untilMs;
-        const more = operations.findLast(isNews) ? words.outdated : this.#foundNoError ? words.noError : '';
-        return html`<b class=${verdict}>${words.summary[verdict]}</b> ${words.checked(report)} ${more}`;
-      }
-    }
-  }
-
   // ---------------------------------------------------------------- the window
 
   #choose(span: Span): void {
@@ -399,13 +303,10 @@ export class HistoryView extends WideView {
   }
 
   /** A file has no playhead to follow, so the window zooms to the operations of its violation. */
-  #showViolation({ operations, endTimeMs }: HistoryState): void {
-    const ids = this.#report?.levels.find(({ verdict }) => verdict === 'violated')?.operations ?? [];
-    const times = ids.flatMap((id) => [operations[id]?.calledMs, operations[id]?.returnedMs]);
-    const [fromMs, toMs] = extent(times, (time) => time);
-    if (fromMs === undefined) return;
-    const margin = Math.max(VIOLATION_MARGIN, (toMs - fromMs) / 4);
-    this.#span = pan({ fromMs: fromMs - margin, toMs: toMs + margin }, 0, endTimeMs);
+  #showViolation(state: HistoryState): void {
+    const span = this.#report && violationSpan(state, this.#report);
+    if (!span) return;
+    this.#span = span;
     this.#toFirstError();
   }
 

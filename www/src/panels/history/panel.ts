@@ -14,9 +14,10 @@ import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
 import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';
 import { fileHeader, filePicker } from './file-controls.js';
-import { HistoryView, type Judgement, type Outlook } from './history.js';
+import { HistoryView } from './history.js';
 import { ImportedHistory, initialOption } from './imported.js';
 import { eventOf } from './operation-event.js';
+import type { Judgement, Outlook } from './state.js';
 import { StateAtTime } from './state-at-time.js';
 
 /** What survives a reload. A check is deterministic, so it is repeated instead of stored. */

@@ -1,0 +1,55 @@
+// What the history view is given to draw.
+
+import type { TemplateResult } from 'lit';
+import type { Failure, HistoryReport, Marker, OperationView } from '../../model/index.js';
+import type { Tick } from './bars.js';
+import type { ImportedHistory } from './imported.js';
+import type { Recalled } from './values.js';
+import type { Span } from './window.js';
+
+/** The state of a consistency check. */
+export type Judgement =
+  | { status: 'none' }
+  | { status: 'judging'; decided: number }
+  | { status: 'failed'; failure: Failure }
+  /** `untilMs` is the end of the history that was checked. */
+  | { status: 'judged'; report: HistoryReport; untilMs: number };
+
+export interface HistoryState {
+  /** All operations of the branch, also those after the present moment. */
+  operations: readonly OperationView[];
+  ticks: ReadonlyMap<string, readonly Tick[]>;
+  markers: readonly Marker[];
+  timeMs: number;
+  endTimeMs: number;
+  playing: boolean;
+  judgement: Judgement;
+  /** Set if the operations come from a file. Then there is no run to seek in. */
+  imported?: ImportedHistory;
+  /** Shown above the toolbar, and in it. */
+  header?: TemplateResult;
+  tools?: TemplateResult;
+  /** From a figure's start to its end. */
+  storySpan?: Span | null;
+  /** Set in a figure, which has no controls: the stale reads up to the present moment. */
+  stale?: readonly OperationView[] | undefined;
+}
+
+/** The visible part of the history. */
+export interface Outlook {
+  /** `null`: chosen automatically. */
+  span: Span | null;
+  /** The playhead is kept in view. */
+  follows: boolean;
+}
+
+/** What the view asks about the run. */
+export interface Past {
+  /** The state machines at a time. */
+  recall(timeMs: number): Recalled | null;
+  /**
+   * The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. Only Raft has
+   * causes of events.
+   */
+  eventOf?(operation: OperationView): number | null;
+}
