@@ -36,6 +36,7 @@ async function lint(toolchain) {
   await tally.check('clippy', () => rust.clippyHost(full));
   await tally.check('clippy for xtask', rust.clippyXtask);
   await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+  if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
 }
 
 async function native() {

@@ -148,6 +148,13 @@ export async function fuzzTargets() {
   }
 }
 
+/** The peer of the linearizability benchmark is outside of the workspace, so the other lints do not see it. */
+export async function lintBenchmarkPeer() {
+  const manifest = ['--manifest-path', at('bench/porcupine/Cargo.toml')];
+  await run('cargo', ['fmt', ...manifest, '--check']);
+  await run('cargo', ['clippy', '--locked', ...manifest, '--target-dir', join(target, 'porcupine'), ...DENY]);
+}
+
 /** Links raft-core, with every feature, into a program that cannot also hold the standard library. */
 export async function noStd() {
   const options = ['--all-features', '--profile', 'xtask', '--message-format=json', '-q'];
