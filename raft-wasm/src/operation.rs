@@ -5,26 +5,27 @@ use raft_sim::{Operation, OperationKind, Outcome, ReadName};
 use serde::Serialize;
 use tsify::Tsify;
 
-/// What a client asked for.
+/// A client's operation and its result.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct OperationView {
     id: u32,
     client: String,
     key: String,
-    /// `sync` has no key: its client's next session read is not older than what was committed when it was called.
+    /// A `sync` has no key. It makes the client's next session read see everything that was committed when it was
+    /// called.
     #[tsify(type = "'get' | 'put' | 'append' | 'cas' | 'delete' | 'sync'")]
     kind: &'static str,
-    /// What a read does before it is answered; `null` for others.
+    /// How a read is served; `null` for other operations.
     #[tsify(type = "ReadName | null")]
     mode: Option<ReadName>,
-    /// What was to be written, or what was read; `null` if the key was not set or there is no answer yet.
+    /// The value written or read; `null` if the key was unset or there is no reply yet.
     #[tsify(type = "string | null")]
     value: Option<String>,
-    /// The value that a compare-and-set asks for; `null` if the key must not be set, and for others.
+    /// The value that a compare-and-set expects; `null` if it expects an unset key, and for other operations.
     #[tsify(type = "string | null")]
     expected: Option<String>,
-    /// Whether a compare-and-set found that value; `null` while it has no answer, and for others.
+    /// Whether a compare-and-set found that value; `null` until it has a reply, and for other operations.
     #[tsify(type = "boolean | null")]
     matched: Option<bool>,
     called_ms: f64,
@@ -32,7 +33,7 @@ pub(crate) struct OperationView {
     returned_ms: Option<f64>,
     #[tsify(type = "'ok' | 'fail' | 'unknown' | null")]
     outcome: Option<&'static str>,
-    /// The server that took it.
+    /// The server that received the request.
     #[tsify(type = "number | null")]
     server: Option<f64>,
 }

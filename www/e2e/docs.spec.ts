@@ -86,6 +86,8 @@ test('the references are complete', { tags: 'quick' }, async () => {
     ),
   ).toEqual([]);
   expect(missing('scenario-format.html', types)).toEqual([]);
+  // An inherited field has its own type, not the type parameter of its base.
+  expect(read('api-node.html').replace(/<[^>]*>/g, '')).toMatch(/interface TimeoutNow \{\s+type: \S+TimeoutNow\S+;/);
   const rules = $defs.RuleName.enum.filter((name: string) => !name.includes('-'));
   expect(missing('rules.html', [...rules, ...INVARIANTS.flat(), 'L6', 'C9'])).toEqual([]);
 });

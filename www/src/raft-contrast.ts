@@ -82,6 +82,7 @@ export class RaftContrast extends Base {
     return this.#baseline?.store.open?.cluster ?? null;
   }
 
+  /** Whether the run is playing. */
   get playing(): boolean {
     return this.#baseline?.store.open?.player.playing ?? false;
   }
@@ -101,10 +102,12 @@ export class RaftContrast extends Base {
     this.#later((baseline) => baseline.playTo(Number(number)));
   }
 
+  /** Plays from the current step. */
   play(): void {
     this.#later(({ store }) => store.play());
   }
 
+  /** Stops playing. */
   pause(): void {
     this.#later(({ store }) => store.open?.player.pause());
   }

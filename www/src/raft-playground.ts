@@ -158,6 +158,7 @@ export class RaftPlayground extends Base {
     return this.#playground?.store.cluster ?? null;
   }
 
+  /** Whether the run is playing. */
   get playing(): boolean {
     return this.#playground?.store.player?.playing ?? false;
   }
@@ -192,6 +193,7 @@ export class RaftPlayground extends Base {
     return this.#playground.poster();
   }
 
+  /** Plays from the current step. */
   play(): void {
     this.#later((playground) => {
       playground.store.play();
@@ -199,14 +201,17 @@ export class RaftPlayground extends Base {
     });
   }
 
+  /** Stops playing. */
   pause(): void {
     this.#withPlayer((player) => player.pause());
   }
 
+  /** Goes forward by `n` steps. */
   step(n = 1): void {
     this.#withPlayer((player) => player.step(n));
   }
 
+  /** Goes back by `n` steps. */
   stepBack(n = 1): void {
     this.#withPlayer((player) => player.stepBack(n));
   }
@@ -234,6 +239,7 @@ export class RaftPlayground extends Base {
     this.#playground?.store.loader.cancel();
   }
 
+  /** Redraws at once instead of in the next frame. */
   refresh(): void {
     this.#playground?.refresh();
   }

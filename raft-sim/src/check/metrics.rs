@@ -17,7 +17,7 @@ pub struct Amount(
     pub u64,
 );
 
-/// What is measured.
+/// The name of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -31,25 +31,25 @@ pub enum MetricName {
     Reads,
     /// Requests that clients sent again.
     Retries,
-    /// Requests with which clients turned to another server.
+    /// Requests that clients redirected to another server.
     Redirects,
     /// Median time from a call to its acknowledgement.
     LatencyP50,
-    /// Time that 90 % of the acknowledged operations did not exceed.
+    /// 90th percentile of the time from a call to its acknowledgement.
     LatencyP90,
-    /// Time that 99 % of the acknowledged operations did not exceed.
+    /// 99th percentile of the time from a call to its acknowledgement.
     LatencyP99,
     /// Longest time from a call to its acknowledgement.
     LatencyMax,
     /// Messages that servers sent.
     Messages,
-    /// Entries that became known to be committed.
+    /// Entries committed.
     Commits,
-    /// Messages sent for each entry that became known to be committed.
+    /// Messages sent per committed entry.
     MessagesPerCommit,
-    /// Longest chain of messages, one causing the next, from the call of a write to its acknowledgement; two are one round.
+    /// Longest causal chain of messages from the call of a write to its acknowledgement. A round trip counts as two.
     MaxHops,
-    /// Syncs that disks finished.
+    /// Completed disk syncs.
     Syncs,
     /// Most entries in one AppendEntries.
     MaxBatch,
@@ -57,15 +57,15 @@ pub enum MetricName {
     MeanBatch,
     /// Most entries that one sync made durable.
     MaxSyncBatch,
-    /// Elections begun.
+    /// Elections started.
     Elections,
     /// Elections won.
     ElectionsWon,
-    /// How often somebody else than before was elected.
+    /// Elections won by a server other than the previous leader.
     LeaderChanges,
-    /// Time without a leader that could reach a majority of running voters over links that work.
+    /// Time without a leader that can reach a majority of running voters.
     Downtime,
-    /// Longest time without an acknowledgement while clients asked for something.
+    /// Longest time without an acknowledgement while a client was waiting.
     LongestGap,
     /// Entries in a server's log.
     LogEntries,
@@ -75,9 +75,9 @@ pub enum MetricName {
     SnapshotBytes,
     /// Bytes of the keys and values of a server's state machine.
     StateBytes,
-    /// Most entries that a server knew to be committed and had not applied.
+    /// Largest number of entries that a server had committed but not applied.
     MaxUnapplied,
-    /// Most entries that a server's log held and that it did not know to be committed.
+    /// Largest number of entries in a server's log beyond its commit index.
     MaxUncommitted,
 }
 
@@ -227,7 +227,7 @@ impl MetricName {
     }
 }
 
-/// Everything that was measured of a run.
+/// The metrics of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]

@@ -112,7 +112,7 @@ pub struct LoadConfig {
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[cfg_attr(test, schemars(default))]
 pub struct OperationMix {
-    /// Reads of a key.
+    /// Reads a key.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub get: u32,
     /// Sets a key to a new value.

@@ -13,7 +13,7 @@ use crate::model::client_config::{ClientsConfig, LoadConfig};
 use crate::model::design::{Design, Unread};
 use crate::model::rules::{RuleName, RuleSet};
 
-/// A cluster and its world at the start of a run.
+/// The servers, network, disks and clients at the start of a run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -72,7 +72,7 @@ pub struct ClusterConfig {
     pub unchecked: bool,
 }
 
-/// Timing and limits of the servers; see [`Options`].
+/// Timing and limits of the servers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]

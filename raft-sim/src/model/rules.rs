@@ -63,7 +63,7 @@ impl WorldRule {
 
 macro_rules! rule_names {
     (raft: $($rule:ident),*; world: $($world:ident),*;) => {
-        /// The name of a rule in JSON, of either kind.
+        /// The name of a rule.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[cfg_attr(test, derive(schemars::JsonSchema))]
         #[cfg_attr(feature = "ts", derive(tsify::Tsify))]

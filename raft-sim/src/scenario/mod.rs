@@ -25,7 +25,7 @@ use crate::scenario::script::{ScriptStep, Text};
 /// The version of new scenarios. All earlier ones are read, too.
 const VERSION: u32 = 2;
 
-/// An experiment. Declarative only: nothing in it is ever executed as code.
+/// A cluster and a script of actions and expectations. It is only data: nothing in it is executed as code.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -33,14 +33,14 @@ const VERSION: u32 = 2;
 pub struct Scenario {
     /// 2, or 1 for the behaviour of the servers that version 1 runs were recorded with.
     pub version: u32,
-    /// Its name in links.
+    /// The name of the scenario in links.
     pub id: String,
-    /// Its title.
+    /// The title.
     pub title: Text,
-    /// The question that it answers.
+    /// The question that the scenario answers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub question: Option<Text>,
-    /// The rule whose absence it shows, if it shows one.
+    /// The rule that the scenario demonstrates by running with and without it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<RuleName>,
     /// What must break when that rule is off: an invariant (`I4`), a liveness property (`L1`), a health property (`C2`), a level
@@ -48,63 +48,63 @@ pub struct Scenario {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "string"))]
     pub breaks: Option<Breaks>,
-    /// The cluster and its world.
+    /// The servers, network, disks and clients.
     pub cluster: ClusterConfig,
-    /// What is done, line by line.
+    /// The steps to run, in order.
     #[cfg_attr(test, schemars(default))]
     pub script: Vec<ScriptStep>,
-    /// The same experiment again, with differences.
+    /// Further runs of the scenario, each with some changes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub variants: Vec<Variant>,
 }
 
-/// What is different in another run of an experiment.
+/// A further run of a scenario, given by its differences.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Variant {
-    /// Its name, unique in the scenario: lowercase letters, digits and hyphens.
+    /// A name that is unique in the scenario: lowercase letters, digits and hyphens.
     pub id: String,
-    /// Its title.
+    /// The title.
     pub title: Text,
-    /// Another rule to switch off.
+    /// Replaces the scenario's `rule`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<RuleName>,
-    /// What must break when the rule is off, if that is something else; without any rule, what must break all the same.
+    /// Replaces the scenario's `breaks`. If there is no rule, it names what must break although all rules are on.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "string"))]
     pub breaks: Option<Breaks>,
-    /// Changes of the cluster, as a JSON merge patch (RFC 7396).
+    /// Changes to the scenario's `cluster`, as a JSON merge patch (RFC 7396).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "unknown"))]
     pub cluster: Option<Value>,
-    /// Another script. Without it the script is the scenario's.
+    /// Replaces the scenario's `script`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub script: Option<Vec<ScriptStep>>,
-    /// What must be true at the end of its script, while the rule is on.
+    /// Conditions that must be true at the end of the script if the rule is on.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub expect: Vec<Condition>,
-    /// What must be true at the end of its script, with the rule switched off.
+    /// Conditions that must be true at the end of the script if the rule is off.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     #[cfg_attr(test, schemars(default))]
     pub expect_off: Vec<Condition>,
 }
 
-/// One run of an experiment.
+/// One run of a scenario.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Run {
-    /// `figure-8/with-rule`, `two-f-plus-one/seven/with-rule`: the scenario, the variant if it is one, and whether the rule
-    /// is on that the experiment is about.
+    /// The scenario, the variant if any, and whether the rule is on: `figure-8/with-rule`,
+    /// `two-f-plus-one/seven/with-rule`.
     pub name: String,
-    /// What is run: no variants, and the rule as it is meant.
+    /// The scenario to run, with the variant applied and the rule switched on or off.
     pub scenario: Scenario,
 }
 
@@ -153,7 +153,7 @@ impl Scenario {
         self.vary(&self.variants[at]).map_err(|error| error.at(format!("variants[{at}]")))
     }
 
-    /// All runs of the experiment: its own and those of its variants, each with the rule that it is about and without.
+    /// The runs of the scenario and of its variants, each with and without its rule.
     pub fn runs(&self) -> impl Iterator<Item = Run> {
         let base = (self.id.clone(), Self { variants: Vec::new(), ..self.clone() });
         // Reading a scenario validates all its variants.

@@ -105,7 +105,8 @@ fn generated() -> Value {
     allow_shorthands(&mut schema);
     schema["$id"] = json!("https://raft-playground.github.io/raft-playground/schemas/scenario.schema.json");
     schema["title"] = json!("A scenario of the Raft playground");
-    schema["properties"]["version"] = json!({ "enum": [1, 2] });
+    let version = &mut schema["properties"]["version"];
+    *version = json!({ "description": version["description"], "enum": [1, 2] });
     schema
 }
 

@@ -21,43 +21,43 @@ pub struct Text {
     pub zh: Option<String>,
 }
 
-/// One line of a script. Lines run one after the other.
+/// One step of a script. Steps run in order.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct ScriptStep {
-    /// Not before this time of the run.
+    /// Waits until this simulated time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub at_ms: Option<Time>,
-    /// Not before this long after the line before.
+    /// Waits this long after the previous step.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub after_ms: Option<Time>,
-    /// Not before this is true.
+    /// Waits until this condition is true.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub when: Option<Condition>,
-    /// If it is not true after this long, the run has failed. Default 10,000.
+    /// How long to wait for `when` before the run fails. Default 10,000.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
     pub within_ms: Option<Time>,
-    /// What is done.
+    /// The action to apply.
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
     pub action: Option<Action>,
-    /// What must be true then, while the scenario's rule is on.
+    /// Must be true at this step if the scenario's rule is on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expect: Option<Condition>,
-    /// What must be true then, with the scenario's rule switched off. Without it nothing is asked of that run.
+    /// Must be true at this step if the scenario's rule is off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expect_off: Option<Condition>,
-    /// What must be true all the while, from the end of the line before on, while the scenario's rule is on.
+    /// Must stay true from the end of the previous step until this one if the scenario's rule is on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meanwhile: Option<Condition>,
-    /// What must be true all the while, with the scenario's rule switched off.
+    /// Must stay true from the end of the previous step until this one if the scenario's rule is off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meanwhile_off: Option<Condition>,
-    /// What the user should notice.
+    /// Text that is shown from this step on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caption: Option<Text>,
 }

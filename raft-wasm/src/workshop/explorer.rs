@@ -7,29 +7,29 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::boundary::{JsResult, thrown, to_js};
 
-/// A search through all states under way.
+/// A running state-space search.
 #[wasm_bindgen]
 pub struct Exploring {
     explorer: Explorer,
 }
 
-/// The shortest way to a broken invariant.
+/// The shortest path to an invariant violation.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct CounterexampleView {
-    /// What is broken.
+    /// The violated invariants.
     invariants: Vec<InvariantView>,
-    /// Number of steps, without those of the configuration's start.
+    /// The number of steps, not counting the configuration's `start`.
     steps: usize,
-    /// What is done, as a scenario that shows the same.
+    /// The path, as a scenario that reproduces the violation.
     scenario: Scenario,
 }
 
-/// A promise about data.
+/// An invariant.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct InvariantView {
-    /// Its number: `I4`.
+    /// Its id, such as `I4`.
     id: &'static str,
     name: &'static str,
     statement: &'static str,
@@ -37,20 +37,20 @@ pub(crate) struct InvariantView {
 
 #[wasm_bindgen]
 impl Exploring {
-    /// Begins a search through what a configuration, as JSON text, allows; through `max_states` states at most.
+    /// Starts a search of at most `max_states` states. `json` is its configuration.
     pub fn create(json: &str, max_states: u32) -> JsResult<Self> {
         let mut config = ExplorerConfig::parse(json).map_err(thrown)?;
         config.bounds.states = config.bounds.states.min(max_states);
         Ok(Self { explorer: Explorer::new(config).map_err(thrown)? })
     }
 
-    /// Leaves `states` states, or all that are left.
+    /// Expands up to `states` more states.
     #[wasm_bindgen(unchecked_return_type = "ExplorerProgress")]
     pub fn advance(&mut self, states: u32) -> JsResult<JsValue> {
         to_js(&self.explorer.advance(states as usize))
     }
 
-    /// The shortest way to what is broken; `null` if nothing was found.
+    /// The shortest path to a violation; `null` if none was found.
     #[wasm_bindgen(unchecked_return_type = "CounterexampleView | null")]
     pub fn counterexample(&mut self) -> JsResult<JsValue> {
         to_js(&self.explorer.counterexample().map(CounterexampleView::of))

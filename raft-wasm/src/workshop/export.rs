@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::boundary::{JsResult, json_text, thrown, to_js};
 
-/// A recording in the format with this name: its present branch, from its start to the moment that it shows.
+/// Exports the current branch of a recording, from its start to its current step, in the named format.
 #[wasm_bindgen(js_name = exportRecording)]
 pub fn export_recording(json: &str, format: &str) -> JsResult<String> {
     let format = Format::parse(format).map_err(thrown)?;
@@ -29,7 +29,7 @@ pub fn replay_trace(json: &str) -> JsResult<JsValue> {
     })
 }
 
-/// What came of running a trace again.
+/// The result of replaying a trace.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ReplayReport {
@@ -40,19 +40,19 @@ pub(crate) struct ReplayReport {
     /// Where the trace and the run first differ; `null` if they are the same.
     #[tsify(type = "DivergenceView | null")]
     divergence: Option<DivergenceView>,
-    /// The run that the trace is of, as `Cluster.load` takes it.
+    /// The trace's run, as a recording for `Cluster.load`.
     recording: String,
 }
 
-/// Where a trace and the run of it first differ.
+/// The first difference between a trace and its replay.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct DivergenceView {
-    /// The number of the event; the number of all events if the difference is in what is said of the end.
+    /// The index of the event, or the number of events if only the final summary differs.
     event: u32,
     /// What the trace says.
     expected: String,
-    /// What happens.
+    /// What the replay produced.
     got: String,
 }
 

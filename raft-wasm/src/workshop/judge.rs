@@ -19,7 +19,7 @@ use crate::boundary::{JsResult, thrown, to_js};
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct HistoryReport {
-    /// What the history is called.
+    /// The name of the history.
     name: String,
     /// The number of operations.
     operations: usize,
@@ -31,9 +31,9 @@ pub(crate) struct HistoryReport {
     unknown: usize,
     /// What the reader of a file skipped or assumed, one sentence each.
     warnings: Vec<String>,
-    /// The names of the clients, of a recording, by number; empty for a file.
+    /// For a recording, the names of the clients by number. Empty for a file.
     clients: Vec<String>,
-    /// What the author of the history says: whether it is linearizable.
+    /// Whether the history is linearizable according to its own header.
     #[serde(skip_serializing_if = "Option::is_none")]
     expected: Option<bool>,
     /// The verdict of each level that was asked for, from strong to weak.

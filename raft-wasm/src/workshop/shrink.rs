@@ -10,14 +10,14 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use super::{rules, style};
 use crate::boundary::{JsResult, thrown, to_js};
 
-/// A failure on its way to a smaller one.
+/// A failed trial that is being shrunk.
 #[wasm_bindgen]
 pub struct Shrinking {
     shrinker: Shrinker,
     actions_before: usize,
 }
 
-/// How far it is. The smallest failure so far is always whole.
+/// The progress of shrinking. The smallest failure so far is a valid result at any time.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ShrinkProgress {
@@ -25,9 +25,9 @@ pub(crate) struct ShrinkProgress {
     runs: u32,
     /// Actions that are left.
     actions: usize,
-    /// Actions that there were.
+    /// Actions in the original trial.
     actions_before: usize,
-    /// Whether nothing more can be left out.
+    /// Whether no further action can be removed.
     is_over: bool,
 }
 
@@ -35,17 +35,17 @@ pub(crate) struct ShrinkProgress {
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ShrunkFailure {
-    /// The property that fails: an invariant (`I4`) or one of liveness (`L1`).
+    /// The property that fails: an invariant (`I4`) or a liveness property (`L1`).
     property: &'static str,
-    /// What contradicts what, in words.
+    /// The failure, as text.
     problem: String,
     /// Runs that were tried.
     runs: u32,
     /// Actions that are left.
     actions: usize,
-    /// Actions that there were.
+    /// Actions in the original trial.
     actions_before: usize,
-    /// What is left, as a scenario that fails in the same way.
+    /// The remaining actions, as a scenario that fails in the same way.
     scenario: Scenario,
 }
 

@@ -116,7 +116,12 @@ function isPublic(member) {
 }
 
 /** Read from the syntax tree: asking the compiler for each of a thousand fields takes seconds. @param {TsSymbol} field */
-const commentOf = (field) => getTextOfJSDocComment(field.declarations[0]?.resolve().jsDoc?.at(-1)?.comment) ?? '';
+function commentOf(field) {
+  const doc = field.declarations[0]?.resolve().jsDoc?.at(-1);
+  const deprecated = doc?.tags?.find(({ tagName }) => tagName.text === 'deprecated');
+  if (deprecated) return `@deprecated ${getTextOfJSDocComment(deprecated.comment) ?? ''}`;
+  return getTextOfJSDocComment(doc?.comment) ?? '';
+}
 
 const isHidden = (/** @type {any} */ node) =>
   node.name?.kind === SyntaxKind.PrivateIdentifier ||
@@ -131,8 +136,9 @@ function signatures(checker, symbol) {
   if (declared.length > 0) return declared.map(header).join('\n');
   const accessors = nodes.filter((node) => node.parameters);
   if (accessors.length > 0) return accessors.map(header).join('\n');
-  const type =
-    nodes[0]?.type?.getText() ?? checker.typeToString(checker.getTypeOfSymbol(symbol), undefined, TYPE_FORMAT);
+  // The source of a generic type names its parameters, which the checker replaces by their arguments.
+  const written = nodes[0]?.parent?.typeParameters ? undefined : nodes[0]?.type?.getText();
+  const type = written ?? checker.typeToString(checker.getTypeOfSymbol(symbol), undefined, TYPE_FORMAT);
   return `${symbol.name}${symbol.flags & SymbolFlags.Optional ? '?' : ''}: ${type}`;
 }
 

@@ -113,5 +113,5 @@ export interface Facts {
   twinsDiffer: { input: number };
 }
 
-/** What is so, or was. A violation consists of two of them that contradict each other. */
+/** An observation of the checker. A violation consists of two facts that contradict each other. */
 export type Fact = { [K in keyof Facts]: { type: K } & Facts[K] }[keyof Facts];

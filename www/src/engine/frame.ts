@@ -61,12 +61,21 @@ const MESSAGE = [
 ] as const;
 
 type Fields<N extends readonly string[]> = { -readonly [K in N[number]]: number };
-/** `nextTimeMs` is -1 when nothing is scheduled. */
+/**
+ * The position of the run, and the numbers of its servers, messages in flight, events and so on. `nextTimeMs` is -1 when
+ * nothing is scheduled. `logVersion` changes whenever a log does.
+ */
 export type FrameHeader = Fields<typeof HEADER>;
+/**
+ * `votedFor`, `leader` and `transferTarget` are 0 for none. `voters` and `votesGranted` are bit sets, in which the lowest bit
+ * is server 1. See also `STATUS`, `ROLE`, `TIMER` and `MEMBER`.
+ */
 export type FrameServer = Fields<typeof SERVER>;
+/** `state` is 0 for none, 1 for probe, 2 for replicate and 3 for snapshot. The snapshot fields count bytes. */
 export type FrameProgress = Fields<typeof PROGRESS>;
 /** One direction between two servers; each number is 0 or 1. */
 export type FrameLink = Fields<typeof LINK>;
+/** `arrivesMs` is -1 while no delivery is scheduled. `success` is 1 or 0 in a reply that has a result, and otherwise -1. */
 export type FrameMessage = Fields<typeof MESSAGE>;
 
 /** Values of `FrameServer.status`. */
@@ -74,8 +83,8 @@ export const STATUS = { up: 0, crashed: 1, paused: 2 } as const;
 /** Values of `FrameServer.role`. */
 export const ROLE = { follower: 0, preCandidate: 1, candidate: 2, leader: 3 } as const;
 /**
- * Bits of `FrameServer.member`, by the configuration of the leader: 0 is no member. Only while the configuration is
- * joint (`FrameHeader.joint`) may a server be a voter of C_old, and a voter of both halves.
+ * Bits of `FrameServer.member` in the leader's configuration; 0 for a server outside it. `outgoingVoter` marks a voter of
+ * C_old while the configuration is joint (`FrameHeader.joint`), and can be set together with `voter`.
  */
 export const MEMBER = { voter: 1, outgoingVoter: 2, learner: 4 } as const;
 /** Values of `FrameServer.timerKind`. */

@@ -4,6 +4,7 @@ import { RaftError } from './error.js';
 
 /** Where a compiled module comes from when the default, a file beside this one, cannot be fetched. */
 export interface WasmSource {
+  /** The URL of the `.wasm` file, its bytes, or the compiled module. */
   wasm?: string | URL | BufferSource | WebAssembly.Module | undefined;
 }
 

@@ -11,7 +11,7 @@ use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::MAX_CONDITION_STEPS;
 use crate::base::suggest::did_you_mean;
 
-/// How much a store promises to its clients.
+/// A consistency level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -21,13 +21,13 @@ pub enum Level {
     Linearizable,
     /// All operations took effect one after the other, and those of each client in the client's order (Lamport 1979).
     Sequential,
-    /// What a client reads is never older than what it read before (Terry et al. 1994).
+    /// A client never reads an older value than it has read before (Terry et al. 1994).
     MonotonicReads,
     /// The writes of a client become visible in the client's order (Terry et al. 1994).
     MonotonicWrites,
-    /// What a client reads is never older than what it wrote itself (Terry et al. 1994).
+    /// A client never reads an older value than it has written (Terry et al. 1994).
     ReadYourWrites,
-    /// What a client writes after a read is newer, for everybody, than what it read (Terry et al. 1994).
+    /// Every client sees a write as newer than the values that its writer had read before (Terry et al. 1994).
     WritesFollowReads,
 }
 

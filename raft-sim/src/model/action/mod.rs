@@ -19,7 +19,7 @@ use crate::model::rules::RuleName;
 pub use membership::Membership;
 pub use message::{KindName, MessagePattern, MessageSelector, Pick};
 
-/// One thing done to a cluster or its world.
+/// An action on a server, the network, a disk, a clock or a client.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -47,7 +47,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Reconnects a link after [`Action::Cut`] or [`Action::Flap`].
+    /// Reconnects a link that is cut or flapping.
     Mend {
         a: u64,
         b: u64,
@@ -70,7 +70,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Ends [`Action::HoldLink`]. The held messages arrive now, in their original order.
+    /// Stops holding the messages of a link. The held messages arrive now, in their original order.
     ReleaseLink {
         a: u64,
         b: u64,
@@ -172,7 +172,9 @@ pub enum Action {
     },
     /// Takes a snapshot of a server's state machine and compacts its log up to that point.
     Snapshot { server: u64 },
-    /// Changes the membership, at the leader that a client would find or at the given server.
+    /// Changes the membership, at the leader that a client would find or at the given server. The change is one more
+    /// field: `addLearner`, `addVoter`, `demote` or `remove` with a server, or `voters` (and optionally `learners`)
+    /// with lists of servers for joint consensus.
     ChangeMembership {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
@@ -227,7 +229,7 @@ pub enum Action {
         #[cfg_attr(test, schemars(default))]
         one_way: bool,
     },
-    /// Sets how long a server's disk takes to make a write durable: always `ms`, or from `ms` to `max_ms`.
+    /// Sets how long a server's disk takes to make a write durable: always `ms`, or from `ms` to `maxMs`.
     SetDiskLatency {
         server: u64,
         ms: Time,

@@ -16,25 +16,26 @@ use crate::model::event::Outcome;
 use crate::parts::server::Status;
 use crate::scenario::expected_violation::Breaks;
 
-/// Something that is true of a world or not.
+/// A predicate on the state of a run. An optional field that is omitted matches anything, unless the condition says
+/// otherwise.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
 #[allow(missing_docs, reason = "the fields are what the variants say")]
 pub enum Condition {
-    /// A running server leads: this one, in this term, if they are named.
+    /// A running server is leader.
     Leader {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
         #[serde(skip_serializing_if = "Option::is_none")]
         term: Option<u64>,
     },
-    /// A running server has a role.
+    /// A running server has this role.
     Role { server: u64, role: RoleName },
-    /// A running server is in a term.
+    /// A running server is in this term.
     Term { server: u64, term: u64 },
-    /// A server knows an entry to be committed; without a server, more than half of all do.
+    /// A server knows that this entry is committed. Without `server`, more than half of all servers know it.
     Committed {
         #[serde(skip_serializing_if = "Option::is_none")]
         server: Option<u64>,
@@ -42,17 +43,17 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         term: Option<u64>,
     },
-    /// The entries of a running server's log have these terms, from index 1 on or from the end of its snapshot.
+    /// The entries in a running server's log have exactly these terms, starting at index 1 or after its snapshot.
     Log { server: u64, terms: Vec<u64> },
-    /// A key of a running server's state machine has a value; without one, it is not set.
+    /// A key in a running server's state machine has this value. Without `value`, the key is unset.
     State {
         server: u64,
         key: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         value: Option<String>,
     },
-    /// The configuration that a running server goes by has these voters: and those of C_old, if it is joint, and these
-    /// learners, if they are named.
+    /// The current configuration of a running server has these voters. `outgoing` lists the voters of C_old, and must
+    /// be given if the configuration is joint.
     Config {
         server: u64,
         voters: Vec<u64>,
@@ -63,15 +64,15 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         learners: Option<Vec<u64>>,
     },
-    /// A snapshot stands for the log of a running server up to this index, or further.
+    /// A running server's snapshot covers at least this index.
     Snapshot { server: u64, index: u64 },
-    /// The latest answer that a client got to a read was this value; without one, that the key is not set.
+    /// The client's latest completed read returned this value. Without `value`, it found the key unset.
     Read {
         client: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         value: Option<String>,
     },
-    /// So many messages like this are in flight; at least one, unless said otherwise.
+    /// The number of matching messages in flight is in a range. The default is at least one.
     Message {
         #[serde(skip_serializing_if = "Option::is_none")]
         kind: Option<KindName>,
@@ -84,7 +85,7 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         at_most: Option<u64>,
     },
-    /// So many running servers have a role; at least one, unless said otherwise.
+    /// The number of running servers with this role is in a range. The default is at least one.
     Roles {
         role: RoleName,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -94,13 +95,13 @@ pub enum Condition {
     },
     /// A server is up, crashed or paused.
     Status { server: u64, status: StatusName },
-    /// A running server has given the vote of its present term to this candidate; without one, to nobody.
+    /// A running server has voted for this candidate in its current term. Without `candidate`, it has not voted.
     Voted {
         server: u64,
         #[serde(skip_serializing_if = "Option::is_none")]
         candidate: Option<u64>,
     },
-    /// A running server's log holds an entry: at this index, of this term, with this command, if they are named.
+    /// A running server's log has a matching entry.
     Entry {
         server: u64,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -110,9 +111,9 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         command: Option<String>,
     },
-    /// The disk of a server, running or not, holds its log up to this index, or further.
+    /// A server's log is durable at least up to this index. The server need not be running.
     Durable { server: u64, index: u64 },
-    /// So many writes of a server wait for its disk; at least one, unless said otherwise.
+    /// The number of a server's writes that are not yet durable is in a range. The default is at least one.
     Unsynced {
         server: u64,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -120,7 +121,8 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         at_most: Option<u64>,
     },
-    /// A running server lacks so many entries of the longest log of a running server; at least one, unless said otherwise.
+    /// The number of entries by which a running server is behind the longest log of any running server is in a range.
+    /// The default is at least one.
     Behind {
         server: u64,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -128,7 +130,7 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         at_most: Option<u64>,
     },
-    /// What a running leader knows of a follower: the entries up to which its log matches, the next one to be sent.
+    /// A running leader has this `matchIndex` and `nextIndex` for a follower.
     Progress {
         leader: u64,
         follower: u64,
@@ -137,23 +139,23 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         next_index: Option<u64>,
     },
-    /// The state machines of these servers are equal, and the servers run; without a list, those of all that run.
+    /// These servers are running and their state machines are equal. Without `servers`, all running servers are
+    /// compared.
     Agree {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]
         servers: Vec<u64>,
     },
-    /// An operation of a client has ended like this, or not yet: the one with this number among its own, from 1, or else
-    /// the latest.
+    /// A client's operation has this outcome. `number` counts the client's operations from 1, and defaults to the
+    /// latest.
     Operation {
         client: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         number: Option<u64>,
         outcome: OutcomeName,
     },
-    /// So many operations, of this client if one is named, have ended like this, or not yet; at least one, unless said
-    /// otherwise.
+    /// The number of operations with this outcome is in a range. The default is at least one.
     Operations {
         #[serde(skip_serializing_if = "Option::is_none")]
         client: Option<String>,
@@ -163,7 +165,7 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         at_most: Option<u64>,
     },
-    /// So many reads were stale, or writes lost to a conflict; at least one, unless said otherwise.
+    /// The number of stale reads or of write conflicts is in a range. The default is at least one.
     Tally {
         of: TallyName,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -171,18 +173,18 @@ pub enum Condition {
         #[serde(skip_serializing_if = "Option::is_none")]
         at_most: Option<u64>,
     },
-    /// The checker found a violation: of this invariant (`I4`), if one is named.
+    /// The checker has found a violation. `invariant` is an id such as `I4`.
     Violation {
         #[serde(skip_serializing_if = "Option::is_none")]
         invariant: Option<String>,
     },
-    /// A health property was violated: this one (`C2`), if one is named.
+    /// A health property has been violated. `habit` is its id, such as `C2`.
     Lapse {
         #[serde(skip_serializing_if = "Option::is_none")]
         habit: Option<String>,
     },
-    /// A total that was measured so far, before the present step, is at least or at most so much, in the metric's unit. In
-    /// a scenario only: other runs measure nothing by themselves, and this is not true of them.
+    /// A metric's total before the current step is in a range, given in the metric's unit. It works only in a
+    /// scenario's script; elsewhere nothing is measured and the condition is false.
     Metric {
         name: MetricName,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -194,26 +196,25 @@ pub enum Condition {
         #[cfg_attr(feature = "ts", tsify(optional, type = "number"))]
         at_most: Option<Amount>,
     },
-    /// All running members of the cluster have the same log, as far as it is not replaced by snapshots, and know all of it to
-    /// be committed.
+    /// All running members have the same log, apart from compacted entries, and know that all of it is committed.
     Converged,
-    /// What clients saw so far keeps a level of consistency, or does not. Neither is true if that takes more than a million
-    /// steps to say.
+    /// The client history so far satisfies a consistency level, or with `holds: false` violates it. The condition is
+    /// false if the check takes more than a million steps.
     History {
         level: Level,
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default = "is_kept"))]
         holds: bool,
     },
-    /// The opposite.
+    /// The condition is false.
     Not { condition: Box<Condition> },
-    /// All of them.
+    /// All of the conditions are true.
     All { conditions: Vec<Condition> },
-    /// At least one of them.
+    /// At least one of the conditions is true.
     Any { conditions: Vec<Condition> },
 }
 
-/// The roles, by name.
+/// A server's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -226,7 +227,7 @@ pub enum RoleName {
     Leader,
 }
 
-/// Whether a server runs, by name.
+/// Whether a server is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
@@ -238,31 +239,32 @@ pub enum StatusName {
     Paused,
 }
 
-/// How an operation ended, by name.
+/// The outcome of a client's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum OutcomeName {
-    /// It was carried out.
+    /// It took effect.
     Ok,
-    /// It was not carried out and never will be.
+    /// It did not take effect and never will.
     Fail,
-    /// It may or may not have been carried out.
+    /// It may or may not have taken effect.
     Unknown,
-    /// The client waits.
+    /// The client is still waiting.
     Pending,
 }
 
-/// What is counted of a run, by name.
+/// What a `tally` condition counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum TallyName {
-    /// Reads that were answered although a write was completed before they were called which they do not show.
+    /// Reads that missed a write which had completed before they began.
     StaleReads,
-    /// Writes that were lost to another one that had not seen them. Raft has one order for all writes, and none of these.
+    /// Writes that were overwritten by a concurrent write that had not seen them. Raft orders all writes, so it has
+    /// none.
     Conflicts,
 }
 

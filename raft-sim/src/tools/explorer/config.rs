@@ -38,7 +38,7 @@ pub struct ExplorerConfig {
     /// `vote-stickiness` and `check-quorum`.
     #[cfg_attr(feature = "ts", tsify(optional, type = "Partial<Record<RuleName, boolean>>"))]
     pub rules: LiteMap<RuleName, bool>,
-    /// How often things may happen, and how large a state may become.
+    /// Limits on the number of each kind of event and on the size of a state.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub bounds: Bounds,
     /// The changes of membership that may be asked of a leader. By default each spare may be added, and each other server removed.
@@ -58,7 +58,7 @@ pub struct ExplorerConfig {
     /// effect with slow disks or without `persist-term`, because a server's term can then decrease.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub drop_stale: bool,
-    /// The invariants to check, by id (`I4`). Defaults to all that [can be checked](crate::Explorer#what-is-checked).
+    /// The invariants to check, by id (`I4`). Defaults to all that the explorer can check.
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub invariants: Vec<String>,
     /// Actions to run before the search. They count neither as steps nor against the bounds.
@@ -82,7 +82,8 @@ pub enum Opening {
     },
 }
 
-/// How often things may happen (each at most 15 times), and how large a state may become. States beyond are not visited.
+/// Limits on the number of each kind of event (at most 15) and on the size of a state. States beyond them are not
+/// visited.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase", default)]

@@ -139,7 +139,7 @@ pub struct SweepResult {
     pub faults: BTreeMap<FaultKind, u32>,
     /// How often a server became a leader.
     pub elections: u32,
-    /// How many different situations it came through, if they were counted.
+    /// The number of distinct situations reached, if coverage was measured.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", tsify(optional))]
     pub situations: Option<u64>,

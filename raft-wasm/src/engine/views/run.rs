@@ -24,19 +24,19 @@ pub(crate) struct BranchView {
     fork_step: u32,
     head_step: u32,
     end_time_ms: f64,
-    /// How often somebody acted by hand in it.
+    /// The number of the user's actions on this branch.
     actions: usize,
     current: bool,
     name: String,
 }
 
-/// How an expectation of the scenario turned out.
+/// The result of an expectation of the scenario.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ExpectationView {
-    /// In English; what went wrong with its line of the script, if that is what is known.
+    /// The expectation in English, or the reason why its script step failed.
     text: String,
-    /// What is claimed; `null` where its line went wrong.
+    /// The expected condition, or `null` if the script step itself failed.
     #[tsify(type = "Condition | null")]
     condition: Option<Condition>,
     #[tsify(type = "'pending' | 'held' | 'failed'")]
@@ -50,8 +50,8 @@ pub(crate) struct ExpectationView {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct RuleView {
     name: RuleName,
-    /// Without a rule of `raft` the protocol is no longer Raft, and the page says so. The rules of the `world` are about
-    /// the servers around it.
+    /// `raft` for a rule of the protocol, `world` for a rule of the code around the node, such as its storage and
+    /// client sessions.
     #[tsify(type = "'raft' | 'world'")]
     kind: &'static str,
     on: bool,

@@ -11,7 +11,7 @@ use super::{as_record, number, numbers};
 /// Most keys of a state machine in a [`ServerRecord`].
 const MAX_KEYS: usize = 100;
 
-/// A stretch of a log.
+/// A range of entries of a log.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct LogWindow {
@@ -73,12 +73,12 @@ pub(crate) struct ServerRecord {
     transfer_block: Option<Values>,
     /// Clients that wait for an answer to a read.
     waiting_reads: usize,
-    /// Whether a leader may answer reads without asking anybody; `null` for others, and where there are no leases.
+    /// Whether a leader holds a lease; `null` for other servers, and if leases are off.
     #[tsify(type = "boolean | null")]
     lease: Option<bool>,
     #[tsify(type = "SnapshotView | null")]
     snapshot: Option<SnapshotView>,
-    /// The last entry that the snapshot covers which is being taken.
+    /// The last index of the snapshot that is being taken, if there is one.
     #[tsify(type = "number | null")]
     snapshot_begun: Option<f64>,
     /// Whether a rule of Raft is off, so that this is another protocol.
