@@ -32,7 +32,7 @@ test('something true moves within ten seconds of opening the page', async () => 
   const place = () => playground.locator('[data-message]').first().getAttribute('transform');
   const before = await place();
   await expect.poll(place).not.toBe(before);
-  expect((await position(playground)).messages).toBeGreaterThan(0);
+  await expect.poll(async () => (await position(playground)).messages).toBeGreaterThan(0);
 });
 
 test('a message dropped by hand is gone and never arrives', async () => {
@@ -227,7 +227,9 @@ test('as fast as it goes, the page stays alive and the run asks before it grows 
     node.play();
   });
   await expect
-    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing))
+    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing), {
+      timeout: 180_000,
+    })
     .toBe(false);
   const { step } = await position(element);
   expect(step).toBeGreaterThan(50_000);

@@ -63,6 +63,8 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
       'dom.events.testing.asyncClipboard': true,
       // As on a telephone, and in Chromium here: a page is as wide as its window.
       'ui.useOverlayScrollbars': 1,
+      // Firefox's default, which Playwright changes: a page that is opened as a file cannot load modules.
+      'security.fileuri.strict_origin_policy': true,
     },
   });
   const prefer = await patch(sessionOf(browser));
@@ -71,6 +73,7 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
     canShare: false,
     async newContext({ permissions: _, reducedMotion, ...options }) {
       await prefer('ui.prefersReducedMotion', reducedMotion === 'reduce' ? 1 : 0);
+      await prefer('javascript.enabled', options.javaScriptEnabled !== false);
       const context = await openContext(browser, options);
       await context.addInitScript(typeAsReadersDo);
       return context;
@@ -93,7 +96,7 @@ function sessionOf(browser: Browser): Session {
 }
 
 /** Mends all sessions of a browser; resolves to what sets a preference. They hold for all contexts: the last one counts. */
-async function patch(session: Session): Promise<(preference: string, value: number) => Promise<unknown>> {
+async function patch(session: Session): Promise<(preference: string, value: number | boolean) => Promise<unknown>> {
   const ofAll: Session = Object.getPrototypeOf(session);
   const { send, emit } = ofAll;
   const call = (method: string, params: object) => send.call(session, method, params);
@@ -101,9 +104,9 @@ async function patch(session: Session): Promise<(preference: string, value: numb
   const { contexts } = (await call('browsingContext.getTree', { 'moz:scope': 'chrome' })) as {
     contexts: { context: string }[];
   };
-  const prefer = (preference: string, value: number) =>
+  const prefer = (preference: string, value: number | boolean) =>
     call('script.evaluate', {
-      expression: `Services.prefs.setIntPref('${preference}', ${value})`,
+      expression: `Services.prefs.set${typeof value === 'boolean' ? 'Bool' : 'Int'}Pref('${preference}', ${value})`,
       target: { context: contexts[0]?.context },
       awaitPromise: false,
     });
