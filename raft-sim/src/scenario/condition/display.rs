@@ -26,7 +26,7 @@ impl fmt::Display for Condition {
             Self::State { server, key, value: Some(value) } => write!(f, "S{server} has {key} = {value}"),
             Self::State { server, key, value: None } => write!(f, "S{server} has no {key}"),
             Self::Config { server, voters, outgoing, learners } => {
-                write!(f, "S{server} goes by the configuration of voters {}", Ids(voters))?;
+                write!(f, "S{server} has the voters {}", Ids(voters))?;
                 if !outgoing.is_empty() {
                     write!(f, " with {}", Ids(outgoing))?;
                 }
@@ -96,15 +96,14 @@ impl fmt::Display for Condition {
                 at_most.map_or(Ok(()), |most| write!(f, ", at most {most}"))?;
                 write!(f, " {}", metric.unit())
             }
-            Self::Lapse { habit: Some(habit) } => write!(f, "the habit {habit} is broken"),
-            Self::Lapse { habit: None } => write!(f, "a habit is broken"),
+            Self::Lapse { habit: Some(habit) } => write!(f, "health property {habit} is violated"),
+            Self::Lapse { habit: None } => write!(f, "a health property is violated"),
             Self::Violation { invariant: Some(invariant) } => write!(f, "{invariant} is violated"),
             Self::Violation { invariant: None } => write!(f, "an invariant is violated"),
             Self::Converged => write!(f, "all running servers agree, and all is committed"),
             Self::History { level, holds } => {
-                let name = level.name();
-                let verb = if *holds { "has nothing to object to" } else { "objects to" };
-                write!(f, "the judge of {name} {verb} what clients saw")
+                let verb = if *holds { "satisfies" } else { "violates" };
+                write!(f, "the client history {verb} the level {}", level.name())
             }
             Self::Not { condition } => match &**condition {
                 Self::Violation { invariant: None } => write!(f, "no invariant is violated"),
@@ -119,7 +118,7 @@ impl fmt::Display for Condition {
                 Self::Committed { server: Some(server), index, .. } => {
                     write!(f, "S{server} does not know entry {index} to be committed")
                 }
-                other => write!(f, "it is not so that {other}"),
+                other => write!(f, "it is false that {other}"),
             },
             Self::All { conditions } => f.write_str(&list(conditions, "; and ")),
             Self::Any { conditions } => f.write_str(&list(conditions, "; or ")),
