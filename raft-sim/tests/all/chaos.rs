@@ -223,6 +223,13 @@ fn the_seeds_see_everything() {
     assert!(unseen.is_empty(), "never seen: {unseen:?}");
 }
 
+/// Goal: a leader whose first commit comes after its first heartbeat, from a majority that never answers again, may count
+/// the silence from that heartbeat (C3).
+#[test]
+fn a_late_first_commit_does_not_shorten_the_quorum_check() {
+    survives(Style::Calm, 14_044..14_045);
+}
+
 /// Goal: 5,000 seeds of each style, more than a run of all tests has time for.
 #[test]
 #[ignore = "takes minutes"]

@@ -313,12 +313,12 @@ impl Conduct {
         };
         let quorum =
             Time(node.configuration().reached(QuorumRule::Majority, |voter| answered(voter).0).min(world.now().0));
-        // A new leader counts from its first heartbeat.
-        let is_new = node.revision() > Revision::V1 && !node.has_committed_in_term();
-        let grace = if is_new { node.options().heartbeat_interval.0 } else { 0 };
-        let ticks = node.options().election_timeout_min.0 + grace + 1;
-        let timeout = Time(ticks * Time::TICK_US * 1_000 / u64::from(server.clock_rate_permille()));
-        if world.now() > quorum.after(timeout) {
+        let span = |ticks: u64| Time(ticks * Time::TICK_US * 1_000 / u64::from(server.clock_rate_permille()));
+        // A new leader counts from its first heartbeat, and a commit after that heartbeat does not undo this.
+        let heartbeat = node.options().heartbeat_interval.0;
+        let is_new = !node.has_committed_in_term() || quorum < leadership.since.after(span(heartbeat));
+        let grace = if is_new && node.revision() > Revision::V1 { heartbeat } else { 0 };
+        if world.now() > quorum.after(span(node.options().election_timeout_min.0 + grace + 1)) {
             let fact = format!("S{} leads, but no quorum has answered since {quorum}", node.id());
             self.lapse(Habit::QuorumChecked, world.now(), fact);
         }
