@@ -114,7 +114,7 @@ test('up and down move between servers and messages, and Enter selects', async (
 });
 
 test('buttons, tabs, sliders and the scrubber can all be reached', async () => {
-  for (const selector of [
+  let unreached = [
     '[data-do="reset"]',
     '[data-server]',
     '[data-act="crash"]',
@@ -124,9 +124,16 @@ test('buttons, tabs, sliders and the scrubber can all be reached', async () => {
     '[data-do="play"]',
     '.speed input',
     '[data-do="fork"]',
-  ]) {
-    await tabTo(page, selector);
+  ];
+  // In one pass: after the last control, Firefox moves the focus out of the page.
+  for (let i = 0; i < 120 && unreached.length > 0; i++) {
+    await page.keyboard.press('Tab');
+    unreached = await element.evaluate(
+      (node, selectors) => selectors.filter((selector) => !node.shadowRoot?.activeElement?.matches(selector)),
+      unreached,
+    );
   }
+  expect(unreached).toEqual([]);
 });
 
 test('in an article, shortcuts work only while the focus is inside', async () => {

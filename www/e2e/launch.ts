@@ -65,6 +65,8 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
       'ui.useOverlayScrollbars': 1,
       // Firefox's default, which Playwright changes: a page that is opened as a file cannot load modules.
       'security.fileuri.strict_origin_policy': true,
+      // Playwright's clicks do not reach an iframe that runs in another process.
+      'fission.webContentIsolationStrategy': 0,
     },
   });
   const prefer = await patch(sessionOf(browser));

@@ -6,6 +6,7 @@ import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
 import { openPanel, position, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
+import { tap } from './pointing.js';
 
 const site = useSite();
 let page: Page;
@@ -113,11 +114,11 @@ test('the menu of a link cuts one direction, and opens the form', async () => {
 test('on a phone a tap opens the menu inside the playground, and a tap elsewhere closes it', async () => {
   await open({ viewport: { width: 390, height: 844 }, hasTouch: true });
   for (const id of [1, 2, 3]) {
-    await server(id).tap();
+    await tap(server(id));
     const { x = -1, y = -1, width = 0, height = 0 } = (await menu().boundingBox()) ?? {};
     const top = (await element.boundingBox())?.y ?? 0;
     expect(Math.min(x, y - top, 390 - x - width, 844 - y - height)).toBeGreaterThanOrEqual(0);
-    await element.locator('.top').tap({ position: { x: 2, y: 2 } });
+    await tap(element.locator('.top'), { x: 2, y: 2 });
     expect(await menu().isVisible()).toBe(false);
   }
 });

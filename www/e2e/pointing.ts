@@ -12,9 +12,9 @@ export function doubleClick(target: Locator): Promise<void> {
   return browserName === 'firefox' ? press(target, 'mouse', 2) : target.dblclick();
 }
 
-/** Touches an element with a finger, at a place counted from its corner. */
-export function tap(target: Locator, position: Point): Promise<void> {
-  return browserName === 'firefox' ? press(target, 'touch', 1, position) : target.tap({ position });
+/** Touches an element with a finger, in its middle or at a place counted from its corner. */
+export function tap(target: Locator, position?: Point): Promise<void> {
+  return browserName === 'firefox' ? press(target, 'touch', 1, position) : target.tap(position && { position });
 }
 
 /**

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { position, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
+import { tap } from './pointing.js';
 
 const site = useSite();
 
@@ -78,9 +79,9 @@ test('mentions are reached by keyboard, and Escape clears the highlight', async 
 
 test('a tapped mention stays highlighted until the next tap', async () => {
   const { page, first } = await openArticle({ hasTouch: true });
-  await page.tap('#server');
+  await tap(page.locator('#server'));
   await expect.poll(() => servers(first)).toEqual(['2']);
-  await page.tap('#other');
+  await tap(page.locator('#other'));
   await expect.poll(() => servers(page.locator(SECOND))).toEqual(['3']);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => servers(first)).not.toContain('2');
