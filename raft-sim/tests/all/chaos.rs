@@ -230,6 +230,12 @@ fn a_late_first_commit_does_not_shorten_the_quorum_check() {
     survives(Style::Calm, 14_044..14_045);
 }
 
+/// Goal: without the no-op, a trial keeps writing while one leader after another commits its own demotion and steps down.
+#[test]
+fn each_leaving_leader_gets_a_write_without_the_no_op() {
+    survives(Style::Full, 11_539..11_540);
+}
+
 /// Goal: 5,000 seeds of each style, more than a run of all tests has time for.
 #[test]
 #[ignore = "takes minutes"]

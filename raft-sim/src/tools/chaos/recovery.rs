@@ -95,9 +95,14 @@ impl RecordedRun {
         self.expect(|world| is_led.holds(world), Unhealthy::NoLeader)?;
         self.write_until_acknowledged()?;
         let is_agreed = |world: &World| world.leader().is_some() && Condition::Converged.holds(world);
-        let deadline = self.world().now().after(self.timeout());
-        // Without a no-op, a newly elected leader learns what is committed only through another write (§5.4.2).
-        if !recovery.has_no_op && !self.run_until(deadline, is_agreed)? {
+        // Without a no-op, a newly elected leader learns what is committed only through another write (§5.4.2). That write
+        // may commit the leader's own removal, so each server that is leaving may need one.
+        let more_writes = if recovery.has_no_op { 0 } else { self.world().servers().len() };
+        for _ in 0..more_writes {
+            let deadline = self.world().now().after(self.timeout());
+            if self.run_until(deadline, is_agreed)? {
+                break;
+            }
             self.write_until_acknowledged()?;
         }
         self.expect(is_agreed, Unhealthy::Diverged)?;
