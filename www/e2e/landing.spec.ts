@@ -91,7 +91,8 @@ test('the run of the Sandbox survives Learn, Back and a reload of the landing pa
   await element.waitFor();
   expect([await landing(page).count(), await crashed()]).toEqual([0, 1]);
 
-  await page.goBack();
+  // In Firefox, `goBack` waits for a load event that this step does not fire.
+  await page.evaluate(() => history.back());
   await landing(page).waitFor();
   await page.reload();
   await barLink(page, 'sandbox').click();

@@ -61,9 +61,9 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
     const lettersOf = (text: SVGTextElement) => {
       const { x, y, width, height } = text.getBBox();
       const { a, d, e, f } = text.getScreenCTM() as DOMMatrix;
-      // A Chinese font may leave half as much again empty above and below them.
+      // The box can be much taller than the letters: Firefox adds the outline, and a Chinese font has empty space.
       const [size, line] = [Number.parseFloat(getComputedStyle(text).fontSize), Number(text.getAttribute('y'))];
-      const [top, bottom] = [Math.max(y, line - size), Math.min(y + height, line + size / 4)];
+      const [top, bottom] = [Math.max(y, line - 0.9 * size), Math.min(y + height, line + size / 4)];
       return new DOMRect(a * x + e, d * top + f, a * width, d * (bottom - top));
     };
     const boxOf = (part: Element, of: number) => {
