@@ -44,9 +44,9 @@ function drop(name: string, text: string): Promise<void> {
   );
 }
 
+/** Without the dialog, which an automated Firefox opens only once for an input. */
 async function pick(name: string, buffer: Buffer): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), el('[data-do="open-history"]').click()]);
-  await chooser.setFiles({ name, mimeType: 'text/plain', buffer });
+  await shownPanel(element).locator('input[type="file"]').setInputFiles({ name, mimeType: 'text/plain', buffer });
   await expect.poll(() => el('.history-file b').textContent()).toBe(name);
 }
 
@@ -81,6 +81,9 @@ test('a dropped Jepsen history is drawn and checked, a broken one is refused, an
 test('the picker opens every format, also in UTF-16', async () => {
   await open();
   await openPanel(element, 'history');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), el('[data-do="open-history"]').click()]);
+  await chooser.setFiles({ name: 'first.edn', mimeType: 'text/plain', buffer: fixture('named-processes.edn') });
+  await expect.poll(clients).toEqual(['alice', 'bob']);
   for (const name of ['jepsen.edn', 'jepsen.json', 'history.txt', 'jepsen-log.txt', 'stale-read.jsonl']) {
     await pick(name, fixture(name));
     await expect.poll(status, { message: name }).toMatch(/linearizable\. Checked \d+ operations/i);
