@@ -97,7 +97,7 @@ export abstract class Acting {
     return this.act({ type: 'heal' });
   }
 
-  /** Fires a server's election timer now. This voids the leader's lease, so a lease read may be stale afterwards. */
+  /** Fires a server's election timer now. An early timeout voids the leader's lease, so a lease read may be stale. */
   timeout(server: ServerRef): ActOutcome {
     return this.act({ type: 'timeout', server: serverId(server) });
   }
