@@ -66,14 +66,27 @@ test('a click on a message pauses the run until its menu closes', { tags: 'quick
   expect(problems).toEqual([]);
 });
 
-test('a message that flies is chosen with a finger', async () => {
-  await open({ hasTouch: true });
-  await play();
-  const { x, y } = await onMessage();
+test.each(['mouse', 'finger'])('a message that flies on from under a %s is still the one chosen', async (pointer) => {
+  await open({ hasTouch: pointer === 'finger' });
+  await expect.poll(() => element.locator('[data-message]').count()).toBeGreaterThan(200);
   const ring = element.locator('.ring-view');
+  const pressed = await ring.evaluateHandle((root) => {
+    const found: { id?: string | undefined } = {};
+    const node = (root.getRootNode() as ShadowRoot).host as Playground;
+    root.addEventListener('pointerdown', ({ target }) => {
+      found.id = (target as Element).closest<SVGElement>('[data-message]')?.dataset.message;
+      node.cluster?.advance(50);
+      node.refresh();
+    });
+    return found;
+  });
+  const { x, y } = await onMessage();
   const box = await ring.boundingBox();
-  await tap(ring, { x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) });
-  await expect.poll(() => element.locator('[data-message].selected').count()).toBe(1);
+  // The delay lets the page draw the new positions between press and release.
+  if (pointer === 'mouse') await page.mouse.click(x, y, { delay: 200 });
+  else await tap(ring, { x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) });
+  const { id } = await pressed.jsonValue();
+  await expect.poll(() => element.locator(`[data-message="${id}"].selected`).count()).toBe(1);
   expect(problems).toEqual([]);
 });
 

@@ -76,6 +76,8 @@ export class RingView extends View {
   /** What the links were last drawn from. */
   #linksOf: readonly unknown[] = [];
   #tabStop: Element | null = null;
+  /** The message that the pointer last went down on. By the time of the click it may have flown on. */
+  #pressed: SVGElement | null = null;
 
   constructor(host: ViewHost, hooks: RingHooks) {
     super(host);
@@ -97,6 +99,9 @@ export class RingView extends View {
       hooks.invalidate();
     });
     this.#resize.observe(this.root);
+    this.svg.addEventListener('pointerdown', ({ target }) => {
+      this.#pressed = (target as Element).closest('[data-message]');
+    });
     this.svg.addEventListener('click', this.#onClick);
     this.svg.addEventListener('contextmenu', this.#onClick);
     this.svg.addEventListener('keydown', this.#onKey);
@@ -253,11 +258,12 @@ export class RingView extends View {
   };
 
   readonly #onClick = (event: MouseEvent): void => {
-    const mark = (event.target as Element).closest<SVGElement>(MARKS);
-    if (!mark || (event.type === 'contextmenu' && !this.#state?.interactive)) return;
-    event.preventDefault();
     // A click that a screen reader makes has no pointer.
     const hasPointer = event.detail > 0 || event.button === 2;
+    const mark =
+      hasPointer && this.#pressed?.isConnected ? this.#pressed : (event.target as Element).closest<SVGElement>(MARKS);
+    if (!mark || (event.type === 'contextmenu' && !this.#state?.interactive)) return;
+    event.preventDefault();
     this.#activate(mark, hasPointer ? new DOMRect(event.clientX, event.clientY) : null);
   };
 
