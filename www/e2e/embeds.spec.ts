@@ -160,16 +160,18 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
   await page.goto(new URL('host-page.html', site.url).href);
   const broken = await ready(page, '#split-brain');
   const healthy = await ready(page, '#figure-8');
-  await broken.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(3));
-  const codes = await page.evaluate(() => {
-    const [instance] = (globalThis as unknown as { made: WebAssembly.Instance[] }).made;
-    const memory = instance?.exports.memory as WebAssembly.Memory;
-    new Uint8Array(memory.buffer).fill(0xff);
+  const codes = await broken.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
+    const { made } = globalThis as unknown as { made: WebAssembly.Instance[] };
+    const memories = () => made.map(({ exports }) => new Uint8Array((exports.memory as WebAssembly.Memory).buffer));
+    // The two figures start in either order. This one's memory is the one that its steps change.
+    const before = memories().map((bytes) => bytes.slice());
+    node.step(3);
+    memories()
+      .find((bytes, i) => bytes.some((byte, at) => byte !== before[i]?.[at]))
+      ?.fill(0xff);
     const codes: string[] = [];
-    document
-      .querySelector('#split-brain')
-      ?.addEventListener('error', (event) => codes.push((event as CustomEvent).detail.code));
-    (document.querySelector('#split-brain') as HTMLElementTagNameMap['raft-playground']).step();
+    node.addEventListener('error', (event) => codes.push((event as unknown as CustomEvent).detail.code));
+    node.step();
     return codes;
   });
   expect(codes).toContain('panic');
