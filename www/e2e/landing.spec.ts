@@ -6,6 +6,7 @@ import { readCurriculum } from '../../scripts/lib/course.mjs';
 import { faults } from './axe.js';
 import { position, ready } from './element.js';
 import { useSite } from './harness.js';
+import { keeps } from './kept.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -81,6 +82,7 @@ test('the run of the Sandbox survives Learn, Back and a reload of the landing pa
   const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
   await landing(page).getByRole('link', { name: 'Open the Sandbox' }).click();
   const element = await ready(page, '#playground');
+  await keeps(page);
   await element.locator('.inspector [data-act="crash"]').click();
   const crashed = async () => (await position(element)).statuses.filter((status) => status === 1).length;
   await expect.poll(crashed).toBe(1);
