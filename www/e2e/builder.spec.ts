@@ -178,7 +178,7 @@ for (const [locale, heading] of [
     await choose(page, 'width', 'phone');
     expect(await width()).toBe(360);
     await page.setViewportSize({ width: 360, height: 800 });
-    expect(await page.locator('main').evaluate((node) => node.scrollWidth)).toBeLessThanOrEqual(360);
+    await expect.poll(() => page.locator('main').evaluate((node) => node.scrollWidth)).toBeLessThanOrEqual(360);
     expect(problems).toEqual([]);
   });
 }

@@ -230,8 +230,8 @@ test('every view draws, also on a phone, and the poster is an SVG of the moment'
   expect(poster).toContain('<title>Two servers store x=1.</title>');
   expect(poster).toContain('>S5</text>');
   await page.setViewportSize({ width: 360, height: 740 });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   await drawn(page);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   expect(await faults(page)).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -277,7 +277,7 @@ test('the end of long logs stays in view when the page gets narrow', async () =>
   await page.setViewportSize({ width: 360, height: 800 });
   await expect.poll(async () => (await indexes()).length).toBeLessThan(10);
   expect(await indexes()).toContain(await lastIndex());
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
 for (const width of [360, 1280]) {
