@@ -1,6 +1,6 @@
 import type { DebugTarget } from './devtools/target.js';
 import type { AttachOptions, RaftConsole } from './devtools.js';
-import { adoptOptions, figureOf, isLazy, languageOf, sourceOf, speedOf } from './element/attributes.js';
+import { adoptOptions, figureOf, isLazy, isPlain, languageOf, sourceOf, speedOf } from './element/attributes.js';
 import { replaceFences } from './element/fences.js';
 import { showPoster } from './element/poster.js';
 import { followProse } from './element/prose.js';
@@ -45,7 +45,7 @@ export interface RaftMoment {
  * @attr preset - For a free cluster: `paper` (no pre-vote, no check-quorum) or `production`. It also adds spare servers.
  * @attr seed - Seed of the run. It overrides a scenario's seed; recordings and links keep theirs.
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
- * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`.
+ * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `history`, `metrics` and `caption`. Default: `ring caption`. Name them, so that the figure plays its script as a story.
  * @attr start - Where the run opens, and where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
  * @attr end - Where a figure ends, in the same form. Default: the end of the script. With `full` controls, the rest of the script is dropped, so that the user takes over.
  * @attr loop - A playing figure starts over at its end.
@@ -216,8 +216,9 @@ export class RaftPlayground extends Base {
     this.#withPlayer((player) => player.stepBack(n));
   }
 
-  /** Shows a recorded step of the current branch. */
+  /** Shows a recorded step of the current branch. In a figure, that can be any step of the script. */
   seek(step: number): void {
+    this.#later(({ store }) => store.attempt(() => store.recordUpTo(step)));
     this.#withPlayer((player) => player.seek(step));
   }
 
@@ -299,6 +300,7 @@ export class RaftPlayground extends Base {
         t,
         speed: speedOf(this),
         figure: () => figureOf(this),
+        isPlain: () => isPlain(this),
         notify: (type, detail) => this.#notify(type, detail),
         reflect: (name, value) => this.#reflect(name, value),
       });
@@ -323,7 +325,8 @@ export class RaftPlayground extends Base {
     if (!playground || this.#look(language) === this.#drawn) return;
     try {
       const { loadStrings } = await import('./shell/playground.js');
-      const t = await loadStrings(language);
+      const { store } = playground;
+      const [t] = await Promise.all([loadStrings(language), store.cluster && store.prepare(store.cluster)]);
       if (turn !== this.#redraws || playground !== this.#playground) return;
       this.#drawn = this.#look(language);
       playground.remount(t);
@@ -445,6 +448,7 @@ export class RaftPlayground extends Base {
     const figure = figureOf(this);
     return [
       figure?.show,
+      this.hasAttribute('show'),
       figure?.controls,
       figure?.compare,
       figure?.isLesson,

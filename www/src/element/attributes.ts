@@ -3,6 +3,8 @@ import type { Source } from '../state/source.js';
 import { optionsIn } from './fences.js';
 
 const DEFAULT_SPEED = 0.04;
+/** The attributes that release 172bb09 did not have. */
+const SINCE_4B4F5F8 = 'show start end loop compare highlight home height layout tab preset page-nav'.split(' ');
 
 /** A scenario that is written inside the element, as JSON or in the text form. */
 export function scriptIn(element: Element): string | undefined {
@@ -55,6 +57,15 @@ export function figureOf(element: Element): FigureOptions | null {
     start: element.getAttribute('start'),
     end: element.getAttribute('end'),
   };
+}
+
+/** Whether the markup is valid in release 172bb09. Such an element plays its run plainly, as it did there, and not as a story. */
+export function isPlain(element: Element): boolean {
+  const usesLaterMarkup =
+    SINCE_4B4F5F8.some((name) => element.hasAttribute(name)) ||
+    element.getAttribute('loading') === 'eager' ||
+    scriptIn(element) !== undefined;
+  return !usesLaterMarkup;
 }
 
 /** Markup without `show` or a script in place loads at once, because programs wait for its `ready` event. */

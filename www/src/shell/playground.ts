@@ -23,6 +23,7 @@ export interface PlaygroundOptions {
   speed: number;
   /** The element's current options, if it is a figure. */
   figure(): FigureOptions | null;
+  isPlain(): boolean;
   notify: Notify;
   reflect(attribute: 'rule' | 'variant', value: string | undefined): boolean;
 }
@@ -41,7 +42,7 @@ export class Playground {
   #home: string | null | undefined;
 
   constructor(root: ShadowRoot, options: PlaygroundOptions) {
-    const { t, speed, figure, notify, reflect } = options;
+    const { t, speed, figure, isPlain, notify, reflect } = options;
     this.#root = root;
     this.#options = options;
     const { signal } = this.#lifetime;
@@ -58,6 +59,7 @@ export class Playground {
         },
         reflect,
         figure,
+        isPlain,
         announce: (kind, text) => this.#shell.announcer?.say(kind, text),
       },
       { speed, still: motion.matches, ...modeOf(figure()) },
@@ -77,9 +79,10 @@ export class Playground {
     store.say('');
     try {
       const { cluster } = store;
-      const isSameKind = store.state.compact === (figure !== null);
+      const isSameKind =
+        !cluster || (store.state.compact === (figure !== null) && store.state.plain === store.playsPlainly(cluster));
       if (figure) checkViews(figure.show);
-      store.set({ ...modeOf(figure), story: isSameKind || !cluster ? store.state.story : store.storyFor(cluster) });
+      store.set({ ...modeOf(figure), ...(isSameKind ? {} : store.storyFor(cluster)) });
     } catch (error) {
       store.set({ compact: true });
       store.fail(error, true);
@@ -104,7 +107,8 @@ export class Playground {
   /** Plays on to a numbered caption. If that is not ahead, or the user prefers reduced motion, it is shown at once. */
   playTo(number: number): void {
     const { store } = this;
-    if (!store.story) this.goTo(number > 1 ? String(number - 1) : '0ms');
+    if (store.story) store.rejoinStory();
+    else this.goTo(number > 1 ? String(number - 1) : '0ms');
     if (store.state.still || !store.playTo(number)) this.goTo(String(number));
     this.refresh();
   }

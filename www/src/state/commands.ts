@@ -86,12 +86,12 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     const { headStep } = cluster.frame().header;
     store.say('');
     if (store.breakpoints.aim(null)) player.rush(headStep);
-    else if (store.state.compact && store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY);
+    else if (store.state.compact && store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY, store.track);
     else player.seek(headStep);
   }),
   seekStep: onRun(({ player }, step) => player.seek(step)),
   seekTime: paused(({ cluster }, timeMs) => cluster.seekTime(Math.min(timeMs, cluster.frame().header.endTimeMs))),
-  seekStory: paused(({ store }, at) => store.storyPlayer?.show(at)),
+  seekStory: paused(({ store }, at) => store.storyPlayer?.show(at, store.track)),
   moment: paused(({ store, cluster }, moment) => showMoment(store, cluster, moment)),
   mark: onRun(jumpToMark),
 
@@ -224,6 +224,7 @@ function explain({ store, cluster }: Context, event: number | null, subject: Sel
 }
 
 function showMoment(store: Store, cluster: Cluster, moment: string): void {
+  store.rejoinStory();
   const { story } = store.state;
   const run = pacedRun(cluster);
   if (story && cluster.frame().header.branch !== story.branch) cluster.switchBranch(story.branch, 0);

@@ -1,7 +1,7 @@
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedOf(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
-  const shown = controls === 'full' ? 'controls' : `controls="${controls}"`;
+  const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
   return `<script type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
 }
 

@@ -185,6 +185,7 @@ export class RunLoader {
     const runs = await part(import('./session-restore.js'))
       .then(async ({ restore }) => {
         const restored = await restore(session, store);
+        if (restored) await store.prepare(restored.shown.cluster);
         restored?.apply(request === this.#request);
         return restored;
       })
@@ -247,6 +248,7 @@ export class RunLoader {
     let cluster: Cluster | null = null;
     try {
       cluster = await openSource(source);
+      await store.prepare(cluster);
       const selection = selectionIn(source.text ?? source.src ?? '', cluster.frame().header.servers);
       if (request !== this.#request) {
         cluster.dispose();

@@ -43,6 +43,11 @@ const LINK = /^#(?:v\d+:|.*$)/;
 const SNIFFED = 20_000;
 const UNTITLED = 'Raft';
 
+const fromTextForm = new WeakSet<Cluster>();
+
+/** Whether the run's scenario was compiled from the text form. */
+export const isFromTextForm = (cluster: Cluster): boolean => fromTextForm.has(cluster);
+
 export async function openSource(source: Source): Promise<Cluster> {
   const cluster = await openRun(source);
   try {
@@ -106,8 +111,10 @@ async function openLink(link: string, source: Source): Promise<Cluster> {
 async function openText(text: string, source: Source): Promise<Cluster> {
   if (LINK.test(text)) return openLink(text, source);
   if (SAVED.test(text)) return openRecording(text, source);
-  if (isTextForm(text)) return openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
-  return isScenario(parse(text)) ? openScenario(text, source) : openRecording(text, source);
+  if (!isTextForm(text)) return isScenario(parse(text)) ? openScenario(text, source) : openRecording(text, source);
+  const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
+  fromTextForm.add(cluster);
+  return cluster;
 }
 
 function isScenario(parsed: unknown): parsed is object {

@@ -6,7 +6,7 @@ import type { Hit } from '../model/breakpoints.js';
 import { captionOf } from '../model/caption.js';
 import { type FigureOptions, showsText } from '../model/figure.js';
 import type { Words } from '../model/index.js';
-import { endOf, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
+import { endOf, extendedTo, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
 import { layoutOf, type Tab } from '../model/tabs.js';
 import { type Going, Player, type Scheduler } from '../player.js';
 import { AuthorState } from './author-state.js';
@@ -20,7 +20,8 @@ import { PlayableRun } from './playable.js';
 import { RunLoader } from './run-loader.js';
 import { type Notify, RunMonitor } from './run-monitor.js';
 import { RunSummary } from './run-summary.js';
-import { pacedRun, runAhead } from './story.js';
+import { isFromTextForm } from './source.js';
+import { pacedRun, previewStory, runAhead } from './story.js';
 import { readingMs, StoryPlayer } from './story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
 
@@ -37,6 +38,8 @@ export interface Host {
   reflect?(attribute: 'rule' | 'variant', value: string | undefined): boolean;
   /** The element's options, if it is a figure. */
   figure?(): FigureOptions | null;
+  /** Whether the element's markup asks for plain playback. */
+  isPlain?(): boolean;
   /** Speaks through the live region. A later text of the same kind replaces one that is still waiting. */
   announce(kind: string, text: string): void;
 }
@@ -69,7 +72,15 @@ export class Store {
   readonly loader = new RunLoader(this);
   readonly #fields: { [K in keyof UiState]: Signal<UiState[K]> };
   readonly #revision = signal(0);
-  readonly #firstAction = computed(() => this.cluster?.actions(0, 0, 1)[0]);
+  /** The action with which the user has left the story. */
+  readonly #firstAction = computed(() => {
+    const { story } = this.state;
+    return story ? this.cluster?.actions(story.branch, story.actions ?? 0, 1)[0] : undefined;
+  });
+  /** The stories of runs that a figure plays plainly. */
+  readonly #previews = new WeakMap<Cluster, Story | null>();
+  /** `playTo` is under way. It follows the story's pace, also in plain playback. */
+  #isPlayingTo = false;
   #run: OpenRun | null = null;
   #suspended = false;
   /** The breakpoint hit that the player is stopping at. */
@@ -106,8 +117,18 @@ export class Store {
     const { story } = state;
     if (!cluster || !story) return null;
     const { branch, step } = cluster.frame().header;
-    const last = state.compact ? story.headStep : (this.#firstAction.value?.step ?? Number.POSITIVE_INFINITY);
-    return branch === story.branch && step <= last ? story : null;
+    if (branch !== story.branch) return null;
+    const isRunAhead = state.compact && !state.plain;
+    const last = isRunAhead ? story.headStep : (this.#firstAction.value?.step ?? Number.POSITIVE_INFINITY);
+    return step <= last ? story : null;
+  }
+
+  /** What a figure's timeline shows: the story and, in plain playback, what has been played after it. */
+  get track(): Story | null {
+    const { cluster, story } = this;
+    if (!cluster || !story || !this.state.plain) return story;
+    const { headStep, endTimeMs } = cluster.frame().header;
+    return extendedTo(story, { step: headStep, timeMs: endTimeMs });
   }
 
   /** The caption of the current position. */
@@ -158,7 +179,8 @@ export class Store {
 
   /** Shows a run from its current step. `breaks` names an invariant that it is known to violate. */
   open(cluster: Cluster, view: RunView = newRunView(), breaks?: string): void {
-    const story = this.storyFor(cluster);
+    const playback = this.storyFor(cluster);
+    this.#isPlayingTo = false;
     this.breakpoints.meet(cluster);
     const storyPlayer = new StoryPlayer(new PlayableRun(cluster, this.breakpoints), pacedRun(cluster), {
       story: () => this.#pacedStory(),
@@ -180,7 +202,7 @@ export class Store {
     this.#run = { cluster, player, storyPlayer, monitor, summary, operator: new Operator(), stopListening };
     this.set({
       ...view,
-      story,
+      ...playback,
       playing: false,
       traffic: false,
       goal: null,
@@ -193,18 +215,54 @@ export class Store {
     this.host.notify('ready', { servers: cluster.frame().header.servers, seed, scenario: experiment.id });
   }
 
-  /** A figure plays its run ahead. The application records only what has been played, and knows only the stories of lessons. */
-  storyFor(cluster: Cluster): Story | null {
+  /** Whether a run is played as in release 172bb09, which did not have the text form. */
+  playsPlainly(cluster: Cluster): boolean {
+    return (this.host.isPlain?.() ?? false) && !isFromTextForm(cluster);
+  }
+
+  /** Finds the story of a run that a figure is about to play plainly. */
+  async prepare(cluster: Cluster): Promise<void> {
     const figure = this.host.figure?.();
-    return figure ? runAhead(cluster, figure) : (lessonFor(cluster)?.story ?? null);
+    if (figure && this.playsPlainly(cluster) && !this.#previews.has(cluster))
+      this.#previews.set(cluster, await previewStory(cluster, figure));
+  }
+
+  /**
+   * A figure plays its run ahead, unless it plays plainly. The application records only what has been played, and knows only the
+   * stories of lessons.
+   */
+  storyFor(cluster: Cluster): Pick<UiState, 'story' | 'plain'> {
+    const [figure, plain] = [this.host.figure?.(), this.playsPlainly(cluster)];
+    if (figure && !plain) return { story: runAhead(cluster, figure), plain };
+    return { story: this.#previews.get(cluster) ?? lessonFor(cluster)?.story ?? null, plain };
+  }
+
+  /** Executes a figure's script up to a step that has not been played yet, so that it can be sought. */
+  recordUpTo(step: number): void {
+    const { cluster, story, state } = this;
+    if (!cluster || !story || !state.compact || this.#firstAction.value) return;
+    const [{ headStep }, last] = [cluster.frame().header, Math.min(step, story.headStep)];
+    if (!(last > headStep)) return;
+    cluster.seek(headStep);
+    for (let at = headStep; at < last && cluster.step(); ) at++;
+  }
+
+  /** In a figure that plays plainly, an action is on the story's own branch. The story then continues on a new branch, without it. */
+  rejoinStory(): void {
+    const { cluster, state } = this;
+    const action = this.#firstAction.value;
+    if (!cluster || !state.story || !state.compact || !state.plain || !action) return;
+    cluster.switchBranch(state.story.branch, action.step);
+    this.set({ story: { ...state.story, branch: cluster.fork(), actions: 0 } });
   }
 
   /** Plays on to a numbered caption and stops there. `false`: it is not ahead. */
   playTo(number: number): boolean {
     const { story, storyPlayer } = this;
     const stop = story?.stops.find((one) => one.number === number);
-    if (!stop || !storyPlayer || stop.at <= storyPlayer.timeMs) return false;
+    if (!story || !stop || !storyPlayer || stop.at <= storyPlayer.placeIn(story)) return false;
     this.play();
+    this.#isPlayingTo = true;
     storyPlayer.goal = stop.at;
     return true;
   }
@@ -283,6 +341,7 @@ export class Store {
   /** The story that sets the pace of playback. In the application the run continues after it. */
   #pacedStory(): Story | null {
     const { story, cluster } = this;
+    if (this.state.plain) return this.#isPlayingTo ? story : null;
     if (!story || !cluster || this.state.compact) return story;
     return this.player?.rushing || hasReached(cluster.frame().header, endOf(story)) ? null : story;
   }
@@ -303,6 +362,7 @@ export class Store {
 
   #onPlayerState({ playing, speed }: Player): void {
     if (playing !== this.state.playing) this.host.announce('state', this.t.saysState(playing));
+    this.#isPlayingTo &&= playing;
     this.set({ playing, speed });
     this.changed();
     // Last, because a listener may resume the run.

@@ -38,7 +38,7 @@ export class StoryPlayer implements Playable {
 
   get timeMs(): number {
     const story = this.#options.story();
-    return story ? this.#placeIn(story) : this.#run.timeMs;
+    return story ? this.placeIn(story) : this.#run.timeMs;
   }
 
   get step(): number {
@@ -52,7 +52,7 @@ export class StoryPlayer implements Playable {
   get nextTimeMs(): number {
     const story = this.#options.story();
     if (!story) return this.#run.nextTimeMs;
-    const at = this.#placeIn(story);
+    const at = this.placeIn(story);
     return at >= (this.goal ?? endOf(story).at) && (this.goal !== null || !this.#options.loops()) ? -1 : at;
   }
 
@@ -71,7 +71,7 @@ export class StoryPlayer implements Playable {
   advanceTo(target: number, maxSteps: number): number {
     const story = this.#options.story();
     if (!story) return this.#run.advanceTo(target, maxSteps);
-    const from = this.#placeIn(story);
+    const from = this.placeIn(story);
     const end = endOf(story).at;
     if (this.#rest > 0) this.#rest -= target - from;
     else if (from >= end) this.#rewind(story);
@@ -89,8 +89,7 @@ export class StoryPlayer implements Playable {
   }
 
   /** Shows a place of the story's axis. */
-  show(at: number): void {
-    const story = this.#options.story();
+  show(at: number, story: Story | null = this.#options.story()): void {
     if (!story) return;
     const limit = limitAt(story, at);
     const knot = story.knots.findLast((one) => one.at <= at) ?? startOf(story);
@@ -107,23 +106,24 @@ export class StoryPlayer implements Playable {
     const story = this.#options.story();
     this.goal = null;
     if (!story) return;
-    if (this.#placeIn(story) >= endOf(story).at || !hasReached(this.#run, startOf(story))) this.#rewind(story);
+    if (this.placeIn(story) >= endOf(story).at || !hasReached(this.#run, startOf(story))) this.#rewind(story);
     else this.#rest = 0;
   }
 
-  #rewind(story: Story): void {
-    this.show(0);
-    const first: (Moment & Knot) | undefined = story.stops.findLast(({ at }) => at === 0);
-    this.#rest = first ? this.#options.restAt(first) : 0;
-  }
-
-  #placeIn(story: Story): number {
+  /** The current place on a story's axis. */
+  placeIn(story: Story): number {
     if (story !== this.#story || this.#key() !== this.#seen) {
       this.#story = story;
       this.#note(placeOf(story, this.#run));
       this.#rest = 0;
     }
     return this.#at;
+  }
+
+  #rewind(story: Story): void {
+    this.show(0);
+    const first: (Moment & Knot) | undefined = story.stops.findLast(({ at }) => at === 0);
+    this.#rest = first ? this.#options.restAt(first) : 0;
   }
 
   #note(at: number): void {

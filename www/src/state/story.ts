@@ -1,4 +1,4 @@
-import { type Cluster, MESSAGE_KIND, RaftError } from '../engine.js';
+import { Cluster, MESSAGE_KIND, RaftError } from '../engine.js';
 import { checkViews, type FigureOptions } from '../model/figure.js';
 import {
   endOf,
@@ -10,7 +10,7 @@ import {
   type Story,
   unknownMoment,
 } from '../model/story.js';
-import { lessonFor } from './lessons.js';
+import { lessonFor, rememberLesson } from './lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
 
 /** A figure runs its script ahead for at most this many steps. */
@@ -46,6 +46,23 @@ export function runAhead(cluster: Cluster, { show, compare, loop, start, end }: 
   // A link names a moment of its own.
   moveTo(run, start === null && hasReached(last, shown) ? shown : first);
   return story;
+}
+
+/** The story that `runAhead` finds, from a copy of the run. The run itself records no step. */
+export async function previewStory(cluster: Cluster, figure: FigureOptions): Promise<Story | null> {
+  if (!cluster.experiment.script?.length) return null;
+  const lesson = lessonFor(cluster);
+  const { branch, headStep } = cluster.frame().header;
+  if (lesson && headStep === 0 && branch === 0) return lesson.story;
+  const actions = cluster.actions(branch).length;
+  const copy = await Cluster.load(cluster.pack());
+  try {
+    if (lesson) rememberLesson(copy, lesson);
+    const story = runAhead(copy, figure);
+    return story && { ...story, actions };
+  } finally {
+    copy.dispose();
+  }
 }
 
 /** The story between two recorded positions. Moves the run. */

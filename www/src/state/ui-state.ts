@@ -71,6 +71,8 @@ export interface UiState extends RunView {
   interactive: boolean;
   /** What is known of the run from playing it ahead. */
   story: Story | null;
+  /** The story only provides captions: playback keeps an even speed, stops at a violation and continues after the script. */
+  plain: boolean;
   /** The second run of a figure that compares two. */
   compared: { readonly caption: Words | null } | null;
   /** The page that opens links. */
@@ -112,6 +114,7 @@ export function initialState(): UiState {
     compact: false,
     interactive: true,
     story: null,
+    plain: false,
     compared: null,
     home: null,
     still: false,

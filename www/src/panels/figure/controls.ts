@@ -34,7 +34,7 @@ export function mount({ store, t, root, invalidate }: PanelContext<Strings>): Pa
         html`
           <div class="figure-controls" role="group" aria-label=${t.transportLabel}>
             <button type="button" class="icon-button primary" data-do="play" title=${label} aria-label=${label} @click=${() => dispatch(root, 'togglePlay', undefined)}>${icon(playing ? 'pause' : 'play')}</button>
-            ${storyTrack({ t, root, story: store.story, header: cluster.frame().header, markers: store.summary.markers })}
+            ${storyTrack({ t, root, story: store.track, header: cluster.frame().header, markers: store.summary.markers })}
             ${home ? html`<a class="open" data-do="open" href=${link.href || home.href} target="_blank" rel="noopener" title=${t.figure.openHint} @click=${() => store.player?.pause()}>${t.figure.open} <span aria-hidden="true">↗</span></a>` : nothing}
           </div>
         `,
