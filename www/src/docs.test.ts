@@ -9,11 +9,10 @@ import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../scri
 import { at } from '../../scripts/lib/paths.mjs';
 import { optionsIn } from './element/fences.js';
 import { openSource, type Source } from './state/source.js';
+import { runProgram } from './testing/examples.js';
 import { parseJsonc } from './util/json.js';
 import { Workshop } from './workshop.js';
 
-const ENTRIES = import.meta.glob(['./engine.ts', './workshop.ts', './node.ts', './devtools.ts']);
-const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
 
 const blocksIn = (...languages: string[]) =>
@@ -38,12 +37,7 @@ describe('JavaScript', () => {
   const blocks = blocksIn('js', 'javascript');
 
   test.each(cases(programsOf(blocks.filter(({ runs }) => runs))))('%s runs', async (_, code) => {
-    const body = code
-      .replace(/^import (\{[^}]*\}) from ('.*');/gm, 'const $1 = await load($2);')
-      .replace(/^import (\w+) from ('.*');/gm, 'const { default: $1 } = await load($2);');
-    const load = (name: string) => ENTRIES[name.replace(/^raft-playground(.*)/, '.$1.ts')]?.() ?? import(name);
-    const run = async () => AsyncFunction('load', 'console', body)(load, { log() {}, table() {} });
-    await expect(run(), MARK_AS_NOT_RUN).resolves.toBeUndefined();
+    await expect(runProgram(code), MARK_AS_NOT_RUN).resolves.toBeUndefined();
   });
 
   test.each(cases(blocks.filter(({ runs }) => !runs)))('%s has valid syntax', (_, code) => {

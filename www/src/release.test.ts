@@ -1,40 +1,59 @@
-// What release 172bb09 offered and stored. The fixtures were written by that commit: never regenerate them.
+// What the releases offered and stored. Each wrote its own fixtures: never regenerate them.
 
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import * as devtools from './devtools.js';
 import * as engine from './engine.js';
+import * as node from './node.js';
+import { fixture, type Release } from './testing/examples.js';
 import * as workshop from './workshop.js';
 
-const fixture = (name: string) => readFileSync(new URL(`../fixtures/172bb09/${name}`, import.meta.url), 'utf8');
+const MODULES = { 'engine.js': engine, 'workshop.js': workshop, 'node.js': node, 'devtools.js': devtools };
 
-const runs = fixture('runs.jsonl')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line));
+const rows = (release: Release, name: string) =>
+  fixture(release, name)
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 
-test.each(runs)('$name replays to its hash, as a recording and as a link', async (run) => {
-  const { name: _, recording, link, ...expected } = run;
-  for (const cluster of [await engine.Cluster.load(recording), await engine.Cluster.fromLink(link)]) {
-    const { step, timeMs } = cluster.view();
-    expect({ step, timeMs, branches: cluster.branches().length, traceHash: cluster.traceHash() }).toEqual(expected);
-    cluster.dispose();
-  }
+describe.each(['172bb09', '4b4f5f8'] as const)('%s', (release) => {
+  test.each(rows(release, 'runs.jsonl'))('$name replays to its hash, as a recording and as a link', async (run) => {
+    const { name: _, recording, link, ...expected } = run;
+    for (const cluster of [await engine.Cluster.load(recording), await engine.Cluster.fromLink(link)]) {
+      const { step, timeMs } = cluster.view();
+      expect({ step, timeMs, branches: cluster.branches().length, traceHash: cluster.traceHash() }).toEqual(expected);
+      cluster.dispose();
+    }
+  });
+
+  const names: Record<string, Record<string, string[]>> = JSON.parse(fixture(release, 'names.json'));
+  test.each(Object.entries(names))('%s keeps every export and method', (file, released) => {
+    const exported = new Map<string, unknown>(Object.entries(MODULES[file as keyof typeof MODULES]));
+    expect([...exported.keys()]).toEqual(expect.arrayContaining(Object.keys(released)));
+    for (const [name, members] of Object.entries(released)) {
+      const { prototype } = exported.get(name) as { prototype: object };
+      expect(
+        members.filter((member) => !(member in prototype)),
+        name,
+      ).toEqual([]);
+    }
+  });
 });
 
-test.each([
-  ['engine.js', engine],
-  ['workshop.js', workshop],
-])('%s keeps every export and method', (file, module) => {
-  const released: Record<string, string[]> = JSON.parse(fixture('names.json'))[file];
-  const exported = new Map<string, unknown>(Object.entries(module));
-  expect([...exported.keys()]).toEqual(expect.arrayContaining(Object.keys(released)));
-  for (const [name, members] of Object.entries(released)) {
-    const { prototype } = exported.get(name) as { prototype: object };
-    expect(
-      members.filter((member) => !(member in prototype)),
-      name,
-    ).toEqual([]);
-  }
+test.each(rows('4b4f5f8', 'nodes.jsonl'))(
+  'a RaftNode restarts from writes of 4b4f5f8 (%#)',
+  async ({ options, state }) => {
+    const restarted = await node.RaftNode.create(options);
+    const found = { ...restarted.status(), log: restarted.log() };
+    restarted.dispose();
+    const json = JSON.stringify(found, (_, value) => (value instanceof Uint8Array ? [...value] : value));
+    expect(JSON.parse(json)).toMatchObject(state);
+  },
+);
+
+test('a trace of 4b4f5f8 replays event for event', async () => {
+  const trace = fixture('4b4f5f8', 'trace.json');
+  const { steps, events } = JSON.parse(trace).end;
+  expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
 });
 
 test('`eager`, `completeEngine` and `isEngineComplete` still work', async () => {

@@ -1,0 +1,35 @@
+// Runs the examples of the docs: today's, and those of earlier releases.
+
+import { readFileSync } from 'node:fs';
+
+export type Release = '172bb09' | '4b4f5f8';
+
+const ENTRIES = import.meta.glob(['../engine.ts', '../workshop.ts', '../node.ts', '../devtools.ts']);
+const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+
+/** Runs a module's text in Node, with the package's entry points taken from the source. `scope` adds variables. */
+export function runProgram(code: string, scope: Record<string, unknown> = {}): Promise<unknown> {
+  const body = code
+    .replace(/^import (\{[^}]*\}) from ('.*');/gm, 'const $1 = await load($2);')
+    .replace(/^import (\w+) from ('.*');/gm, 'const { default: $1 } = await load($2);');
+  const load = (name: string) => ENTRIES[name.replace(/^raft-playground(.*)/, '..$1.ts')]?.() ?? import(name);
+  const variables = { load, console: { log() {}, table() {} }, ...scope };
+  return (async () => AsyncFunction(...Object.keys(variables), body)(...Object.values(variables)))();
+}
+
+/** A file that a release wrote. */
+export function fixture(release: Release, name: string): string {
+  return readFileSync(new URL(`../../fixtures/${release}/${name}`, import.meta.url), 'utf8');
+}
+
+/** The code of a release's examples, one after the other: `example('172bb09', 'README.md', 2, 3)`. */
+export function example(release: Release, file: string, ...numbers: number[]): string {
+  const sections = fixture(release, 'examples.md').split('\n## ');
+  const codeOf = (number: number): string => {
+    const section = sections.find((text) => text.startsWith(`${file} ${number}\n`));
+    const code = /^```\w+\n(.*)^```$/ms.exec(section ?? '')?.[1];
+    if (code === undefined) throw new Error(`${release} has no example ${number} in ${file}`);
+    return code;
+  };
+  return numbers.map(codeOf).join('');
+}
