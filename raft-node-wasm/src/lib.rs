@@ -8,6 +8,7 @@ mod log;
 mod message;
 mod output;
 mod setup;
+mod storage;
 
 use raft_core::{LogIndex, MembershipChange, Node, NodeId, ReadId, ReadMode, Ready, Snapshot, Ticks, WriteNumber};
 use serde::Serialize;

@@ -128,7 +128,8 @@ impl From<&Snapshot> for JsSnapshot {
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct JsWrite {
-    #[serde(skip_deserializing)]
+    /// 0 if the caller has not stored it.
+    #[serde(default)]
     number: f64,
     current_term: f64,
     voted_for: Option<f64>,
@@ -160,7 +161,7 @@ impl JsWrite {
         let voted_for = self.voted_for.map(|id| NodeId(id as u64));
         let entries = JsEntry::parse_list(&self.entries)?;
         Ok(Write {
-            number: WriteNumber(0),
+            number: WriteNumber(self.number as u64),
             hard_state: Some(HardState { current_term: Term(self.current_term as u64), voted_for }),
             snapshot: self.snapshot.as_ref().map(JsSnapshot::parse).transpose()?,
             append: Some(Append { first_index: LogIndex(self.first_index as u64), entries }),

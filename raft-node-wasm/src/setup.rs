@@ -1,12 +1,13 @@
 //! Starting a node from its options and its stored writes.
 
-use raft_core::{Configuration, Node, NodeId, NodeSetup, Options, Persisted, Ticks, Write};
+use raft_core::{Configuration, Node, NodeId, NodeSetup, Options, Persisted, Ticks};
 use rand::TryRng as _;
 use rand::rngs::SysRng;
 use serde::Deserialize;
 
 use crate::error::{Error, Result};
 use crate::log::{JsWrite, ids};
+use crate::storage;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -39,7 +40,32 @@ impl JsSetup {
             None => SysRng.try_next_u64().map_err(|_| Error::invalid("there is no Web Crypto here; pass a seed"))?,
         };
         let setup = NodeSetup { options: self.options(), seed, ..NodeSetup::new(NodeId(self.id as u64)) };
-        Ok(Node::new(setup, self.persisted()?)?)
+        let node = Node::new(setup, self.persisted()?)?;
+        // A node that has run with these options must be able to restart with them.
+        if self.writes.is_empty() {
+            self.check_new_node(node.options())?;
+        }
+        Ok(node)
+    }
+
+    /// Refuses options that raft-core accepts, but that are unlikely to be what the caller meant.
+    fn check_new_node(&self, options: &Options) -> Result<()> {
+        for (name, list) in [("voters", &self.voters), ("learners", &self.learners)] {
+            let list = ids(list);
+            if let Some((_, id)) = list.iter().enumerate().find(|(at, id)| list[..*at].contains(id)) {
+                return Err(Error::invalid(format_args!("options.{name} lists node {id} twice")));
+            }
+        }
+        let timeout = options.election_timeout_min;
+        let is_deliberate = self.election_timeout_min.is_some() && self.election_timeout_max.is_some();
+        if timeout == options.election_timeout_max && !is_deliberate && self.voters.len() > 1 {
+            return Err(Error::invalid(format_args!(
+                "electionTimeoutMin and electionTimeoutMax are both {timeout}, one of them by default, so nodes that \
+                 tick together would split every vote; set both, such as to {timeout} and {}",
+                2 * timeout.0
+            )));
+        }
+        Ok(())
     }
 
     fn options(&self) -> Options {
@@ -68,27 +94,6 @@ impl JsSetup {
         if self.voters.is_empty() {
             return Err(Error::invalid("options.voters must name at least one node"));
         }
-        let mut persisted = Persisted::bootstrap(Configuration::new(ids(&self.voters), ids(&self.learners)));
-        for (position, write) in self.writes.iter().enumerate() {
-            let write = write.parse()?;
-            if !continues(&persisted, &write) {
-                let message = "does not continue the writes before it: one is missing or out of order";
-                return Err(Error::new("invalidStorage", &format_args!("options.writes[{position}] {message}")));
-            }
-            persisted.apply(&write);
-        }
-        Ok(persisted)
+        storage::replay(Configuration::new(ids(&self.voters), ids(&self.learners)), &self.writes)
     }
-}
-
-/// Whether `write` can be the next one: it does not lower the term, and its entries start inside the log or right after it.
-fn continues(persisted: &Persisted, write: &Write) -> bool {
-    let log = &persisted.log;
-    let (lowest, highest) = match &write.snapshot {
-        Some(snapshot) => (snapshot.last_included_index.next(), snapshot.last_included_index.next()),
-        None => (log.first_index(), log.last_index().next()),
-    };
-    lowest >= log.first_index()
-        && write.append.as_ref().is_none_or(|append| (lowest..=highest).contains(&append.first_index))
-        && write.hard_state.is_none_or(|state| state.current_term >= persisted.hard_state.current_term)
 }

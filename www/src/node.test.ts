@@ -351,4 +351,75 @@ describe('bad input', () => {
       await expect(create(options), JSON.stringify(options)).rejects.toMatchObject({ name: 'RaftError', code });
     }
   });
+
+  test('a new node refuses a repeated id, and a timeout that a default makes constant', async () => {
+    const { writes } = (await Group.create()).at(1);
+    const create = (options: object) => RaftNode.create({ id: 1, voters: [1, 2, 3], ...options });
+    for (const [message, options] of [
+      ['options.voters lists node 1 twice', { voters: [1, 1, 2] }],
+      ['options.learners lists node 4 twice', { learners: [4, 5, 4] }],
+      ['are both 300', { electionTimeoutMin: 300 }],
+      ['are both 150', { electionTimeoutMax: 150 }],
+    ] as const) {
+      await expect(create(options)).rejects.toMatchObject({
+        code: 'invalidArgument',
+        message: expect.stringContaining(message),
+      });
+      expect((await create({ ...options, writes })).status().currentTerm).toBe(1);
+    }
+    for (const fixed of [{ electionTimeoutMax: 300 }, { voters: [1] }]) {
+      expect((await create({ electionTimeoutMin: 300, ...fixed })).status().ticksUntilTimeout).toBe(300);
+    }
+  });
+
+  test('swapped writes are refused; repeated writes and writes without a number are not', async () => {
+    const node = await RaftNode.create({ id: 1, voters: [1, 2, 3] });
+    const append = (term: number, prevLogIndex: number, prevLogTerm: number, ...terms: number[]): Message => {
+      const entries = terms.map((term) => ({ type: 'noOp', term }) as const);
+      const request = { prevLogIndex, prevLogTerm, entries, leaderCommit: 0, round: 0 };
+      return { type: 'AppendEntries', from: 2, to: 1, term, ...request };
+    };
+    const vote = (term: number, lastLogTerm: number): Message => {
+      const request = { lastLogIndex: 9, lastLogTerm, leadershipTransfer: true };
+      return { type: 'RequestVote', from: 2, to: 1, term, ...request };
+    };
+    const writes = [
+      append(1, 0, 0, 1, 1, 1),
+      vote(3, 0), // Denied: a term without a vote.
+      vote(3, 2),
+      append(3, 1, 1, 2), // Overwrites two entries.
+      append(3, 2, 2, 2),
+      append(3, 3, 2, 3),
+      vote(4, 3),
+      append(4, 4, 3, 4),
+      append(6, 2, 2, 5),
+      append(6, 3, 5, 5),
+    ].map((message) => {
+      node.step(message);
+      return node.ready()?.write ?? assert.fail();
+    });
+    const restart = async (writes: object[]) => {
+      const restarted = await RaftNode.create({ id: 1, voters: [1, 2, 3], writes: writes as Write[] });
+      return [restarted.status().currentTerm, restarted.status().votedFor, restarted.log()];
+    };
+    for (let end = 2; end <= writes.length; end++) {
+      const stored = writes.slice(0, end);
+      const swapped = [...stored.slice(0, -2), ...stored.slice(-2).reverse()];
+      await expect(restart(swapped), `write ${end}`).rejects.toMatchObject({ code: 'invalidStorage' });
+      const state = await restart(stored);
+      expect(await restart(stored.flatMap((write) => [write, write]))).toEqual(state);
+      expect(await restart(stored.map(({ number: _, ...write }) => write))).toEqual(state);
+    }
+  });
+
+  test('a snapshot that is stored after later entries is refused', async () => {
+    const group = await Group.create();
+    const server = group.at(1);
+    server.node.compact(1, '');
+    group.settle();
+    server.node.propose('a');
+    group.settle();
+    server.writes = server.writes.toReversed();
+    await expect(group.start(1)).rejects.toMatchObject({ code: 'invalidStorage' });
+  });
 });

@@ -9,7 +9,7 @@ export type NodeId = number;
 export interface Tuning {
   /** Default 150. Must be more than twice `heartbeatInterval`. */
   electionTimeoutMin?: number;
-  /** Default 300. */
+  /** Default 300. Set it together with `electionTimeoutMin`: each timeout is drawn between the two. */
   electionTimeoutMax?: number;
   /** Default 50. */
   heartbeatInterval?: number;
