@@ -2,8 +2,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { chromium, type Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { findBrowser } from '../../scripts/lib/browsers.mjs';
 import { faults } from './axe.js';
 import { useSite } from './harness.js';
 
@@ -127,6 +128,49 @@ test('a late tab catches up from a snapshot, and a reset empties all tabs', asyn
   await Promise.all(reloaded);
   await propose(late, 'fresh');
   await expectCommitted([page, second, late], ['fresh']);
+  expect(problems).toEqual([]);
+});
+
+test('a tab that is paused in the debugger is shown as not responding, and does not hold up a reset', async () => {
+  // The shared browser runs all tabs of a site in one process, which a debugger pauses as a whole.
+  const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args: ['--no-sandbox'] });
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext({ serviceWorkers: 'block' });
+  const problems: string[] = [];
+  context.on('weberror', (error) => problems.push(error.error().message));
+  const tabs: Page[] = [];
+  for (const id of [1, 2, 3]) {
+    const tab = await context.newPage();
+    await tab.goto(new URL(`tabs.html#node=${id}`, site.url).href);
+    tabs.push(tab);
+  }
+  const [page] = tabs as [Page];
+  await propose(page, 'old');
+  await expectCommitted(tabs, ['old']);
+  const id = Number((await page.locator('.node.leader').getAttribute('id'))?.slice(1));
+  const [paused] = tabs.splice(id - 1, 1) as [Page];
+  const [other] = tabs as [Page];
+  const devtools = await context.newCDPSession(paused);
+  await devtools.send('Debugger.enable');
+  await devtools.send('Debugger.pause');
+
+  await other.locator(`.node.leader:not(#S${id})`).waitFor();
+  expect(await other.locator('.node.leader').count()).toBe(1);
+  expect(await other.locator(`#S${id} .role`).textContent()).toBe('Not responding');
+
+  other.once('dialog', (dialog) => dialog.accept());
+  const reloaded = tabs.map((tab) => tab.waitForEvent('load'));
+  await other.getByRole('button', { name: 'Reset cluster' }).click();
+  await Promise.all(reloaded);
+  await propose(other, 'new');
+  await expectCommitted(tabs, ['new']);
+
+  const rejoined = paused.waitForEvent('load');
+  await devtools.send('Debugger.disable');
+  await rejoined;
+  await expectCommitted([paused, ...tabs], ['new']);
+  const databases = () => other.evaluate(async () => (await indexedDB.databases()).length);
+  await expect.poll(databases).toBe(1);
   expect(problems).toEqual([]);
 });
 

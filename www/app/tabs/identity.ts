@@ -2,7 +2,7 @@
 
 export const VOTERS = [1, 2, 3];
 
-/** Prefix of the locks, the channel and the database. Copies of the site on one origin form separate clusters. */
+/** Prefix of the locks, the channels and the databases. Copies of the site on one origin form separate clusters. */
 export const CLUSTER = `raft-tabs:${new URL('.', location.href).pathname}`;
 
 const lockOf = (id: number) => `${CLUSTER}${id}`;

@@ -2,9 +2,10 @@
 
 import { render } from 'lit';
 import { startSiteBar } from '../bar.js';
+import { joinGeneration, resetCluster } from './generation.js';
 import { claim, runningNodes, VOTERS } from './identity.js';
 import { Replica } from './replica.js';
-import { openStorage, resetCluster } from './storage.js';
+import { openStorage } from './storage.js';
 import { type PageState, page } from './view.js';
 
 const LOCK_POLL_MS = 500;
@@ -24,7 +25,18 @@ function fail(error: unknown): void {
 }
 
 function reset(): void {
-  if (confirm('Delete the logs of all three nodes?')) resetCluster().then(() => location.reload(), fail);
+  if (!confirm('Delete the logs of all three nodes?')) return;
+  try {
+    resetCluster();
+    restart();
+  } catch (error) {
+    fail(error);
+  }
+}
+
+function restart(): void {
+  state.replica?.stop();
+  location.reload();
 }
 
 async function refreshRunning(): Promise<void> {
@@ -48,15 +60,8 @@ async function start(): Promise<void> {
   document.title = `S${id} · ${document.title}`;
   await refreshRunning();
 
-  let isReset = false;
-  const storage = await openStorage(id, () => {
-    isReset = true;
-    state.replica?.stop();
-    location.reload();
-  });
-  state.replica = await Replica.start(id, storage, draw, fail);
-  // A reset while the module was loading: this node must not speak from the deleted state.
-  if (isReset) state.replica.stop();
+  const name = joinGeneration(restart);
+  state.replica = await Replica.start(id, name, await openStorage(name, id, restart), draw, fail);
   draw();
 }
 

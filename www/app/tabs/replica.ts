@@ -1,7 +1,7 @@
 // A RaftNode with a clock, a BroadcastChannel and storage, replicating a list of values.
 
 import { type Message, type NodeStatus, RaftError, RaftNode, type Ready } from '../../src/node.js';
-import { CLUSTER, VOTERS } from './identity.js';
+import { VOTERS } from './identity.js';
 import type { NodeStorage } from './storage.js';
 
 /** A command. Its id lets the state machine skip a copy that was proposed again after a leader change. */
@@ -25,6 +25,8 @@ type Packet =
 /** One tick is 1 ms. A background tab's timers fire only once a second, so the election timeout is longer than that. */
 const TIMING = { heartbeatInterval: 250, electionTimeoutMin: 1_500, electionTimeoutMax: 3_000 };
 const TIMER_MS = 250;
+/** A background tab reports at least once a second. */
+const SILENT_MS = 2_500;
 const COMPACT_AFTER_ENTRIES = 20;
 const SHOWN_ENTRIES = 8;
 const SHOWN_EVENTS = 40;
@@ -46,24 +48,40 @@ export class Replica {
   readonly #storage: NodeStorage;
   readonly #onChange: () => void;
   readonly #onFailure: (error: unknown) => void;
-  readonly #channel = new BroadcastChannel(CLUSTER);
+  readonly #channel: BroadcastChannel;
   readonly #timer = setInterval(() => this.#turn(() => this.#report(true)), TIMER_MS);
+  readonly #startedAt = performance.now();
+  /** When each node last reported. */
+  readonly #reportedAt = new Map<number, number>();
   #clock = Math.floor(performance.now());
   /** The writes in progress, chained so that none is stored after one has failed. */
   #writing = Promise.resolve();
   #isStopped = false;
 
-  private constructor(node: RaftNode, storage: NodeStorage, onChange: () => void, onFailure: (error: unknown) => void) {
+  private constructor(
+    node: RaftNode,
+    channel: string,
+    storage: NodeStorage,
+    onChange: () => void,
+    onFailure: (error: unknown) => void,
+  ) {
     this.#node = node;
     this.#storage = storage;
     this.#onChange = onChange;
     this.#onFailure = onFailure;
+    this.#channel = new BroadcastChannel(channel);
     this.#channel.onmessage = ({ data }: MessageEvent<Packet>) => this.#turn(() => this.#receive(data));
   }
 
-  static async start(id: number, storage: NodeStorage, onChange: () => void, onFailure: (error: unknown) => void) {
+  static async start(
+    id: number,
+    channel: string,
+    storage: NodeStorage,
+    onChange: () => void,
+    onFailure: (error: unknown) => void,
+  ) {
     const node = await RaftNode.create({ id, voters: VOTERS, writes: storage.writes, ...TIMING });
-    const replica = new Replica(node, storage, onChange, onFailure);
+    const replica = new Replica(node, channel, storage, onChange, onFailure);
     replica.#turn(() => {});
     return replica;
   }
@@ -72,6 +90,15 @@ export class Replica {
   propose(text: string): void {
     const value = { id: crypto.randomUUID(), text };
     this.#turn(() => this.pending.set(value.id, { value, term: null }));
+  }
+
+  /** Whether the last report of a node still describes it. A tab that is paused or frozen keeps its id, but reports nothing. */
+  isResponding(id: number): boolean {
+    const status = this.reports.get(id)?.status;
+    const isReplaced =
+      status?.role === 'leader' &&
+      [...this.reports.values()].some((other) => other.status.currentTerm > status.currentTerm);
+    return id === this.#node.id || (!isReplaced && this.#silence(id) < SILENT_MS);
   }
 
   stop(): void {
@@ -129,7 +156,7 @@ export class Replica {
 
   #receive(packet: Packet): void {
     try {
-      if (packet.kind === 'report') this.reports.set(packet.report.status.id, packet.report);
+      if (packet.kind === 'report') this.#record(packet.report);
       if (packet.kind === 'raft' && packet.message.to === this.#node.id) this.#node.step(packet.message);
       if (packet.kind === 'propose' && packet.to === this.#node.id) this.#node.propose(JSON.stringify(packet.value));
     } catch (error) {
@@ -159,9 +186,20 @@ export class Replica {
       label: entry.type === 'command' ? (decode(entry.command) as Value).text : 'no-op',
     }));
     const report = { status, tail };
-    if (!isPeriodic && JSON.stringify(report) === JSON.stringify(this.reports.get(status.id))) return;
-    this.reports.set(status.id, report);
+    // The timer of a tab that has long been hidden fires only once a minute.
+    const isDue = isPeriodic || this.#silence(status.id) > 2 * TIMER_MS;
+    if (!isDue && JSON.stringify(report) === JSON.stringify(this.reports.get(status.id))) return;
+    this.#record(report);
     this.#post({ kind: 'report', report });
+  }
+
+  #record(report: Report): void {
+    this.reports.set(report.status.id, report);
+    this.#reportedAt.set(report.status.id, performance.now());
+  }
+
+  #silence(id: number): number {
+    return performance.now() - (this.#reportedAt.get(id) ?? this.#startedAt);
   }
 
   #post(packet: Packet): void {

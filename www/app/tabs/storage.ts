@@ -1,8 +1,8 @@
 // The writes of each node, in one IndexedDB object store per node.
 
-import { deleteDB, openDB } from 'idb';
+import { openDB } from 'idb';
 import type { Write } from '../../src/node.js';
-import { CLUSTER, VOTERS } from './identity.js';
+import { VOTERS } from './identity.js';
 
 export interface NodeStorage {
   /** What was stored when the storage was opened, oldest first. */
@@ -12,8 +12,8 @@ export interface NodeStorage {
 }
 
 /** `onReset` must stop the node: the database is deleted as soon as every tab has closed it. */
-export async function openStorage(id: number, onReset: () => void): Promise<NodeStorage> {
-  const db = await openDB(CLUSTER, 1, {
+export async function openStorage(name: string, id: number, onReset: () => void): Promise<NodeStorage> {
+  const db = await openDB(name, 1, {
     upgrade(created) {
       for (const voter of VOTERS) created.createObjectStore(`S${voter}`, { autoIncrement: true });
     },
@@ -31,6 +31,3 @@ export async function openStorage(id: number, onReset: () => void): Promise<Node
     },
   };
 }
-
-/** Deletes the state of all nodes at once. Deleting only one would let it forget its votes. */
-export const resetCluster = (): Promise<void> => deleteDB(CLUSTER);

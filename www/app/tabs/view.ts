@@ -26,22 +26,27 @@ function summary({ id, replica, running }: PageState): string {
   if (!status) return 'Starting…';
   const self = `This tab runs S${id}.`;
   if (running.length < 2) return `${self} A majority needs two nodes: open another one.`;
-  if (status.leader === null || !running.includes(status.leader)) return `${self} Waiting for an election…`;
+  const responding = running.filter((other) => replica?.isResponding(other));
+  if (responding.length < 2) return `${self} A majority needs two nodes, and no other tab is responding.`;
+  if (status.leader === null || !responding.includes(status.leader)) return `${self} Waiting for an election…`;
   return `${self} ${status.leader === id ? 'It' : `S${status.leader}`} is the leader of term\u00a0${status.currentTerm}.`;
 }
 
 function node(id: number, state: PageState) {
   const isRunning = state.running.includes(id);
-  const report = isRunning && !state.notice ? state.replica?.reports.get(id) : undefined;
+  const replica = isRunning && !state.notice ? state.replica : null;
+  const isSilent = replica !== null && !replica.isResponding(id);
+  const report = isSilent ? undefined : replica?.reports.get(id);
   const role = report?.status.role;
   return html`
     <section id="S${id}" class="node ${role ?? 'unknown'} ${id === state.id ? 'self' : ''}" aria-label="S${id}">
       <div class="title">
         <h2>S${id}</h2>
-        <span class="role">${role ? ROLES[role] : isRunning ? 'Open' : 'Closed'}</span>
+        <span class="role">${role ? ROLES[role] : isSilent ? 'Not responding' : isRunning ? 'Open' : 'Closed'}</span>
         ${id === state.id ? html`<span class="here">This tab</span>` : nothing}
       </div>
       ${report ? details(report) : nothing}
+      ${isSilent ? html`<p class="empty">Its tab is open, but may be paused or frozen.</p>` : nothing}
       ${isRunning ? nothing : html`<a class="open" href="#node=${id}" target="_blank" rel="noopener">Open S${id} in a new tab</a>`}
     </section>
   `;
