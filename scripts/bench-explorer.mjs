@@ -15,6 +15,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { target } from './lib/paths.mjs';
 import { run } from './lib/run.mjs';
+import { median, spread } from './lib/spread.mjs';
 
 const [peer, rounds = '3'] = process.argv.slice(2);
 const raftSim = join(target, 'release/raft-sim');
@@ -70,7 +71,6 @@ function wall(program, args) {
   return performance.now() - start;
 }
 
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const number = (value) => Math.round(value).toLocaleString('en');
 
 /** What `raft-sim explore` counted. */
@@ -116,12 +116,13 @@ console.log(
 console.log('|---|---|---|---|---|---|---|---|---|');
 for (const { name, counted, runs, walls } of programs) {
   const { states, generated, tables } = counted(runs[0]);
-  const perSecond = generated / median(runs.map((it) => it.cpu));
+  const perSecond = spread(runs.map((it) => generated / it.cpu));
   const memory = median(runs.map((it) => it.bytes)) / states;
-  const [one, two] = [0, 1].map((at) => median(walls.map((wall) => wall[at])));
-  const compared = two === undefined ? ['', '', ''] : [number(one), number(two), (one / two).toFixed(2)];
+  const times = [0, 1].map((at) => spread(walls.map((wall) => wall[at])));
+  const ratios = walls.map(([one, two]) => one / two);
+  const compared = walls.length === 0 ? ['', '', ''] : [...times, spread(ratios, 2)];
   const cells = [
-    ...[name, number(states), number(generated), number(perSecond), tables?.toFixed(1) ?? '', memory.toFixed(0)],
+    ...[name, number(states), number(generated), perSecond, tables?.toFixed(1) ?? '', memory.toFixed(0)],
     ...compared,
   ];
   console.log(`| ${cells.join(' | ')} |`);

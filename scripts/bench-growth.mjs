@@ -1,7 +1,8 @@
-// What a step costs as clusters and logs grow: a table, and docs/growth.svg with the same numbers.
+// What a step costs as clusters and logs grow: a table, and target/growth.svg with the same numbers.
 
 import { writeFileSync } from 'node:fs';
-import { at } from './lib/paths.mjs';
+import { join } from 'node:path';
+import { target } from './lib/paths.mjs';
 import { run } from './lib/run.mjs';
 
 const CHARTS = [
@@ -14,8 +15,8 @@ const csv = await run('cargo', ['run', '--quiet', '--release', '-p', 'raft-sim',
 const [, ...lines] = csv.trim().split('\n');
 const rows = lines.map((line) => {
   const [what, ...numbers] = line.split(',');
-  const [size, steps, events, perStep, perEvent] = numbers.map(Number);
-  return { what, size, steps, events, perStep, perEvent };
+  const [size, steps, events, perStep, perEvent, lowest, highest] = numbers.map(Number);
+  return { what, size, steps, events, perStep: `${perStep} (${lowest} to ${highest})`, perEvent };
 });
 
 console.log('| what grows | size | steps | events | ns/step | ns/event |\n|---|---|---|---|---|---|');
@@ -24,7 +25,7 @@ for (const { what, size, steps, events, perStep, perEvent } of rows)
 
 const figure = CHARTS.map((about, i) => chart(about, i * WIDTH)).join('\n');
 writeFileSync(
-  at('docs/growth.svg'),
+  join(target, 'growth.svg'),
   `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${CHARTS.length * WIDTH} ${HEIGHT}" font-family="system-ui, sans-serif" font-size="12">
 <title>Nanoseconds per event while clusters and logs grow</title>
 <rect width="100%" height="100%" fill="#fff"/>

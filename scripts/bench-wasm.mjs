@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { generated } from './lib/paths.mjs';
+import { median, spread } from './lib/spread.mjs';
 import { MODULES } from './lib/wasm.mjs';
 
 const ROUNDS = 15;
@@ -17,8 +18,6 @@ function cpuMs() {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }
-
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 /** Runs a fresh cluster `ROUNDS` times; `drive` returns how many steps it made. */
 function measure(instance, name, config, drive) {
@@ -42,16 +41,11 @@ function measure(instance, name, config, drive) {
   const ms = median(times);
   const perSecond = (count) => Math.round((count / ms) * 1000).toLocaleString('en');
   const mebibytes = (memory / 2 ** 20).toFixed(1);
-  console.log(`| ${name} | ${ms.toFixed(1)} | ${perSecond(steps)} | ${perSecond(events)} | ${mebibytes} |`);
+  console.log(`| ${name} | ${spread(times, 1)} | ${perSecond(steps)} | ${perSecond(events)} | ${mebibytes} |`);
 }
 
 const seconds = (count) => (simulation) => simulation.advanceTo(count * 1000, NO_LIMIT);
-const loaded = (requestsPerSecond, unchecked = false) => ({
-  servers: 5,
-  seed: 1,
-  load: { requestsPerSecond },
-  ...(unchecked && { unchecked }),
-});
+const loaded = (requestsPerSecond) => ({ servers: 5, seed: 1, load: { requestsPerSecond } });
 
 for (const { name, stem, glue } of MODULES.filter(({ crate }) => crate === 'raft-wasm')) {
   const { createGlue } = await import(pathToFileURL(join(generated, `${glue}.js`)));
@@ -66,10 +60,8 @@ function runs(instance) {
   console.log('| run | CPU ms | steps/s | events/s | MiB of wasm memory |\n|---|---|---|---|---|');
   const run = (name, config, drive) => measure(instance, name, config, drive);
   run('5 servers, 60 s at 10 requests/s', loaded(10), seconds(60));
-  run('the same without the checker', loaded(10, true), seconds(60));
   run('5 servers, 60 s of heartbeats', loaded(0), seconds(60));
   run('5 servers, 10 s at 2,000 requests/s', loaded(2000), seconds(10));
-  run('the same without the checker', loaded(2000, true), seconds(10));
   run('5 servers at 200 requests/s, 100,000 events', loaded(200), (simulation) => toEvents(simulation, 100_000));
 }
 

@@ -14,6 +14,7 @@ import { ensureBrowser, findBrowser } from './lib/browsers.mjs';
 import { busyHistory } from './lib/histories.mjs';
 import { generated, target } from './lib/paths.mjs';
 import { run } from './lib/run.mjs';
+import { spread } from './lib/spread.mjs';
 import { main } from './lib/step.mjs';
 
 const ROUNDS = 21;
@@ -29,8 +30,6 @@ const EXPLORED = { servers: 3, bounds: { timeouts: 3, proposals: 1, states: 300_
 /** No such host is asked: the browser is given the files of the workshop for it. */
 const ORIGIN = 'http://workshop.invalid/';
 
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
-
 const raftSim = (...args) => {
   const start = performance.now();
   spawnSync(join(target, 'release/raft-sim'), args, { stdio: 'ignore' });
@@ -42,8 +41,16 @@ async function compare(name, native, wasm) {
   const rounds = [];
   for (let round = 0; round < WARM_UP + ROUNDS; round += 1) rounds.push([native(), await wasm()]);
   const counted = rounds.slice(WARM_UP);
-  const [nativeMs, wasmMs] = [0, 1].map((at) => median(counted.map((round) => round[at])).toFixed(1));
-  const ratio = median(counted.map(([native, wasm]) => wasm / native)).toFixed(2);
+  const [nativeMs, wasmMs] = [0, 1].map((at) =>
+    spread(
+      counted.map((round) => round[at]),
+      1,
+    ),
+  );
+  const ratio = spread(
+    counted.map(([native, wasm]) => wasm / native),
+    2,
+  );
   console.log(`| ${name} | ${nativeMs} | ${wasmMs} | ${ratio} |`);
 }
 

@@ -6,7 +6,7 @@ import { ask, run } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
 import { main } from './lib/step.mjs';
 
-/** [title, program, arguments]. Ratios within one run are worth quoting, single absolute times are not. */
+/** [title, program, arguments]. Quote a figure only with its spread, within a run and between runs. */
 const BENCHMARKS = [
   ['raft-core and its peer', 'cargo', ['run', '--quiet', '--release', '-p', 'raft-bench']],
   ['raft-sim, native', 'cargo', ['run', '--quiet', '--release', '-p', 'raft-sim', '--', 'bench']],

@@ -5,7 +5,8 @@ use std::hint::black_box;
 
 use cpu_time::ThreadTime;
 
-use crate::{median, ours, theirs};
+use crate::spread::spread;
+use crate::{ours, theirs};
 
 /// Calls of one kind between two looks at the clock. Fewer than the messages that may be on their way to a follower.
 pub(crate) const BATCH: usize = 32;
@@ -39,8 +40,8 @@ pub(crate) fn compare(repetitions: usize) {
     row("campaign", repetitions, campaign::<ours::Ours>, campaign::<theirs::TikvLazyCommit>);
     row("a new node", repetitions, fresh::<ours::Ours>, fresh::<theirs::TikvLazyCommit>);
     let cluster = ours::Ours::with_entries(1_000);
-    let clones = median((0..repetitions).map(|_| nanoseconds(200, || drop(black_box(cluster.nodes().to_vec())))));
-    let hashes = median((0..repetitions).map(|_| {
+    let clones = spread((0..repetitions).map(|_| nanoseconds(200, || drop(black_box(cluster.nodes().to_vec())))));
+    let hashes = spread((0..repetitions).map(|_| {
         nanoseconds(20, || {
             let mut hasher = DefaultHasher::new();
             cluster.nodes().hash(&mut hasher);
@@ -54,8 +55,8 @@ pub(crate) fn compare(repetitions: usize) {
 fn row(name: &str, repetitions: usize, ours: fn() -> f64, theirs: fn() -> f64) {
     // Interleaved, so that whatever disturbs the machine disturbs both.
     let pairs: Vec<(f64, f64)> = (0..repetitions).map(|_| (ours(), theirs())).collect();
-    let ratio = median(pairs.iter().map(|(our, their)| their / our));
-    let (our, their) = (median(pairs.iter().map(|pair| pair.0)), median(pairs.iter().map(|pair| pair.1)));
+    let ratio = spread(pairs.iter().map(|(our, their)| their / our));
+    let (our, their) = (spread(pairs.iter().map(|pair| pair.0)), spread(pairs.iter().map(|pair| pair.1)));
     println!("| {name} | {our:.0} | {their:.0} | {ratio:.1} |");
 }
 

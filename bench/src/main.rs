@@ -7,6 +7,7 @@
 mod allocations;
 mod calls;
 mod ours;
+mod spread;
 mod theirs;
 
 use std::hint::black_box;
@@ -14,6 +15,7 @@ use std::hint::black_box;
 use cpu_time::ThreadTime;
 
 use allocations::Counting;
+use spread::spread;
 
 #[global_allocator]
 static ALLOCATOR: Counting = Counting::new();
@@ -98,14 +100,14 @@ fn compare(repetitions: usize, entries: usize) {
             ];
             let names = [ours::Ours::NAME, theirs::Tikv::NAME, theirs::TikvLazyCommit::NAME];
             for ((name, side), weight) in names.iter().zip(&samples).zip(weights) {
-                let ratio = median(
+                let ratio = spread(
                     samples[0].iter().zip(side).map(|(our, their)| our.entries_per_second / their.entries_per_second),
                 );
-                let of = |field: fn(&Sample) -> f64| median(side.iter().map(field));
+                let of = |field: fn(&Sample) -> f64| spread(side.iter().map(field));
                 println!(
                     "| {nodes} | {batch} | {name} | {:.0} | {ratio:.2} | {:.2} | {:.0} | {:.2} | {:.0} |",
                     of(|sample| sample.entries_per_second),
-                    of(|sample| sample.messages_per_entry),
+                    side[0].messages_per_entry,
                     of(|sample| sample.ns_per_message),
                     weight.allocations_per_entry,
                     weight.bytes_per_entry,
@@ -119,7 +121,7 @@ fn compare(repetitions: usize, entries: usize) {
     println!("| one node | raft-core | tikv raft |\n|---|---|---|");
     let idle: (Vec<f64>, Vec<f64>) =
         (0..repetitions).map(|_| (idle_tick::<ours::IdleFollower>(), idle_tick::<theirs::IdleFollower>())).unzip();
-    println!("| idle tick of a follower, ns | {:.1} | {:.1} |", median(idle.0.into_iter()), median(idle.1.into_iter()));
+    println!("| idle tick of a follower, ns | {:.1} | {:.1} |", spread(idle.0.into_iter()), spread(idle.1.into_iter()));
     let ((our_size, our_heap), (their_size, their_heap)) = (ours::fresh_node_bytes(), theirs::fresh_node_bytes());
     println!("| bytes of a fresh node, struct + heap | {our_size} + {our_heap} | {their_size} + {their_heap} |");
     calls::compare(repetitions);
@@ -178,10 +180,4 @@ fn profile<C: Cluster>(nodes: u64, batch: usize) {
         let sample = measure::<C>(nodes, batch, 100_000.max(batch));
         println!("{:.0} entries/s, {:.0} ns/message", sample.entries_per_second, sample.ns_per_message);
     }
-}
-
-fn median(values: impl Iterator<Item = f64>) -> f64 {
-    let mut values: Vec<f64> = values.collect();
-    values.sort_by(f64::total_cmp);
-    values[values.len() / 2]
 }

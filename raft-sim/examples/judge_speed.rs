@@ -43,20 +43,20 @@ fn main() -> Result<(), Box<dyn Error>> {
                 verdict.clone_into(&mut said);
             }
         }
-        let ms = median(&mut ours);
-        print!("| {} | {words} | {ms:.2} |", history.name);
+        let mut ratios: Vec<f64> = theirs.iter().zip(&ours).map(|(their, our)| their / our).collect();
+        print!("| {} | {words} | {} |", history.name, spread(&mut ours));
         if peer.is_some() {
-            let theirs = median(&mut theirs);
-            print!(" {said} | {theirs:.2} | {:.1} |", theirs / ms);
+            print!(" {said} | {} | {} |", spread(&mut theirs), spread(&mut ratios));
         }
         println!();
     }
     Ok(())
 }
 
-fn median(times: &mut [f64]) -> f64 {
-    times.sort_by(f64::total_cmp);
-    times[times.len() / 2]
+/// The median, the lowest and the highest value.
+fn spread(values: &mut [f64]) -> String {
+    values.sort_by(f64::total_cmp);
+    format!("{:.1} ({:.1} to {:.1})", values[values.len() / 2], values[0], values[values.len() - 1])
 }
 
 fn histories() -> Vec<History> {

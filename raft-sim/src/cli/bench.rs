@@ -21,7 +21,9 @@ pub(super) fn run(args: &Args) -> CliResult {
 }
 
 fn speed() -> CliResult {
-    println!("| run | steps | events | ms | steps/s | events/s |\n|---|---|---|---|---|---|");
+    println!(
+        "| run | steps | events | ms | steps/s | events/s | ms, lowest to highest |\n|---|---|---|---|---|---|---|"
+    );
     for (name, seconds, requests_per_second, unchecked) in [
         ("60 s at 10 requests/s", 60.0, 10.0, false),
         ("the same without the checker", 60.0, 10.0, true),
@@ -38,12 +40,15 @@ fn speed() -> CliResult {
             times.push(start.elapsed().as_secs_f64());
             (steps, events) = (timeline.world().steps(), timeline.world().events());
         }
+        let (lowest, highest) = extremes(&times);
         let time = median(times);
         println!(
-            "| 5 servers, {name} | {steps} | {events} | {:.1} | {:.0} | {:.0} |",
+            "| 5 servers, {name} | {steps} | {events} | {:.1} | {:.0} | {:.0} | {:.1} to {:.1} |",
             time * 1e3,
             f64::from(steps) / time,
-            f64::from(events) / time
+            f64::from(events) / time,
+            lowest * 1e3,
+            highest * 1e3
         );
     }
     let mut timeline = loaded(5, 200.0, false)?;
@@ -57,14 +62,14 @@ fn speed() -> CliResult {
         (start.elapsed().as_secs_f64(), sought)
     });
     let times = times.map(|(time, sought)| sought.map(|()| time)).collect::<Result<Vec<_>, _>>()?;
-    let worst = times.iter().copied().fold(0.0, f64::max);
+    let (_, worst) = extremes(&times);
     println!("\nseek in a run of 100,000 events: median {:.3} ms, worst {:.3} ms", median(times) * 1e3, worst * 1e3);
     Ok(ExitCode::SUCCESS)
 }
 
 /// What a step costs in larger clusters and with longer logs, as comma-separated values.
 fn growth() -> CliResult {
-    println!("what,size,steps,events,ns per step,ns per event");
+    println!("what,size,steps,events,ns per step,ns per event,lowest ns per step,highest ns per step");
     for servers in [3, 5, 7, 9, 13, 17, 21, 25] {
         let rounds = (0..ROUNDS).map(|_| {
             let mut timeline = loaded(servers, 100.0, false)?;
@@ -108,14 +113,20 @@ fn timed(timeline: &mut Timeline, work: impl FnOnce(&mut Timeline)) -> Cost {
 
 fn report(what: &str, size: usize, costs: Vec<Cost>) {
     let (steps, events, _) = costs.first().copied().unwrap_or_default();
-    let nanoseconds = median(costs.into_iter().map(|(.., seconds)| seconds * 1e9).collect());
-    let (per_step, per_event) = (nanoseconds / f64::from(steps), nanoseconds / f64::from(events));
-    println!("{what},{size},{steps},{events},{per_step:.0},{per_event:.0}");
+    let times: Vec<f64> = costs.into_iter().map(|(.., seconds)| seconds * 1e9 / f64::from(steps)).collect();
+    let (lowest, highest) = extremes(&times);
+    let per_step = median(times);
+    let per_event = per_step * f64::from(steps) / f64::from(events);
+    println!("{what},{size},{steps},{events},{per_step:.0},{per_event:.0},{lowest:.0},{highest:.0}");
 }
 
 fn loaded(servers: usize, requests_per_second: f64, unchecked: bool) -> Result<Timeline, raft_sim::SimError> {
     let load = LoadConfig::open(requests_per_second);
     Timeline::of_cluster(ClusterConfig { load, unchecked, ..ClusterConfig::of(servers, 1) })
+}
+
+fn extremes(values: &[f64]) -> (f64, f64) {
+    values.iter().fold((f64::INFINITY, 0.0), |(lowest, highest), &value| (lowest.min(value), highest.max(value)))
 }
 
 fn median(mut values: Vec<f64>) -> f64 {
