@@ -131,9 +131,9 @@ test('a late tab catches up from a snapshot, and a reset empties all tabs', asyn
   expect(problems).toEqual([]);
 });
 
-test('a tab that is paused in the debugger is shown as not responding, and does not hold up a reset', async () => {
+test('a paused tab is shown as not responding, and does not hold up a reset', { tags: 'chromium' }, async () => {
   // The shared browser runs all tabs of a site in one process, which a debugger pauses as a whole.
-  const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args: ['--no-sandbox'] });
+  const browser = await chromium.launch({ executablePath: findBrowser('chromium') as string, args: ['--no-sandbox'] });
   onTestFinished(() => browser.close());
   const context = await browser.newContext({ serviceWorkers: 'block' });
   const problems: string[] = [];
