@@ -62,7 +62,11 @@ async function openSite(): Promise<Site> {
       if (process.env.E2E_TIMEOUT) page.setDefaultTimeout(Number(process.env.E2E_TIMEOUT));
       if (returning)
         await page.addInitScript(() => {
-          if (location.protocol === 'http:') localStorage.setItem('raft-playground-tour', 'over');
+          try {
+            localStorage.setItem('raft-playground-tour', 'over');
+          } catch {
+            // `about:blank` has no storage, and some browsers give none to a cross-site frame.
+          }
         });
       const problems = watch(page, new URL(path === 'about:blank' ? '' : path, url).origin);
       reports.push(reporter(page, problems));
