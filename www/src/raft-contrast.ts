@@ -1,5 +1,7 @@
+import { showLoadFailure } from './element/load-failure.js';
 import { json } from './engine/arguments.js';
 import type { ContrastCluster } from './engine/contrast.js';
+import { RaftError } from './engine/error.js';
 import type { RaftMoment } from './raft-playground.js';
 import type { Baseline } from './shell/baseline.js';
 import type { BaselineSource } from './shell/baseline-source.js';
@@ -163,6 +165,8 @@ export class RaftContrast extends Base {
     } catch (error) {
       if (signal.aborted) return;
       this.#queue = null;
+      const isDownload = !(error instanceof RaftError) || error.code === 'loadFailed';
+      if (isDownload && !this.cluster) showLoadFailure(this, this.#language());
       this.#notifyError(error);
     }
   }

@@ -2,6 +2,7 @@ import type { DebugTarget } from './devtools/target.js';
 import type { AttachOptions, RaftConsole } from './devtools.js';
 import { adoptOptions, figureOf, isLazy, isPlain, languageOf, sourceOf, speedOf } from './element/attributes.js';
 import { replaceFences } from './element/fences.js';
+import { showLoadFailure } from './element/load-failure.js';
 import { showPoster } from './element/poster.js';
 import { followProse } from './element/prose.js';
 import { json } from './engine/arguments.js';
@@ -307,6 +308,7 @@ export class RaftPlayground extends Base {
       this.#drawn = this.#look(language);
     } catch (error) {
       this.#state = 'idle';
+      showLoadFailure(this, languageOf(this));
       this.#notifyLoadFailure(error);
       return;
     }
