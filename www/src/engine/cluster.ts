@@ -15,6 +15,7 @@ import type {
   Vocabularies,
 } from '../generated/glue.js';
 import { SENTENCES } from '../i18n/en/events.js';
+import type { Ability } from '../model/run.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { ExportFormat } from './export.js';
@@ -35,6 +36,7 @@ const MAX_STEPS = 10_000_000;
 const DEFAULT_STEPS = 1_000_000;
 /** More than any run has. */
 const MOST = 0xffff_ffff;
+const ABILITIES: ReadonlySet<Ability> = new Set(['raft', 'events', 'history', 'act', 'cluster']);
 
 /**
  * One Raft cluster with its own engine, in a page, a worker or Node.
@@ -214,6 +216,11 @@ export class Cluster extends Acting {
   }
 
   // ---------------------------------------------------------------- looking
+
+  /** @internal */
+  get abilities(): ReadonlySet<Ability> {
+    return ABILITIES;
+  }
 
   /** Calls `listener` after every call that steps, seeks, acts or changes the branch. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
