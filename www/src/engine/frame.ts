@@ -148,6 +148,40 @@ function readMessage(data: Float64Array, base: number, at: FrameMessage, into: F
   into.commit = data[base + at.commit] as number;
 }
 
+/** The layout of `encodeFrame`, for a run whose frames do not come from wasm. */
+export const FRAME_LAYOUT: FrameLayout = {
+  header: [...HEADER],
+  server: [...SERVER],
+  progress: [...PROGRESS],
+  link: [...LINK],
+  message: [...MESSAGE],
+  kinds: [],
+};
+
+/** The contents of a frame. A number that is left out is 0. */
+export interface FrameParts {
+  header: Partial<Omit<FrameHeader, 'servers' | 'messages'>>;
+  servers: readonly Partial<FrameServer>[];
+  messages: readonly Partial<FrameMessage>[];
+  progress?(leader: number, peer: number): Partial<FrameProgress> | undefined;
+  link?(from: number, to: number): Partial<FrameLink> | undefined;
+}
+
+/** Returns the array that a frame with `FRAME_LAYOUT` decodes. */
+export function encodeFrame({ header, servers, messages, progress, link }: FrameParts): Float64Array {
+  const data: number[] = [];
+  const push = (names: readonly string[], record: Partial<Record<string, number>> = {}) => {
+    for (const name of names) data.push(record[name] ?? 0);
+  };
+  const n = servers.length;
+  push(HEADER, { ...header, servers: n, messages: messages.length });
+  for (const server of servers) push(SERVER, server);
+  for (let a = 1; a <= n; a++) for (let b = 1; b <= n; b++) push(PROGRESS, progress?.(a, b));
+  for (let a = 1; a <= n; a++) for (let b = 1; b <= n; b++) push(LINK, link?.(a, b));
+  for (const message of messages) push(MESSAGE, message);
+  return new Float64Array(data);
+}
+
 const NOTHING = new Float64Array();
 
 /** The state of a cluster as numbers, for drawing. The next call of `cluster.frame()` overwrites it. */
