@@ -141,7 +141,7 @@ pub enum Event {
         /// The commit index now.
         to: LogIndex,
     },
-    /// Enough replicas hold an entry, yet it may not be committed.
+    /// Enough replicas hold an entry, yet it may not be committed; or too few have held it for so long that the leader steps down.
     CommitBlocked(CommitBlock),
     /// A snapshot of this server's own state replaced the beginning of the log (§7).
     LogCompacted {
@@ -235,9 +235,10 @@ pub enum FollowerReason {
     },
     /// The leader of the term showed itself (§5.2).
     LeaderHeard,
-    /// No quorum answered the leader for an election timeout (dissertation §6.2).
+    /// No quorum answered the leader for an election timeout (dissertation §6.2), or stored its entries for 12 of them.
+    /// [`Node::step_down_cause`](crate::Node::step_down_cause) tells which.
     NoQuorum,
-    /// A quorum refused the vote.
+    /// A quorum refused the pre-vote or, before [`Revision::V3`](crate::Revision::V3), the vote.
     VotesDenied,
     /// The leader has committed a configuration in which it does not vote (dissertation §4.2.2).
     NotAVoter,
@@ -431,7 +432,9 @@ impl fmt::Display for FollowerReason {
         match self {
             Self::HigherTerm { from } => write!(f, "S{from} has a higher term"),
             Self::LeaderHeard => f.write_str("heard from the leader"),
-            Self::NoQuorum => f.write_str("no majority replied within an election timeout"),
+            Self::NoQuorum => {
+                f.write_str("no majority replied within an election timeout, or stored entries within 12")
+            }
             Self::VotesDenied => f.write_str("a majority denied its vote"),
             Self::NotAVoter => f.write_str("not a voter in the committed configuration"),
         }

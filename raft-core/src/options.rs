@@ -41,7 +41,8 @@ pub struct Options {
     pub max_inflight_messages: usize,
     /// Most unacknowledged bytes of entries to one follower.
     pub max_inflight_bytes: usize,
-    /// Most bytes of uncommitted entries at a leader; further proposals are refused.
+    /// Most bytes of entries that wait to be committed, persisted or applied. Beyond it a leader refuses proposals, and a
+    /// follower delays its acknowledgements, so it receives at most one more window.
     pub max_uncommitted_bytes: usize,
     /// Most bytes of one command.
     pub max_command_bytes: usize,
@@ -49,7 +50,7 @@ pub struct Options {
     pub max_apply_bytes: usize,
     /// Most bytes of the state machine in one `InstallSnapshot`.
     pub max_snapshot_chunk_bytes: usize,
-    /// Most bytes of a snapshot, taken here or received, and of the compacted entries that a leader retains for followers.
+    /// Most bytes of a snapshot, taken here or received, and of the compacted entries that a server retains for followers.
     pub max_snapshot_bytes: usize,
     /// Most reads that wait for an answer at one server.
     pub max_pending_reads: usize,

@@ -3,7 +3,7 @@
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 
-use crate::revision::SinceV2;
+use crate::revision::{HashIfSome, Unhashed};
 use crate::{LogIndex, NodeId, Options, Round, Snapshot, Ticks};
 
 /// What the leader knows about one follower's log.
@@ -22,7 +22,7 @@ use crate::{LogIndex, NodeId, Options, Round, Snapshot, Ticks};
 /// assert_eq!(follower.id(), NodeId(2));
 /// assert_eq!(follower.state(), ProgressState::Replicate);
 /// assert_eq!((follower.match_index(), follower.next_index()), (LogIndex(1), LogIndex(3)));
-/// assert_eq!(follower.inflight(), 1);                  // it would be sent again after a heartbeat interval
+/// assert_eq!(follower.inflight(), 1);                  // it is sent again when S2 rejects a later message
 /// assert_eq!((follower.silence(), follower.round()), (Ticks(0), Round(0)));
 /// assert!(follower.catch_up().is_none() && follower.snapshot_bytes().is_none());
 /// # Ok::<(), Box<dyn std::error::Error>>(())
@@ -39,6 +39,10 @@ pub struct Progress {
     pub(crate) state: ProgressState,
     /// Ticks since the follower was last heard; stops counting at the election timeout.
     pub(crate) silence: Ticks,
+    /// The same, but it counts for as long as compacted entries are retained for a silent follower.
+    pub(crate) absence: Unhashed<Ticks>,
+    /// Set from when the follower is sent the last chunk of a snapshot until it acknowledges an entry after it.
+    pub(crate) restoring: Unhashed<bool>,
     /// Probing: the probe is on its way. Replicating: a heartbeat interval began with entries unacknowledged and no
     /// acknowledgement has come since.
     /// Sending a snapshot: a chunk is on its way.
@@ -52,7 +56,7 @@ pub struct Progress {
     inflight: VecDeque<Inflight>,
     inflight_bytes: usize,
     /// Set from when the follower rejects an entry that it has acknowledged until it acknowledges that entry again.
-    pub(crate) loss: SinceV2<Loss>,
+    pub(crate) loss: HashIfSome<Loss>,
 }
 
 /// What a leader knows about a follower that has rejected an acknowledged entry.
@@ -95,6 +99,8 @@ pub(crate) struct Outgoing {
     pub(crate) offset: usize,
     /// A heartbeat interval began with a chunk unanswered and nothing has come since.
     pub(crate) stalled: bool,
+    /// The round in which the latest chunk was sent.
+    pub(crate) sent_in: HashIfSome<Round>,
 }
 
 /// How a server that does not vote yet catches up, in rounds: each round replicates what the leader's log held when the
@@ -144,13 +150,15 @@ impl Progress {
             next_index,
             state: ProgressState::Probe,
             silence: Ticks(0),
+            absence: Unhashed(Ticks(0)),
+            restoring: Unhashed(false),
             waiting: false,
             round: Round(0),
             outgoing: None,
             catch_up: None,
             inflight: VecDeque::new(),
             inflight_bytes: 0,
-            loss: SinceV2(None),
+            loss: HashIfSome(None),
         }
     }
 
@@ -268,6 +276,9 @@ impl Progress {
         self.next_index = self.next_index.max(match_index.next());
         // A chunk of a snapshot is not answered by this.
         self.waiting &= self.state == ProgressState::Snapshot;
+        if self.state != ProgressState::Snapshot {
+            self.restoring.0 = false;
+        }
         true
     }
 
@@ -293,7 +304,8 @@ impl Progress {
     pub(crate) fn send_snapshot(&mut self, snapshot: Snapshot) {
         self.probe_from(snapshot.last_included_index.next());
         self.state = ProgressState::Snapshot;
-        self.outgoing = Some(Box::new(Outgoing { snapshot, offset: 0, stalled: false }));
+        self.restoring.0 = false;
+        self.outgoing = Some(Box::new(Outgoing { snapshot, offset: 0, stalled: false, sent_in: HashIfSome(None) }));
     }
 
     /// Counts rounds of catching up; returns how many it took when the follower has just become fit to vote.

@@ -113,7 +113,8 @@ pub enum ReadOutcome {
 pub enum ReadAbort {
     /// This server led when the read began, and does no more.
     LeadershipLost,
-    /// The leader that was asked is gone.
+    /// The leader that was asked is gone, or the read made no progress for two maximum election timeouts.
+    /// [`crate::Node::has_read_expired`] tells which.
     LeaderChanged,
 }
 

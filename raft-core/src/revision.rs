@@ -20,8 +20,10 @@ use core::hash::{Hash, Hasher};
 pub enum Revision {
     /// The behaviour of version 1 scenarios.
     V1,
-    /// The behaviour of version 2 scenarios, which `DIVERGENCE.md` describes.
+    /// The behaviour of version 2 scenarios.
     V2,
+    /// The behaviour of version 3 scenarios, which `DIVERGENCE.md` describes.
+    V3,
 }
 
 impl Revision {
@@ -40,7 +42,7 @@ impl Revision {
 
     /// Whether a leader applies committed entries that are not durable on its own disk.
     pub(crate) fn leader_applies_before_persisting(self) -> bool {
-        self >= Self::V2
+        self == Self::V2
     }
 
     /// Whether a leader retains compacted entries that its followers need.
@@ -57,19 +59,54 @@ impl Revision {
     pub(crate) fn detects_lost_entries(self) -> bool {
         self >= Self::V2
     }
+
+    /// Whether a leader takes a heartbeat interval without a reply for a loss, and sends entries or a chunk again.
+    pub(crate) fn resends_on_timeout(self) -> bool {
+        self < Self::V3
+    }
+
+    /// Whether check-quorum also replaces a leader whose own disk, or whose quorum, stores nothing.
+    pub(crate) fn checks_storage(self) -> bool {
+        self >= Self::V3
+    }
+
+    /// Whether there are limits on the entries that wait to be applied and on the messages that wait for the disk.
+    pub(crate) fn bounds_backlog(self) -> bool {
+        self >= Self::V3
+    }
+
+    /// Whether a read that makes no progress is aborted.
+    pub(crate) fn expires_reads(self) -> bool {
+        self >= Self::V3
+    }
+
+    /// Whether compacted entries are retained through a short silence, a slow restore and a change of leader.
+    pub(crate) fn retains_through_outages(self) -> bool {
+        self >= Self::V3
+    }
+
+    /// Whether a leader sends its commit index to a follower that waits for it to serve a read.
+    pub(crate) fn sends_commit_index_for_reads(self) -> bool {
+        self >= Self::V3
+    }
+
+    /// Whether a candidate becomes a follower when a majority has denied its vote.
+    pub(crate) fn denied_candidate_gives_up(self) -> bool {
+        self < Self::V3
+    }
 }
 
-/// State that [`Revision::V1`] does not have. Stored traces end with a hash of every node, so `None` adds nothing to a hash.
+/// State that only some revisions have. Stored traces end with a hash of every node, so `None` adds nothing to a hash.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SinceV2<T>(pub(crate) Option<T>);
+pub(crate) struct HashIfSome<T>(pub(crate) Option<T>);
 
-impl<T> Default for SinceV2<T> {
+impl<T> Default for HashIfSome<T> {
     fn default() -> Self {
         Self(None)
     }
 }
 
-impl<T: Hash> Hash for SinceV2<T> {
+impl<T: Hash> Hash for HashIfSome<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Some(value) = &self.0 {
             value.hash(state);
@@ -77,10 +114,11 @@ impl<T: Hash> Hash for SinceV2<T> {
     }
 }
 
-/// The revision as a field of a node. It adds nothing to a hash, for the same reason.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Unhashed(pub(crate) Revision);
+/// State that adds nothing to a hash, for the same reason. It must be fixed, follow from hashed state or matter only with time:
+/// a search through all states, in which no time passes, tells nodes apart by their hashes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Unhashed<T>(pub(crate) T);
 
-impl Hash for Unhashed {
+impl<T> Hash for Unhashed<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }

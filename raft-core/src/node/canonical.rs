@@ -59,6 +59,9 @@ impl Rename for Node {
         node.voted_for = node.voted_for.map(name);
         node.snapshot = node.snapshot.map(|snapshot| snapshot.renamed(name));
         node.log = node.log.renamed(name);
+        if let Some(retained) = &mut node.retained.0 {
+            retained.log = retained.log.renamed(name);
+        }
         match &mut node.state {
             State::Follower { leader } => *leader = leader.map(name),
             State::PreCandidate(votes) | State::Candidate(votes) => {
@@ -73,9 +76,6 @@ impl Rename for Node {
                     }
                 }
                 leadership.progress.sort_unstable_by_key(|peer| peer.id);
-                if let Some(retained) = &mut leadership.retained.0 {
-                    retained.log = retained.log.renamed(name);
-                }
                 leadership.reads.iter_mut().for_each(|read| read.rename(name));
                 if let Some(transfer) = &mut leadership.transfer {
                     transfer.target = name(transfer.target);

@@ -114,8 +114,8 @@ impl Node {
         };
         if answered(self, true) {
             if pre_vote { self.win_pre_vote() } else { self.become_leader() }
-        } else if answered(self, false) {
-            // The vote of this term stays where it is: becoming a follower is no new term.
+        } else if (pre_vote || self.revision.0.denied_candidate_gives_up()) && answered(self, false) {
+            // Only a pre-vote ends here. A candidate waits for a leader, a higher term or its timeout (§5.2).
             self.become_follower(None, FollowerReason::VotesDenied);
         }
     }

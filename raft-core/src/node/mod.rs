@@ -1,5 +1,6 @@
 //! One server of a cluster.
 
+mod backlog;
 mod canonical;
 mod election;
 mod membership;
@@ -7,29 +8,37 @@ mod reads;
 mod replication;
 mod retention;
 mod snapshots;
+mod stalls;
 mod time;
 mod transfer;
 mod view;
 
+use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::fmt;
 
 use thiserror::Error;
 
 use crate::persist::{Durability, PersistedError};
-use crate::revision::Unhashed;
+use crate::revision::{HashIfSome, Unhashed};
 use crate::{
-    Committed, EntryKind, Event, FollowerReason, HardState, IgnoreReason, Log, LogIndex, Message, MessageKind, NodeId,
-    Options, OptionsError, Payload, Persisted, QuorumRule, Ready, Revision, Rpc, Rule, Rules, Snapshot, Term,
-    WriteNumber,
+    AppendOutcome, Committed, EntryKind, Event, FollowerReason, HardState, IgnoreReason, Log, LogIndex, Message,
+    MessageKind, NodeId, Options, OptionsError, Payload, Persisted, QuorumRule, Ready, Revision, Rpc, Rule, Rules,
+    Snapshot, Term, WriteNumber,
 };
+use backlog::Backlog;
 use reads::Reads;
 use replication::Leadership;
+use retention::Retained;
 pub use snapshots::CompactError;
 use snapshots::Incoming;
+pub use stalls::StepDownCause;
 pub use time::Timer;
 use time::{Random, Timers};
 pub use transfer::{TransferBlock, TransferError};
+
+/// Most messages that wait inside a node. Further ones are dropped, as a network may drop them.
+const MAX_GATED: usize = 1_024;
 
 /// One server of a Raft cluster: a deterministic state machine without any input or output of its own.
 ///
@@ -58,7 +67,7 @@ pub struct Node {
     id: NodeId,
     options: Options,
     rules: Rules,
-    revision: Unhashed,
+    revision: Unhashed<Revision>,
 
     /// Latest term seen. Never decreases.
     current_term: Term,
@@ -75,8 +84,12 @@ pub struct Node {
     applying: LogIndex,
     /// Highest index applied, as reported by the driver.
     last_applied: LogIndex,
+    backlog: Unhashed<Backlog>,
 
     state: State,
+    /// Compacted entries that followers may still need.
+    retained: HashIfSome<Box<Retained>>,
+    step_down_cause: Unhashed<Option<StepDownCause>>,
     /// The chunks of a leader's snapshot that have arrived.
     incoming: Option<Incoming>,
     reads: Reads,
@@ -84,7 +97,7 @@ pub struct Node {
     random: Random,
 
     messages: Vec<Message>,
-    /// Messages that must not leave before a write is durable.
+    /// Messages that must not leave before a write is durable. An acknowledgement also waits for room in the backlog.
     gated: Vec<(WriteNumber, Message)>,
     committed: Vec<Committed>,
     events: Vec<Event>,
@@ -183,10 +196,11 @@ pub enum ProposeError {
         /// The leader to be.
         target: NodeId,
     },
-    /// The uncommitted entries have reached [`Options::max_uncommitted_bytes`].
+    /// The entries that wait to be committed, persisted here or applied have reached [`Options::max_uncommitted_bytes`].
+    /// [`Node::commit_index`], [`Node::durable_index`] and [`Node::last_applied`] show which it is.
     #[error("{bytes} bytes wait to be committed, the limit is {limit}; try again when some are")]
     Busy {
-        /// Uncommitted bytes.
+        /// Bytes that wait.
         bytes: usize,
         /// The limit.
         limit: usize,
@@ -236,7 +250,7 @@ impl Node {
         let mut random = Random::new(setup.seed, setup.id);
         let is_restart = hard_state.current_term > Term(0);
         let timers = Timers::new(&setup.options, setup.rules, is_restart, &mut random);
-        Ok(Self {
+        let mut node = Self {
             id: setup.id,
             options: setup.options,
             rules: setup.rules,
@@ -249,9 +263,12 @@ impl Node {
             commit_index: log.last_included_index(),
             applying: log.last_included_index(),
             last_applied: log.last_included_index(),
+            backlog: Unhashed::default(),
             snapshot,
             log,
             state: State::Follower { leader: None },
+            retained: HashIfSome(None),
+            step_down_cause: Unhashed(None),
             incoming: None,
             reads: Reads::new(setup.seed, setup.id),
             timers,
@@ -260,7 +277,9 @@ impl Node {
             gated: Vec::new(),
             committed: Vec::new(),
             events: Vec::new(),
-        })
+        };
+        node.recount_backlog();
+        Ok(node)
     }
 
     /// This node with the behaviour of an earlier release, to replay a run that was recorded with it. Call it before any input.
@@ -348,7 +367,8 @@ impl Node {
         if command.len() > limit {
             return Err(ProposeError::TooLarge { bytes: command.len(), limit });
         }
-        let (bytes, limit) = (leadership.uncommitted_bytes, self.options.max_uncommitted_bytes);
+        let bytes = leadership.uncommitted_bytes.0.unwrap_or(self.backlog.0.bytes);
+        let limit = self.options.max_uncommitted_bytes;
         if self.rules.has(Rule::FlowControl) && bytes >= limit {
             return Err(ProposeError::Busy { bytes, limit });
         }
@@ -373,9 +393,7 @@ impl Node {
         if !self.durability.on_persisted(number, &self.log) {
             return;
         }
-        if !self.gated.is_empty() {
-            self.messages.extend(self.gated.extract_if(.., |(gate, _)| *gate <= number).map(|(_, message)| message));
-        }
+        self.release_gated();
         match self.state {
             State::Leader(_) => self.maybe_commit(),
             State::Candidate(_) if self.durability.hard_state_write <= number => self.count_own_vote(),
@@ -403,7 +421,11 @@ impl Node {
     /// # Ok::<(), raft_core::SetupError>(())
     /// ```
     pub fn on_applied(&mut self, index: LogIndex) {
-        self.last_applied = self.last_applied.max(index.min(self.applying));
+        let index = index.min(self.applying);
+        if index > self.last_applied {
+            self.last_applied = index;
+            self.reads.note_applied();
+        }
     }
 
     /// Moves everything that waits to be done into `ready`, whatever that held before.
@@ -429,6 +451,7 @@ impl Node {
         self.replicate();
         ready.restore = self.hand_out_snapshot();
         self.hand_out_committed();
+        self.release_gated();
         self.hand_out_reads(&mut ready.reads);
         ready.write = self.durability.take_write(self.hard_state_to_write(), self.snapshot.as_ref(), &self.log);
         core::mem::swap(&mut ready.messages, &mut self.messages);
@@ -469,8 +492,7 @@ impl Node {
     }
 
     fn hand_out_committed(&mut self) {
-        // Committed entries are durable on a quorum. A leader does not wait for its own disk as well: if that hung, no client
-        // would be answered, while its heartbeats would prevent an election.
+        // Only what is durable here is applied, so a restarted server never holds less than it applied.
         let skips_disk = self.role().is_leader() && self.revision.0.leader_applies_before_persisting();
         let upto = if skips_disk { self.commit_index } else { self.commit_index.min(self.durability.last_index) };
         // One batch at a time: a slow state machine must not pile up work here.
@@ -487,6 +509,7 @@ impl Node {
             self.committed.push(Committed { index, entry: entry.clone() });
             self.applying = index;
         }
+        self.shrink_backlog(bytes);
     }
 
     fn hard_state_to_write(&self) -> HardState {
@@ -514,6 +537,9 @@ impl Node {
         if self.role().is_leader() {
             self.restart_election_timer();
         }
+        if !self.revision.0.retains_through_outages() {
+            self.discard_retained_entries();
+        }
         self.abandon_reads();
         self.state = State::Follower { leader };
         self.event(Event::BecameFollower { term: self.current_term, leader, reason });
@@ -527,11 +553,22 @@ impl Node {
     /// Sends as soon as the write with the number `gate` is durable.
     fn send_in_term(&mut self, to: NodeId, term: Term, rpc: Rpc, gate: WriteNumber) {
         let message = Message { from: self.id, to, term, rpc };
-        if gate <= self.durability.persisted {
+        if gate <= self.durability.persisted && acknowledged_index(&message) <= self.backlog_limit() {
             self.messages.push(message);
-        } else {
+        } else if self.gated.len() < MAX_GATED || !self.revision.0.bounds_backlog() {
             self.gated.push((gate, message));
         }
+    }
+
+    /// Sends the gated messages that wait for nothing more.
+    fn release_gated(&mut self) {
+        if self.gated.is_empty() {
+            return;
+        }
+        let (persisted, limit) = (self.durability.persisted, self.backlog_limit());
+        let due =
+            self.gated.extract_if(.., |(gate, message)| *gate <= persisted && acknowledged_index(message) <= limit);
+        self.messages.extend(due.map(|(_, message)| message));
     }
 
     fn quorum_rule(&self) -> QuorumRule {
@@ -548,6 +585,14 @@ impl Node {
 
     fn ignore_kind(&mut self, from: NodeId, kind: MessageKind, reason: IgnoreReason) {
         self.event(Event::MessageIgnored { from, kind, reason });
+    }
+}
+
+/// The last entry that a message acknowledges; 0 if it acknowledges none.
+const fn acknowledged_index(message: &Message) -> LogIndex {
+    match message.rpc {
+        Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, .. } => match_index,
+        _ => LogIndex(0),
     }
 }
 

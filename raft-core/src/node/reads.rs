@@ -10,25 +10,39 @@ use alloc::vec::Vec;
 
 use crate::node::State;
 use crate::node::time::Random;
+use crate::revision::Unhashed;
 use crate::{
     Event, IgnoreReason, LogIndex, Message, Node, NodeId, Progress, Read, ReadAbort, ReadBlock, ReadError, ReadId,
     ReadMode, ReadOutcome, ReadPosition, Round, Rpc, Rule, Ticks,
 };
 
+/// Maximum election timeouts for which a read may make no progress.
+const READ_TIMEOUTS: u64 = 2;
+
 /// The reads of this server's own clients, and the questions that it has for its leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reads {
     /// Reads that the leader has not answered, oldest first. They stand at the positions up to `last_position`.
-    asked: VecDeque<ReadId>,
+    asked: VecDeque<Waiting>,
     last_position: ReadPosition,
     /// The question on its way covers the reads up to here.
     outstanding: Option<ReadPosition>,
     /// The leader was heard since the question left.
     is_late: bool,
     /// Reads that wait for an index to be applied.
-    confirmed: Vec<(LogIndex, ReadId)>,
+    confirmed: Vec<(LogIndex, Waiting)>,
     /// Reads that the next drain hands out.
     ended: Vec<Read>,
+    /// Reads that the latest drain aborted because they made no progress.
+    expired: Unhashed<Vec<ReadId>>,
+}
+
+/// A read of one of this server's own clients.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Waiting {
+    id: ReadId,
+    /// Ticks since it began or, once it is confirmed, since an entry was applied.
+    idle: Unhashed<Ticks>,
 }
 
 /// A read at the leader that cannot be answered yet.
@@ -43,7 +57,7 @@ pub(super) struct PendingRead {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Origin {
-    Here(ReadId),
+    Here(Waiting),
     Follower(NodeId, ReadPosition),
 }
 
@@ -66,11 +80,17 @@ impl Reads {
             is_late: false,
             confirmed: Vec::new(),
             ended: Vec::new(),
+            expired: Unhashed::default(),
         }
     }
 
     fn len(&self) -> usize {
         self.asked.len() + self.confirmed.len()
+    }
+
+    /// The state machine has advanced towards what the confirmed reads wait for.
+    pub(super) fn note_applied(&mut self) {
+        self.confirmed.iter_mut().for_each(|(_, read)| read.idle.0 = Ticks(0));
     }
 
     /// Counts questions from the start again, unless one is open.
@@ -84,7 +104,8 @@ impl Reads {
 impl Node {
     /// Takes in a read. It ends in a [`crate::Ready::reads`]: servable there and then, or given up.
     ///
-    /// At a follower or learner the leader is asked; the read is served here nevertheless.
+    /// At a follower or learner the leader is asked; the read is served here nevertheless. A read is aborted when it has made
+    /// no progress for two maximum election timeouts; see [`Node::has_read_expired`].
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -106,16 +127,17 @@ impl Node {
         if self.reads.len() + waiting >= limit {
             return Err(ReadError::Busy { limit });
         }
+        let read = Waiting { id, idle: Unhashed(Ticks(0)) };
         match self.state {
             State::Leader(_) if self.log.last_term() != self.current_term => {
                 Err(ReadError::NothingOwn { term: self.current_term })
             }
             State::Leader(_) => {
-                self.take_read(Origin::Here(id), mode);
+                self.take_read(Origin::Here(read), mode);
                 Ok(())
             }
             State::Follower { leader: Some(_) } => {
-                self.reads.asked.push_back(id);
+                self.reads.asked.push_back(read);
                 self.reads.last_position.0 += 1;
                 Ok(())
             }
@@ -152,6 +174,30 @@ impl Node {
         }
         let &(read_index, _) = self.reads.confirmed.first()?;
         Some(ReadBlock::NotApplied { read_index, last_applied: self.last_applied })
+    }
+
+    /// Whether the latest [`crate::Ready`] aborted this read because it made no progress for two maximum election timeouts, and
+    /// not because the leader changed. The disk or the state machine here may hang, or the leader may not hear this server.
+    ///
+    /// ```
+    /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
+    /// # use raft_core::{ReadId, ReadMode, Ready, Ticks};
+    /// # let mut cluster = Cluster::start(&[1]);
+    /// # cluster.node(1).campaign();
+    /// # cluster.settle();
+    /// let (node, mut ready) = (cluster.node(1), Ready::default());
+    /// # *node = node.clone().with_revision(raft_core::Revision::V3);
+    /// node.propose("x".into())?;
+    /// node.drain_into(&mut ready);
+    /// node.on_persisted(ready.write.as_ref().expect("the entry is new").number);
+    /// node.read_index(ReadId(1), ReadMode::ReadIndex)?;
+    /// node.advance(Ticks(600));                            // the state machine does not apply the entry
+    /// node.drain_into(&mut ready);
+    /// assert!(node.has_read_expired(ready.reads[0].id));
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    pub fn has_read_expired(&self, id: ReadId) -> bool {
+        self.reads.expired.0.contains(&id)
     }
 
     /// Whether this leader may answer reads without asking anybody (dissertation §6.4.1): no other leader can have been
@@ -217,12 +263,21 @@ impl Node {
         let State::Leader(leadership) = &mut self.state else { return };
         let progress = core::mem::take(&mut leadership.progress);
         for peer in &progress {
-            self.send_heartbeat(peer);
+            if self.has_read_from(peer.id) && self.revision.0.sends_commit_index_for_reads() {
+                self.send_commit_index(peer);
+            } else {
+                self.send_heartbeat(peer);
+            }
         }
         if let State::Leader(leadership) = &mut self.state {
             leadership.progress = progress;
         }
         self.serve_reads();
+    }
+
+    fn has_read_from(&self, follower: NodeId) -> bool {
+        let State::Leader(leadership) = &self.state else { return false };
+        leadership.reads.iter().any(|read| matches!(read.origin, Origin::Follower(id, _) if id == follower))
     }
 
     /// A follower has answered a later round than before.
@@ -253,8 +308,15 @@ impl Node {
             let read_index = read.read_index.unwrap_or(commit_index);
             highest = highest.max(Some(read_index));
             match read.origin {
-                Origin::Here(id) => self.reads.confirmed.push((read_index, id)),
-                Origin::Follower(follower, upto) => self.send(follower, Rpc::ReadIndexReply { upto, read_index }),
+                Origin::Here(read) => self.reads.confirmed.push((read_index, read)),
+                Origin::Follower(follower, upto) => {
+                    // The round of this read may have left before the first commit of the term.
+                    let is_untold = read.read_index.is_none() && self.revision.0.sends_commit_index_for_reads();
+                    if let Some(peer) = self.progress_of(follower).filter(|_| is_untold).cloned() {
+                        self.send_commit_index(&peer);
+                    }
+                    self.send(follower, Rpc::ReadIndexReply { upto, read_index });
+                }
             }
         }
         if let Some(read_index) = highest {
@@ -275,28 +337,75 @@ impl Node {
     pub(super) fn hand_out_reads(&mut self, ended: &mut Vec<Read>) {
         let applied = self.last_applied;
         core::mem::swap(ended, &mut self.reads.ended);
-        if self.reads.confirmed.is_empty() {
+        self.reads.expired.0.clear();
+        if !self.has_reads() {
             return;
         }
-        let servable = self.reads.confirmed.extract_if(.., |(read_index, _)| *read_index <= applied);
-        ended.extend(servable.map(|(read_index, id)| Read { id, outcome: ReadOutcome::Servable { read_index } }));
+        for (read_index, read) in self.reads.confirmed.extract_if(.., |(read_index, _)| *read_index <= applied) {
+            ended.push(Read { id: read.id, outcome: ReadOutcome::Servable { read_index } });
+        }
+        self.expire_reads();
+        let outcome = ReadOutcome::Aborted(ReadAbort::LeaderChanged);
+        ended.extend(self.reads.expired.0.iter().map(|&id| Read { id, outcome }));
+    }
+
+    fn has_reads(&self) -> bool {
+        self.reads.len() > 0 || matches!(&self.state, State::Leader(leadership) if !leadership.reads.is_empty())
+    }
+
+    /// Lets time pass for the reads of this server's own clients.
+    pub(super) fn age_reads(&mut self, ticks: u64) {
+        if !self.has_reads() || !self.revision.0.expires_reads() {
+            return;
+        }
+        let age = |read: &mut Waiting| read.idle.0.0 = read.idle.0.0.saturating_add(ticks);
+        self.reads.asked.iter_mut().for_each(age);
+        self.reads.confirmed.iter_mut().for_each(|(_, read)| age(read));
+        if let State::Leader(leadership) = &mut self.state {
+            for pending in &mut leadership.reads {
+                if let Origin::Here(read) = &mut pending.origin {
+                    age(read);
+                }
+            }
+        }
+    }
+
+    /// Moves the reads that have made no progress for too long to `expired`.
+    fn expire_reads(&mut self) {
+        let timeout = Ticks(READ_TIMEOUTS * self.options.election_timeout_max.0);
+        let Reads { asked, confirmed, expired, .. } = &mut self.reads;
+        let mut stays = |read: &Waiting| {
+            if read.idle.0 >= timeout {
+                expired.0.push(read.id);
+            }
+            read.idle.0 < timeout
+        };
+        confirmed.retain(|(_, read)| stays(read));
+        // The oldest go first, so the others keep their positions.
+        asked.retain(&mut stays);
+        if let State::Leader(leadership) = &mut self.state {
+            leadership.reads.retain(|pending| match &pending.origin {
+                Origin::Here(read) => stays(read),
+                Origin::Follower(..) => true,
+            });
+        }
     }
 
     /// Gives up the reads that nobody will answer any more. Those stay that wait for something that is committed here; what was only
     /// committed elsewhere may never come, as to a server that was removed.
     pub(super) fn abandon_reads(&mut self) {
-        let aborted = |id: ReadId, why: ReadAbort| Read { id, outcome: ReadOutcome::Aborted(why) };
+        let aborted = |read: Waiting, why: ReadAbort| Read { id: read.id, outcome: ReadOutcome::Aborted(why) };
         if let State::Leader(leadership) = &mut self.state {
             let own = leadership.reads.drain(..).filter_map(|read| match read.origin {
-                Origin::Here(id) => Some(aborted(id, ReadAbort::LeadershipLost)),
+                Origin::Here(read) => Some(aborted(read, ReadAbort::LeadershipLost)),
                 Origin::Follower(..) => None,
             });
             self.reads.ended.extend(own);
         }
         let commit_index = self.commit_index;
         let confirmed = self.reads.confirmed.extract_if(.., |(read_index, _)| *read_index > commit_index);
-        let asked = confirmed.map(|(_, id)| id).chain(self.reads.asked.drain(..));
-        self.reads.ended.extend(asked.map(|id| aborted(id, ReadAbort::LeaderChanged)));
+        let asked = confirmed.map(|(_, read)| read).chain(self.reads.asked.drain(..));
+        self.reads.ended.extend(asked.map(|read| aborted(read, ReadAbort::LeaderChanged)));
         self.reads.outstanding = None;
     }
 }
@@ -354,7 +463,7 @@ impl Node {
             return self.ignore(message, IgnoreReason::Outdated);
         }
         let answered = (upto.0 - before_first.0) as usize;
-        reads.confirmed.extend(reads.asked.drain(..answered).map(|id| (read_index, id)));
+        reads.confirmed.extend(reads.asked.drain(..answered).map(|read| (read_index, read)));
         reads.outstanding = reads.outstanding.filter(|&outstanding| outstanding > upto);
         self.event(Event::ReadsConfirmed { read_index, reads: answered as u32 });
     }

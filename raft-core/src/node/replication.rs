@@ -1,15 +1,14 @@
 //! Log replication and commitment (§5.3, §5.4.2, dissertation §10.2).
 
-use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use crate::node::State;
 use crate::node::reads::PendingRead;
-use crate::node::retention::Retained;
+use crate::node::stalls::Stalls;
 use crate::node::transfer::Transfer;
-use crate::revision::SinceV2;
+use crate::node::{State, acknowledged_index};
+use crate::revision::{HashIfSome, Unhashed};
 use crate::{
     AppendEntries, AppendOutcome, CommitBlock, Entries, Entry, EntryKind, Event, FollowerReason, IgnoreReason,
     LogIndex, Message, MessageKind, Node, NodeId, Progress, ProgressState, Round, Rpc, Rule, SnapshotOutcome, Term,
@@ -21,8 +20,8 @@ use crate::{
 pub(super) struct Leadership {
     /// One per other member, in ascending order of their ids.
     pub(super) progress: Vec<Progress>,
-    /// Bytes of the entries after `commit_index`.
-    pub(super) uncommitted_bytes: usize,
+    /// Bytes of the entries after `commit_index`, in revisions that do not limit the whole backlog.
+    pub(super) uncommitted_bytes: HashIfSome<usize>,
     /// The latest round of heartbeats (dissertation §6.4).
     pub(super) round: Round,
     /// Rounds that a quorum has not answered yet and the latest that it has, each with its age. Kept only for leases.
@@ -33,28 +32,28 @@ pub(super) struct Leadership {
     pub(super) transfer: Option<Transfer>,
     /// Whether somebody was asked to campaign in spite of all leases: then this leader has none for the rest of its term.
     pub(super) has_waived_lease: bool,
-    /// Compacted entries that followers still need.
-    pub(super) retained: SinceV2<Box<Retained>>,
+    pub(super) stalls: Unhashed<Stalls>,
 }
 
 /// The leader's side.
 impl Node {
     /// Becomes leader, with nothing known about the followers' logs.
     pub(super) fn init_leadership(&mut self) {
-        self.state = State::Leader(Leadership {
-            uncommitted_bytes: self.log.iter_from(self.commit_index.next()).map(|(_, entry)| entry.size()).sum(),
-            ..Leadership::default()
-        });
+        let uncommitted = self.log.iter_from(self.commit_index.next()).map(|(_, entry)| entry.size());
+        let uncommitted_bytes = HashIfSome((!self.revision.0.bounds_backlog()).then(|| uncommitted.sum()));
+        self.state = State::Leader(Leadership { uncommitted_bytes, ..Leadership::default() });
+        self.step_down_cause.0 = None;
         self.follow_configuration();
         self.timers.heartbeat_left = self.options.heartbeat_interval;
     }
 
     pub(super) fn append_as_leader(&mut self, kind: EntryKind) -> LogIndex {
         let entry = Entry { term: self.current_term, kind };
-        if let State::Leader(leadership) = &mut self.state {
-            leadership.uncommitted_bytes += entry.size();
+        if let State::Leader(Leadership { uncommitted_bytes: HashIfSome(Some(bytes)), .. }) = &mut self.state {
+            *bytes += entry.size();
         }
         self.log.append(entry);
+        self.extend_backlog();
         let index = self.log.last_index();
         self.durability.touch_log(index);
         self.event(Event::EntriesAppended { first: index, last: index, term: self.current_term });
@@ -98,7 +97,8 @@ impl Node {
         }
     }
 
-    /// Sends a heartbeat to every follower, and repeats what seems lost.
+    /// Sends a heartbeat to every follower. Entries are sent again only after a reply has shown that they are missing: without
+    /// one, they may still be queued on a slow link.
     pub(super) fn heartbeat(&mut self) {
         // A follower answers the first request only when its disk has stored the no-op, but a repeated one at once. So that a
         // slow disk does not depose every new leader, silence counts from the first heartbeat.
@@ -119,14 +119,17 @@ impl Node {
                 catch_up.target = last_index;
             }
             match peer.state {
-                // The probe or its answer may be lost: let `replicate` send it again.
-                ProgressState::Probe => peer.waiting = false,
-                ProgressState::Snapshot => self.keep_sending_snapshot(peer),
-                // Nothing acknowledged for a whole interval: go back to what is known. The probe is the heartbeat.
-                ProgressState::Replicate if peer.waiting => {
-                    peer.probe_from(peer.match_index.next());
-                    self.event(Event::ProgressChanged { follower: peer.id, state: peer.state });
+                _ if self.revision.0.resends_on_timeout() => self.resend_or_send_heartbeat(peer),
+                ProgressState::Snapshot => {
+                    self.replace_abandoned_snapshot(peer);
+                    self.send_empty_chunk(peer);
                 }
+                // Asks whether the follower has what was sent. A rejection moves `next_index` back.
+                ProgressState::Probe | ProgressState::Replicate if peer.waiting => {
+                    self.send_empty_append(peer.id, peer.next_index.prev());
+                }
+                // `replicate` is about to send the probe.
+                ProgressState::Probe => {}
                 ProgressState::Replicate => {
                     peer.waiting = peer.inflight() > 0;
                     self.send_heartbeat(peer);
@@ -139,14 +142,43 @@ impl Node {
         self.repeat_timeout_now();
     }
 
+    /// The heartbeat of revisions that take a missing reply for a loss. `replicate` sends the entries again.
+    fn resend_or_send_heartbeat(&mut self, peer: &mut Progress) {
+        match peer.state {
+            ProgressState::Probe => peer.waiting = false,
+            ProgressState::Snapshot => self.resend_chunk_on_timeout(peer),
+            ProgressState::Replicate if peer.waiting => {
+                peer.probe_from(peer.match_index.next());
+                self.event(Event::ProgressChanged { follower: peer.id, state: peer.state });
+            }
+            ProgressState::Replicate => {
+                peer.waiting = peer.inflight() > 0;
+                self.send_heartbeat(peer);
+            }
+        }
+    }
+
     /// Sends a follower something that asks nothing of it but an answer.
     pub(super) fn send_heartbeat(&mut self, peer: &Progress) {
         if peer.state == ProgressState::Snapshot {
             return self.send_empty_chunk(peer);
         }
         // Built on what is known to match, so a heartbeat that overtakes entries is not refused.
-        let known = peer.match_index.max(self.first_retained_index().prev());
-        self.send_append(peer.id, known, Entries::default());
+        self.send_empty_append(peer.id, peer.match_index);
+    }
+
+    /// A heartbeat that lets the follower commit entries which it has not acknowledged yet.
+    pub(super) fn send_commit_index(&mut self, peer: &Progress) {
+        let sent = match peer.state {
+            ProgressState::Snapshot => return self.send_empty_chunk(peer),
+            ProgressState::Probe => self.log.last_index(),
+            ProgressState::Replicate => peer.next_index.prev(),
+        };
+        self.send_empty_append(peer.id, sent.min(self.commit_index).max(peer.match_index));
+    }
+
+    fn send_empty_append(&mut self, to: NodeId, prev_log_index: LogIndex) {
+        self.send_append(to, prev_log_index.max(self.first_retained_index().prev()), Entries::default());
     }
 
     fn send_entries(&mut self, peer: &mut Progress, run: &mut Run) {
@@ -193,6 +225,7 @@ impl Node {
         };
         let peer = &mut leadership.progress[at];
         peer.silence = Ticks(0);
+        peer.absence.0 = Ticks(0);
         if round > peer.round && round <= latest {
             peer.round = round;
             self.on_round_answered();
@@ -272,10 +305,13 @@ impl Node {
             return conflict_index.min(prev);
         };
         // Past this index the leader's terms are all higher than the follower's, so nothing there can match.
-        let candidate = self.log.last_index_with_term_at_most(term, prev.prev());
+        let is_compacted = prev <= self.log.last_included_index() || term < self.log.last_included_term();
+        let searches_retained = is_compacted && self.revision.0.retains_through_outages();
+        let log = if searches_retained { self.log_holding(self.log.last_included_index()) } else { &self.log };
+        let candidate = log.last_index_with_term_at_most(term, prev.prev());
         let after = candidate.next();
         // With the same term the logs may meet right there; with a lower one only before the follower's run of the term.
-        if self.log.term_at(candidate) == Some(term) { after } else { after.min(conflict_index) }
+        if log.term_at(candidate) == Some(term) { after } else { after.min(conflict_index) }
     }
 
     fn decrement_next_index(&mut self, follower: NodeId, next_index: LogIndex) {
@@ -295,6 +331,8 @@ impl Node {
         }
         if was == ProgressState::Replicate {
             self.event(Event::ProgressChanged { follower, state: ProgressState::Probe });
+        } else {
+            self.note_repair();
         }
         self.event(Event::NextIndexMovedBack { follower, next_index });
     }
@@ -304,7 +342,7 @@ impl Node {
         if !self.role().is_leader() {
             return;
         }
-        let index = LogIndex(self.configuration().reached(self.quorum_rule(), |id| self.match_index_of(id).0));
+        let index = self.quorum_match_index();
         if index <= self.commit_index {
             return;
         }
@@ -354,8 +392,13 @@ impl Node {
         voters
     }
 
+    /// Up to where a quorum is known to hold the leader's log.
+    pub(super) fn quorum_match_index(&self) -> LogIndex {
+        LogIndex(self.configuration().reached(self.quorum_rule(), |id| self.match_index_of(id).0))
+    }
+
     /// Up to where a voter is known to hold the leader's log.
-    fn match_index_of(&self, id: NodeId) -> LogIndex {
+    pub(super) fn match_index_of(&self, id: NodeId) -> LogIndex {
         if id != self.id {
             return self.progress_of(id).map_or(LogIndex(0), |peer| peer.match_index);
         }
@@ -366,10 +409,9 @@ impl Node {
     fn commit_to(&mut self, index: LogIndex) {
         let from = core::mem::replace(&mut self.commit_index, index);
         self.event(Event::CommitAdvanced { from, to: index });
-        if let State::Leader(leadership) = &mut self.state {
+        if let State::Leader(Leadership { uncommitted_bytes: HashIfSome(Some(bytes)), .. }) = &mut self.state {
             let committed = self.log.iter_from(from.next()).take_while(|(at, _)| *at <= index);
-            let bytes: usize = committed.map(|(_, entry)| entry.size()).sum();
-            leadership.uncommitted_bytes = leadership.uncommitted_bytes.saturating_sub(bytes);
+            *bytes = bytes.saturating_sub(committed.map(|(_, entry)| entry.size()).sum());
         }
     }
 
@@ -442,12 +484,17 @@ impl Node {
         let mut gate = self.durability.hard_state_write;
         let accepted =
             |match_index| Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, round };
-        let durable = self.durability.last_index;
-        if self.rules.has(Rule::PersistLog) && match_index > durable {
-            // The leader asks again. What it hears by then must not depend on the disk, or a slow one would look like no server.
-            if !is_news {
-                self.send_in_term(leader, self.current_term, accepted(durable), gate);
+        let durable = if self.rules.has(Rule::PersistLog) { self.durability.last_index } else { match_index };
+        let acknowledgeable = durable.min(self.backlog_limit());
+        if !is_news && match_index > acknowledgeable {
+            // The leader asks again. This reply does not wait, so that a slow follower is not taken for unreachable.
+            self.send_in_term(leader, self.current_term, accepted(acknowledgeable), gate);
+            // The acknowledgement of the entries is waiting already.
+            if entries.is_empty() && self.revision.0.bounds_backlog() {
+                return;
             }
+        }
+        if match_index > durable {
             gate = gate.max(self.durability.log_write());
         }
         self.send_in_term(leader, self.current_term, accepted(match_index), gate);
@@ -500,6 +547,7 @@ impl Node {
             return false;
         }
         self.log.append_all(&entries[known..]);
+        self.extend_backlog();
         self.durability.touch_log(at(known));
         if known == 0 {
             self.durability.offer_run(at(0), run);
@@ -518,6 +566,7 @@ impl Node {
             return;
         }
         self.log.truncate_after(first.prev());
+        self.recount_backlog();
         self.durability.touch_log(first);
         self.withdraw_acknowledgements(first);
         self.event(Event::EntriesTruncated { first, last, committed: first <= self.commit_index });
@@ -525,9 +574,6 @@ impl Node {
 
     /// Withdraws acknowledgements that have not left yet, of entries that are gone.
     pub(super) fn withdraw_acknowledgements(&mut self, first: LogIndex) {
-        self.gated.retain(|(_, message)| match message.rpc {
-            Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, .. } => match_index < first,
-            _ => true,
-        });
+        self.gated.retain(|(_, message)| acknowledged_index(message) < first);
     }
 }

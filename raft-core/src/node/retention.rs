@@ -1,26 +1,34 @@
-//! Entries that a leader has compacted and keeps in memory, because a follower still needs them.
+//! Compacted entries that stay in memory, because a follower may still need them.
 //!
-//! A healthy follower is often a few entries behind the commit index, and a follower that installs a snapshot needs every
-//! entry after it. Without these entries the first would get the whole state, and the second one snapshot after another.
-//! They are not persisted, and go when the leader steps down.
+//! A healthy follower is often a few entries behind the commit index, a restarted one has missed some, and one that installs a
+//! snapshot needs every entry after it. Without these entries the first two would get the whole state, and the third one
+//! snapshot after another. A leader knows what its followers need. Any other server does not, and retains what it has
+//! compacted lately in case it is elected. Retained entries are not persisted.
 
 use alloc::boxed::Box;
+use alloc::collections::VecDeque;
 
 use crate::node::State;
-use crate::{Log, LogIndex, Node, Progress, ProgressState};
+use crate::revision::Unhashed;
+use crate::{Log, LogIndex, Node, Progress, ProgressState, Ticks};
 
-/// The entries right before the leader's log.
+/// Minimum election timeouts for which entries are retained without word from a follower that needs them.
+const RETENTION_TIMEOUTS: u64 = 12;
+
+/// The entries right before a server's log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Retained {
-    /// Ends at the `last_included_index` of the leader's log.
+    /// Ends at the `last_included_index` of the server's log.
     pub(super) log: Log,
     /// Size of the entries in `log`.
     bytes: usize,
+    /// The first index and the age of each recent compaction, oldest first.
+    compactions: Unhashed<VecDeque<(LogIndex, Ticks)>>,
 }
 
 impl Node {
-    /// The first entry that this node can send. It is before [`Log::first_index`] while a leader retains compacted entries
-    /// for its followers; see [`Node::compact`].
+    /// The first entry that this node can send. It is before [`Log::first_index`] while it retains compacted entries;
+    /// see [`Node::compact`].
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -42,11 +50,9 @@ impl Node {
         self.retained_log().unwrap_or(&self.log).first_index()
     }
 
-    /// Frees the compacted entries that a leader retains. Followers that need them get the snapshot.
+    /// Frees the compacted entries that this node retains. Followers that need them get the snapshot.
     pub fn discard_retained_entries(&mut self) {
-        if let State::Leader(leadership) = &mut self.state {
-            leadership.retained.0 = None;
-        }
+        self.retained.0 = None;
     }
 
     /// The log from which a leader sends the entry at `index`; it also has the term of the entry before.
@@ -54,17 +60,18 @@ impl Node {
         if index > self.log.last_included_index() { &self.log } else { self.retained_log().unwrap_or(&self.log) }
     }
 
-    /// Retains the entries up to `index`, which are about to be compacted, as far as followers need them.
+    /// Retains the entries up to `index`, which are about to be compacted, as far as followers may need them.
     pub(super) fn retain_through(&mut self, index: LogIndex) {
-        let State::Leader(leadership) = &mut self.state else { return };
-        if !self.revision.0.retains_compacted_entries() {
+        let as_leader = self.role().is_leader() && self.revision.0.retains_compacted_entries();
+        if !as_leader && !self.revision.0.retains_through_outages() {
             return;
         }
-        let retained = leadership.retained.0.get_or_insert_with(|| {
+        let retained = self.retained.0.get_or_insert_with(|| {
             let mut log = self.log.clone();
             log.truncate_after(log.last_included_index());
-            Box::new(Retained { log, bytes: 0 })
+            Box::new(Retained { log, bytes: 0, compactions: Unhashed::default() })
         });
+        retained.compactions.0.push_back((self.log.first_index(), Ticks(0)));
         for (_, entry) in self.log.iter_from(self.log.first_index()).take_while(|(at, _)| *at <= index) {
             retained.bytes += entry.size();
             retained.log.append(entry.clone());
@@ -72,12 +79,29 @@ impl Node {
         self.trim_retained();
     }
 
-    /// Drops the retained entries that no responsive follower needs, and the oldest ones beyond the size limit.
+    /// Lets time pass for silent followers and for compactions.
+    pub(super) fn age_retained(&mut self, ticks: u64) {
+        let period = self.retention_period();
+        if let State::Leader(leadership) = &mut self.state {
+            for peer in &mut leadership.progress {
+                peer.absence.0 = Ticks(peer.absence.0.0 + ticks).min(period);
+            }
+        }
+        let Some(retained) = &mut self.retained.0 else { return };
+        retained.compactions.0.retain_mut(|(_, age)| {
+            age.0 += ticks;
+            *age < period
+        });
+        // A leader trims with each heartbeat.
+        if !self.role().is_leader() {
+            self.trim_retained();
+        }
+    }
+
+    /// Drops the retained entries that are not needed, and the oldest ones beyond the size limit.
     pub(super) fn trim_retained(&mut self) {
-        let State::Leader(leadership) = &mut self.state else { return };
-        let Some(retained) = &mut leadership.retained.0 else { return };
-        let is_served = |peer: &&Progress| peer.silence < self.options.election_timeout_min && !peer.has_lost_entries();
-        let needed = leadership.progress.iter().filter(is_served).map(first_needed).min().unwrap_or(LogIndex::MAX);
+        let needed = self.first_needed_index().unwrap_or(LogIndex::MAX);
+        let Some(retained) = &mut self.retained.0 else { return };
         let mut dropped = retained.log.last_included_index();
         for (index, entry) in retained.log.iter_from(dropped.next()) {
             if index >= needed && retained.bytes <= self.options.max_snapshot_bytes {
@@ -87,15 +111,34 @@ impl Node {
             dropped = index;
         }
         if dropped == retained.log.last_index() {
-            leadership.retained.0 = None;
-        } else {
+            self.retained.0 = None;
+        } else if dropped > retained.log.last_included_index() {
             retained.log.drop_through(dropped);
         }
     }
 
+    /// The first of the retained entries that a follower may need.
+    fn first_needed_index(&self) -> Option<LogIndex> {
+        let retained = self.retained.0.as_ref()?;
+        let State::Leader(leadership) = &self.state else {
+            return retained.compactions.0.front().map(|&(first, _)| first);
+        };
+        let is_awaited = |peer: &Progress| {
+            if !self.revision.0.retains_through_outages() {
+                return peer.silence < self.options.election_timeout_min;
+            }
+            let is_restoring = peer.restoring.0 && peer.next_index >= retained.log.first_index();
+            peer.absence.0 < self.retention_period() || is_restoring
+        };
+        leadership.progress.iter().filter(|peer| is_awaited(peer) && !peer.has_lost_entries()).map(first_needed).min()
+    }
+
+    pub(super) const fn retention_period(&self) -> Ticks {
+        Ticks(RETENTION_TIMEOUTS * self.options.election_timeout_min.0)
+    }
+
     fn retained_log(&self) -> Option<&Log> {
-        let State::Leader(leadership) = &self.state else { return None };
-        leadership.retained.0.as_ref().map(|retained| &retained.log)
+        self.retained.0.as_ref().map(|retained| &retained.log)
     }
 }
 

@@ -66,8 +66,9 @@ pub enum CompactError {
 impl Node {
     /// Replaces the log up to `index` by `data`, the state of the state machine right after that entry (§7).
     ///
-    /// A leader retains in memory the replaced entries that a follower still needs, so that it is served from the log. It does so
-    /// while the follower answers within the shortest election timeout, and up to [`crate::Options::max_snapshot_bytes`].
+    /// The replaced entries stay in memory for a while, up to [`crate::Options::max_snapshot_bytes`], so that a follower that is
+    /// behind needs no snapshot. A leader retains those that a follower needs until it has been silent for 12 minimum election
+    /// timeouts, or longer while it restores a snapshot. Any other server retains them for that time, in case it is elected.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -144,11 +145,13 @@ impl Node {
 
     pub(super) fn send_snapshot_chunk(&mut self, peer: &mut Progress) {
         peer.waiting = true;
-        let Some(outgoing) = &peer.outgoing else { return };
+        let Some(outgoing) = &mut peer.outgoing else { return };
+        outgoing.sent_in.0 = (!self.revision.0.resends_on_timeout()).then(|| self.round());
         let data = &outgoing.snapshot.data;
         let end = data.len().min(outgoing.offset.saturating_add(self.options.max_snapshot_chunk_bytes));
         let chunk = Payload::from(&data[outgoing.offset..end]);
         let done = end == data.len();
+        peer.restoring.0 = done && peer.silence < self.options.election_timeout_min;
         self.send_chunk(peer.id, outgoing, chunk, done);
     }
 
@@ -173,9 +176,22 @@ impl Node {
         self.send(to, Rpc::InstallSnapshot(install));
     }
 
-    /// At each heartbeat: repeats a chunk that was not answered for an interval. Turns to the latest snapshot if nothing has
-    /// arrived and the entries after the older one are gone.
-    pub(super) fn keep_sending_snapshot(&mut self, peer: &mut Progress) {
+    /// Turns to the latest snapshot if the follower is silent and the entries after the one on its way are gone. A transfer
+    /// that has begun outlasts a short silence, or it might never end.
+    pub(super) fn replace_abandoned_snapshot(&self, peer: &mut Progress) {
+        let (Some(outgoing), Some(latest)) = (&peer.outgoing, &self.snapshot) else { return };
+        let patience = if outgoing.offset == 0 { self.options.election_timeout_min } else { self.retention_period() };
+        if peer.absence.0 >= patience && outgoing.snapshot.last_included_index.next() < self.first_retained_index() {
+            peer.send_snapshot(latest.clone());
+            // No data leaves until a reply shows that the first chunk is missing.
+            peer.waiting = true;
+            peer.outgoing.iter_mut().for_each(|outgoing| outgoing.sent_in.0 = Some(Round(0)));
+        }
+    }
+
+    /// The heartbeat of revisions that take a missing reply for a loss: repeats a chunk that was not answered for an interval.
+    /// Turns to the latest snapshot if nothing has arrived and the entries after the older one are gone.
+    pub(super) fn resend_chunk_on_timeout(&mut self, peer: &mut Progress) {
         let Some(outgoing) = &mut peer.outgoing else { return };
         if !peer.waiting || !outgoing.stalled {
             outgoing.stalled = peer.waiting;
@@ -192,6 +208,7 @@ impl Node {
     }
 
     pub(super) fn handle_snapshot_reply(&mut self, message: &Message, outcome: SnapshotOutcome, round: Round) {
+        let latest = self.snapshot.clone();
         let Some(peer) = self.heard_from(message, round) else { return };
         match outcome {
             SnapshotOutcome::Installed { match_index } => self.handle_match(message, match_index),
@@ -205,12 +222,21 @@ impl Node {
                 else {
                     return self.ignore(message, IgnoreReason::Impossible);
                 };
-                // Less than before is an old answer, unless nothing else has come for a while: then the follower has lost
-                // what it had.
-                if next > outgoing.offset || (next < outgoing.offset && outgoing.stalled) {
-                    outgoing.offset = next;
-                    outgoing.stalled = false;
-                    peer.waiting = false;
+                let is_progress = next > outgoing.offset;
+                // A request of a later round left after the chunk, so its reply says what the follower really has.
+                let is_lost = match outgoing.sent_in.0 {
+                    Some(sent_in) => !is_progress && round > sent_in,
+                    None => next < outgoing.offset && outgoing.stalled,
+                };
+                if !is_progress && !is_lost {
+                    return;
+                }
+                (outgoing.offset, outgoing.stalled, peer.waiting) = (next, false, false);
+                if is_progress {
+                    self.note_repair();
+                } else if let Some(latest) = latest.filter(|_| next == 0 && outgoing.sent_in.0.is_some()) {
+                    // The follower has nothing, so it gets the latest snapshot.
+                    peer.send_snapshot(latest);
                 }
             }
             // To something from an older term of this leader.
@@ -302,6 +328,8 @@ impl Node {
         };
         self.snapshot = Some(snapshot);
         self.durability.touch_snapshot(&self.log);
+        self.discard_retained_entries();
+        self.recount_backlog();
         self.commit_index = index;
         self.event(Event::SnapshotInstalled { last_included_index: index, kept_suffix });
         self.event(Event::CommitAdvanced { from: old_commit, to: index });

@@ -6,6 +6,8 @@
 //! | heartbeat | leader | every `heartbeat_interval` | an `AppendEntries` to everybody (§5.2) |
 //! | quorum | leader | when no quorum has answered for `election_timeout_min` | step down (dissertation §6.2) |
 //! | transfer | leader during a transfer | after `election_timeout_min` | stay, take proposals again (dissertation §3.10) |
+//!
+//! With each heartbeat a leader also checks that its disk and its quorum store entries; see `stalls.rs`.
 
 use core::hash::{Hash, Hasher};
 
@@ -14,7 +16,7 @@ use rand_pcg::Pcg32;
 
 use crate::node::State;
 use crate::node::replication::Leadership;
-use crate::{Event, FollowerReason, Node, NodeId, Options, Rule, Rules, Ticks};
+use crate::{Event, Node, NodeId, Options, Rule, Rules, StepDownCause, Ticks};
 
 /// Counters of one node. Relative, so that two nodes that behave alike from here on are equal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -198,6 +200,8 @@ impl Node {
     }
 
     fn count_down(&mut self, ticks: u64) {
+        self.age_reads(ticks);
+        self.age_retained(ticks);
         let cap = self.options.election_timeout_min.0;
         let timers = &mut self.timers;
         timers.leader_silence = Ticks((timers.leader_silence.0 + ticks).min(cap));
@@ -231,7 +235,7 @@ impl Node {
             return self.election_timeout();
         }
         if self.quorum_left().0 == 0 {
-            return self.become_follower(None, FollowerReason::NoQuorum);
+            return self.step_down(StepDownCause::NoReplies);
         }
         if let State::Leader(Leadership { transfer: Some(transfer), .. }) = &self.state
             && transfer.left.0 == 0
@@ -240,8 +244,10 @@ impl Node {
             self.resume_configuration_change();
         }
         if self.timers.heartbeat_left.0 == 0 {
+            self.observe_stalls();
             self.fire_heartbeat();
         }
+        self.transfer_if_disk_stalled();
     }
 
     /// Whether every voter was heard so lately that the next heartbeat comes before any silence counts. Then a quorum was,

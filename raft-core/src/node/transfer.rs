@@ -220,6 +220,7 @@ impl Node {
     pub(super) fn abort_transfer(&mut self) {
         let State::Leader(leadership) = &mut self.state else { return };
         if let Some(Transfer { target, .. }) = leadership.transfer.take() {
+            self.step_down_cause.0 = None;
             self.event(Event::TransferAborted { target });
         }
     }

@@ -137,8 +137,8 @@ fn b52_a_heartbeat_to_a_follower_behind_the_commit_index_is_harmless() {
         cluster.drop_all(brings_entries);
         cluster.settle();
         cluster.heartbeat(1);
+        while cluster.deliver(|message| !brings_entries(message)) {}
         cluster.drop_all(brings_entries);
-        cluster.settle();
         assert!(cluster.commit(3) <= 1);
     }
     assert_eq!((cluster.commit(1), cluster.commit(3)), (9, 1));

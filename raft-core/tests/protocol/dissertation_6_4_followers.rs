@@ -39,7 +39,7 @@ fn dissertation_6_4_reads_at_followers_and_learners() {
         cluster.settle();
         read(&mut cluster, id, 7);
         assert_eq!(cluster.node(id).read_block(), Some(ReadBlock::NoAnswer { leader: raft_core::NodeId(1) }));
-        cluster.settle();
+        while cluster.deliver(|message| !is(MessageKind::AppendEntries, 1, id)(message)) {}
         assert!(cluster.server(id).reads.is_empty(), "server {id} knows the index, and has not applied it");
         let block = ReadBlock::NotApplied { read_index: LogIndex(2), last_applied: LogIndex(1) };
         assert_eq!(cluster.node(id).read_block(), Some(block));
@@ -271,4 +271,28 @@ fn dissertation_6_4_no_single_loss_stops_a_read() {
         cluster.settle();
         assert_eq!(cluster.server(3).servable(), [(7, 1)], "message {lost} lost");
     }
+}
+
+/// Goal: a follower whose acknowledgement is still on its way learns of the commit from its read, not from the next heartbeat.
+#[test]
+fn dissertation_6_4_a_read_at_a_follower_needs_no_heartbeat() {
+    let mut cluster = led_by_1();
+    cluster.propose(1, "x");
+    let is_early = |message: &raft_core::Message| !is(MessageKind::AppendEntriesReply, 3, 1)(message);
+    while cluster.deliver(is_early) {}
+    read(&mut cluster, 3, 7);
+    while cluster.deliver(is_early) {}
+    assert_eq!(cluster.server(3).servable(), [(7, 2)]);
+}
+
+/// Goal: the same for a read that reaches the leader before it has committed an entry of its term.
+#[test]
+fn dissertation_6_4_a_read_at_a_follower_needs_no_heartbeat_after_the_first_commit() {
+    let mut cluster = Cluster::new(3);
+    cluster.campaign(1);
+    while cluster.deliver(|message| message.kind() != MessageKind::AppendEntriesReply) {}
+    read(&mut cluster, 3, 7);
+    cluster.deliver_one(MessageKind::ReadIndex, 3, 1);
+    cluster.settle();
+    assert_eq!(cluster.server(3).servable(), [(7, 1)]);
 }

@@ -119,10 +119,18 @@ fn persist_before_send_a_leader_counts_itself_when_durable() {
     assert_eq!(Ok(leader.node().commit_index()), index);
 }
 
-/// Goal: followers alone may form the quorum; the leader then applies the entry without waiting for its own disk.
+/// Goal: followers alone may form the quorum; only a leader of version 2 then applies the entry ahead of its own disk.
 #[test]
 fn persist_before_send_a_leader_may_commit_before_it_is_durable_itself() {
-    let mut leader = Server::new(1, 3).without(Rule::PreVote);
+    assert_eq!(commit_ahead_of_the_disk(raft_core::Revision::V2).commands(), ["x"]);
+    let mut leader = commit_ahead_of_the_disk(raft_core::Revision::V3);
+    assert!(leader.commands().is_empty());
+    leader.sync_all();
+    assert_eq!(leader.commands(), ["x"]);
+}
+
+fn commit_ahead_of_the_disk(revision: raft_core::Revision) -> Server {
+    let mut leader = Server::new(1, 3).revision(revision).without(Rule::PreVote);
     leader.campaign();
     leader.step(vote(2, 1, 1, true));
     leader.step(accepted(2, 1, 1, 1));
@@ -133,7 +141,7 @@ fn persist_before_send_a_leader_may_commit_before_it_is_durable_itself() {
     leader.step(accepted(3, 1, 1, 2));
     assert_eq!(leader.node().commit_index(), LogIndex(2));
     assert_eq!(leader.node().durable_index(), LogIndex(1));
-    assert_eq!(leader.commands(), ["x"]);
+    leader
 }
 
 /// Goal: an acknowledgement of entries that were replaced before they were durable is never sent.

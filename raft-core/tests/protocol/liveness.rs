@@ -1,10 +1,14 @@
 //! Progress under slow disks, compaction and membership changes, and the report of a follower that has lost its disk.
 
 use raft_core::{
-    Event, IgnoreReason, LogIndex, MembershipChange, MessageKind, NodeId, ProgressState, ReadMode, Role, Timer,
+    Event, IgnoreReason, LogIndex, MembershipChange, MessageKind, NodeId, ProgressState, ReadMode, Revision, Role,
+    Timer,
 };
 
 use crate::harness::{Cluster, Server, ids, is, on_link, pre_vote, vote};
+
+/// Heartbeat intervals in the 12 minimum election timeouts for which entries are retained.
+const RETENTION_HEARTBEATS: usize = 36;
 
 fn led_by_1(size: u64) -> Cluster {
     let mut cluster = Cluster::new(size);
@@ -49,10 +53,11 @@ fn a_new_leader_counts_silence_from_its_first_heartbeat() {
     assert_eq!(server.node().role(), Role::Follower);
 }
 
-/// Goal: a leader whose disk hangs serves writes and reads, and what it applied survives its power loss.
+/// Goal: in version 2, a leader whose disk hangs serves writes and reads, and what it applied survives its power loss.
 #[test]
 fn a_leader_whose_disk_hangs_serves_clients() {
-    let mut cluster = led_by_1(3);
+    let mut cluster = Cluster::of((1..=3).map(|id| Server::new(id, 3).revision(Revision::V2)));
+    cluster.elect(1);
     cluster.server_mut(1).slow_disk = true;
     let index = cluster.propose(1, "a");
     cluster.deliver_one(MessageKind::AppendEntries, 1, 2);
@@ -94,7 +99,9 @@ fn retained_entries_are_bounded() {
     let mut silent = led_by_1(3);
     silent.isolate(&[3]);
     let index = commit_and_compact(&mut silent, "a");
-    silent.heartbeats(1, 3);
+    silent.heartbeats(1, RETENTION_HEARTBEATS - 1);
+    assert_eq!(silent.node(1).first_retained_index(), index);
+    silent.heartbeats(1, 1);
     assert_eq!(silent.node(1).first_retained_index(), index.next());
 
     // An entry counts as 16 bytes and its command.
@@ -115,10 +122,8 @@ fn a_follower_catches_up_while_the_leader_keeps_compacting() {
     cluster.elect(1);
     cluster.isolate(&[3]);
     commit_and_compact(&mut cluster, "a long command");
-    cluster.heartbeats(1, 3);
+    cluster.heartbeats(1, RETENTION_HEARTBEATS + 3);
     cluster.heal();
-    // The lost chunk is sent again within two heartbeats.
-    cluster.heartbeat(1);
     cluster.heartbeat(1);
     for _ in 0..30 {
         cluster.deliver(on_link(1, 3));
@@ -129,6 +134,86 @@ fn a_follower_catches_up_while_the_leader_keeps_compacting() {
     cluster.heartbeats(1, 1);
     assert_eq!(cluster.server(3).restored.len(), 1);
     assert_eq!(cluster.server(3).commands(), cluster.server(1).commands());
+}
+
+#[test]
+fn a_short_restart_costs_no_snapshot() {
+    let mut cluster = led_by_1(3);
+    cluster.crash(3);
+    cluster.heartbeats(1, 10);
+    commit_and_compact(&mut cluster, "a");
+    cluster.heartbeats(1, 10);
+    cluster.restart(3);
+    cluster.heartbeats(1, 2);
+    assert_eq!((cluster.server(3).commands(), cluster.server(3).restored.len()), (vec!["a".into()], 0));
+}
+
+/// Goal: a follower retains what it has compacted lately, and serves it when it is elected. Otherwise it frees it.
+#[test]
+fn a_change_of_leader_costs_no_snapshot() {
+    let mut cluster = led_by_1(3);
+    cluster.isolate(&[3]);
+    let index = commit_and_compact(&mut cluster, "a");
+    cluster.heartbeats(1, 1);
+    cluster.act(2, |server| server.run(|node| node.compact(index, b"2 a\n".as_slice()).expect("the entry is applied")));
+    let mut follower = cluster.server(2).clone();
+    follower.tick(1_799);
+    assert_eq!(follower.node().first_retained_index(), LogIndex(1));
+    follower.tick(1);
+    assert_eq!(follower.node().first_retained_index(), index.next());
+
+    cluster.heal();
+    cluster.transfer(1, 2);
+    cluster.settle();
+    cluster.heartbeats(2, 1);
+    assert_eq!((cluster.server(3).commands(), cluster.server(3).restored.len()), (vec!["a".into()], 0));
+}
+
+/// A cluster in which S3 has been away for so long that it gets a snapshot, a chunk of two bytes at a time.
+fn after_a_long_outage() -> Cluster {
+    let mut cluster = Cluster::new(3).options(|options| options.max_snapshot_chunk_bytes = 2);
+    cluster.elect(1);
+    cluster.isolate(&[3]);
+    commit_and_compact(&mut cluster, "a long command");
+    cluster.heartbeats(1, RETENTION_HEARTBEATS + 3);
+    cluster.heal();
+    cluster.heartbeat(1);
+    cluster
+}
+
+/// Commits and compacts at S1 while S3 is cut off for `heartbeats`, then lets S3 catch up. Returns the snapshots it restored.
+fn restored_after_an_outage(mut cluster: Cluster, heartbeats: usize) -> Vec<u64> {
+    cluster.isolate(&[3]);
+    commit_and_compact(&mut cluster, "b");
+    cluster.heartbeats(1, heartbeats);
+    cluster.heal();
+    cluster.heartbeats(1, 3);
+    assert_eq!(cluster.server(3).commands(), cluster.server(1).commands());
+    cluster.server(3).restored.iter().map(|snapshot| snapshot.last_included_index.0).collect()
+}
+
+#[test]
+fn a_slow_restore_costs_no_second_snapshot() {
+    let mut cluster = after_a_long_outage();
+    while cluster.server(3).restored.is_empty() {
+        assert!(cluster.deliver(|_| true));
+    }
+    assert_eq!(restored_after_an_outage(cluster, 5 * RETENTION_HEARTBEATS), [2]);
+}
+
+/// Goal: a transfer goes on after a short silence. After a long one, or a crash, the follower gets the latest snapshot, once.
+#[test]
+fn an_interrupted_transfer_costs_one_snapshot() {
+    for (crashes, heartbeats, restored) in [(false, 5, 2), (true, 5, 3), (false, 2 * RETENTION_HEARTBEATS, 3)] {
+        let mut cluster = after_a_long_outage();
+        while cluster.node(1).progress()[1].snapshot_bytes().is_none_or(|(sent, _)| sent < 4) {
+            assert!(cluster.deliver(|_| true));
+        }
+        if crashes {
+            cluster.restart(3);
+        }
+        assert_eq!(restored_after_an_outage(cluster, heartbeats), [restored]);
+    }
 }
 
 /// Goal: the leader appends nothing after `TimeoutNow`; the target wins and completes the joint change.

@@ -222,3 +222,16 @@ fn rule_majority_off_elects_two_leaders_in_one_term() {
     let leads = |id| cluster.server(id).told(|event| *event == Event::BecameLeader { term: Term(1) });
     assert!(leads(1) || leads(2));
 }
+
+/// Goal: a candidate that every other server denies stays a candidate until it times out.
+#[test]
+fn section_5_2_a_denied_candidate_stays_a_candidate() {
+    let mut server = Server::new(1, 3).without(Rule::PreVote);
+    server.campaign();
+    server.step(vote(2, 1, 1, false));
+    server.step(vote(3, 1, 1, false));
+    server.tick(server.node().ticks_until_deadline().0 - 1);
+    assert_eq!((server.node().role(), server.node().current_term().0), (Role::Candidate, 1));
+    server.tick(1);
+    assert_eq!((server.node().role(), server.node().current_term().0), (Role::Candidate, 2));
+}

@@ -233,6 +233,11 @@ impl Cluster {
         }
     }
 
+    /// Cuts the link between two servers, both ways.
+    pub(crate) fn cut(&mut self, a: u64, b: u64) {
+        self.cut.extend([(a, b), (b, a)]);
+    }
+
     /// Repairs every link.
     pub(crate) fn heal(&mut self) {
         self.cut.clear();

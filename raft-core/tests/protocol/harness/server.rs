@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use raft_core::{
     Append, Committed, CompactError, Configuration, Entries, EntryKind, Event, LogIndex, MembershipChange,
     MembershipError, Message, Node, NodeId, NodeSetup, Options, Persisted, ProposeError, Read, ReadError, ReadId,
-    ReadMode, ReadOutcome, Ready, Rule, Snapshot, Write, WriteNumber,
+    ReadMode, ReadOutcome, Ready, Revision, Rule, Snapshot, Write, WriteNumber,
 };
 
 use super::{entry, voters};
@@ -14,6 +14,7 @@ use super::{entry, voters};
 #[derive(Clone)]
 pub(crate) struct Server {
     pub(crate) setup: NodeSetup,
+    revision: Revision,
     /// What survives a crash.
     pub(crate) disk: Persisted,
     /// Writes that were handed out and are not durable yet, oldest first.
@@ -66,6 +67,7 @@ impl Server {
     pub(crate) fn from_disk(id: u64, disk: Persisted) -> Self {
         let mut server = Self {
             setup: NodeSetup::new(NodeId(id)),
+            revision: Revision::V3,
             disk,
             unsynced: VecDeque::new(),
             slow_disk: false,
@@ -97,6 +99,13 @@ impl Server {
         self
     }
 
+    /// The same server started with the behaviour of an earlier release.
+    pub(crate) fn revision(mut self, revision: Revision) -> Self {
+        self.revision = revision;
+        self.start();
+        self
+    }
+
     /// Starts, or restarts, from what the disk holds.
     pub(crate) fn start(&mut self) {
         self.events.clear();
@@ -109,7 +118,8 @@ impl Server {
         if let Some(snapshot) = self.disk.snapshot.clone() {
             self.restore_machine(&snapshot);
         }
-        self.node = Some(Node::new(self.setup, self.disk.clone()).expect("the disk holds a valid state"));
+        let node = Node::new(self.setup, self.disk.clone()).expect("the disk holds a valid state");
+        self.node = Some(node.with_revision(self.revision));
     }
 
     /// Stops. What was not durable is gone.

@@ -1,0 +1,53 @@
+//! The entries that wait to be applied, and the limit on them.
+//!
+//! An entry is applied when it is committed and durable here, so one limit covers a missing quorum, a slow disk and a slow
+//! state machine. At the limit a leader refuses proposals. A follower delays its acknowledgements, which fills the leader's
+//! window: nothing is dropped, so nothing is sent twice.
+
+use crate::{LogIndex, Node, Rule};
+
+/// The oldest entries that were not handed out to be applied, as many as it takes to reach `max_uncommitted_bytes`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Backlog {
+    last_index: LogIndex,
+    pub(super) bytes: usize,
+}
+
+impl Node {
+    /// The last entry that the backlog lets a follower acknowledge.
+    pub(super) fn backlog_limit(&self) -> LogIndex {
+        let Backlog { last_index, bytes } = self.backlog.0;
+        // With nothing committed left to apply, only further acknowledgements can make room.
+        let is_full = bytes >= self.options.max_uncommitted_bytes && self.applying < self.commit_index;
+        if is_full && self.rules.has(Rule::FlowControl) && self.revision.0.bounds_backlog() {
+            last_index
+        } else {
+            LogIndex::MAX
+        }
+    }
+
+    /// Counts entries that were appended.
+    pub(super) fn extend_backlog(&mut self) {
+        let backlog = &mut self.backlog.0;
+        while backlog.bytes < self.options.max_uncommitted_bytes
+            && let Some(entry) = self.log.entry(backlog.last_index.next())
+        {
+            *backlog = Backlog { last_index: backlog.last_index.next(), bytes: backlog.bytes + entry.size() };
+        }
+    }
+
+    /// Takes off the `bytes` of entries that were handed out.
+    pub(super) fn shrink_backlog(&mut self, bytes: usize) {
+        if self.applying >= self.backlog.0.last_index {
+            return self.recount_backlog();
+        }
+        self.backlog.0.bytes -= bytes;
+        self.extend_backlog();
+    }
+
+    /// Counts from the start, after entries were removed.
+    pub(super) fn recount_backlog(&mut self) {
+        self.backlog.0 = Backlog { last_index: self.applying.max(self.log.last_included_index()), bytes: 0 };
+        self.extend_backlog();
+    }
+}

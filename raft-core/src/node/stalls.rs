@@ -1,0 +1,131 @@
+//! Check-quorum for storage: a leader whose heartbeats are answered can still be unable to serve clients.
+//!
+//! | stands still | although | for | then the leader |
+//! |---|---|---|---|
+//! | the leader's durable index | the other voters have committed the entries | 1 minimum election timeout | transfers leadership |
+//! | the index that a quorum stores | some voter has stored the entries | 12 minimum election timeouts | steps down |
+//!
+//! A timer cannot tell a hung disk from a slow one, so both rules count only while another disk is ahead. Equally slow disks
+//! keep their leader.
+
+use crate::node::State;
+use crate::{Event, FollowerReason, LogIndex, Node, Rule, Ticks};
+
+/// Minimum election timeouts for which a quorum may store nothing.
+const COMMIT_TIMEOUTS: u64 = 12;
+
+/// Why check-quorum made a leader give up leadership; see [`Node::step_down_cause`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum StepDownCause {
+    /// No quorum replied for the minimum election timeout.
+    NoReplies,
+    /// A quorum replied, but stored none of the pending entries for 12 minimum election timeouts.
+    NoCommits,
+    /// Committed entries waited for the leader's own disk for the minimum election timeout, so it transfers leadership.
+    SlowDisk,
+}
+
+/// What a leader checks at each heartbeat.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Stalls {
+    disk: Stall,
+    quorum: Stall,
+}
+
+/// An index that should advance to the end of the log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Stall {
+    index: LogIndex,
+    /// The end of the log when `index` was first seen.
+    target: LogIndex,
+    /// How long `index` has stood still since others reached `target`.
+    ticks: Ticks,
+}
+
+impl Stall {
+    fn observe(&mut self, index: LogIndex, others: LogIndex, last_index: LogIndex, elapsed: Ticks) {
+        if index != self.index || index >= self.target {
+            *self = Self { index, target: last_index, ticks: Ticks(0) };
+        } else if others >= self.target {
+            self.ticks.0 += elapsed.0;
+        }
+    }
+}
+
+impl Node {
+    /// The exact cause behind this server's latest [`FollowerReason::NoQuorum`], or behind a transfer that it started by
+    /// itself. `None` once it is elected again or the transfer is aborted.
+    ///
+    /// ```
+    /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
+    /// # use raft_core::{StepDownCause, Ticks};
+    /// # let mut cluster = Cluster::start(&[1, 2, 3]);
+    /// # cluster.node(1).campaign();
+    /// # cluster.settle();
+    /// let leader = cluster.node(1);
+    /// assert_eq!(leader.step_down_cause(), None);
+    /// leader.advance(Ticks(150));                          // nobody replies
+    /// assert_eq!(leader.step_down_cause(), Some(StepDownCause::NoReplies));
+    /// ```
+    pub const fn step_down_cause(&self) -> Option<StepDownCause> {
+        self.step_down_cause.0
+    }
+
+    pub(super) fn step_down(&mut self, cause: StepDownCause) {
+        self.step_down_cause.0 = Some(cause);
+        self.become_follower(None, FollowerReason::NoQuorum);
+    }
+
+    /// Accounts for a heartbeat interval, and steps down if the quorum has stalled.
+    pub(super) fn observe_stalls(&mut self) {
+        if !self.rules.has(Rule::CheckQuorum) || !self.revision.0.checks_storage() {
+            return self.forget_stalls();
+        }
+        let (own, quorum) = (self.match_index_of(self.id), self.quorum_match_index());
+        let voters = self.progress().iter().filter(|peer| self.configuration().is_voter(peer.id));
+        let furthest = voters.map(|peer| peer.match_index).fold(own, LogIndex::max);
+        let (last_index, interval) = (self.log.last_index(), self.options.heartbeat_interval);
+        let State::Leader(leadership) = &mut self.state else { return };
+        let stalls = &mut leadership.stalls.0;
+        // Against the commit index, not against one voter: a successor must be electable without this disk storing a vote.
+        stalls.disk.observe(own, self.commit_index, last_index, interval);
+        stalls.quorum.observe(quorum, furthest, last_index, interval);
+        if stalls.quorum.ticks.0 >= COMMIT_TIMEOUTS * self.options.election_timeout_min.0 {
+            if let Some(block) = self.commit_block() {
+                self.event(Event::CommitBlocked(block));
+            }
+            self.step_down(StepDownCause::NoCommits);
+        }
+    }
+
+    /// Transfers leadership to the responsive voter with the longest log if this leader's disk has stalled.
+    pub(super) fn transfer_if_disk_stalled(&mut self) {
+        let State::Leader(leadership) = &self.state else { return };
+        let (Stall { index, ticks, .. }, timeout) = (leadership.stalls.0.disk, self.options.election_timeout_min);
+        if ticks < timeout || index != self.match_index_of(self.id) {
+            return;
+        }
+        let responsive = leadership.progress.iter().filter(|peer| peer.silence < timeout);
+        let target =
+            responsive.filter(|peer| self.configuration().is_voter(peer.id)).max_by_key(|peer| peer.match_index);
+        if let Some(target) = target.map(|peer| peer.id)
+            && self.transfer_leadership(target).is_ok()
+        {
+            self.step_down_cause.0 = Some(StepDownCause::SlowDisk);
+        }
+    }
+
+    /// A follower is being repaired, which does not show in its `match_index` yet. A new leader would have to start over.
+    pub(super) fn note_repair(&mut self) {
+        if let State::Leader(leadership) = &mut self.state {
+            leadership.stalls.0.quorum.ticks = Ticks(0);
+        }
+    }
+
+    fn forget_stalls(&mut self) {
+        if let State::Leader(leadership) = &mut self.state {
+            leadership.stalls.0 = Stalls::default();
+        }
+    }
+}
