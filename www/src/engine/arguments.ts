@@ -34,6 +34,8 @@ export interface Wants {
   object: object;
   leftOut: { known: readonly string[] };
   given: object;
+  atLeast: { min: number };
+  fitting: object;
 }
 
 export type Wanted = { [K in keyof Wants]: { type: K } & Wants[K] }[keyof Wants];
@@ -54,6 +56,8 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   object: () => 'a plain object',
   leftOut: ({ known }) => `left out (known keys: ${known.join(', ')})`,
   given: () => 'given',
+  atLeast: ({ min }) => `at least ${min}`,
+  fitting: () => 'data that the format defines for this place',
 };
 
 /** Throws `invalidArgument`. `name` is what may have been misspelt: the value, or an unknown key. */
@@ -189,7 +193,7 @@ export function record<T>(key: Check<string>, item: Check<T>): Check<Record<stri
   };
 }
 
-function plain(value: unknown, path: string): Record<string, unknown> {
+export function plain(value: unknown, path: string): Record<string, unknown> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) refuse(path, { type: 'object' }, value);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null && Object.getPrototypeOf(prototype) !== null) {

@@ -61,6 +61,28 @@ export function parseHighlight(text: string): Highlight {
   });
 }
 
+/** The text that `parseHighlight` reads as this highlight. */
+export const highlightText = (highlight: Highlight): string => highlight.map(wordOf).join(' ');
+
+function wordOf(target: Target): string {
+  switch (target.kind) {
+    case 'server':
+      return `S${target.id}`;
+    case 'link':
+      return `S${target.a}-S${target.b}`;
+    case 'entries':
+      return `${target.server ? `S${target.server}` : ''}#${target.first}-${target.last}`;
+    case 'messages':
+      return target.from ? `${target.name}:S${target.from}>S${target.to}` : target.name;
+    case 'client':
+      return `client:${target.name}`;
+    case 'chart':
+      return `chart:${target.id}`;
+    case 'detail':
+      return target.name;
+  }
+}
+
 function targetOf(word: string): Target | null {
   const match = (pattern: RegExp) => pattern.exec(word)?.slice(1) ?? [];
   const numberOrAny = (digits: string | undefined) => (digits ? Number(digits) : null);

@@ -13,6 +13,9 @@ export function chineseError({ code, message, details }: Failure): string {
   if (mistake) return `${chineseError({ code, message: mistake, details })}；是否想写 ${suggestion}？`;
   const said = Object.hasOwn(CODES, code) ? CODES[code] : undefined;
   if (WHOLE.has(code) && said) return said;
+  const { reason, ...numbers } = Object(details);
+  const template = typeof reason === 'string' && Object.hasOwn(REASONS, reason) ? REASONS[reason] : undefined;
+  if (template) return template(numbers);
   if (isAboutArgument(details)) {
     const { path, wanted, got, suggestion } = details;
     const said = (WANTED[wanted.type] as (wanted: Wanted) => string)(wanted);
@@ -48,6 +51,7 @@ export const CODES: Record<string, string> = {
   tooManyBranches: '分支数量已达上限，请先删除部分分支',
   invalidScenario: '场景无效',
   unsupportedVersion: '不支持该版本',
+  invalidRecordedRun: '回放文件无效',
   invalidHistory: '客户端历史无效',
   invalidLink: '链路或网络分区无效',
   needsJudges: '此操作需要一致性检查器，当前引擎未包含该模块',
@@ -61,6 +65,13 @@ export const CODES: Record<string, string> = {
   notReady: '集群尚未就绪',
   internal: '内部错误',
   panic: '引擎异常终止，这是 raft-playground 的 bug',
+};
+
+/** The errors that give a reason, and its numbers, in their details. */
+const REASONS: Record<string, (numbers: Record<string, number>) => string> = {
+  recordedRunNotJson: () => '回放文件不是合法的 JSON，可能已被截断',
+  recordedRunTooLarge: ({ characters, steps }) => `回放文件最多 ${characters} 个字符、${steps} 步`,
+  recordedRunVersion: ({ version, known }) => `回放文件的版本是 ${version}，当前程序只支持版本 ${known}`,
 };
 
 /** Codes whose messages add no information. */
@@ -104,6 +115,8 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   object: () => '须为普通对象',
   leftOut: ({ known }) => `是未知字段（可用字段：${known.join('、')}）`,
   given: () => '是必填项',
+  atLeast: ({ min }) => `须不小于 ${min}`,
+  fitting: () => '须符合格式对该位置的规定',
 };
 
 const listed = (names = ''): string => names.replaceAll(', ', '、');
