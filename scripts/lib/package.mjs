@@ -15,7 +15,7 @@ const INPUTS = ['scripts/lib/package.mjs', 'scripts/lib/package', 'tsconfig.type
 export const buildPackage = () =>
   step('package', async (note) => {
     const print = fingerprint(INPUTS);
-    if (isCurrent('package', print, [join(dist, '.npmignore')])) return note('ready');
+    if (isCurrent('package', print, [join(dist, 'copied-files.json')])) return note('ready');
     writeBundlerModules();
     // It imports an npm package, which a fresh clone has only after the set-up.
     const { writeLicenses } = await import('./package/licenses.mjs');

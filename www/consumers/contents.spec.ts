@@ -23,20 +23,18 @@ describe('installed', () => {
   });
   const read = (file: string) => readFileSync(join(installed, file), 'utf8');
 
-  test('it brings no other package, and not the site', () => {
+  test('it brings no other package, and all of dist/', () => {
     expect(readdirSync(project.at('node_modules')).filter((name) => name[0] !== '.')).toEqual(['raft-playground']);
-    expect(filesIn(installed).filter((file) => file.endsWith('.html'))).toEqual(['dist/embed.html']);
+    expect(filesIn(join(installed, 'dist')).sort()).toEqual(filesIn(dist).sort());
   });
 
-  test('no file is there twice, nor in the site', () => {
-    for (const folder of [installed, dist]) {
-      const first = new Map<string, string>();
-      for (const file of filesIn(folder)) {
-        const content = readFileSync(join(folder, file));
-        const hash = createHash('sha256').update(content).digest('hex');
-        expect(first.get(hash), `the same as ${file}`).toBeUndefined();
-        first.set(hash, file);
-      }
+  test('no file is there twice', () => {
+    const first = new Map<string, string>();
+    for (const file of filesIn(installed)) {
+      const content = readFileSync(join(installed, file));
+      const hash = createHash('sha256').update(content).digest('hex');
+      expect(first.get(hash), `the same as ${file}`).toBeUndefined();
+      first.set(hash, file);
     }
   });
 

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, test } from 'vitest';
+import type { RaftPlayground } from '../src/raft-playground.js';
 import { expectFiguresToPlay, serve, visit } from './browser.js';
 import { Project } from './project.js';
 
@@ -35,6 +36,30 @@ describe('script tag', { tags: 'quick' }, () => {
     const files = await readdir(project.at('static/raft'), { recursive: true });
     expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types/.test(file))).toEqual([]);
     expect(await read('static/raft/raft-playground.js')).not.toContain('sourceMappingURL');
+  });
+
+  test("a blog that serves the package's dist/ opens the links of its figures", async () => {
+    await writeFile(
+      project.at('post.html'),
+      `${HEAD}<script type="module" src="node_modules/raft-playground/dist/raft-playground.js"></script>
+      <raft-playground scenario="figure-8" show="ring caption" start="3"></raft-playground>`,
+    );
+    const blog = await serve(project.folder);
+    const { page, problems } = await visit(`${blog}post.html`);
+    const stepOf = (selector: string) =>
+      page.locator(selector).evaluate((element: RaftPlayground) => element.cluster?.view().step);
+    const link = await page.locator('raft-playground a[href*="#v1:"]').getAttribute('href');
+    const step = await stepOf('raft-playground');
+    expect(step).toBeGreaterThan(0);
+    expect(link).toContain(`${blog}node_modules/raft-playground/dist/index.html#v1:`);
+
+    await page.goto(link as string);
+    await expect.poll(() => stepOf('#playground'), { timeout: 120_000 }).toBe(step);
+    const targets = await page
+      .locator('.site-bar a')
+      .evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href));
+    for (const target of targets) expect((await fetch(target)).status, target).toBe(200);
+    expect(problems).toEqual([]);
   });
 
   test('from another origin, as from a CDN', async () => {

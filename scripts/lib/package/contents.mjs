@@ -1,6 +1,6 @@
-// Which files of dist/ go into the tarball, and which of those `raft-playground copy` writes. The rest is the site.
+// Which files of dist/ `raft-playground copy` writes. The tarball has all of dist/, so that its `index.html` opens copied links.
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dist } from '../paths.mjs';
 
@@ -15,16 +15,9 @@ const FOR_PAGES = [
   'raft_workshop_bg.wasm',
   'raft-playground-licenses.txt',
 ];
-const FOR_PROGRAMS = ['engine.js', 'devtools.js', 'workshop.js', 'node.js', 'raft_node_bg.wasm', 'raft_debug_bg.wasm'];
-const FOR_TOOLS = ['bundlers/**', 'types/**', 'custom-elements.json', 'copied-files.json'];
 
 export function writeContents() {
   writeFileSync(join(dist, 'copied-files.json'), `${JSON.stringify(withImports(FOR_PAGES), null, 2)}\n`);
-  const code = withImports([...FOR_PAGES, ...FOR_PROGRAMS]);
-  const maps = code.map((file) => `${file}.map`).filter((file) => existsSync(join(dist, file)));
-  const packed = [...code, ...maps, ...FOR_TOOLS];
-  // `files` in package.json cannot tell the library's chunks from the site's: their names are hashed.
-  writeFileSync(join(dist, '.npmignore'), ['*', ...packed.map((file) => `!/${file}`), ''].join('\n'));
 }
 
 /**
