@@ -9,6 +9,7 @@ import { policyInPages } from './scripts/lib/policy.mjs';
 import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
 import { searchEntriesModule } from './scripts/lib/search-entries.mjs';
 import { sitePages } from './scripts/lib/site-pages.mjs';
+import { CSS_TARGET } from './scripts/lib/supported-browsers.mjs';
 
 const page = (name: string) => `${import.meta.dirname}/www/${name}.html`;
 const library = (name: string) => `${import.meta.dirname}/www/src/${name}.ts`;
@@ -42,6 +43,10 @@ const STABLE_ASSETS = new Set([
 const assetFileNames = ({ names }: { names: string[] }) =>
   names.some((name) => STABLE_ASSETS.has(name)) ? '[name][extname]' : 'assets/[name]-[hash][extname]';
 
+/** Jekyll, and so GitHub Pages, drops a file whose name starts with `_`, as that of a virtual module's chunk would. */
+const chunkFileNames = ({ name }: { name: string }) =>
+  `assets/${name.replace(/[^\w-]/g, '_').replace(/^_+/, '')}-[hash].js`;
+
 /** The words that every page begins with; what they import goes with them. */
 const WORDS = /\/(i18n\/(en\/)?index|model\/(invariants|breakpoints))\.ts$/;
 
@@ -70,9 +75,7 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: true,
     sourcemap: true,
-    // The first with `light-dark()`. For older ones it would become variables that only the site's own sheets set, and in
-    // any other page the element would have no colours.
-    cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
+    cssTarget: CSS_TARGET,
     // Nothing becomes a data: address: the wasm must be compiled while it streams, and a strict CSP allows no other origin.
     assetsInlineLimit: 0,
     // Scripts load what they need by themselves: a hint would be a `<link>`, and the engine and the workshop also run where
@@ -112,7 +115,7 @@ export default defineConfig({
         },
         sourcemapIgnoreList: /node_modules|\/generated\/|\/devtools\/async-stack/,
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
-        chunkFileNames: 'assets/[name]-[hash].js',
+        chunkFileNames,
         assetFileNames,
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {

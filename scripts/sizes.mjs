@@ -3,7 +3,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { dist, generated } from './lib/paths.mjs';
+import { at, dist, generated } from './lib/paths.mjs';
+import { precacheEntries } from './lib/service-worker.mjs';
 import { MODULES } from './lib/wasm.mjs';
 
 function row(name, files) {
@@ -23,4 +24,9 @@ if (existsSync(dist)) {
     files.filter((file) => file.endsWith('.js') && /(workshop|worker|server)[^/]*\.js$/.test(file) === ofWorkshop);
   row('scripts of the site', scripts(false));
   row('scripts of the workshop', scripts(true));
+  const { runnerImport } = await import('vite');
+  const { ALL_PARTS, partOf } = (await runnerImport(at('www/app/offline/parts.ts'))).module;
+  const offline = (part) => precacheEntries(dist).flatMap(({ url }) => (partOf(url) === part ? join(dist, url) : []));
+  row('stored on a first visit', [join(dist, 'sw.js'), ...offline(undefined)]);
+  for (const part of ALL_PARTS) row(`stored on demand: ${part}`, offline(part));
 }

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { build } from 'vite';
 import { at } from '../lib/paths.mjs';
+import { CSS_TARGET } from '../lib/supported-browsers.mjs';
 import { layout } from './layout.mjs';
 import { createMarkdown } from './markdown.mjs';
 import { manualPages } from './pages.mjs';
@@ -74,8 +75,7 @@ const bundleAssets = () =>
       outDir: at('dist/docs'),
       emptyOutDir: false,
       modulePreload: false,
-      // Older targets would rewrite `light-dark()`.
-      cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
+      cssTarget: CSS_TARGET,
       rolldownOptions: {
         input: at('www/docs/docs.ts'),
         output: { entryFileNames: '[name].js', assetFileNames: '[name][extname]', chunkFileNames: '[name]-[hash].js' },

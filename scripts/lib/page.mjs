@@ -157,6 +157,9 @@ ${heading ? `<h1>${brand}</h1>` : brand}
 ${links(MAIN_LINKS)}
 <details><summary ${text('more')}</summary><div>
 ${links({ glossary: learnPath('glossary', language), ...MORE_LINKS })}
+<p class="offline" hidden><button type="button" ${text('offlineSave')}</button><span role="status">
+${['offlineSaving', 'offlineSaved', 'offlineFailed'].map((name) => `<span hidden ${text(name)}</span>`).join('')}
+</span></p>
 </div></details>
 </nav>
 <div class="page-controls">${controls}</div>

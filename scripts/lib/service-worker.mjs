@@ -19,7 +19,7 @@ const NOT_PRECACHED = [
 const sha256 = (content) => createHash('sha256').update(content).digest();
 
 /**
- * The files to keep offline, as Workbox's precache entries.
+ * The files that can be kept offline. www/app/offline/parts.ts says which of them wait for their first use.
  *
  * @param {string} folder
  * @returns {{ url: string, revision: string, integrity?: string }[]}

@@ -24,7 +24,7 @@ export function startSiteBar(onLanguage?: LanguageListener): void {
   else followLanguage(menu, onChange, onLanguage ? document.documentElement : bar);
   if (search) startSearchField(search, () => language);
   dismissLikeMenu(bar.querySelector('details') as HTMLDetailsElement);
-  enableOffline();
+  enableOffline(bar.querySelector('.offline') as HTMLElement);
 }
 
 function dismissLikeMenu(menu: HTMLDetailsElement): void {

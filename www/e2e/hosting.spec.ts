@@ -3,7 +3,7 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { sharedTags, siteBar, siteUrl } from '../../scripts/lib/page.mjs';
 import { dist } from '../../scripts/lib/paths.mjs';
@@ -31,6 +31,29 @@ const storedBuilds = (page: Page) =>
   page.evaluate(async () => (await caches.keys()).flatMap((name) => / build (\w+)$/.exec(name)?.[1] ?? []));
 const registrations = (page: Page) =>
   page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+
+const isStored = (page: Page, path: string) =>
+  page.evaluate(async (url) => {
+    const home = (await navigator.serviceWorker.ready).scope;
+    return (await caches.match(home + url, { ignoreSearch: true })) !== undefined;
+  }, path);
+
+/** Chooses More, Save for offline use, and resolves to the result that is shown. */
+async function saveForOffline(page: Page): Promise<string> {
+  await page.locator('.site-bar summary').click();
+  await page.locator('.site-bar .offline button').click();
+  const result = await page.locator('[data-t="offlineSaved"]:visible, [data-t="offlineFailed"]:visible').innerText();
+  await page.keyboard.press('Escape');
+  return result;
+}
+
+/** Runs one trial, which needs the workshop. */
+async function runChaos(element: Locator): Promise<void> {
+  await openPanel(element, 'chaos');
+  await element.locator('.panel.chaos [name="count"]').fill('1');
+  await element.locator('[data-do="start-chaos"]').click();
+  await element.locator('.panel.chaos .lab-verdict').waitFor();
+}
 
 /** Replaces the site by a build in which every chunk has another name, and the page and `engine.js` say `name`. */
 async function deploy({ folder }: StaticHost, name: string): Promise<void> {
@@ -75,24 +98,78 @@ test('the site runs in a sub-folder of a host with no special headers and no MIM
   expect(page.url()).toBe(`${host.url}#sandbox`);
 });
 
-test('after one visit, the site reloads offline and opens what was not opened before', {
+test('the engine loads if its MIME type has a charset', async () => {
+  const host = await startStaticHost({}, { '.wasm': 'application/wasm; charset=utf-8' });
+  const { page, problems } = await site.visit(`${host.url}#scenario=figure-8`);
+  await ready(page);
+  expect(problems).toEqual([]);
+});
+
+test('no file has a name that Jekyll leaves out', { tags: 'quick' }, () => {
+  const paths = readdirSync(dist, { recursive: true, encoding: 'utf8' });
+  expect(paths.filter((path) => /(^|[/\\])([_.#~]|node_modules|vendor)|~$/.test(path))).toEqual([]);
+});
+
+test('one visit stores the lessons and the engine, and the rest is stored when asked for', {
   tags: ['quick', 'chromium'],
 }, async () => {
   const host = await startStaticHost({ 'Content-Security-Policy': POLICY });
   const { page, problems } = await install(host);
-  expect(host.requests.filter((path) => /\.map$|raft_debug/.test(path))).toEqual([]);
+  expect(host.requests.filter((path) => /\.map$|raft_debug|^docs\/|raft_workshop|editor-entry/.test(path))).toEqual([]);
   host.isUp = false;
+  await page.goto(`${host.url}learn/zh/figure-8.html`);
+  await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
+  expect(problems).toEqual([]);
+
+  expect(await saveForOffline(page)).toContain('保存失败');
+  await page.goto(`${host.url}docs/`);
+  expect(await page.locator('h1').innerText()).toBe('This page is not available offline yet');
+  await page.getByRole('link').click();
+  host.isUp = true;
+  expect(await saveForOffline(page)).toBe('The whole site is saved.');
+  host.isUp = false;
+  problems.length = 0;
 
   await page.goto(`${host.url}?from=bookmark#scenario=figure-8`);
   await page.reload();
-  const element = await ready(page);
-  await openPanel(element, 'chaos');
-  await element.locator('.panel.chaos [name="count"]').fill('1');
-  await element.locator('[data-do="start-chaos"]').click();
-  await element.locator('.panel.chaos .lab-verdict').waitFor();
+  await runChaos(await ready(page));
   await page.locator('.site-bar').getByRole('link', { name: 'Docs' }).click();
   await page.locator('.site-bar [data-t="docs"][aria-current]').waitFor();
   expect(problems).toEqual([]);
+});
+
+test("the manual and the Lab's tools are stored on first use, and again after an update", {
+  tags: 'chromium',
+}, async () => {
+  const host = await startStaticHost();
+  // The first page of a first visit does not pass through the worker.
+  const { page } = await site.visit(`${host.url}docs/hosting.html`, WITH_WORKER);
+  await expect.poll(() => isStored(page, 'docs/writing-docs.html')).toBe(true);
+  expect(await isStored(page, 'raft_workshop_bg.wasm')).toBe(false);
+  await page.goto(`${host.url}#sandbox`);
+  await runChaos(await ready(page));
+  expect(host.requests.filter((path) => path === 'raft_workshop_bg.wasm')).toHaveLength(1);
+
+  const takeover = await expectTakeover(page);
+  await deploy(host, 'B');
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await takeover();
+  host.isUp = false;
+  await page.reload();
+  await runChaos(await ready(page));
+  await page.goto(`${host.url}docs/package.html`);
+  expect(await page.locator('body').getAttribute('data-build')).toBe('B');
+});
+
+test('a host that is busy or asks for a login does not cost the stored site', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const { page } = await install(host);
+  for (const status of [429, 408, 503, 401, 403, 302]) {
+    host.statuses['build-id.txt'] = status;
+    await page.reload();
+    await ready(page);
+    expect([status, await registrations(page), await storedBuilds(page)]).toEqual([status, 1, [buildId(host)]]);
+  }
 });
 
 test('a new page gets a new build at once, and an open tab keeps its build and its run', {
@@ -102,6 +179,7 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   const host = await startStaticHost({ 'Cache-Control': 'max-age=3600' });
   const { page: old, problems } = await install(host);
   const element = await ready(old);
+  await saveForOffline(old);
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
     node.pause();
     node.cluster?.runUntil({ type: 'leader' });
@@ -124,10 +202,7 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   await old.bringToFront();
   expect(await fetchText(old, 'engine.js')).not.toContain('// build B');
   expect(await position(element)).toEqual(before);
-  await openPanel(element, 'chaos');
-  await element.locator('.panel.chaos [name="count"]').fill('1');
-  await element.locator('[data-do="start-chaos"]').click();
-  await element.locator('.panel.chaos .lab-verdict').waitFor();
+  await runChaos(element);
   expect(problems).toEqual([]);
 
   expect(await old.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).toBe(409);

@@ -24,21 +24,31 @@ export interface StaticHost {
   requests: string[];
   /** While false, every connection is dropped. */
   isUp: boolean;
+  /** Paths that are answered with this status instead of their file. */
+  statuses: Record<string, number>;
 }
 
-/** Starts a host that lasts for the current test. */
-export async function startStaticHost(headers: Record<string, string> = {}): Promise<StaticHost> {
+/** Starts a host that lasts for the current test. `types` adds MIME types, by extension. */
+export async function startStaticHost(
+  headers: Record<string, string> = {},
+  types: Record<string, string> = {},
+): Promise<StaticHost> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-site-'));
   await cp(dist, folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
-  const host: StaticHost = { url: '', folder, requests: [], isUp: true };
+  const host: StaticHost = { url: '', folder, requests: [], isUp: true, statuses: {} };
   const server = createServer(async (request, response) => {
     if (!host.isUp) return void request.socket.destroy();
     const { pathname } = new URL(request.url ?? '/', host.url);
     const path = pathname.slice(BASE.length).replace(/(^|\/)$/, '$1index.html');
     host.requests.push(path);
+    const status = host.statuses[path];
+    if (status) return void response.writeHead(status).end();
     const body = pathname.startsWith(BASE) ? await readFile(join(folder, path)).catch(() => null) : null;
     if (body)
-      response.writeHead(200, { 'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream', ...headers });
+      response.writeHead(200, {
+        'Content-Type': { ...TYPES, ...types }[extname(path)] ?? 'application/octet-stream',
+        ...headers,
+      });
     else response.writeHead(404, { 'Content-Type': 'text/html' });
     response.end(body ?? (await readFile(join(dist, '404.html'))));
   });

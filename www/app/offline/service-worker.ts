@@ -1,12 +1,13 @@
 // The service worker. Each build has its own cache, and each page is pinned to the build that the host served when the page
 // was opened. So a reload always gets the newest build, and an open tab never gets a file of another one.
 
-import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
+import { BuildCache, type BuildFile } from './build-cache.js';
+import { ALL_PARTS, type Part, partOf, type StoreRequest } from './parts.js';
 import { Pins } from './pins.js';
 
 /** Set by scripts/lib/service-worker.mjs. */
-declare const BUILD: { id: string; files: PrecacheEntry[] };
+declare const BUILD: { id: string; files: BuildFile[] };
 
 // TypeScript's libraries for workers and for the DOM exclude each other, so these are the parts in use.
 declare const self: {
@@ -18,13 +19,22 @@ declare const self: {
 interface WorkerEvent extends Event {
   clientId: string;
   resultingClientId: string;
+  data: StoreRequest | null;
+  ports: MessagePort[];
   waitUntil(work: Promise<unknown>): void;
 }
 
 /** How long a page waits for the host before it starts from the cache. */
 const HOST_TIMEOUT_MS = 2_000;
-/** The build of a host that names none. It has no cache. */
+/** The build of a host that names none, or does not let the visitor in. It has no cache. */
 const UNKNOWN_BUILD = 'unknown';
+const NOT_STORED_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta name="color-scheme" content="light dark"><title>Offline · Raft playground</title>
+<body style="max-width: 600px; margin: 40px auto; padding: 0 20px; font: 16px/1.6 system-ui, sans-serif">
+<h1>This page is not available offline yet</h1>
+<p>Open it once while you are online, or choose More, Save for offline use. The lessons and the Sandbox are available.</p>
+<p lang="zh-Hans">这个页面还没有离线保存。请联网后打开一次，或选择“更多”里的“保存以供离线使用”。课程和沙盒可以正常使用。</p>
+<p><a href="${self.registration.scope}">Raft playground</a></p>`;
 
 const { scope } = self.registration;
 /** The files whose names contain a hash. */
@@ -34,59 +44,73 @@ const CACHE_PREFIX = `raft-playground ${scope} build `;
 const cacheOf = (build: string): string => CACHE_PREFIX + build;
 const pins = new Pins(`raft-playground ${scope} pins`);
 
-const precache: PrecacheController = new PrecacheController({
-  cacheName: cacheOf(BUILD.id),
-  plugins: [
-    {
-      // Keys contain the hash of the content, so a file that has not changed is copied from an earlier build.
-      async cachedResponseWillBeUsed({ cachedResponse, request, cacheName }) {
-        if (cachedResponse) return cachedResponse;
-        const earlier = await caches.match(request);
-        if (earlier) await (await caches.open(cacheName)).put(request, earlier.clone());
-        return earlier;
-      },
-      // A refused file fails the installation.
-      async cacheWillUpdate({ request, response }) {
-        const isPage = new URL(request.url).pathname.endsWith('.html');
-        return response.ok && (!isPage || (await isOfThisBuild(response.clone()))) ? response : null;
-      },
-    },
-  ],
-});
-precache.addToCacheList(BUILD.files);
+const ownCache = new BuildCache(cacheOf(BUILD.id), scope, BUILD.files);
 
 self.addEventListener('install', (event) => {
   void self.skipWaiting();
-  void precache.install(event);
+  // What was available offline before an update stays so.
+  event.waitUntil(storedUrls().then((urls) => ownCache.storeParts(partsOf(urls))));
 });
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
+self.addEventListener('message', (event) => {
+  const { data, ports } = event;
+  if (data?.type !== 'storeAll' && data?.type !== 'storeUsed') return;
+  const parts = data.type === 'storeAll' ? ALL_PARTS : partsOf(data.urls);
+  event.waitUntil(storeParts(parts).then((isStored) => ports[0]?.postMessage(isStored)));
+});
 
 registerRoute(
   ({ url }) => fileAt(url) !== null,
   async ({ url, request, event }) => {
+    const file = fileAt(url) as string;
     const build = await buildFor(request, event as WorkerEvent);
-    const cached = await caches.match(fileAt(url) as string, {
-      cacheName: cacheOf(build),
-      ignoreSearch: true,
-      ignoreVary: true,
-    });
-    return cached ?? download(request, build);
+    const stored = () => caches.match(file, { cacheName: cacheOf(build), ignoreSearch: true, ignoreVary: true });
+    const cached = await stored();
+    if (cached) return cached;
+    const parts = partsOf([file]);
+    if (build === BUILD.id && parts.length > 0) {
+      // Storing the file first saves a second download. If that fails, the request goes to the host as it is.
+      await ownCache.store(file).catch(() => {});
+      event.waitUntil(storeParts(parts));
+    }
+    return (await stored()) ?? download(request, build);
   },
 );
 
-/** Fetches a file that the build's cache lacks, unless the host has replaced it by another build's file of the same name. */
-async function download(request: Request, build: string): Promise<Response> {
-  const mayDiffer = request.mode !== 'navigate' && !request.url.startsWith(ASSETS);
-  if (mayDiffer && ((await hostedBuild()) ?? build) !== build)
-    return new Response(null, { status: 409, statusText: 'The site has been updated. Reload the page.' });
-  // The HTTP cache may hold an earlier file of the same name.
-  return fetch(request, { cache: 'no-cache' });
+/** Resolves to whether the parts are stored. If the host has a newer build, that one's worker stores them. */
+async function storeParts(parts: Part[]): Promise<boolean> {
+  if (parts.length === 0) return true;
+  if (((await hostedBuild()) ?? BUILD.id) !== BUILD.id) return false;
+  return ownCache.storeParts(parts).then(
+    () => true,
+    () => false,
+  );
 }
 
-/** Pages have no integrity check, because some hosts rewrite HTML. A page of another build gives itself away by its chunks. */
-async function isOfThisBuild(page: Response): Promise<boolean> {
-  const chunks = (await page.text()).matchAll(/<(?:script|link)[^>]*"[./]*assets\/([^"]+)"/g);
-  return [...chunks].every(([, name]) => precache.getCacheKeyForURL(ASSETS + name));
+/** The parts that these absolute URLs belong to. */
+function partsOf(urls: string[]): Part[] {
+  const paths = urls.filter((url) => url.startsWith(scope)).map((url) => url.slice(scope.length).replace(/[?#].*/, ''));
+  return ALL_PARTS.filter((part) => paths.some((path) => partOf(path) === part));
+}
+
+/** The files in the caches of all builds. */
+async function storedUrls(): Promise<string[]> {
+  const names = (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX));
+  const keys = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()));
+  return keys.flat().map(({ url }) => url);
+}
+
+/** Fetches a file that the build's cache lacks, unless the host has replaced it by another build's file of the same name. */
+async function download(request: Request, build: string): Promise<Response> {
+  const isPage = request.mode === 'navigate';
+  const mayDiffer = !isPage && !request.url.startsWith(ASSETS) && build !== UNKNOWN_BUILD;
+  if (mayDiffer && ![null, UNKNOWN_BUILD, build].includes(await hostedBuild()))
+    return new Response(null, { status: 409, statusText: 'The site has been updated. Reload the page.' });
+  // The HTTP cache may hold an earlier file of the same name.
+  return fetch(request, { cache: 'no-cache' }).catch((error) => {
+    if (!isPage || build !== BUILD.id) throw error;
+    return new Response(NOT_STORED_PAGE, { status: 503, headers: { 'Content-Type': 'text/html' } });
+  });
 }
 
 /** The URL of the site's file that a request means, or `null` if it is for something else on this host. */
@@ -96,7 +120,7 @@ function fileAt({ origin, pathname }: URL): string | null {
   if (url.startsWith(ASSETS) || url === `${scope}raft_debug_bg.wasm`) return url;
   // Some hosts redirect `tabs.html` to `tabs`.
   const candidates = url.endsWith('/') ? [`${url}index.html`] : [url, `${url}.html`];
-  return candidates.find((candidate) => precache.getCacheKeyForURL(candidate)) ?? null;
+  return candidates.find((candidate) => ownCache.has(candidate)) ?? null;
 }
 
 async function buildFor(request: Request, event: WorkerEvent): Promise<string> {
@@ -110,14 +134,15 @@ async function buildFor(request: Request, event: WorkerEvent): Promise<string> {
   return pins.buildOf(event.resultingClientId, async () => build);
 }
 
-/** The build that the host serves now, or `null` if the host cannot be reached. */
+/** The build that the host serves now, or `null` if the host cannot be reached or is busy. */
 async function hostedBuild(): Promise<string | null> {
   let id: string;
   try {
     const signal = AbortSignal.timeout(HOST_TIMEOUT_MS);
-    // A redirect to a login page must not look like being offline.
     const response = await fetch(`${scope}build-id.txt`, { cache: 'no-store', redirect: 'manual', signal });
-    if (response.status >= 500) return null;
+    // A login page must be shown, but it does not mean that the site is gone.
+    if (response.type === 'opaqueredirect' || [401, 403].includes(response.status)) return UNKNOWN_BUILD;
+    if (!response.ok && ![404, 410].includes(response.status)) return null;
     id = (await response.text()).trim();
   } catch {
     return null;

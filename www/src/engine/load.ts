@@ -63,7 +63,8 @@ export async function compile(source: URL | BufferSource): Promise<WebAssembly.M
     if (source.protocol === 'file:') return await WebAssembly.compile(await readFile(source));
     const response = await fetch(source);
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
-    if (response.headers.get('content-type')?.startsWith('application/wasm')) {
+    // Streaming refuses any other type, even this one with a charset.
+    if (response.headers.get('content-type') === 'application/wasm') {
       return await WebAssembly.compileStreaming(response);
     }
     return await WebAssembly.compile(await response.arrayBuffer());

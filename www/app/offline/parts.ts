@@ -1,0 +1,18 @@
+// Which files are stored for offline use only on demand. All others are stored on the first visit.
+
+/** Each part is stored whole when one of its files is first used. The patterns match paths relative to the site's root. */
+const PARTS = {
+  manual: /^docs\//,
+  workshop: /^(raft_workshop_bg\.wasm|workshop\.js|assets\/(raft-worker|workshop-glue)-.*)$/,
+  editor: /^assets\/editor-entry-/,
+};
+
+export type Part = keyof typeof PARTS;
+
+export const ALL_PARTS = Object.keys(PARTS) as Part[];
+
+/** `undefined`: the file is stored on the first visit. */
+export const partOf = (path: string): Part | undefined => ALL_PARTS.find((part) => PARTS[part].test(path));
+
+/** What a page asks of the service worker. The answer, on the message's port, is whether everything was stored. */
+export type StoreRequest = { type: 'storeAll' } | { type: 'storeUsed'; urls: string[] };
