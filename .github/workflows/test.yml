@@ -1,9 +1,9 @@
 name: test
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  # deploy.yml calls this for each push to main.
+  workflow_call:
 
 permissions:
   contents: read
@@ -13,19 +13,18 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
+          persist-credentials: false
           # The API check compares with the last release.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-          cache: npm
-      - uses: actions/cache@v4
+      - uses: ./.github/actions/setup
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
+            ~/.npm
             target
-          key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+          key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'package-lock.json') }}
       - run: cargo install --locked --debug cargo-semver-checks --version '~0.51'
       - run: npm run test:full
