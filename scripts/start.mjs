@@ -1,16 +1,20 @@
-// npm start: sets up what is missing, builds what has changed, serves the site.
+// npm start: sets up what is missing, builds what has changed, serves the site, and then builds the debug engine.
 
+import { LateDebugEngine } from './lib/late-debug-engine.mjs';
 import { setUp } from './lib/setup.mjs';
 import { buildSite, serveSite } from './lib/site.mjs';
 import { Missing, main } from './lib/step.mjs';
+import { buildDebugModule, isDebugModuleCurrent } from './lib/wasm.mjs';
 
 const port = Number(process.env.PORT ?? 4173);
 
 main(async () => {
-  await setUp({ quick: true });
+  const toolchain = await setUp({ quick: true, withoutDebug: true });
+  const debugEngine = isDebugModuleCurrent(toolchain, true) ? null : new LateDebugEngine();
+  debugEngine?.writePlaceholders();
   await buildSite();
   try {
-    const { url } = await serveSite({ port, host: process.env.HOST });
+    const { url } = await serveSite({ port, host: process.env.HOST, middleware: debugEngine?.middleware });
     console.log(url);
   } catch (error) {
     if (!/already in use/.test(error.message)) throw error;
@@ -18,4 +22,5 @@ main(async () => {
       `Port ${port} is in use: stop what listens there or choose another one, as in \`PORT=8080 npm start\`.`,
     );
   }
+  await debugEngine?.complete(() => buildDebugModule(toolchain, true));
 });

@@ -9,6 +9,7 @@ import { buildPackage } from './lib/package.mjs';
 import { installPackages } from './lib/packages.mjs';
 import { ensureRustComponents, requireNode, requireRust } from './lib/prerequisites.mjs';
 import * as rust from './lib/rust-checks.mjs';
+import { scriptTypes } from './lib/script-types.mjs';
 import { buildSite } from './lib/site.mjs';
 import { explanation, together } from './lib/step.mjs';
 import { Tally } from './lib/tally.mjs';
@@ -40,21 +41,25 @@ async function lint(toolchain) {
 }
 
 async function native() {
-  await tally.check('raft-core without std', rust.noStd);
   await tally.check('Rust tests', () => rust.tests(full));
+  await tally.check('Rust doc tests', () => rust.docTests(full));
+  await tally.check('raft-core without std', rust.noStd);
   await tally.check('chaos', () => rust.chaos(full ? 10_000 : 300));
   if (!full) return;
   await tally.check('leaders stay without the others', rust.outsiders);
-  await tally.check('Rust doc tests', rust.docTests);
   await tally.check('Rust documentation', rust.documentation);
   await tally.check('fuzz targets', rust.fuzzTargets);
   if (rust.hasSemverChecks()) await tally.check('Rust API against the last release', rust.semver);
   else console.log('- Rust API against the last release: skipped, cargo-semver-checks is not installed');
 }
 
+async function scripts() {
+  await tally.check('TypeScript types', web.types);
+  await tally.check('types in scripts/ and bin/', scriptTypes);
+  await tally.check('unit tests', () => web.unitTests(full));
+}
+
 async function browsers() {
-  await buildSite();
-  await buildPackage();
   // Some tests compare the page with the command-line program.
   if (wanted('e2e', 'firefox')) await rust.buildRaftSim(full);
   if (wanted('e2e', 'package')) await ensureBrowser('chromium');
@@ -70,22 +75,21 @@ async function checks() {
   requireNode();
   requireRust();
   await ensureRustComponents();
-  await installPackages();
   const toolchain = await wasmToolchain();
   await fetchCrates();
-  // Compilers often keep only one core busy, so two of them run side by side.
+  const needsBrowser = wanted('e2e', 'package', 'firefox');
+  // Compilers and bundlers often keep only one core busy, so two lines of work run side by side.
   await together(
     async () => wanted('rust') && native(),
     async () => {
-      if (wanted('web', 'e2e', 'package', 'firefox')) await buildWasm(toolchain, { quick: !full });
+      await installPackages();
+      if (wanted('web') || needsBrowser) await buildWasm(toolchain, { quick: !full });
       if (wanted('lint')) await lint(toolchain);
+      if (needsBrowser) await buildSite().then(buildPackage);
+      if (wanted('web')) await scripts();
     },
   );
-  if (wanted('web')) {
-    await tally.check('TypeScript types', web.types);
-    await tally.check('unit tests', () => web.unitTests(full));
-  }
-  if (wanted('e2e', 'package', 'firefox')) await browsers();
+  if (needsBrowser) await browsers();
 }
 
 const unknown = chosen.filter((group) => !GROUPS.includes(group));

@@ -9,7 +9,7 @@ import { step } from './step.mjs';
 import { wasmCargo } from './wasm.mjs';
 
 /** The commit whose public API later versions keep. */
-const RELEASE = '172bb09';
+const RELEASE = '4b4f5f8';
 
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
@@ -123,8 +123,12 @@ export async function outsiders() {
   assert.ok(stayed >= 1000, `only ${stayed} leaders were watched`);
 }
 
-// With the package that has no documentation too: without it other features would be chosen, and all be built again.
-export const docTests = () => run('cargo', ['test', ...tested(true), '--doc']);
+/**
+ * With the packages of `tests`: others would choose other features, and everything would be built again.
+ *
+ * @param {boolean} full
+ */
+export const docTests = (full) => run('cargo', ['test', ...tested(full), '--doc']);
 
 export const documentation = () =>
   run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: '-D warnings' } });

@@ -2,6 +2,7 @@
 
 import { installPackages } from './packages.mjs';
 import { requireNode, requireRust } from './prerequisites.mjs';
+import { together } from './step.mjs';
 import { buildWasm, fetchCrates } from './wasm.mjs';
 import { wasmToolchain } from './wasm-toolchain.mjs';
 
@@ -13,9 +14,14 @@ import { wasmToolchain } from './wasm-toolchain.mjs';
 export async function setUp(options) {
   requireNode();
   requireRust();
-  await installPackages();
   const toolchain = await wasmToolchain();
   await fetchCrates();
-  await buildWasm(toolchain, options);
+  // Only an optimised build needs a package, wasm-opt.
+  if (options?.quick) {
+    await together(installPackages, () => buildWasm(toolchain, options));
+  } else {
+    await installPackages();
+    await buildWasm(toolchain, options);
+  }
   return toolchain;
 }

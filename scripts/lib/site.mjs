@@ -40,12 +40,15 @@ const bundle = () =>
   });
 
 /**
- * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name.
+ * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name, and `middleware` sees each request first.
  *
- * @param {{ port: number, base?: string, host?: string, headers?: Record<string, string>, pages?: Record<string, string> }} options
+ * @param {{
+ *   port: number, base?: string, host?: string, headers?: Record<string, string>, pages?: Record<string, string>,
+ *   middleware?: import('vite').Connect.NextHandleFunction,
+ * }} options
  * @returns {Promise<{ url: string, close(): Promise<void> }>}
  */
-export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {}, pages = {} }) {
+export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {}, pages = {}, middleware }) {
   const { preview } = await import('vite');
   const server = await preview({
     root: join(root, 'www'),
@@ -56,6 +59,7 @@ export async function serveSite({ port, base = '/', host = '127.0.0.1', headers 
       {
         name: 'extra-pages',
         configurePreviewServer({ middlewares }) {
+          if (middleware) middlewares.use(middleware);
           for (const [name, html] of Object.entries(pages))
             middlewares.use(base + name, (_, response) =>
               response.writeHead(200, { ...headers, 'Content-Type': 'text/html' }).end(html),

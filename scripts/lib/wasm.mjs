@@ -66,7 +66,7 @@ export const MODULES = [
 ];
 
 /** The engine for a browser's debugger. Visitors download it only when they step into Rust. */
-const DEBUG = { name: 'debug', stem: 'raft_debug', glue: 'debug-glue' };
+export const DEBUG = { name: 'debug', stem: 'raft_debug', glue: 'debug-glue' };
 
 /**
  * Optimised code has no call stack to speak of and loses half its lines. The other two crates are unoptimised because that
@@ -123,6 +123,7 @@ export const fetchCrates = () =>
  * @typedef {object} BuildOptions
  * @property {boolean} [quick] Build with the `quick` profile and without wasm-opt, and compile only once: the engine is then a
  *   copy of the workshop, which contains it. Runs are the same, and the modules are larger and slower.
+ * @property {boolean} [withoutDebug] Leave the debug engine to a later `buildDebugModule`.
  */
 
 /**
@@ -131,14 +132,20 @@ export const fetchCrates = () =>
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  * @param {BuildOptions} [options]
  */
-export async function buildWasm(toolchain, { quick = false } = {}) {
-  const print = fingerprint(INPUTS, [toolchain.kind, toolchain.version, quick]);
+export async function buildWasm(toolchain, { quick = false, withoutDebug = false } = {}) {
+  const print = printOf(toolchain, quick);
   const builds = MODULES.map((module) => () => buildModule(toolchain, module, print, quick));
-  // Link-time optimisation keeps one core busy per module. Quick builds use all cores.
-  if (quick) for (const build of builds) await build();
-  else await together(...builds);
-  await buildDebugModule(toolchain, print, quick);
+  const inTurn = async () => {
+    for (const build of builds) await build();
+  };
+  // Link-time optimisation keeps one core busy per module. Quick builds use all cores, but not all the time, so xtask is
+  // compiled beside them.
+  const needsXtask = !MODULES.every(({ name }) => isCurrent(name, print, []));
+  await together(...(quick ? [inTurn] : builds), async () => needsXtask && run('cargo', ['build', ...XTASK]));
+  if (!withoutDebug) await buildDebugModule(toolchain, quick);
 }
+
+const printOf = (toolchain, quick) => fingerprint(INPUTS, [toolchain.kind, toolchain.version, quick]);
 
 const buildModule = (toolchain, module, print, quick) =>
   step(`${module.name} (wasm)`, async (note) => {
@@ -168,17 +175,26 @@ const buildModule = (toolchain, module, print, quick) =>
     note(`built, ${sizes()}`);
   });
 
+const DEBUG_OUTPUTS = [`${DEBUG.stem}_bg.wasm`, `${DEBUG.stem}_bg.wasm.map`, `${DEBUG.glue}.js`, `${DEBUG.glue}.d.ts`];
+
 /**
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
- * @param {string} print The fingerprint of the inputs.
  * @param {boolean} quick
  */
-export const buildDebugModule = (toolchain, print, quick) =>
+export function isDebugModuleCurrent(toolchain, quick) {
+  const published = DEBUG_OUTPUTS.map((file) => join(generated, file));
+  return isCurrent(DEBUG.name, printOf(toolchain, quick), published);
+}
+
+/**
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {boolean} quick
+ */
+export const buildDebugModule = (toolchain, quick) =>
   step('debug engine (wasm)', async (note) => {
     const { name, stem, glue } = DEBUG;
-    const outputs = [`${stem}_bg.wasm`, `${stem}_bg.wasm.map`, `${glue}.js`, `${glue}.d.ts`];
-    const published = outputs.map((file) => join(generated, file));
-    if (isCurrent(name, print, published)) return note('ready');
+    const print = printOf(toolchain, quick);
+    if (isDebugModuleCurrent(toolchain, quick)) return note('ready');
 
     const { args, env } = wasmCargo(toolchain, { quick, debug: true });
     const chosen = ['-p', 'raft-wasm', '--no-default-features', '--features', 'debug'];
@@ -186,12 +202,13 @@ export const buildDebugModule = (toolchain, print, quick) =>
 
     const draft = join(target, 'glue', name);
     await xtask('bindgen-debug', join(toolchain.targetDir, TRIPLE, 'quick', 'raft_wasm.wasm'), draft, stem, glue);
-    for (const file of outputs) publish(join(draft, file), join(generated, file));
+    for (const file of DEBUG_OUTPUTS) publish(join(draft, file), join(generated, file));
     remember(name, print);
     note('built');
   });
 
-const xtask = (...args) => run('cargo', ['run', '--profile', 'xtask', '-p', 'xtask', '--', ...args]);
+const XTASK = ['--profile', 'xtask', '-p', 'xtask'];
+const xtask = (...args) => run('cargo', ['run', ...XTASK, '--', ...args]);
 
 /** "812 kB, 240 kB gz": as a file, and as it travels. */
 export function sizeOf(file) {

@@ -89,7 +89,9 @@ export function steppedNode(server?: number): NodeVariables | undefined {
 
 /** An instance of the mapped module at a step of a recording. The replay runs in the unmapped one, where it hits no breakpoint. */
 async function prepare(recording: string, step: number): Promise<{ engine: DebugGlue; memory: WebAssembly.Memory }> {
-  const [{ createGlue }, modules] = await Promise.all([arriving(import('../generated/debug-glue.js')), debugModules()]);
+  // The modules first: their download can be tried again, but a browser remembers a failed import until the page is reloaded.
+  const modules = await debugModules();
+  const { createGlue } = await arriving(import('../generated/debug-glue.js'));
   const replayer = createGlue(modules.unmapped) as DebugGlue;
   const simulation = await replay(replayer.Replaying.create(false), recording);
   simulation.seek(step);

@@ -1,0 +1,62 @@
+// Lets `npm start` bundle and serve the site before the debug engine is built.
+//
+// The site is bundled with placeholders. The real files are added to dist/ later under stable names, so no chunk changes its
+// hash, and an open page can step into Rust without a reload.
+
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { dist, generated } from './paths.mjs';
+import { remember } from './stamp.mjs';
+import { explanation } from './step.mjs';
+import { DEBUG } from './wasm.mjs';
+
+const WASM = `${DEBUG.stem}_bg.wasm`;
+const GLUE = `${DEBUG.glue}.js`;
+const SERVED_GLUE = `${DEBUG.stem}.js`;
+
+/** It becomes a chunk in assets/. The path is a variable, so that Vite does not look for the file. */
+const PLACEHOLDER_GLUE = `const path = '../${SERVED_GLUE}';
+export const { createGlue } = await import(/* @vite-ignore */ new URL(path, import.meta.url).href);
+`;
+
+export class LateDebugEngine {
+  /** @type {string | null} Why the engine cannot be served. `raft.stepInto` puts it into its error. */
+  #reason = 'The debug engine is still being built. Try again when npm start reports it.';
+  #folders;
+
+  /** @param {{ generated: string, dist: string }} folders */
+  constructor(folders = { generated, dist }) {
+    this.#folders = folders;
+  }
+
+  /** Call it before the site is bundled. It also replaces an outdated engine, which would replay a run differently. */
+  writePlaceholders() {
+    remember(DEBUG.name, 'placeholder');
+    for (const file of [WASM, `${WASM}.map`]) writeFileSync(join(this.#folders.generated, file), `placeholder ${file}`);
+    writeFileSync(join(this.#folders.generated, GLUE), PLACEHOLDER_GLUE);
+  }
+
+  /** @type {import('vite').Connect.NextHandleFunction} */
+  middleware = (request, response, next) => {
+    if (this.#reason === null || !request.url?.startsWith(`/${DEBUG.stem}`)) return next();
+    response.writeHead(503, this.#reason, { 'Cache-Control': 'no-store' }).end(this.#reason);
+  };
+
+  /**
+   * Builds the engine and adds it to the site. If that fails, the rest of the site is still served.
+   *
+   * @param {() => Promise<unknown>} build
+   */
+  async complete(build) {
+    const { generated, dist } = this.#folders;
+    try {
+      await build();
+      for (const file of [WASM, `${WASM}.map`]) copyFileSync(join(generated, file), join(dist, file));
+      copyFileSync(join(generated, GLUE), join(dist, SERVED_GLUE));
+      this.#reason = null;
+    } catch (error) {
+      console.error(explanation(error));
+      this.#reason = 'The debug engine could not be built. See the output of npm start.';
+    }
+  }
+}

@@ -1,0 +1,71 @@
+// The workflows, the check of types in scripts/, the late debug engine of `npm start`, and the supported browsers.
+
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { LateDebugEngine } from '../../scripts/lib/late-debug-engine.mjs';
+import { at } from '../../scripts/lib/paths.mjs';
+import { errorsOutside } from '../../scripts/lib/script-types.mjs';
+import { SUPPORTED_BROWSERS } from '../../scripts/lib/supported-browsers.mjs';
+
+const read = (path: string) => readFileSync(at(path), 'utf8');
+
+test.each(readdirSync(at('.github/workflows')))('%s builds with the chosen Rust, and without write access', (name) => {
+  const workflow = parse(read(`.github/workflows/${name}`));
+  const jobs: { permissions?: object; steps?: { run?: string; uses?: string }[] }[] = Object.values(workflow.jobs);
+  const building = jobs.filter(({ steps }) => steps?.some(({ run = '' }) => /\b(npm|cargo) /.test(run)));
+  expect(building).not.toEqual([]);
+  for (const { permissions = workflow.permissions, steps } of building) {
+    expect(Object.values(permissions)).not.toContain('write');
+    expect(steps).toContainEqual({ uses: './.github/actions/setup' });
+  }
+});
+
+test('a deployment waits for the tests', () => {
+  const { jobs } = parse(read('.github/workflows/deploy.yml'));
+  expect(jobs.deploy.needs).toContain('test');
+  expect(jobs.test.uses).toBe('./.github/workflows/test.yml');
+});
+
+test('type errors count unless their file is excluded', () => {
+  const old = 'scripts/a.mjs(1,2): error TS7006: Implicit any.\n  More about it.\n';
+  const fresh = 'bin/b.mjs(3,4): error TS2322: Not assignable.\n  Why not.\nerror TS5023: Unknown option.';
+  expect(errorsOutside(['scripts/a.mjs'], old)).toBe('');
+  expect(errorsOutside(['scripts/a.mjs'], old + fresh)).toBe(fresh);
+});
+
+test('until the debug engine is built, its request says why it is missing', async () => {
+  const [generated = '', dist = ''] = ['generated', 'dist'].map((name) => mkdtempSync(join(tmpdir(), `raft-${name}-`)));
+  const engine = new LateDebugEngine({ generated, dist });
+  const server = createServer((request, response) => engine.middleware(request, response, () => response.end()));
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => {
+    logged.mockRestore();
+    server.close();
+    for (const folder of [generated, dist]) rmSync(folder, { recursive: true });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const ask = async (path: string) =>
+    (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${path}`)).statusText;
+
+  expect(await ask('raft_wasm_bg.wasm')).toBe('OK');
+  expect(await ask('raft_debug_bg.wasm')).toContain('still being built');
+  await engine.complete(() => Promise.reject(new Error('no linker')));
+  expect(await ask('raft_debug_bg.wasm')).toContain('could not be built');
+  await engine.complete(async () => {
+    for (const file of ['raft_debug_bg.wasm', 'raft_debug_bg.wasm.map', 'debug-glue.js'])
+      writeFileSync(join(generated, file), file);
+  });
+  expect(await ask('raft_debug_bg.wasm')).toBe('OK');
+  expect(readdirSync(dist).sort()).toEqual(['raft_debug.js', 'raft_debug_bg.wasm', 'raft_debug_bg.wasm.map']);
+});
+
+test.each(['README.md', 'docs/element.md'])('%s names the browsers that the build is for', (path) => {
+  const { Chrome, Firefox, Safari } = SUPPORTED_BROWSERS;
+  expect(read(path)).toContain(`Chrome ${Chrome}, Firefox ${Firefox} or Safari ${Safari}`);
+});
