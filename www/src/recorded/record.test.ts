@@ -14,8 +14,8 @@ const scenario = (name: string) => readFileSync(new URL(name, SCENARIOS), 'utf8'
 const FILES = readdirSync(SCENARIOS).filter(
   (name) => name.endsWith('.json') && name !== 'expected-hashes.json' && !/"design"/.test(scenario(name)),
 );
-/** Between them: violations, snapshots, joint consensus, clients, partitions and crashes. */
-const SAMPLE = ['figure-8.json', 'stale-read.json', 'install-snapshot.json', 'joint-consensus.json'];
+/** Between them: violations, snapshots, clients and their retries, partitions and crashes. */
+const SAMPLE = ['figure-8.json', 'stale-read.json', 'install-snapshot.json', 'executed-twice.json'];
 /** A log or a history that is longer than this is compared whole at every hundredth step, and otherwise by its end. */
 const TAIL = 100;
 

@@ -120,13 +120,14 @@ class StateReader {
     return { lastIncludedIndex: base, lastIncludedTerm, entries: changed };
   }
 
-  /** An operation changes only with an event that names it. */
+  /** An operation changes only with an event that names it, or when a client is told to retry it. */
   #history(events: readonly EventView[]): GivenState['operations'] {
     const run = this.#run;
     const named = events.flatMap(({ data }) => ('operation' in data ? [data.operation as number] : []));
+    const isRetried = events.some(({ kind, data }) => kind === 'acted' && data.type === 'clientRetry');
     const read = [
       ...named.flatMap((since) => run.history({ since, limit: 1 })),
-      ...run.history({ since: can(run, 'events') ? this.#operations : 0, limit: MAX_ITEMS + 1 }),
+      ...run.history({ since: can(run, 'events') && !isRetried ? this.#operations : 0, limit: MAX_ITEMS + 1 }),
     ];
     if (read.length === 0) return undefined;
     this.#operations = run.frame().header.clients;
