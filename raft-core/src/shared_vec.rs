@@ -6,13 +6,16 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use core::ops::Range;
 
-/// Items per shared block. Small enough that the copy made on the first push after a clone is cheap, large enough that
-/// cloning a log of 100,000 entries touches few counters.
+/// Items per shared chunk. Small enough that the copy made on the first push after a clone is cheap.
 const CHUNK: usize = 64;
+/// Chunks per shared group. A clone touches one counter per group: 25 for a log of 100,000 entries.
+const GROUP: usize = 64;
+
+type Chunk<T> = Arc<Vec<T>>;
 
 /// A sequence that grows and shrinks at the end and can drop items at the front.
 ///
-/// A clone shares all full blocks with the original; writing to a shared block copies that block only. A log can thus be
+/// A clone shares its chunks with the original; writing to a shared chunk copies that chunk only. A log can thus be
 /// kept once per checkpoint of a simulation for little more than the entries that differ.
 ///
 /// ```
@@ -33,9 +36,13 @@ const CHUNK: usize = 64;
 /// assert!(SharedVec::<u32>::new().is_empty());
 /// ```
 pub struct SharedVec<T> {
-    // Every chunk but the last holds exactly CHUNK items.
-    chunks: Vec<Arc<Vec<T>>>,
-    // Items at the start of the first chunk that were dropped; less than CHUNK.
+    // The full chunks. Every group but the last holds exactly GROUP of them, and none is empty.
+    groups: Vec<Arc<Vec<Chunk<T>>>>,
+    // The items after them, at most CHUNK.
+    tail: Option<Chunk<T>>,
+    // Items in `groups`, including the dropped ones.
+    sealed: usize,
+    // Items at the start that were dropped; less than GROUP * CHUNK.
     skipped: usize,
     len: usize,
 }
@@ -43,7 +50,7 @@ pub struct SharedVec<T> {
 impl<T: Clone> SharedVec<T> {
     /// An empty sequence; allocates nothing.
     pub const fn new() -> Self {
-        Self { chunks: Vec::new(), skipped: 0, len: 0 }
+        Self { groups: Vec::new(), tail: None, sealed: 0, skipped: 0, len: 0 }
     }
 
     /// Number of items.
@@ -62,7 +69,9 @@ impl<T: Clone> SharedVec<T> {
             return None;
         }
         let at = self.skipped + position;
-        self.chunks.get(at / CHUNK)?.get(at % CHUNK)
+        let chunk =
+            if at < self.sealed { &self.groups[at / CHUNK / GROUP][at / CHUNK % GROUP] } else { self.tail.as_ref()? };
+        chunk.get(at % CHUNK)
     }
 
     /// The last item.
@@ -72,24 +81,16 @@ impl<T: Clone> SharedVec<T> {
 
     /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
-        if (self.skipped + self.len).is_multiple_of(CHUNK) {
-            // A short sequence stays small; one that has filled a block will fill the next one, too.
-            let capacity = if self.chunks.is_empty() { 0 } else { CHUNK };
-            self.chunks.push(Arc::new(Vec::with_capacity(capacity)));
-        }
-        let chunk = self.chunks.last_mut().expect("a chunk with room was just ensured");
-        unshare(chunk).push(item);
+        self.tail_with_room().push(item);
         self.len += 1;
     }
 
-    /// Adds copies of `items` at the end, a block at a time.
+    /// Adds copies of `items` at the end, a chunk at a time.
     pub fn extend_from_slice(&mut self, mut items: &[T]) {
-        while let [first, rest @ ..] = items {
-            self.push(first.clone());
-            let filled = (self.skipped + self.len) % CHUNK;
-            let (near, far) = rest.split_at(((CHUNK - filled) % CHUNK).min(rest.len()));
-            let chunk = self.chunks.last_mut().expect("something was just pushed");
-            unshare(chunk).extend_from_slice(near);
+        while !items.is_empty() {
+            let tail = self.tail_with_room();
+            let (near, far) = items.split_at((CHUNK - tail.len()).min(items.len()));
+            tail.extend_from_slice(near);
             self.len += near.len();
             items = far;
         }
@@ -97,10 +98,15 @@ impl<T: Clone> SharedVec<T> {
 
     /// Replaces the item at `position`; a position past the end is ignored.
     pub fn set(&mut self, position: usize, item: T) {
-        if position < self.len {
-            let at = self.skipped + position;
-            unshare(&mut self.chunks[at / CHUNK])[at % CHUNK] = item;
+        if position >= self.len {
+            return;
         }
+        let at = self.skipped + position;
+        let chunk = match &mut self.tail {
+            Some(tail) if at >= self.sealed => tail,
+            _ => &mut Arc::make_mut(&mut self.groups[at / CHUNK / GROUP])[at / CHUNK % GROUP],
+        };
+        unshare(chunk)[at % CHUNK] = item;
     }
 
     /// Keeps the first `len` items.
@@ -108,17 +114,24 @@ impl<T: Clone> SharedVec<T> {
         if len >= self.len {
             return;
         }
+        if len == 0 {
+            *self = Self::new();
+            return;
+        }
         let end = self.skipped + len;
-        self.chunks.truncate(end.div_ceil(CHUNK));
-        if !end.is_multiple_of(CHUNK) {
-            let chunk = self.chunks.last_mut().expect("a chunk that is cut in its middle exists");
-            unshare(chunk).truncate(end % CHUNK);
+        if end < self.sealed {
+            let chunks = end / CHUNK;
+            self.tail = Some(Arc::clone(&self.groups[chunks / GROUP][chunks % GROUP]));
+            self.groups.truncate(chunks.div_ceil(GROUP));
+            if let Some(partial) = self.groups.get_mut(chunks / GROUP) {
+                Arc::make_mut(partial).truncate(chunks % GROUP);
+            }
+            self.sealed = chunks * CHUNK;
+        }
+        if let Some(tail) = &mut self.tail {
+            unshare(tail).truncate(end - self.sealed);
         }
         self.len = len;
-        if len == 0 {
-            self.chunks.clear();
-            self.skipped = 0;
-        }
     }
 
     /// Removes the first `count` items.
@@ -127,9 +140,17 @@ impl<T: Clone> SharedVec<T> {
             return self.truncate(0);
         }
         let at = self.skipped + count;
-        self.chunks.drain(..at / CHUNK);
-        self.skipped = at % CHUNK;
+        let whole_groups = at / (GROUP * CHUNK);
+        let freed_chunks = if whole_groups == 0 { self.skipped / CHUNK } else { 0 };
+        self.groups.drain(..whole_groups);
+        self.sealed -= whole_groups * GROUP * CHUNK;
+        self.skipped = at % (GROUP * CHUNK);
         self.len -= count;
+        // Dropped chunks keep their place in the group, but not their memory.
+        let dropped = freed_chunks..self.skipped / CHUNK;
+        if !dropped.is_empty() {
+            Arc::make_mut(&mut self.groups[0])[dropped].fill(Chunk::default());
+        }
     }
 
     /// The items at the positions of `range`, cut to what exists.
@@ -156,10 +177,28 @@ impl<T: Clone> SharedVec<T> {
         }
         low
     }
+
+    fn tail_with_room(&mut self) -> &mut Vec<T> {
+        if self.skipped + self.len == self.sealed + CHUNK {
+            self.seal_tail();
+        }
+        unshare(self.tail.get_or_insert_default())
+    }
+
+    #[cold]
+    fn seal_tail(&mut self) {
+        if self.sealed.is_multiple_of(GROUP * CHUNK) {
+            self.groups.push(Arc::default());
+        }
+        // A short sequence stays small; one that has filled a chunk will fill the next one, too.
+        let full = self.tail.replace(Arc::new(Vec::with_capacity(CHUNK)));
+        Arc::make_mut(self.groups.last_mut().expect("a group with room was just ensured")).extend(full);
+        self.sealed += CHUNK;
+    }
 }
 
 /// The chunk for writing; copied first when another sequence shares it.
-fn unshare<T: Clone>(chunk: &mut Arc<Vec<T>>) -> &mut Vec<T> {
+fn unshare<T: Clone>(chunk: &mut Chunk<T>) -> &mut Vec<T> {
     if Arc::strong_count(chunk) > 1 {
         let mut copy = Vec::with_capacity((chunk.len() + 1).next_power_of_two().min(CHUNK));
         copy.extend_from_slice(chunk);
@@ -176,7 +215,7 @@ impl<T: Clone> Default for SharedVec<T> {
 
 impl<T> Clone for SharedVec<T> {
     fn clone(&self) -> Self {
-        Self { chunks: self.chunks.clone(), skipped: self.skipped, len: self.len }
+        Self { groups: self.groups.clone(), tail: self.tail.clone(), ..*self }
     }
 }
 
@@ -254,25 +293,44 @@ mod tests {
         assert_eq!(items.iter().copied().collect::<vec::Vec<_>>(), [0, 1, 7]);
     }
 
+    /// Goal: dropped items are freed a chunk at a time, also in the middle of a group.
+    #[test]
+    fn frees_dropped_chunks() {
+        let item = Arc::new(());
+        let mut items: SharedVec<_> = (0..3 * GROUP * CHUNK).map(|_| Arc::clone(&item)).collect();
+        while !items.is_empty() {
+            items.drop_front(100);
+            assert!(Arc::strong_count(&item) <= items.len() + CHUNK);
+        }
+    }
+
     /// Goal: every operation agrees with a plain vector, and a clone never sees later changes.
     #[test]
     fn behaves_like_a_vector_and_clones_are_independent() {
+        compare_with_a_vector(4_000, 1);
+        // Several groups, cut at the edges of chunks and groups.
+        compare_with_a_vector(400, CHUNK);
+        compare_with_a_vector(400, CHUNK - 1);
+    }
+
+    /// Every length is a multiple of `unit`.
+    fn compare_with_a_vector(rounds: usize, unit: usize) {
         let mut state = 1_u32;
         let mut random = |below: usize| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             (state >> 8) as usize % below
         };
         let (mut shared, mut plain) = (SharedVec::new(), vec![]);
-        for round in 0..4_000 {
+        for round in 0..rounds {
             let (kept, kept_plain) = (shared.clone(), plain.clone());
             match random(10) {
                 0 => {
-                    let len = random(plain.len() + 1);
+                    let len = random(plain.len() / unit + 1) * unit;
                     shared.truncate(len);
                     plain.truncate(len);
                 }
                 1 => {
-                    let count = random(plain.len() / 4 + 1);
+                    let count = random(plain.len() / unit / 4 + 1) * unit;
                     shared.drop_front(count);
                     plain.drain(..count);
                 }
@@ -282,12 +340,12 @@ mod tests {
                     plain[position] = round;
                 }
                 3 => {
-                    let items: Vec<_> = (round..round + random(200)).collect();
+                    let items: Vec<_> = (round..round + random(200) * unit).collect();
                     shared.extend_from_slice(&items);
                     plain.extend_from_slice(&items);
                 }
                 _ => {
-                    let items = random(90);
+                    let items = random(90) * unit;
                     shared.extend(round..round + items);
                     plain.extend(round..round + items);
                 }
