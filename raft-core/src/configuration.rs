@@ -192,9 +192,13 @@ impl From<Unsorted> for Configuration {
     }
 }
 
+/// Ids are few, and the standard sort would add kilobytes to a wasm module.
 fn sorted(nodes: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
-    let mut nodes: Vec<_> = nodes.into_iter().collect();
-    nodes.sort_unstable();
-    nodes.dedup();
-    nodes
+    let mut sorted = Vec::new();
+    for node in nodes {
+        if let Err(at) = sorted.binary_search(&node) {
+            sorted.insert(at, node);
+        }
+    }
+    sorted
 }

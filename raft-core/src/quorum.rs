@@ -45,19 +45,18 @@ impl QuorumRule {
                 }
                 near[at] = value;
             } else {
-                far.push(value);
+                if far.is_empty() {
+                    far.extend_from_slice(&near);
+                }
+                far.insert(far.partition_point(|&other| other < value), value);
             }
             len += 1;
         }
         if len == 0 {
             return u64::MAX;
         }
-        if far.is_empty() {
-            return near[len - self.needed(len)];
-        }
-        far.extend_from_slice(&near);
-        far.sort_unstable();
-        far[len - self.needed(len)]
+        let sorted = if far.is_empty() { &near[..] } else { &far[..] };
+        sorted[len - self.needed(len)]
     }
 }
 

@@ -1,9 +1,10 @@
 //! One [`raft_core::Node`] for JavaScript: the module behind `raft-playground/node`.
 //!
-//! Values cross the boundary as plain objects, through serde-wasm-bindgen. `www/src/node/checks.ts` checks the shape of each
+//! Values cross the boundary as plain objects. `www/src/node/checks.ts` checks the shape of each
 //! argument first, and `www/src/node/types.ts` documents it. All numbers are `f64` here, as they are in JavaScript.
 
 mod error;
+mod fields;
 mod log;
 mod message;
 mod output;
@@ -12,14 +13,13 @@ mod storage;
 
 use raft_core::{LogIndex, MembershipChange, Node, NodeId, ReadId, ReadMode, Ready, Snapshot, Ticks, WriteNumber};
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use error::{Error, Result};
-use log::{JsEntry, ids};
-use message::JsMessage;
+use fields::{Fields, ids};
+use log::JsEntry;
+use message::parse_message;
 use output::{JsReady, JsStatus};
-use setup::JsSetup;
 
 /// A node, and what it has handed to its driver so far.
 #[wasm_bindgen]
@@ -36,8 +36,8 @@ pub struct RawNode {
 #[wasm_bindgen]
 impl RawNode {
     /// Starts a node, or restarts it from its stored writes.
-    pub fn create(setup: JsValue) -> Result<RawNode> {
-        let node = from_js::<JsSetup>(setup)?.start()?;
+    pub fn create(options: &Fields) -> Result<RawNode> {
+        let node = setup::start(options)?;
         Ok(Self {
             restore: node.snapshot().cloned(),
             last_write: WriteNumber(0),
@@ -59,8 +59,8 @@ impl RawNode {
     }
 
     /// Takes in a message from another node.
-    pub fn step(&mut self, message: JsValue) -> Result<()> {
-        self.node.step(from_js::<JsMessage>(message)?.parse()?);
+    pub fn step(&mut self, message: &Fields) -> Result<()> {
+        self.node.step(parse_message(message)?);
         Ok(())
     }
 
@@ -171,10 +171,6 @@ impl RawNode {
     fn change(&mut self, change: &MembershipChange) -> Result<f64> {
         Ok(self.node.propose_membership(change)?.0 as f64)
     }
-}
-
-fn from_js<T: DeserializeOwned>(value: JsValue) -> Result<T> {
-    serde_wasm_bindgen::from_value(value).map_err(|_| Error::invalid("the argument has the wrong shape"))
 }
 
 fn to_js(value: &impl Serialize) -> JsValue {

@@ -1,23 +1,23 @@
 //! Entries, configurations, snapshots and writes as plain objects.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use raft_core::{
     Append, Configuration, Entries, Entry, EntryKind, HardState, LogIndex, Node, NodeId, Payload, Snapshot, Term,
     Write, WriteNumber,
 };
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::error::{Error, Result};
+use crate::fields::Fields;
 
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize)]
 pub(crate) struct JsEntry {
     /// Left out in messages and writes, where the position gives the index.
-    #[serde(skip_serializing_if = "Option::is_none", skip_deserializing)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     index: Option<f64>,
     term: f64,
-    r#type: Cow<'static, str>,
+    r#type: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     command: Option<Payload>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -32,19 +32,6 @@ impl JsEntry {
     pub(crate) fn list(entries: &Entries) -> Vec<Self> {
         entries.as_slice().iter().map(Self::from).collect()
     }
-
-    pub(crate) fn parse_list(list: &[Self]) -> Result<Entries> {
-        let mut entries = Vec::with_capacity(list.len());
-        for entry in list {
-            let kind = match (&entry.command, &entry.configuration) {
-                (Some(command), _) => EntryKind::Command(command.clone()),
-                (_, Some(configuration)) => EntryKind::Configuration(configuration.parse()?),
-                _ => EntryKind::NoOp,
-            };
-            entries.push(Entry { term: Term(entry.term as u64), kind });
-        }
-        Ok(entries.into_iter().collect())
-    }
 }
 
 impl From<&Entry> for JsEntry {
@@ -54,30 +41,17 @@ impl From<&Entry> for JsEntry {
             EntryKind::Command(command) => ("command", Some(command.clone()), None),
             EntryKind::Configuration(configuration) => ("configuration", None, Some(configuration.into())),
         };
-        Self { index: None, term: entry.term.0 as f64, r#type: name.into(), command, configuration }
+        Self { index: None, term: entry.term.0 as f64, r#type: name, command, configuration }
     }
 }
 
-#[derive(Serialize, Deserialize, PartialEq)]
+#[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct JsConfiguration {
     voters: Vec<f64>,
     learners: Vec<f64>,
     voters_outgoing: Vec<f64>,
     learners_next: Vec<f64>,
-}
-
-impl JsConfiguration {
-    /// raft-core builds only valid configurations, so an invalid one comes back changed.
-    pub(crate) fn parse(&self) -> Result<Arc<Configuration>> {
-        let learners = [self.learners.as_slice(), &self.learners_next].concat();
-        let new = Configuration::new(ids(&self.voters), ids(&learners));
-        let parsed = Arc::new(Configuration::of_voters(ids(&self.voters_outgoing)).enter_joint(&new));
-        if Self::from(&parsed) != *self {
-            return Err(Error::invalid("a configuration must list ids in ascending order, each as voter or learner"));
-        }
-        Ok(parsed)
-    }
 }
 
 impl From<&Arc<Configuration>> for JsConfiguration {
@@ -92,24 +66,13 @@ impl From<&Arc<Configuration>> for JsConfiguration {
     }
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct JsSnapshot {
     last_included_index: f64,
     last_included_term: f64,
     configuration: JsConfiguration,
     data: Payload,
-}
-
-impl JsSnapshot {
-    fn parse(&self) -> Result<Snapshot> {
-        Ok(Snapshot {
-            last_included_index: LogIndex(self.last_included_index as u64),
-            last_included_term: Term(self.last_included_term as u64),
-            configuration: self.configuration.parse()?,
-            data: self.data.as_bytes().into(),
-        })
-    }
 }
 
 impl From<&Snapshot> for JsSnapshot {
@@ -125,11 +88,9 @@ impl From<&Snapshot> for JsSnapshot {
 
 /// One record of a node's storage. It always carries the term and the vote, and a record with a snapshot also carries the
 /// whole log after it. A driver therefore needs no rule of Raft: it appends records, and a snapshot replaces all earlier ones.
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct JsWrite {
-    /// 0 if the caller has not stored it.
-    #[serde(default)]
     number: f64,
     current_term: f64,
     voted_for: Option<f64>,
@@ -156,19 +117,52 @@ impl JsWrite {
             entries: log.iter_from(first_index).map(|(_, entry)| entry.into()).collect(),
         }
     }
-
-    pub(crate) fn parse(&self) -> Result<Write> {
-        let voted_for = self.voted_for.map(|id| NodeId(id as u64));
-        let entries = JsEntry::parse_list(&self.entries)?;
-        Ok(Write {
-            number: WriteNumber(self.number as u64),
-            hard_state: Some(HardState { current_term: Term(self.current_term as u64), voted_for }),
-            snapshot: self.snapshot.as_ref().map(JsSnapshot::parse).transpose()?,
-            append: Some(Append { first_index: LogIndex(self.first_index as u64), entries }),
-        })
-    }
 }
 
-pub(crate) fn ids(numbers: &[f64]) -> Vec<NodeId> {
-    numbers.iter().map(|&id| NodeId(id as u64)).collect()
+/// A write without a number gets 0.
+pub(crate) fn parse_write(write: &Fields) -> Result<Write> {
+    let (current_term, voted_for) = (Term(write.integer("currentTerm")), write.optional("votedFor").map(NodeId));
+    Ok(Write {
+        number: WriteNumber(write.integer("number")),
+        hard_state: Some(HardState { current_term, voted_for }),
+        snapshot: write.object("snapshot").as_ref().map(parse_snapshot).transpose()?,
+        append: Some(Append { first_index: LogIndex(write.integer("firstIndex")), entries: parse_entries(write)? }),
+    })
+}
+
+/// The field `entries` of a write or a message.
+pub(crate) fn parse_entries(owner: &Fields) -> Result<Entries> {
+    let mut entries = Vec::new();
+    for entry in owner.objects("entries") {
+        let kind = match entry.bytes("command") {
+            Some(command) => EntryKind::Command(command.into()),
+            None => parse_configuration(&entry)?.map_or(EntryKind::NoOp, EntryKind::Configuration),
+        };
+        entries.push(Entry { term: Term(entry.integer("term")), kind });
+    }
+    Ok(entries.into_iter().collect())
+}
+
+/// A snapshot, or the chunk of one in an InstallSnapshot.
+pub(crate) fn parse_snapshot(snapshot: &Fields) -> Result<Snapshot> {
+    Ok(Snapshot {
+        last_included_index: LogIndex(snapshot.integer("lastIncludedIndex")),
+        last_included_term: Term(snapshot.integer("lastIncludedTerm")),
+        configuration: parse_configuration(snapshot)?.unwrap_or_default(),
+        data: snapshot.bytes("data").unwrap_or_default().into(),
+    })
+}
+
+/// The field `configuration` of an entry or a snapshot.
+fn parse_configuration(owner: &Fields) -> Result<Option<Arc<Configuration>>> {
+    let Some(fields) = owner.object("configuration") else { return Ok(None) };
+    let given = ["voters", "votersOutgoing", "learners", "learnersNext"].map(|name| fields.ids(name));
+    let [voters, outgoing, learners, learners_next] = given.clone();
+    let new = Configuration::new(voters, learners.into_iter().chain(learners_next));
+    let parsed = Configuration::of_voters(outgoing).enter_joint(&new);
+    // raft-core builds only valid configurations, so an invalid one comes back changed.
+    if given != [parsed.voters(), parsed.voters_outgoing(), parsed.learners(), parsed.learners_next()] {
+        return Err(Error::invalid("a configuration must list ids in ascending order, each as voter or learner"));
+    }
+    Ok(Some(Arc::new(parsed)))
 }

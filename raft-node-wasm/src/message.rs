@@ -1,23 +1,22 @@
 //! Messages as plain objects, with the field names of the paper's Figures 2 and 13.
 
-use std::borrow::Cow;
-
 use raft_core::{
     AppendEntries, AppendOutcome, InstallSnapshot, LogIndex, Message, NodeId, Payload, ReadPosition, RequestVote,
     Round, Rpc, SnapshotOutcome, Term,
 };
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::error::{Error, Result};
-use crate::log::{JsConfiguration, JsEntry};
+use crate::fields::Fields;
+use crate::log::{JsConfiguration, JsEntry, parse_entries, parse_snapshot};
 
 macro_rules! message {
     ($($field:ident: $type:ty,)*) => {
         /// The fields of all types of message in one struct, which compiles to much less code than a tagged enum.
-        #[derive(Default, Serialize, Deserialize)]
+        #[derive(Default, Serialize)]
         #[serde(rename_all = "camelCase")]
         pub(crate) struct JsMessage {
-            r#type: Cow<'static, str>,
+            r#type: &'static str,
             from: f64,
             to: f64,
             term: f64,
@@ -52,87 +51,87 @@ message! {
     read_index: f64,
 }
 
-impl JsMessage {
-    pub(crate) fn parse(&self) -> Result<Message> {
-        let (from, to, term) = (NodeId(self.from as u64), NodeId(self.to as u64), Term(self.term as u64));
-        let message = Message { from, to, term, rpc: self.rpc()? };
-        if !message.is_possible() {
-            let reason = "check its sender, the order of its terms and its configurations";
-            return Err(Error::invalid(format_args!("no correct node sends this {}: {reason}", self.r#type)));
-        }
-        Ok(message)
+pub(crate) fn parse_message(fields: &Fields) -> Result<Message> {
+    let (from, to) = (NodeId(fields.integer("from")), NodeId(fields.integer("to")));
+    let message = Message { from, to, term: Term(fields.integer("term")), rpc: parse_rpc(fields)? };
+    if !message.is_possible() {
+        let reason = "check its sender, the order of its terms and its configurations";
+        return Err(Error::invalid(format_args!("no correct node sends this {}: {reason}", message.kind().name())));
     }
+    Ok(message)
+}
 
-    fn rpc(&self) -> Result<Rpc> {
-        let number = |field: Option<f64>| field.unwrap_or_default() as u64;
-        let index = |field| LogIndex(number(field));
-        let round = Round(number(self.round));
-        let upto = || {
-            let position = self.context.as_ref().and_then(|context| context.parse().ok());
-            position.map(ReadPosition).ok_or_else(|| Error::invalid("message.context must be a decimal integer"))
-        };
-        Ok(match (&*self.r#type, &self.configuration, &self.data) {
-            (name @ ("RequestVote" | "PreVote"), ..) => Rpc::RequestVote(RequestVote {
-                last_log_index: index(self.last_log_index),
-                last_log_term: Term(number(self.last_log_term)),
-                pre_vote: name == "PreVote",
-                leadership_transfer: self.leadership_transfer == Some(true),
-            }),
-            (name @ ("RequestVoteReply" | "PreVoteReply"), ..) => {
-                Rpc::RequestVoteReply { granted: self.vote_granted == Some(true), pre_vote: name == "PreVoteReply" }
-            }
-            ("AppendEntries", ..) => Rpc::AppendEntries(AppendEntries {
-                prev_log_index: index(self.prev_log_index),
-                prev_log_term: Term(number(self.prev_log_term)),
-                leader_commit: index(self.leader_commit),
-                entries: JsEntry::parse_list(self.entries.as_deref().unwrap_or_default())?,
+fn parse_rpc(fields: &Fields) -> Result<Rpc> {
+    let index = |name| LogIndex(fields.integer(name));
+    let term = |name| Term(fields.integer(name));
+    let round = Round(fields.integer("round"));
+    let upto = || {
+        let position = fields.text("context").parse().map(ReadPosition);
+        position.map_err(|_| Error::invalid("message.context must be a decimal integer"))
+    };
+    Ok(match fields.text("type").as_str() {
+        name @ ("RequestVote" | "PreVote") => Rpc::RequestVote(RequestVote {
+            last_log_index: index("lastLogIndex"),
+            last_log_term: term("lastLogTerm"),
+            pre_vote: name == "PreVote",
+            leadership_transfer: fields.flag("leadershipTransfer"),
+        }),
+        name @ ("RequestVoteReply" | "PreVoteReply") => {
+            Rpc::RequestVoteReply { granted: fields.flag("voteGranted"), pre_vote: name == "PreVoteReply" }
+        }
+        "AppendEntries" => Rpc::AppendEntries(AppendEntries {
+            prev_log_index: index("prevLogIndex"),
+            prev_log_term: term("prevLogTerm"),
+            leader_commit: index("leaderCommit"),
+            entries: parse_entries(fields)?,
+            round,
+        }),
+        "AppendEntriesReply" => {
+            let outcome = match (fields.optional("matchIndex"), fields.optional("conflictIndex")) {
+                (Some(match_index), _) => AppendOutcome::Accepted { match_index: LogIndex(match_index) },
+                (_, Some(conflict_index)) => AppendOutcome::Conflict {
+                    prev_log_index: index("prevLogIndex"),
+                    conflict_index: LogIndex(conflict_index),
+                    conflict_term: fields.optional("conflictTerm").map(Term),
+                },
+                _ => AppendOutcome::StaleTerm,
+            };
+            Rpc::AppendEntriesReply { outcome, round }
+        }
+        "InstallSnapshot" => {
+            let chunk = parse_snapshot(fields)?;
+            Rpc::InstallSnapshot(InstallSnapshot {
+                last_included_index: chunk.last_included_index,
+                last_included_term: chunk.last_included_term,
+                configuration: chunk.configuration,
+                offset: fields.integer("offset"),
+                data: (*chunk.data).into(),
+                done: fields.flag("done"),
                 round,
-            }),
-            ("AppendEntriesReply", ..) => {
-                let outcome = match (self.success, self.conflict_index) {
-                    (Some(true), _) => AppendOutcome::Accepted { match_index: index(self.match_index) },
-                    (_, Some(_)) => AppendOutcome::Conflict {
-                        prev_log_index: index(self.prev_log_index),
-                        conflict_index: index(self.conflict_index),
-                        conflict_term: self.conflict_term.map(|term| Term(term as u64)),
-                    },
-                    _ => AppendOutcome::StaleTerm,
-                };
-                Rpc::AppendEntriesReply { outcome, round }
-            }
-            ("InstallSnapshot", Some(configuration), Some(data)) => Rpc::InstallSnapshot(InstallSnapshot {
-                last_included_index: index(self.last_included_index),
-                last_included_term: Term(number(self.last_included_term)),
-                configuration: configuration.parse()?,
-                offset: number(self.offset),
-                data: data.clone(),
-                done: self.done == Some(true),
-                round,
-            }),
-            ("InstallSnapshotReply", ..) => {
-                let outcome = match (self.match_index, self.next_offset) {
-                    (Some(_), _) => SnapshotOutcome::Installed { match_index: index(self.match_index) },
-                    (_, Some(_)) => SnapshotOutcome::Received {
-                        last_included_index: index(self.last_included_index),
-                        next_offset: number(self.next_offset),
-                    },
-                    _ => SnapshotOutcome::StaleTerm,
-                };
-                Rpc::InstallSnapshotReply { outcome, round }
-            }
-            ("TimeoutNow", ..) => Rpc::TimeoutNow,
-            ("ReadIndex", ..) => Rpc::ReadIndex { upto: upto()? },
-            ("ReadIndexReply", ..) => Rpc::ReadIndexReply { upto: upto()?, read_index: index(self.read_index) },
-            _ => return Err(Error::invalid("unknown type of message")),
-        })
-    }
+            })
+        }
+        "InstallSnapshotReply" => {
+            let outcome = match (fields.optional("matchIndex"), fields.optional("nextOffset")) {
+                (Some(match_index), _) => SnapshotOutcome::Installed { match_index: LogIndex(match_index) },
+                (_, Some(next_offset)) => {
+                    SnapshotOutcome::Received { last_included_index: index("lastIncludedIndex"), next_offset }
+                }
+                _ => SnapshotOutcome::StaleTerm,
+            };
+            Rpc::InstallSnapshotReply { outcome, round }
+        }
+        "TimeoutNow" => Rpc::TimeoutNow,
+        "ReadIndex" => Rpc::ReadIndex { upto: upto()? },
+        "ReadIndexReply" => Rpc::ReadIndexReply { upto: upto()?, read_index: index("readIndex") },
+        _ => return Err(Error::invalid("unknown type of message")),
+    })
 }
 
 impl From<&Message> for JsMessage {
     fn from(message: &Message) -> Self {
         let number = |value: u64| Some(value as f64);
         let mut js = Self {
-            r#type: message.kind().name().into(),
+            r#type: message.kind().name(),
             from: message.from.0 as f64,
             to: message.to.0 as f64,
             term: message.term.0 as f64,

@@ -3,14 +3,15 @@
 use raft_core::{Configuration, Log, Persisted, Write, WriteNumber};
 
 use crate::error::{Error, Result};
-use crate::log::JsWrite;
+use crate::fields::Fields;
+use crate::log::parse_write;
 
 /// The state after `writes`, oldest first.
-pub(crate) fn replay(configuration: Configuration, writes: &[JsWrite]) -> Result<Persisted> {
+pub(crate) fn replay(configuration: Configuration, writes: &[Fields]) -> Result<Persisted> {
     let mut persisted = Persisted::bootstrap(configuration);
     let mut previous = WriteNumber(0);
     for (position, write) in writes.iter().enumerate() {
-        let write = write.parse()?;
+        let write = parse_write(write)?;
         if let Err(reason) = apply(&mut persisted, &write, previous) {
             let message = format_args!("options.writes[{position}] {reason}: a write is missing or out of order");
             return Err(Error::new("invalidStorage", &message));

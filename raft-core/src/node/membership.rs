@@ -2,7 +2,6 @@
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use crate::node::State;
 use crate::progress::CatchUp;
@@ -94,10 +93,11 @@ impl Node {
         };
         let known = &mut leadership.progress;
         known.retain(|peer| configuration.is_member(peer.id));
-        let others = configuration.members().into_iter().filter(|&id| id != self.id);
-        let new: Vec<_> = others.filter(|id| !known.iter().any(|peer| peer.id == *id)).collect();
-        known.extend(new.into_iter().map(|id| Progress::new(id, last_index.next())));
-        known.sort_unstable_by_key(|peer| peer.id);
+        for id in configuration.members().into_iter().filter(|&id| id != self.id) {
+            if let Err(at) = known.binary_search_by_key(&id, |peer| peer.id) {
+                known.insert(at, Progress::new(id, last_index.next()));
+            }
+        }
         for peer in known {
             if configuration.is_voter(peer.id) {
                 peer.catch_up = None;
