@@ -2,10 +2,12 @@
 //! delivered, every write handed out and acknowledged, every committed entry handed out and applied.
 //!
 //! `cargo run --release -p raft-bench` prints markdown. `-- quick` takes a tenth of the time.
+//! `-- links` measures only how a follower catches up over a slow link.
 //! `-- profile ours 5 1` runs one side alone for some seconds, for a profiler.
 
 mod allocations;
 mod calls;
+mod links;
 mod ours;
 mod spread;
 mod theirs;
@@ -67,6 +69,7 @@ fn main() {
         [] | ["--bench"] => compare(11, 60_000),
         ["quick"] => compare(3, 20_000),
         ["calls"] => calls::compare(11),
+        ["links"] => links::compare(),
         ["profile", side, nodes, batch] => {
             let (nodes, batch) = (nodes.parse().expect("a number of nodes"), batch.parse().expect("a batch size"));
             match side {
@@ -74,7 +77,7 @@ fn main() {
                 _ => profile::<theirs::Tikv>(nodes, batch),
             }
         }
-        _ => eprintln!("usage: raft-bench [quick | calls | profile ours|tikv NODES BATCH]"),
+        _ => eprintln!("usage: raft-bench [quick | calls | links | profile ours|tikv NODES BATCH]"),
     }
 }
 
@@ -125,6 +128,7 @@ fn compare(repetitions: usize, entries: usize) {
     let ((our_size, our_heap), (their_size, their_heap)) = (ours::fresh_node_bytes(), theirs::fresh_node_bytes());
     println!("| bytes of a fresh node, struct + heap | {our_size} + {our_heap} | {their_size} + {their_heap} |");
     calls::compare(repetitions);
+    links::compare();
 }
 
 fn measure<C: Cluster>(nodes: u64, batch: usize, entries: usize) -> Sample {

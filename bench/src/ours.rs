@@ -2,9 +2,12 @@
 
 use std::hint::black_box;
 
-use raft_core::{Configuration, Message, Node, NodeId, NodeSetup, Options, Payload, Persisted, Ready, Ticks};
+use raft_core::{
+    Configuration, Entry, EntryKind, Message, Node, NodeId, NodeSetup, Options, Payload, Persisted, Ready, Rpc, Ticks,
+};
 
 use crate::calls::Calls;
+use crate::links::SlowLink;
 use crate::{ALLOCATOR, Cluster, Idle, PAYLOAD};
 
 pub(crate) struct Ours {
@@ -51,10 +54,15 @@ impl Cluster for Ours {
 
 impl Ours {
     fn settle(&mut self) {
+        self.settle_among(self.nodes.len());
+    }
+
+    /// Delivers the messages for the first `nodes` nodes until none is left.
+    fn settle_among(&mut self, nodes: usize) {
         self.drain(0);
         loop {
             let mut is_quiet = true;
-            for node in 0..self.nodes.len() {
+            for node in 0..nodes {
                 if self.inboxes[node].is_empty() {
                     continue;
                 }
@@ -147,6 +155,42 @@ impl Calls for Ours {
 
     fn campaign(fresh: &mut Node) {
         fresh.campaign();
+    }
+}
+
+impl SlowLink for Ours {
+    type Message = Message;
+
+    fn start() -> Self {
+        <Self as Cluster>::start(3)
+    }
+
+    fn propose_command(&mut self, command: &[u8]) {
+        self.nodes[0].propose(command.into()).expect("server 1 leads");
+    }
+
+    fn deliver_to_third(&mut self, message: Message) {
+        self.nodes[2].step(message);
+        self.drain(2);
+    }
+
+    fn tick(&mut self, nodes: usize) -> Vec<Message> {
+        for node in 0..nodes {
+            self.nodes[node].tick();
+            self.drain(node);
+        }
+        self.settle_among(2);
+        std::mem::take(&mut self.inboxes[2])
+    }
+
+    fn commands(message: &Message) -> Vec<usize> {
+        let Rpc::AppendEntries(append) = &message.rpc else { return Vec::new() };
+        let length = |entry: &Entry| if let EntryKind::Command(command) = &entry.kind { command.len() } else { 0 };
+        append.entries.as_slice().iter().map(length).collect()
+    }
+
+    fn has_caught_up(&self) -> bool {
+        self.nodes[2].log().last_index() == self.nodes[0].log().last_index()
     }
 }
 

@@ -7,6 +7,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
 use crate::calls::Calls;
+use crate::links::SlowLink;
 use crate::{ALLOCATOR, Cluster, Idle, PAYLOAD};
 
 /// As it is by default: what is committed is told at once, in a message of its own.
@@ -84,10 +85,15 @@ impl Loop {
     }
 
     fn settle(&mut self) {
+        self.settle_among(self.nodes.len());
+    }
+
+    /// Delivers the messages for the first `nodes` nodes until none is left.
+    fn settle_among(&mut self, nodes: usize) {
         self.drain(0);
         loop {
             let mut is_quiet = true;
-            for node in 0..self.nodes.len() {
+            for node in 0..nodes {
                 if self.inboxes[node].is_empty() {
                     continue;
                 }
@@ -172,6 +178,40 @@ impl Calls for TikvLazyCommit {
 
     fn campaign(fresh: &mut Self::Fresh) {
         fresh.campaign().expect("a follower may campaign");
+    }
+}
+
+impl SlowLink for Tikv {
+    type Message = Message;
+
+    fn start() -> Self {
+        <Self as Cluster>::start(3)
+    }
+
+    fn propose_command(&mut self, command: &[u8]) {
+        self.0.nodes[0].propose(Vec::new(), command.to_vec()).expect("server 1 leads");
+    }
+
+    fn deliver_to_third(&mut self, message: Message) {
+        self.0.nodes[2].step(message).expect("the message is for this node");
+        self.0.drain(2);
+    }
+
+    fn tick(&mut self, nodes: usize) -> Vec<Message> {
+        for node in 0..nodes {
+            self.0.nodes[node].tick();
+            self.0.drain(node);
+        }
+        self.0.settle_among(2);
+        std::mem::take(&mut self.0.inboxes[2])
+    }
+
+    fn commands(message: &Message) -> Vec<usize> {
+        message.entries.iter().map(|entry| entry.data.len()).collect()
+    }
+
+    fn has_caught_up(&self) -> bool {
+        self.0.nodes[2].raft.raft_log.last_index() == self.0.nodes[0].raft.raft_log.last_index()
     }
 }
 
