@@ -54,7 +54,8 @@ function follow(): void {
 }
 
 function followRun(): void {
-  // The playground starts when it is first needed. Only then may a restored session choose the tab.
+  // The playground starts when it is first needed. Only then may a restored session choose the tab, within
+  // the layout that the address names.
   const isFirst = !hasStarted;
   hasStarted = true;
   if (!playground.isConnected) missing.before(playground);
@@ -68,7 +69,7 @@ function followRun(): void {
   showContrast(isContrast(address.run) ? new URLSearchParams(address.run) : null);
   const tab = address.tab && layoutOf(address.tab) === 'lab' ? address.tab : null;
   if (tab) playground.setAttribute('tab', tab);
-  else if (!isFirst) playground.setAttribute('tab', lastTabs.sandbox);
+  else if (!isFirst || address.tab) playground.setAttribute('tab', lastTabs.sandbox);
 }
 
 function openRun(run: string): void {
@@ -157,6 +158,9 @@ chooser.addEventListener('change', () => {
 playground.addEventListener('viewchange', (event) => {
   const { layout, tab } = (event as CustomEvent<{ layout: Layout; tab: Tab }>).detail;
   lastTabs[layout] = tab;
+  // A session is restored before its run is shown. The element then returns to the tab in its attribute.
+  const isNamed = shown.tab !== null && (layoutOf(shown.tab) === 'lab' || layout === 'lab');
+  if (!playground.cluster && isNamed) return;
   playground.setAttribute('tab', tab);
   if (!playground.hidden) record({ tab }, layout === layoutOf(shown.tab ?? 'inspect') ? 'replaceState' : 'pushState');
 });

@@ -65,6 +65,8 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   expect(await element.locator('.wall').count()).toBe(1);
   await choose((await leaders()).find((id) => id !== old) as number, 'write');
   await expect.poll(() => client('A')).toContain('put x = 2 → OK');
+  await choose(old, 'readLocal');
+  await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
   await openPanel(element, 'rules');
   await element.locator('[data-rule="readIndex"]').click();
   await choose(old, 'read');
@@ -74,6 +76,22 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   await element.locator('.heal-wall').click();
   expect(await element.locator('.wall').count()).toBe(0);
   expect(problems).toEqual([]);
+});
+
+test('a partition is described without the spare servers', async () => {
+  await open();
+  await element.evaluate((node: RaftPlayground) => node.pause());
+  await openPanel(element, 'author');
+  await element.locator('[data-do="record"]').click();
+  await openPanel(element, 'events');
+  await choose(1, 'isolate');
+  const described = /partition: S1 \| S2 S3 \(/;
+  await expect.poll(() => element.locator('.panel.events').textContent()).toMatch(described);
+  await openPanel(element, 'author');
+  await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
+  await element.locator('[data-do="bar-stop"]').click();
+  await element.locator('[data-do="save-scenario"]').waitFor();
+  expect(await element.locator('.author-steps').textContent()).toMatch(described);
 });
 
 test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'quick' }, async () => {

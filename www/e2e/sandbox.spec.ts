@@ -6,6 +6,7 @@ import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
 import { ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
+import { stored } from './kept.js';
 
 const site = useSite();
 let page: Page;
@@ -46,12 +47,54 @@ test('a server is added as a learner, is promoted, and votes', { tags: 'quick' }
   expect(await element.locator('[data-who]').count()).toBe(3);
   await click('[data-do="addServer"]');
   await expect.poll(() => logOf(4)).toEqual(['no-op', '+ learner S4', '+ voter S4']);
+  await expect.poll(() => element.locator('[part="title"]').textContent()).toBe('4 servers');
+  await expect.poll(() => element.locator('.joining').count()).toBe(0);
+  expect(await element.locator('.notice').textContent()).toBe('');
   // Three of four voters are a majority, so the next leader needs the vote of S4 or is S4.
   const [first = 0] = await leaders();
   await actOn(first, 'crash');
   await expect.poll(leaders).toHaveLength(1);
   expect((await servers())[3]?.votedFor).toBe((await leaders())[0]);
   expect(problems).toEqual([]);
+});
+
+test('the request form has visible labels and leaves the stage uncovered', async () => {
+  await open('#servers=5&seed=1&preset=paper');
+  await click('[data-sheet="request"]');
+  await element.locator('[name="operation"]').selectOption('get');
+  expect(await element.locator('.write label > span:not(.visually-hidden)').allTextContents()).toEqual([
+    'Client',
+    'Operation',
+    'Kind of read',
+    'Key',
+    'Send to',
+  ]);
+  const [form, stage] = await Promise.all(
+    ['.tool-sheet', '[data-slot="stage"]'].map((part) => element.locator(part).boundingBox()),
+  );
+  expect(Number(form?.y) + Number(form?.height)).toBeLessThanOrEqual(Number(stage?.y));
+});
+
+test('the address chooses the layout, whichever the restored session had', async () => {
+  await open('#sandbox');
+  const layout = () => element.locator('.playground').getAttribute('data-layout');
+  for (const [index, name] of ['lab', 'sandbox'].entries()) {
+    // A run with one more action tells a restored session from a new one.
+    const since = await element.evaluate((node: RaftPlayground) => {
+      node.pause();
+      node.cluster?.client('a').put('x', '1');
+      node.refresh();
+      return Date.now();
+    });
+    await expect.poll(async () => (await stored(page)).some(({ at }) => at >= since)).toBe(true);
+    const home = page.url().split('#')[0];
+    await page.goto(new URL('learn/glossary.html', home).href);
+    await page.goto(`${home}#${name}`);
+    element = await ready(page);
+    expect(await element.evaluate((node: RaftPlayground) => node.cluster?.history().length)).toBe(index + 1);
+    await expect.poll(layout).toBe(name);
+    expect(new URL(page.url()).hash).toBe(`#${name}`);
+  }
 });
 
 test('a joint change goes from three voters to five', { tags: 'quick' }, async () => {

@@ -1,4 +1,5 @@
-import { type Strings, withPanelWords } from '../i18n/index.js';
+import { type PanelStrings, type Strings, withPanelWords } from '../i18n/index.js';
+import { isSpareIn, withoutSpares } from '../model/spares.js';
 import * as caption from '../panels/figure/caption.js';
 import * as controls from '../panels/figure/controls.js';
 import * as status from '../panels/figure/status.js';
@@ -14,7 +15,17 @@ import type { Mount, PanelContext } from '../ui/panel.js';
 function lazy(load: () => Promise<{ mount: Mount }>): Mount<Strings> {
   return async (context: PanelContext<Strings>) => {
     const [{ mount }, t] = await Promise.all([load(), withPanelWords(context.t)]);
-    return mount({ ...context, t });
+    return mount({ ...context, t: hidingSpares(t, context) });
+  };
+}
+
+/** The same strings, but `happened` leaves the spares of the current run out of a partition, as the stage does. */
+function hidingSpares(t: PanelStrings, { store }: PanelContext<Strings>): PanelStrings {
+  const isHidden = (server: number) => store.cluster !== null && isSpareIn(store.cluster.frame(), server);
+  return {
+    ...t,
+    happened: (event) =>
+      t.happened(event.kind === 'acted' ? { ...event, data: withoutSpares(event.data, isHidden) } : event),
   };
 }
 

@@ -189,7 +189,7 @@ function addServer({ store, cluster }: Context): void {
   else {
     store.set({ goal: { voters: [...(goal?.voters ?? []), server], joint: goal?.joint ?? false } });
     playAtHead(store);
-    store.say(store.t.toolbar.joining(server));
+    store.host.announce('membership', store.t.toolbar.joining([server]));
   }
 }
 

@@ -47,3 +47,20 @@ test('nothing is done in the past', async () => {
   play(cluster, 1_000, true, { voters: [4], joint: false });
   expect(cluster.branches()).toMatchObject([{ actions: 0 }]);
 });
+
+test('a server is added although a deposed leader is still cut off', async () => {
+  using cluster = await Cluster.create({
+    servers: 3,
+    spares: 1,
+    seed: 1,
+    rules: { preVote: false, checkQuorum: false },
+  });
+  cluster.timeout(1);
+  cluster.advance(100);
+  cluster.client('A').put('x', '1');
+  cluster.advance(100);
+  cluster.partition([[1], [2, 3, 4]]);
+  cluster.advance(1_500);
+  expect(play(cluster, 2_000, false, { voters: [4], joint: false })).toBeNull();
+  expect(cluster.inspect(1).role).toBe('leader');
+});

@@ -1,4 +1,4 @@
-import { type Cluster, MEMBER } from '../engine.js';
+import { type Cluster, MEMBER, ROLE } from '../engine.js';
 import { type Action, type Frame, leaderOf } from '../model/index.js';
 import type { MembershipGoal } from '../model/sandbox.js';
 
@@ -31,7 +31,11 @@ export class Operator {
     const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal);
     if (next) {
       this.#retryAtMs = timeMs + RETRY_MS;
-      cluster.act(next);
+      // A deposed leader that does not know it yet would accept the change, and never commit it.
+      const frame = cluster.frame();
+      const hasRival = frame.servers.filter(({ role }) => role === ROLE.leader).length > 1;
+      const leader = leaderOf(frame);
+      cluster.act(hasRival && leader ? { ...next, server: leader.id } : next);
     }
     return goal;
   }
@@ -47,7 +51,10 @@ function isReached(frame: Frame, { voters, joint }: MembershipGoal): boolean {
   );
 }
 
-function nextChange(cluster: Cluster, { voters, joint }: MembershipGoal): Action | null {
+function nextChange(
+  cluster: Cluster,
+  { voters, joint }: MembershipGoal,
+): Extract<Action, { type: 'changeMembership' }> | null {
   const frame = cluster.frame();
   const leader = leaderOf(frame);
   if (!leader || frame.header.joint) return null;

@@ -2,7 +2,8 @@
 export const client = {
   name: 'Client',
   nameHint: 'The client that sends the request. A new name creates a client.',
-  operation: 'Operation; cas is compare and set',
+  operation: 'Operation',
+  operationHint: 'cas is compare and set',
   operations: {
     put: 'put',
     get: 'get',
@@ -18,7 +19,7 @@ export const client = {
     lease: 'by lease',
     follower: 'at a follower',
     session: 'session',
-    local: 'local',
+    local: 'local (may be stale)',
   },
   modeHint: {
     linearizable: 'The leader confirms its leadership before it answers',
@@ -27,8 +28,9 @@ export const client = {
     session: 'Any server answers once it has applied everything that this client has seen',
     local: 'Any server answers at once from its own state, which may be stale',
   },
-  expected: 'Expected value; leave empty for an unset key',
-  server: 'The server that gets the request',
+  expected: 'Expected',
+  expectedHint: 'Leave empty for an unset key',
+  server: 'Send to',
   anyServer: 'Leader',
   send: 'Send',
   answer: { ok: 'OK', fail: 'failed', unknown: 'outcome unknown', pending: 'waiting' },

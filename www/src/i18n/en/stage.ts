@@ -57,6 +57,7 @@ export const cluster = {
     isolate: 'Isolate',
     write: 'Write here',
     read: 'Read here',
+    readLocal: 'Read local state (may be stale)',
     snapshot: 'Take snapshot',
     transfer: 'Make leader',
     remove: 'Remove',

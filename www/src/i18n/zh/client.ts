@@ -5,6 +5,7 @@ export const client: Strings['form'] = {
   name: '客户端',
   nameHint: '发出请求的客户端的名字；填新名字就多一个客户端',
   operation: '操作',
+  operationHint: '“比较并设置”即 CAS',
   operations: {
     put: '写入',
     get: '读取',
@@ -20,7 +21,7 @@ export const client: Strings['form'] = {
     lease: '租约',
     follower: '在 Follower 上',
     session: '会话',
-    local: '本地',
+    local: '本地（可能过期）',
   },
   modeHint: {
     linearizable: 'Leader 先确认自己的身份，再响应',
@@ -29,8 +30,9 @@ export const client: Strings['form'] = {
     session: '任意节点应用到该客户端见过的位置后即可响应',
     local: '任意节点立即用本地状态响应，可能读到过期数据',
   },
-  expected: '期望的值；留空表示未设置',
-  server: '发给哪个节点',
+  expected: '期望值',
+  expectedHint: '留空表示该键尚未设置',
+  server: '发往',
   anyServer: 'Leader',
   send: '发送',
   answer: { ok: '成功', fail: '未执行', unknown: '结果未知', pending: '等待响应' },

@@ -50,6 +50,7 @@ export const cluster: typeof english = {
     isolate: '隔离',
     write: '向此节点写入',
     read: '从此节点读取',
+    readLocal: '读取本地状态（可能过期）',
     snapshot: '生成快照',
     transfer: '转移 Leader 到此节点',
     remove: '移出集群',

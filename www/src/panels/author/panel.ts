@@ -3,6 +3,7 @@ import type { Cluster } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en/author.js';
 import type { AuthorCommand } from '../../model/author-command.js';
 import type { Condition, RuleView, Scenario, Words } from '../../model/index.js';
+import { staysSpare, withoutSpares } from '../../model/spares.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
 import { isTooLong } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';
@@ -334,7 +335,8 @@ class AuthorPanel {
     const { times, trial, editor } = this.#checker;
     const rows = lastRows(draft.script, (step, at): Row => {
       const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
-      return { at, step, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
+      const shown = step.do ? { ...step, do: withoutSpares(step.do, (server) => staysSpare(draft, server)) } : step;
+      return { at, step: shown, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
     });
     return { scenario: draft, rows, trial, exports: this.#exports(draft), editor };
   }

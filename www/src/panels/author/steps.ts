@@ -53,7 +53,7 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
 function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: StepsHost): TemplateResult {
   const { words, command, remove, move } = host;
   const { caption } = step;
-  const said = sentences(step, isLast, host);
+  const said = sentences({ step, isFixed }, isLast, host);
   return html`
     <li class="author-step ${step.do ? 'does' : step.expect || step.expectOff ? 'claims' : 'says'}" data-step=${at}>
       <span class="when">${timeMs === null ? (step.afterMs === undefined ? '' : words.after(step.afterMs)) : words.at(timeMs)}</span>
@@ -76,12 +76,16 @@ function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: S
     </li>`;
 }
 
-function sentences(step: ScriptStep, isLast: boolean, { t, words }: StepsHost): (string | TemplateResult)[] {
+function sentences(
+  { step, isFixed }: Pick<Row, 'step' | 'isFixed'>,
+  isLast: boolean,
+  { t, words }: StepsHost,
+): (string | TemplateResult)[] {
   const { do: action, when, expect, expectOff, meanwhile, meanwhileOff, caption } = step;
   const told = (condition: Condition): string => words.condition(condition) ?? JSON.stringify(condition);
   const said: (string | TemplateResult)[] = [];
   if (when) said.push(html`<span class="quiet">${words.waits(told(when))}</span>`);
-  if (action) said.push(t.happened({ kind: 'acted', data: action, server: null }));
+  if (action) said.push(isFixed ? t.happened({ kind: 'acted', data: action, server: null }) : t.action(action));
   if (expect) said.push(html`✓ ${words.claims(told(expect))}`);
   if (expectOff) said.push(html`✓ ${words.claimsOff(told(expectOff))}`);
   if (meanwhile ?? meanwhileOff) said.push(html`✓ ${words.meanwhile(told((meanwhile ?? meanwhileOff) as Condition))}`);

@@ -1,3 +1,4 @@
+import { ArrowLabels } from './arrow-labels.js';
 import { arrowLight, LIGHT } from './cone.js';
 import type { Point } from './geometry.js';
 import type { Arrow } from './history.js';
@@ -8,9 +9,6 @@ import { Batch, type Colour, type Lines, type Shape } from './shapes.js';
 const MOST_HEADS = 900;
 /** With more than this, labels are left out. */
 const MOST_LABELS = 70;
-const LABEL_LENGTH = 56;
-/** A steep arrow has no room for a label. */
-const LABEL_WIDTH = 26;
 /** With more than this, even highlighted arrows are thin. */
 const MANY = 150;
 const HEAD = 7;
@@ -21,16 +19,15 @@ const FADED_CROSS: Look = { ...CROSS, alpha: FADED };
 
 type Look = Omit<Lines, 'kind' | 'points'>;
 
-/** Messages as arrows from where they were sent to where they arrived; a cross ends the lost ones, those in flight are open. */
-export function arrowShapes(picture: Picture): Shape[] {
+/** Messages as arrows from where they were sent to where they arrived; a cross ends the lost ones, those in flight are open. Their labels avoid those among `others`. */
+export function arrowShapes(picture: Picture, others: readonly Shape[] = []): Shape[] {
   const { geometry, presentU, progress, light } = picture;
   const visible = visibleArrows(picture);
   const batch = new Batch();
   const lit = new Batch();
   const seen = new Set<number>();
   const looks = new Map<number, Look>();
-  const labels: Shape[] = [];
-  const boxes: Point[] = [];
+  const labels = new ArrowLabels(others);
   const crowd = visible.length;
   const loud = visible.reduce((count, { quiet }) => count + (quiet ? 0 : 1), 0);
   for (const arrow of visible) {
@@ -46,9 +43,9 @@ export function arrowShapes(picture: Picture): Shape[] {
     const into = its === LIGHT.none ? batch : lit;
     into.line(look, start.x, start.y, end.x, end.y);
     if (visible.length <= MOST_HEADS || arrow.fate === 'lost') headOf(into, arrow, start, end, look);
-    if (loud <= MOST_LABELS && !arrow.quiet && (its !== LIGHT.none || !light)) label(arrow, start, end, labels, boxes);
+    if (loud <= MOST_LABELS && !arrow.quiet && (its !== LIGHT.none || !light)) labels.add(arrow, start, end);
   }
-  return [...batch.shapes(), ...lit.shapes(), ...labels];
+  return [...batch.shapes(), ...lit.shapes(), ...labels.labels];
 }
 
 /** A filled head for a delivered message, an open one for a message in flight, a cross for a lost one. */
@@ -123,27 +120,4 @@ function lookOf(arrow: Arrow, its: number, fades: boolean, crowd: number): Look 
     ...(dash ? { dash } : {}),
     ...(alpha === undefined ? {} : { alpha }),
   };
-}
-
-/** A request is labelled with its type, a reply with its result. */
-function label(arrow: Arrow, start: Point, end: Point, labels: Shape[], taken: Point[]): void {
-  const text = textOf(arrow);
-  const length = Math.hypot(end.x - start.x, end.y - start.y);
-  const isSign = text.length <= 3;
-  if (text === '' || length < (isSign ? LABEL_LENGTH / 2 : LABEL_LENGTH)) return;
-  if (!isSign && end.x - start.x < LABEL_WIDTH) return;
-  const along = arrow.success === null ? 0.4 : 0.7;
-  const [x, y] = [start.x + (end.x - start.x) * along, start.y + (end.y - start.y) * along];
-  const width = text.length * 5.5;
-  if (taken.some((other) => Math.abs(other.x - x) < width && Math.abs(other.y - y) < 11)) return;
-  taken.push({ x, y });
-  const fill: Colour = arrow.success === false ? 'danger' : 'ink';
-  labels.push({ kind: 'label', x, y, text, size: 10, fill, anchor: 'middle', halo: 'surface', bold: isSign });
-}
-
-function textOf({ kind, success, entries }: Arrow): string {
-  if (kind === null) return '';
-  if (success !== null) return success ? '✓' : '✗';
-  if (kind === 'AppendEntries') return entries > 0 ? `+${entries}` : '';
-  return kind;
 }

@@ -53,6 +53,11 @@ export class ClusterState {
     return new ClusterState(this.#servers, this.#links.copy());
   }
 
+  /** A copy of the cut links. */
+  links(): Links {
+    return this.#links.copy();
+  }
+
   /** Returns the same object until the state changes. */
   of(server: number): ServerState | undefined {
     return this.#servers[server - 1];

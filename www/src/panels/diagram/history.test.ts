@@ -1,6 +1,7 @@
 // Goal: the lanes and arrows say exactly what the engine says, in real runs with everything that can happen to servers and links.
 
 import { expect, test } from 'vitest';
+import { Cluster } from '../../engine.js';
 import { clientOf, envelopeOf, linkChangeOf } from '../../model/event-facts.js';
 import { type EventView, KIND_NAMES } from '../../model/index.js';
 import { busyRun, historyOf, scenario } from './testing.js';
@@ -119,4 +120,12 @@ test('a note that looks like what the engine says is nobody’s and changes noth
   expect(linkChangeOf(saying('mend all links'))).toBeNull();
   expect(clientOf(saying('client a writes x = 1'))).toBeNull();
   expect(envelopeOf(saying('S1 sends PreVote S1→S2 term 1'))).toBeNull();
+});
+
+test('the label of a partition leaves out the servers that have no lane', async () => {
+  using cluster = await Cluster.create({ servers: 3, spares: 2, seed: 1 });
+  cluster.partition([[1], [2, 3, 4, 5]]);
+  const history = historyOf(cluster);
+  history.spares = new Set([4, 5]);
+  expect(history.cuts.map((cut) => history.cutLabel(cut))).toEqual(['S1 | S2 S3']);
 });

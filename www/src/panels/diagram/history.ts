@@ -1,6 +1,7 @@
 import { clientOf, type Envelope, envelopeOf } from '../../model/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
 import { ClusterState, type ServerState } from './cluster-state.js';
+import type { Links } from './links.js';
 
 export interface Lane {
   kind: 'world' | 'server' | 'client';
@@ -19,6 +20,7 @@ export interface Cut {
   at: number;
   /** Empty: all links are whole from here on. */
   label: string;
+  links: Links;
 }
 
 export interface Arrow {
@@ -93,12 +95,17 @@ export class History {
     this.firstId = firstId;
     this.#start = start;
     this.#now = start.copy();
-    if (start.cuts !== '') this.cuts.push({ at: -1, label: start.cuts });
+    if (start.cuts !== '') this.cuts.push({ at: -1, label: start.cuts, links: start.links() });
     this.#addLane({ kind: 'world', name: '', ordered: false });
     for (let id = 1; id <= servers; id++) {
       const lane = this.#addLane({ kind: 'server', name: `S${id}`, ordered: true });
       this.stretches.set(lane, [{ at: -1, ...(start.of(id) as ServerState) }]);
     }
+  }
+
+  /** The label of a cut, without the servers that have no lane. */
+  cutLabel({ label, links }: Cut): string {
+    return this.spares.size === 0 ? label : links.label((server) => this.isShown(server));
   }
 
   /** A spare has no lane until it joins. Its lane stays when the user seeks back to before that. */
@@ -250,7 +257,7 @@ export class History {
     const before = server === null ? undefined : this.#now.of(server);
     this.#now.follow(event, envelope);
     const { cuts } = this.#now;
-    if (cuts !== (this.cuts.at(-1)?.label ?? '')) this.cuts.push({ at, label: cuts });
+    if (cuts !== (this.cuts.at(-1)?.label ?? '')) this.cuts.push({ at, label: cuts, links: this.#now.links() });
     const post = server === null ? undefined : this.#now.of(server);
     const all = server === null ? undefined : this.stretches.get(server);
     const last = all?.at(-1);

@@ -25,9 +25,10 @@ export function laneShapes(picture: Picture): Shape[] {
 export function cutShapes({ history, endU, geometry }: Picture): Shape[] {
   const shapes: Shape[] = [];
   const y = geometry.cutsY;
-  for (const [i, { at, label }] of history.cuts.entries()) {
-    const [left, right] = [geometry.eventX(at), xOfNext(history.cuts, i, geometry, endU)];
+  for (const [i, cut] of history.cuts.entries()) {
+    const [left, right] = [geometry.eventX(cut.at), xOfNext(history.cuts, i, geometry, endU)];
     if (right < 0 || left > geometry.width) continue;
+    const label = history.cutLabel(cut);
     const points = [left, y, left, geometry.height];
     shapes.push({ kind: 'lines', points, stroke: 'line-strong', width: 1, dash: label ? [6, 3] : [1, 4], alpha: 0.7 });
     if (label === '') continue;

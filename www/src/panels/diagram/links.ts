@@ -1,5 +1,8 @@
 import type { LinkChange } from '../../model/event-facts.js';
 
+/** The most links that a label names. */
+const MAX_NAMED = 3;
+
 /** The cut links, and a short label for them. */
 export class Links {
   readonly #servers: number;
@@ -22,18 +25,22 @@ export class Links {
   }
 
   /** `S1 S2 | S3 S4 S5` for a clean partition, single links otherwise; empty when all links are whole. */
-  label(most = 3): string {
+  label(isShown: (server: number) => boolean = () => true): string {
     if (this.#cut.size === 0) return '';
     const groups = this.#groups();
     if (this.#isPartition(groups)) {
-      return groups.map((group) => group.map((id) => `S${id}`).join(' ')).join(' | ');
+      const shown = groups.map((group) => group.filter(isShown)).filter((group) => group.length > 0);
+      return shown.map((group) => group.map((id) => `S${id}`).join(' ')).join(' | ');
     }
     const cuts: string[] = [];
     for (const [from, to] of this.#pairs()) {
+      if (!isShown(from) || !isShown(to)) continue;
       const both = this.#isCut(from, to) && this.#isCut(to, from);
       if (both ? from < to : this.#isCut(from, to)) cuts.push(both ? `S${from} ✕ S${to}` : `S${from} ✕→ S${to}`);
     }
-    return cuts.length > most ? `${cuts.slice(0, most).join(', ')} +${cuts.length - most}` : cuts.join(', ');
+    return cuts.length > MAX_NAMED
+      ? `${cuts.slice(0, MAX_NAMED).join(', ')} +${cuts.length - MAX_NAMED}`
+      : cuts.join(', ');
   }
 
   #partition(groups: number[][]): void {

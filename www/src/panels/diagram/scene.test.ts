@@ -7,6 +7,7 @@ import type { Scenario } from '../../model/index.js';
 import { captioned } from '../../ui/figure/caption.js';
 import { COLOURS, type Palette } from '../../ui/figure/palette.js';
 import { toSvg } from '../../ui/figure/write.js';
+import { overlap } from './arrow-labels.js';
 import type { Axis } from './axis.js';
 import { cone } from './cone.js';
 import { pictureOf } from './figure.js';
@@ -182,4 +183,16 @@ test('times on the scale are round, and never touch one another, not even in a f
       if (i > 0) expect(x - (times[i - 1]?.x ?? 0)).toBeGreaterThanOrEqual(70);
     }
   }
+});
+
+test('a broadcast is named once, and no label of a message covers another label', async () => {
+  using cluster = await Cluster.create({ servers: 5, seed: 3, rules: { preVote: false } });
+  cluster.runUntil({ type: 'leader' });
+  cluster.advance(100);
+  const history = historyOf(cluster);
+  const labels = sceneOf(picture(history, axisOf(history))).plot.filter((shape) => shape.kind === 'label');
+  const candidacies = history.events.filter(({ kind }) => kind === 'becomeCandidate').length;
+  expect(labels.filter(({ text }) => text === 'RequestVote')).toHaveLength(candidacies);
+  for (const label of labels.filter(({ text }) => /^(RequestVote|\+\d+)$/.test(text)))
+    expect(labels.filter((other) => other !== label && overlap(label, other))).toEqual([]);
 });

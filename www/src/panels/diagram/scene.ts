@@ -14,16 +14,16 @@ const TICK_WIDTH = 70;
 /** The whole picture as shapes; nothing that is out of view is among them. */
 export function sceneOf(picture: Picture): Scene {
   const { width, height } = picture.geometry;
+  const [below, marks] = [[...cutShapes(picture), ...laneShapes(picture)], markShapes(picture)];
   return {
     width,
     height,
     plotLeft: GUTTER,
     plot: [
       ...foldShapes(picture),
-      ...cutShapes(picture),
-      ...laneShapes(picture),
-      ...arrowShapes(picture),
-      ...markShapes(picture),
+      ...below,
+      ...arrowShapes(picture, [...below, ...marks]),
+      ...marks,
       ...futureShapes(picture),
       ...ringShapes(picture),
     ],

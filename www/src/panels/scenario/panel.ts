@@ -1,3 +1,4 @@
+import { MEMBER } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { lessonFor } from '../../state/lessons.js';
 import type { Panel, PanelContext } from '../../ui/panel.js';
@@ -9,7 +10,13 @@ export function mount(context: PanelContext<Strings>): Panel {
   return {
     update(cluster) {
       const { scenario, rules, rulesOff } = context.store.summary;
+      const { servers } = cluster.frame();
+      const isFree = scenario.id === 'free' && scenario.title.en === `${scenario.cluster.servers} servers`;
+      const members = servers.filter(({ member }) => member !== 0).length || scenario.cluster.servers;
+      const hasNoVote = (id: number) => !((servers[id - 1]?.member ?? 0) & MEMBER.voter);
       view.update({
+        size: isFree ? members : undefined,
+        joining: context.store.state.goal?.voters.filter(hasNoVote) ?? [],
         scenario,
         caption: context.store.caption,
         lesson: lessonFor(cluster),

@@ -14,6 +14,10 @@ export interface ScenarioState {
   rulesOff: readonly RuleView[];
   /** The rule that the experiment is about. */
   rule: RuleView | null;
+  /** The current number of members, if the title is only the size of the cluster. */
+  size?: number | undefined;
+  /** The servers that are being added. */
+  joining?: readonly number[];
 }
 
 /** Captions that may take the most lines. Which one does depends on where lines break. */
@@ -21,12 +25,13 @@ const LONGEST = 3;
 
 /** The experiment: its title and question, what is happening now, and what it claims. */
 export class ScenarioView extends View {
-  update({ scenario, caption, lesson, expectations, rulesOff, rule }: ScenarioState): void {
+  update({ scenario, caption, lesson, expectations, rulesOff, rule, size, joining = [] }: ScenarioState): void {
     const { t } = this;
     render(
       html`
         <div class="headline">
-          <h2 part="title">${t.words(scenario.title)}</h2>
+          <h2 part="title">${size ? t.toolbar.clusterSize(size) : t.words(scenario.title)}</h2>
+          ${joining.length > 0 ? html`<span class="joining quiet">${t.toolbar.joining(joining)}</span>` : nothing}
           ${lesson?.variants.length ? this.#variants(lesson) : nothing}
           ${
             rulesOff.length > 0

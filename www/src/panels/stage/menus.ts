@@ -63,6 +63,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
     const requests = [
       item('write', () => send(request(cluster, 'clientWrite', server)), down),
       item('read', () => send(request(cluster, 'clientRead', server)), down),
+      item('readLocal', () => send(request(cluster, 'clientRead', server, 'local')), down),
     ];
     const operations = [
       act('snapshot', { type: 'snapshot', server }, { disabled: status !== 0 || lastApplied <= lastIncludedIndex }),
@@ -120,13 +121,18 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
 const isCutBothWays = (frame: Frame, a: number, b: number): boolean => frame.cut(a, b) && frame.cut(b, a);
 
 /** A request for the key that was used last. A write has a number that is higher than any recent one. */
-function request(cluster: Cluster, type: 'clientWrite' | 'clientRead', server: number): Action {
+function request(
+  cluster: Cluster,
+  type: 'clientWrite' | 'clientRead',
+  server: number,
+  mode: 'readIndex' | 'local' = 'readIndex',
+): Action {
   const operations = recentOperations(cluster);
   const key = operations.findLast(({ kind }) => kind !== 'sync')?.key ?? 'x';
   const names = type === 'clientWrite' ? WRITERS : READERS;
   const isIdle = (name: string) => !operations.some(({ client, outcome }) => client === name && outcome === null);
   const client = names.find(isIdle) ?? (names[0] as string);
-  if (type === 'clientRead') return { type, client, key, server, mode: 'readIndex' };
+  if (type === 'clientRead') return { type, client, key, server, mode };
   const numbers = operations.map(({ value }) => Number(value)).filter(Number.isSafeInteger);
   return { type, client, key, server, value: String(Math.max(0, ...numbers) + 1) };
 }

@@ -49,16 +49,15 @@ export class ClientView extends View {
     render(
       html`
         <form class="write" aria-label=${t.writeLabel}>
-          <label title=${words.nameHint}><span class="visually-hidden">${words.name}</span>
+          <label title=${words.nameHint}><span>${words.name}</span>
             <input class="client-name" name="client" list="${id}-names" .value=${this.#client} maxlength="24" autocomplete="off" spellcheck="false" required @change=${this.#onName} /></label>
           <datalist id="${id}-names">${names.map((name) => html`<option value=${name}></option>`)}</datalist>
-          ${this.#select('operation', words.operation, OPERATIONS, operation, words.operations)}
+          ${this.#select('operation', words.operation, OPERATIONS, operation, words.operations, words.operationHint)}
           ${operation === 'get' ? this.#select('mode', words.mode, MODES, this.#mode, words.modes, words.modeHint[this.#mode]) : nothing}
           ${operation === 'sync' || operation === 'retry' ? nothing : this.#field('key', t.key, 'x', true)}
-          ${operation === 'cas' ? html`<span aria-hidden="true">:</span>${this.#field('expected', words.expected, '', false)}<span aria-hidden="true">⇒</span>` : nothing}
-          ${operation === 'put' || operation === 'append' ? html`<span aria-hidden="true">${operation === 'put' ? '=' : '+='}</span>` : nothing}
+          ${operation === 'cas' ? this.#field('expected', words.expected, '', false, words.expectedHint) : nothing}
           ${operation === 'put' || operation === 'append' || operation === 'cas' ? this.#field('value', t.value, '1', false) : nothing}
-          <label title=${words.server}><span class="visually-hidden">${words.server}</span>
+          <label><span>${words.server}</span>
             <select name="server" @change=${this.#onServer}>
               <option value="0" .selected=${this.#server === 0}>${words.anyServer}</option>
               ${state.frame.servers.filter((server) => !isSpare(server)).map((server) => html`<option value=${server.id} .selected=${server.id === this.#server}>S${server.id}</option>`)}
@@ -79,12 +78,12 @@ export class ClientView extends View {
     words: Record<T, string>,
     hint = label,
   ): TemplateResult {
-    return html`<label title=${hint}><span class="visually-hidden">${label}</span>
+    return html`<label title=${hint}><span>${label}</span>
       <select name=${name} @change=${this.#onChoice}>${values.map((value) => html`<option value=${value} .selected=${value === chosen}>${words[value]}</option>`)}</select></label>`;
   }
 
-  #field(name: string, label: string, value: string, required: boolean): TemplateResult {
-    return html`<label title=${label}><span class="visually-hidden">${label}</span>
+  #field(name: string, label: string, value: string, required: boolean, hint = label): TemplateResult {
+    return html`<label title=${hint}><span>${label}</span>
       <input id="${this.id}-${name}" name=${name} value=${value} maxlength="24" autocomplete="off" spellcheck="false" ?required=${required} /></label>`;
   }
 

@@ -57,7 +57,7 @@ export function mount(context: PanelContext<Strings>): Panel {
         <div class="tool-row" role="group" aria-label=${words.label}>
           <button type="button" class="primary" data-do="write" title="${words.write} (W)" @click=${() => client.send('put')}>${words.write}</button>
           <button type="button" data-do="read" @click=${() => client.send('get')}>${words.read}</button>
-          ${opener('request', '⋯', words.requestHint)}
+          ${opener('request', words.requestButton, words.requestHint)}
           <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${send('traffic', !traffic)}>${words.traffic}</button>
           <button type="button" data-do="addServer" title=${words.addServerHint} @click=${send('addServer', undefined)}>${words.addServer}</button>
           ${opener('membership', `${words.membership}…`)}
