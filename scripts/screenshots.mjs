@@ -37,10 +37,10 @@ const PANELS = {
   },
   chaos: async (playground) => {
     await playground.locator('.panel.chaos [name="style"]').selectOption('late-messages');
-    await playground.locator('.panel.chaos [name="count"]').fill('3');
+    await playground.locator('.panel.chaos [name="count"]').fill('12');
     await playground.locator('[data-do="start-chaos"]').click();
     await playground.locator('.panel.chaos .lab-verdict').waitFor();
-    await playground.locator('[data-do="shrink"]').first().click();
+    await playground.locator('tr:has-text("write was lost") [data-do="shrink"]').first().click();
     await playground.locator('[data-do="open-found"]').waitFor();
   },
   explorer: async (playground) => {

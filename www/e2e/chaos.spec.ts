@@ -32,14 +32,18 @@ const verdict = () => element.locator('.panel.chaos .lab-verdict');
 /** One failure, found and shrunk, that can be opened. */
 async function shrinkOne(): Promise<void> {
   await field('style').selectOption('late-messages');
-  await field('count').fill('1');
+  await field('count').fill('12');
   await start();
   await verdict().waitFor();
-  await element.locator('[data-do="shrink"]').click();
+  await element
+    .locator('tr', { hasText: 'An acknowledged write was lost' })
+    .first()
+    .locator('[data-do="shrink"]')
+    .click();
   await element.locator('[data-do="open-found"]').waitFor();
 }
 
-test('a failure is found with a rule off, shrinks, plays to its violation in the Sandbox, and Back returns to the tab', {
+test('harm is found with a rule off, shrinks, plays to that harm in the Sandbox, and Back returns to the tab', {
   tags: 'quick',
 }, async () => {
   await open();
@@ -49,45 +53,64 @@ test('a failure is found with a rule off, shrinks, plays to its violation in the
     node.refresh();
   });
   const before = await position(element);
-  expect(await field('off-truncateOnConflict').isChecked()).toBe(true);
+  expect(await field('rule-truncateOnConflict').isChecked()).toBe(false);
+  expect(await field('rule-majority').isChecked()).toBe(true);
   expect(asked.filter((url) => /raft_workshop|worker/.test(url))).toEqual([]);
 
   await field('style').selectOption('late-messages');
-  await field('count').fill('3');
+  await field('count').fill('12');
   await start();
   await verdict().waitFor();
   expect(asked.filter((url) => /raft_workshop/.test(url))).toHaveLength(1);
   expect(page.workers()).toHaveLength(1);
-  expect(await verdict().textContent()).toMatch(/3 trials completed\.\s+3 failures/);
-  const row = element.locator('tr[data-seed="0"]');
-  expect(await row.textContent()).toContain('Permitted Log Changes (I19)');
+  expect(await verdict().textContent()).toMatch(/12 trials completed\.\s+\d+ trials led to harm/);
+  const row = element.locator('.panel.chaos tbody tr', { hasText: 'An acknowledged write was lost' }).first();
 
   await row.locator('[data-do="shrink"]').focus();
   await page.keyboard.press('Enter');
   await element.locator('.found [data-do="open-found"]').waitFor();
   const focused = await element.evaluate((node) => node.shadowRoot?.activeElement?.textContent);
-  expect(focused).toBe('3 actions left');
-  expect(await element.locator('.found').textContent()).toContain('Shrunk from 10 to 3 actions');
-  expect(await element.locator('.found .steps li').allTextContents()).toEqual([
-    expect.stringMatching(/126\.1 ms\s+duplicate the oldest RequestVote from S1 to S3/),
-    expect.stringMatching(/client c1 deletes k2/),
-    expect.stringMatching(/client c1 writes k2 = 5/),
-  ]);
+  expect(focused).toBe('Show');
+  expect(await element.locator('.found').textContent()).toContain('because “Truncate only on conflict” is off');
+  expect(await element.locator('.found .lesson-link').getAttribute('href')).toMatch(
+    /\/learn\/only-truncate-on-conflict\.html$/,
+  );
+  expect(await element.locator('.found .steps li').allTextContents()).toContainEqual(
+    expect.stringMatching(/ms\s+client c\d/),
+  );
 
   await element.locator('[data-do="open-found"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   expect(await element.locator('.playground').getAttribute('data-layout')).toBe('sandbox');
   expect(await element.locator('.visit').textContent()).toContain('kept');
   await playToTheEnd(element);
-  expect(await broken(element)).toContain('I19');
-  await expect.poll(() => element.locator('.violations').textContent()).toContain('Permitted Log Changes');
+  expect(await broken(element)).toContain('I28');
+  await expect.poll(() => element.locator('.violations h3').textContent()).toContain('Lost write');
 
   await element.locator('[data-do="come-back"]').click();
   expect(await position(element)).toEqual(before);
   expect(await element.locator('.visit').isVisible()).toBe(false);
   expect(await element.locator('.found [data-do="open-found"]').isVisible()).toBe(true);
-  await expect.poll(said).toMatch(/First failure: seed 0, Permitted Log Changes.*Finished: 3 trials, 3 failures/s);
-  await expect.poll(said).toContain('Shrunk to 3 actions');
+  await expect.poll(said).toMatch(/First finding: seed \d+.*12 trials completed/s);
+  await expect.poll(said).toContain('Shrinking is done');
+  expect(problems).toEqual([]);
+});
+
+test('with nothing changed no trial is reported as a failure of Raft; without a safety rule the lesson is offered', async () => {
+  ({ page, problems } = await site.visit('#lab/chaos'));
+  element = await ready(page);
+  await start();
+  await verdict().waitFor();
+  expect(await verdict().getAttribute('class')).toContain('ok');
+  expect(await verdict().textContent()).toContain('200 trials completed. No safety violation was found.');
+  for (const result of await element.locator('.lab-result').allTextContents()) expect(result).toBe('Expected');
+
+  await element.locator('.panel.chaos .rules-off summary').click();
+  await field('rule-commitCurrentTermOnly').uncheck();
+  await field('count').fill('20');
+  await start();
+  await expect.poll(() => verdict().textContent()).toContain('random faults did not lead to harm');
+  expect(await verdict().locator('a').getAttribute('href')).toMatch(/\/learn\/figure-8\.html$/);
   expect(problems).toEqual([]);
 });
 
@@ -201,15 +224,15 @@ test('a failure can be exported as a link and as a file', async () => {
   await expect.poll(() => element.locator('.notice').textContent()).toContain('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const { name, bytes } = await saved(element.locator('[data-do="save-found"]'));
-  expect(name).toBe('i19-0.modified-raft.json');
+  expect(name).toMatch(/^[il]\d+-\d+\.modified-raft\.json$/);
   expect(link).toMatch(/&modified-raft$/);
   const scenario = JSON.parse(bytes.toString());
-  expect(scenario).toMatchObject({ version: 2, rule: 'truncateOnConflict', breaks: 'I19' });
+  expect(scenario).toMatchObject({ rule: 'truncateOnConflict', breaks: 'I28' });
 
   const other = await site.visit(new URL(link).hash);
   const shown = await ready(other.page);
   await playToTheEnd(shown);
-  expect(await broken(shown)).toContain('I19');
+  expect(await broken(shown)).toContain('I28');
   expect(other.problems).toEqual([]);
   expect(problems).toEqual([]);
 });
@@ -226,7 +249,7 @@ test('a running sweep and the way back survive a change of language', async () =
   await element.locator('.panel.chaos progress').waitFor();
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="start-chaos"]').textContent()).toBe('开始');
-  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toContain('次失败');
+  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toContain('造成了实际危害');
   expect(await field('count').inputValue()).toBe('1000000');
   await element.locator('[data-do="cancel-chaos"]').click();
   await expect.poll(() => verdict().textContent()).toContain('已取消');

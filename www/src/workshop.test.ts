@@ -269,7 +269,7 @@ test('the server says nothing more of a task that was cancelled, and goes on wit
     const server = new Server(hear, { pause, sliceMs: 1 });
     server.receive({ type: 'open', module });
     const seeds: [number, number] = [0, 100_000];
-    const args = { seeds, styles: ['swarm' as const], without: [], dials: '{}', guided: false };
+    const args = { seeds, styles: ['swarm' as const], without: [], dials: '{}', guided: false, diagnose: false };
     server.receive({ type: 'start', id: 1, task: 'sweep', args });
   });
   expect(said).toEqual(['opened', 'progress 1', 'done 2']);

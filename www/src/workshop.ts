@@ -2,6 +2,7 @@ import { RaftError } from './engine/error.js';
 import type { ExportFormat } from './engine/export.js';
 import { type WasmSource, workshopModule } from './engine/module.js';
 import type {
+  Diagnosis,
   ExplorerConfig,
   ExplorerProgress,
   FaultKind,
@@ -41,6 +42,7 @@ export type {
   Candidacy,
   CastVote,
   CounterexampleView as Counterexample,
+  Diagnosis,
   DivergenceView as Divergence,
   ExplorerConfig,
   ExplorerProgress,
@@ -56,19 +58,28 @@ export type {
   ParsedOperation,
   PlayedScenario,
   Reachability,
+  RecoveryFaults,
   ReplayReport,
   RuleName,
   Run,
   Scenario,
   ServerLog,
+  Severity,
   ShrinkProgress,
   ShrunkFailure,
   Style,
-  SweepResult,
+  Symptom,
   UndecidedReason,
   VoteReason,
 } from './generated/workshop-glue.js';
-export type { Exploration, JudgeProgress, PlayProgress, SweepProgress, SweepSummary } from './worker/protocol.js';
+export type {
+  Exploration,
+  JudgeProgress,
+  PlayProgress,
+  SweepProgress,
+  SweepResult,
+  SweepSummary,
+} from './worker/protocol.js';
 export { MODELS, STYLES } from './worker/shapes.js';
 
 /** Options that every task takes. */
@@ -114,6 +125,8 @@ export interface SweepConfig {
   dials?: Dials;
   /** Coverage-guided fault injection: a seed reaches more situations, and takes several times as long. */
   guided?: boolean;
+  /** A trial goes on after a violation until harm follows. It reports its worst problem, with a `diagnosis`. */
+  diagnose?: boolean;
 }
 
 /** A fault whose rate can be set. */
@@ -132,6 +145,8 @@ export interface FailedTrial {
   without?: RuleName[];
   dials?: Dials;
   guided?: boolean;
+  /** If present, the trial is repeated with `diagnose`, and the result has a diagnosis too. */
+  diagnosis?: Diagnosis;
 }
 
 /** A cluster, or a recording from `cluster.save()` or `cluster.pack()`. */
@@ -236,8 +251,15 @@ export class Workshop {
   /** Runs one cluster per seed under random faults. */
   async sweep(config: SweepConfig, options: Hooks<SweepProgress> = {}): Promise<SweepSummary> {
     const hooks = only(options);
-    const { seeds, style = ['swarm'], without = [], dials = '{}', guided = false } = shapes.sweep(config, 'config');
-    return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, dials, guided }, hooks);
+    const {
+      seeds,
+      style = ['swarm'],
+      without = [],
+      dials = '{}',
+      guided = false,
+      diagnose = false,
+    } = shapes.sweep(config, 'config');
+    return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, dials, guided, diagnose }, hooks);
   }
 
   /** Removes from a failed trial every action that the failure does not need. */
@@ -245,7 +267,8 @@ export class Workshop {
     const [rest, hooks] = split(options);
     const { style = 'swarm', seed = 0, without = [], dials = '{}', guided = false } = shapes.failedTrial(trial);
     const { maxRuns = DEFAULT_RUNS } = shapes.shrinking(rest, 'options');
-    return this.#run('shrink', { style, seed, without, dials, guided, maxRuns }, hooks);
+    const diagnose = trial.diagnosis !== undefined;
+    return this.#run('shrink', { style, seed, without, dials, guided, diagnose, maxRuns }, hooks);
   }
 
   /**

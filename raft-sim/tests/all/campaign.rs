@@ -1,4 +1,4 @@
-//! Planted bugs are found by random schedules; the table of all of them is in `docs/chaos.md`.
+//! Injected bugs are found by random schedules; `raft-sim bugs` prints the table of all of them.
 
 use crate::parallel;
 use raft_sim::RuleName;

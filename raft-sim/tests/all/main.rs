@@ -13,6 +13,7 @@ mod clients;
 mod cluster;
 mod command_line;
 mod contrast;
+mod diagnosis;
 mod documents;
 mod experiments;
 mod explorer;

@@ -43,10 +43,10 @@ fn every_campaign_catches_version_1() {
     }
 }
 
-/// Goal: how often each campaign catches version 1 is what `docs/chaos.md` says.
+/// Goal: each campaign detects the stalls of version 1, in a known number of seeds.
 #[test]
 #[ignore = "full tier"]
-fn the_documented_share_of_seeds_catches_version_1() {
+fn a_known_share_of_seeds_catches_version_1() {
     let caught = |stress: &Stress| parallel::over(0..100, |seed| stress.run_version_1(seed).err().map(drop)).len();
     assert_eq!(Stress::ALL.iter().map(caught).collect::<Vec<_>>(), [15, 60, 26, 95, 22]);
 }

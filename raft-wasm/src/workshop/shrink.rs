@@ -1,6 +1,6 @@
 //! Shrinking: a failing seed becomes a scenario of the few actions that it needs.
 
-use raft_sim::chaos::{Chaos, Dials, Trial};
+use raft_sim::chaos::{Chaos, Diagnosis, Dials, Trial};
 use raft_sim::shrink::Shrinker;
 use raft_sim::{ErrorCode, Scenario, SimError, limits};
 use serde::Serialize;
@@ -47,13 +47,24 @@ pub(crate) struct ShrunkFailure {
     actions_before: usize,
     /// The remaining actions, as a scenario that fails in the same way.
     scenario: Scenario,
+    /// What the smallest failure means, if the trial was diagnosed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    diagnosis: Option<Diagnosis>,
 }
 
 #[wasm_bindgen]
 impl Shrinking {
     /// Repeats the trial of a seed, which must fail.
     #[allow(clippy::needless_pass_by_value, reason = "lists come from JavaScript by value")]
-    pub fn create(style_name: &str, seed: f64, without: Vec<String>, dials: &str, guided: bool) -> JsResult<Self> {
+    pub fn create(
+        style_name: &str,
+        seed: f64,
+        without: Vec<String>,
+        dials: &str,
+        guided: bool,
+        diagnose: bool,
+    ) -> JsResult<Self> {
         let style = style(style_name).map_err(|error| thrown(error.at("style")))?;
         if !(0.0..=limits::MAX_SEED as f64).contains(&seed) {
             let message = format!("a seed is an integer from 0 to {}", limits::MAX_SEED);
@@ -62,7 +73,9 @@ impl Shrinking {
         let rules = rules(&without).map_err(thrown)?;
         let dials = Dials::parse(dials).map_err(|error| thrown(error.at("dials")))?;
         let chaos = Chaos::new(style, seed as u64).with_dials(&dials).guided(guided);
-        let failure = Trial::of(chaos, &rules).failure().ok_or_else(|| {
+        let trial = Trial::of(chaos, &rules);
+        let mut trial = if diagnose { trial.diagnosed() } else { trial };
+        let failure = trial.failure().ok_or_else(|| {
             thrown(SimError::new(ErrorCode::Refused, format!("nothing fails in {} seed {seed}", style.name())))
         })?;
         Ok(Self { actions_before: failure.len(), shrinker: Shrinker::new(failure) })
@@ -91,6 +104,7 @@ impl Shrinking {
             actions: best.len(),
             actions_before: self.actions_before,
             scenario: best.scenario(),
+            diagnosis: best.diagnosis().cloned(),
         })
     }
 }

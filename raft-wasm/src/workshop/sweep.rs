@@ -47,6 +47,12 @@ impl Sweeping {
         to_js(&results)
     }
 
+    /// Runs the next trial with a diagnosis, which is `null` if it passes.
+    #[wasm_bindgen(js_name = nextDiagnosed, unchecked_return_type = "[SweepResult, Diagnosis | null] | null")]
+    pub fn next_diagnosed(&mut self) -> JsResult<JsValue> {
+        to_js(&self.sweep.next_diagnosed())
+    }
+
     /// Number of trials.
     pub fn total(&self) -> f64 {
         self.sweep.len() as f64

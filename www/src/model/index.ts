@@ -41,6 +41,7 @@ export type {
 export type {
   Bounds,
   Counterexample,
+  Diagnosis,
   DialKind,
   Dials,
   Exploration,
@@ -52,6 +53,7 @@ export type {
   ShrunkFailure,
   Style,
   SweepResult,
+  Symptom,
 } from '../workshop.js';
 
 /** A text of a scenario, in English and perhaps in other languages. */

@@ -206,7 +206,14 @@ test('a laboratory refuses what is damaged, and nothing changes', () => {
 test('what is asked of the workshop is what the forms say', () => {
   const form = { style: 'all', first: '10', count: '5', dials: { crash: 0 }, guided: true } as const;
   const { style, dials, guided } = form;
-  expect(sweepOf(form, ['majority'])).toEqual({ seeds: [10, 15], style, without: ['majority'], dials, guided });
+  expect(sweepOf(form, ['majority'])).toEqual({
+    seeds: [10, 15],
+    style,
+    without: ['majority'],
+    dials,
+    guided,
+    diagnose: true,
+  });
   const { form: search } = new ExplorerJob().state(RULES, []);
   const bounds = { ...search.bounds, changes: '1', depth: '12' };
   expect(searchOf({ ...search, spares: '1', begin: 'led', bounds, without: ['majority', 'preVote'] })).toMatchObject({

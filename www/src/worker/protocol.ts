@@ -2,6 +2,7 @@
 
 import type {
   CounterexampleView,
+  Diagnosis,
   ExplorerProgress,
   HistoryReport,
   Level,
@@ -14,7 +15,7 @@ import type {
   ShrinkProgress,
   ShrunkFailure,
   Style,
-  SweepResult,
+  SweepResult as TrialResult,
 } from '../generated/workshop-glue.js';
 
 /** The arguments, progress and result of each task. Documents are passed as text or as a Blob. */
@@ -28,7 +29,14 @@ export interface Tasks {
   runs: { args: { scenario: string }; progress: never; result: Run[] };
   logs: { args: { text: string; budget: number | undefined }; progress: never; result: LogsAnalysis };
   sweep: {
-    args: { seeds: [first: number, end: number]; styles: Style[]; without: RuleName[]; dials: string; guided: boolean };
+    args: {
+      seeds: [first: number, end: number];
+      styles: Style[];
+      without: RuleName[];
+      dials: string;
+      guided: boolean;
+      diagnose: boolean;
+    };
     progress: SweepProgress;
     result: SweepSummary;
   };
@@ -38,7 +46,15 @@ export interface Tasks {
     result: Exploration;
   };
   shrink: {
-    args: { style: Style; seed: number; without: RuleName[]; dials: string; guided: boolean; maxRuns: number };
+    args: {
+      style: Style;
+      seed: number;
+      without: RuleName[];
+      dials: string;
+      guided: boolean;
+      diagnose: boolean;
+      maxRuns: number;
+    };
     progress: ShrinkProgress;
     result: ShrunkFailure;
   };
@@ -67,6 +83,12 @@ export interface JudgeProgress {
 
 export interface PlayProgress {
   steps: number;
+}
+
+/** The result of one trial. */
+export interface SweepResult extends TrialResult {
+  /** What a failure means, if the sweep has `diagnose`. */
+  diagnosis?: Diagnosis;
 }
 
 export interface SweepProgress {

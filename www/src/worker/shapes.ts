@@ -83,7 +83,10 @@ const styles: is.Check<Style[]> = (value, path) => {
   return Array.isArray(value) ? is.list(style)(value, path) : [style(value, path)];
 };
 
-export const sweep = is.object({ seeds, style: styles, without, dials: document, guided: is.boolean }, 'seeds');
+export const sweep = is.object(
+  { seeds, style: styles, without, dials: document, guided: is.boolean, diagnose: is.boolean },
+  'seeds',
+);
 const failure = is.object({ style, seed, without, dials: document, guided: is.boolean }, 'style', 'seed');
 
 /** Which trial it was; what else the result of a trial says does not count. */

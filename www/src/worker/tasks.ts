@@ -2,8 +2,8 @@
 // it ends.
 
 import { instantiate } from '../engine/load.js';
-import { createGlue, type Glue, type Judging, type SweepResult } from '../generated/workshop-glue.js';
-import type { Failure, SweepSummary, TaskName, Tasks } from './protocol.js';
+import { createGlue, type Glue, type Judging, type Sweeping } from '../generated/workshop-glue.js';
+import type { Failure, SweepResult, SweepSummary, TaskName, Tasks } from './protocol.js';
 
 /** Each `yield` ends a time slice, and may report progress. */
 type Work<T extends TaskName> = Generator<Tasks[T]['progress'] | undefined, Tasks[T]['result']>;
@@ -67,7 +67,7 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return glue.analyzeLogs(text, budget);
   },
 
-  *sweep(glue, { seeds: [first, end], styles, without, dials, guided }, hasTime) {
+  *sweep(glue, { seeds: [first, end], styles, without, dials, guided, diagnose }, hasTime) {
     const sweeping = glue.Sweeping.create(first, end, styles, without, dials, guided);
     const total = sweeping.total();
     const summary: SweepSummary = { done: 0, failed: 0, faults: 0, events: 0, simMs: 0, failures: [] };
@@ -78,7 +78,7 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
       return { done: summary.done, total, failed: summary.failed, results: told };
     };
     while (summary.done < total) {
-      for (const result of sweeping.advance(1)) {
+      for (const result of diagnose ? nextDiagnosed(sweeping) : sweeping.advance(1)) {
         add(summary, result);
         results.push(result);
       }
@@ -100,8 +100,8 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return { ...progress, counterexample: exploring.counterexample() };
   },
 
-  *shrink(glue, { style, seed, without, dials, guided, maxRuns }, hasTime) {
-    const shrinking = glue.Shrinking.create(style, seed, without, dials, guided);
+  *shrink(glue, { style, seed, without, dials, guided, diagnose, maxRuns }, hasTime) {
+    const shrinking = glue.Shrinking.create(style, seed, without, dials, guided, diagnose);
     let progress = shrinking.advance(0);
     yield progress;
     while (!progress.isOver && progress.runs < maxRuns) {
@@ -140,6 +140,11 @@ function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> 
 function* judged(judging: Judging): Work<'check'> {
   for (let decided = 1; judging.advance(); decided++) yield { decided };
   return judging.report();
+}
+
+function nextDiagnosed(sweeping: Sweeping): SweepResult[] {
+  const [result, diagnosis] = sweeping.nextDiagnosed() ?? [];
+  return result ? [{ ...result, ...(diagnosis && { diagnosis }) }] : [];
 }
 
 function add(summary: SweepSummary, result: SweepResult): void {

@@ -1,12 +1,14 @@
 //! A failed trial as data: the cluster, the actions and the property that failed.
 
+use super::diagnosis::{Finding, diagnose};
 use super::recorded_run::{RecordedRun, Source};
 use super::recovery::Recovery;
-use super::{Sabotage, Unhealthy};
+use super::{Diagnosis, Sabotage, Unhealthy};
 use crate::base::time::Time;
 use crate::check::health::Habit;
 use crate::model::action::{Action, MessageSelector};
 use crate::model::config::ClusterConfig;
+use crate::model::rules::RuleName;
 use crate::scenario::Scenario;
 use crate::scenario::condition::Condition;
 use crate::scenario::expected_violation::Breaks;
@@ -27,6 +29,7 @@ pub struct Failure {
     pub(crate) lost_by_chance: Vec<(Time, MessageSelector)>,
     /// When it went wrong.
     pub(crate) time: Time,
+    diagnosis: Option<Diagnosis>,
 }
 
 /// The cluster that a list of actions runs against, and the checks to apply.
@@ -43,6 +46,8 @@ pub(crate) struct Case {
     pub(crate) habits: Vec<Habit>,
     /// The injected bug, if any.
     pub(crate) sabotage: Option<Sabotage>,
+    /// For a diagnosed trial, the rules that the user switched off. The seed may have switched off others.
+    pub(crate) diagnosed_without: Option<Vec<RuleName>>,
 }
 
 /// Actions from a list.
@@ -69,31 +74,58 @@ impl Case {
         if let Some(sabotage) = self.sabotage {
             run.inject_bug(sabotage);
         }
-        let mut result = run.endure(&mut Listed(actions), self.end);
-        let mut fault_actions = run.actions().len();
-        let mut recovers = false;
+        self.run(&mut run, &mut Listed(actions))
+    }
+
+    /// Runs the faults of a source, the recovery and the checks.
+    pub(super) fn run(&self, run: &mut RecordedRun, source: &mut impl Source) -> Option<Failure> {
+        if self.diagnosed_without.is_some() {
+            run.go_on_until_harm();
+        }
+        let mut result = run.endure(source, self.end);
+        let fault_actions = run.actions().len();
         if result.is_ok() && self.recovers {
-            recovers = true;
-            fault_actions = run.actions().len();
             result = run.recover(&self.recovery);
         }
-        let result = result.and_then(|()| run.check_consistency());
-        let case = Self { recovers, ..self.clone() };
-        result.err().map(|problem| Failure::new(case, &run, fault_actions, problem))
+        let last = result.and_then(|()| run.check_consistency()).err().map(|problem| run.finding(problem));
+        let (found, diagnosis) = match &self.diagnosed_without {
+            None => (last?, None),
+            Some(off) => self.diagnose(run, last, off).map(|(found, diagnosis)| (found, Some(diagnosis)))?,
+        };
+        let all_actions = run.actions()[..found.actions].to_vec();
+        Some(Failure {
+            case: Self { recovers: found.recovery.is_some(), ..self.clone() },
+            actions: all_actions[..fault_actions.min(found.actions)].to_vec(),
+            problem: found.problem,
+            all_actions,
+            lost_by_chance: run.lost_by_chance().to_vec(),
+            time: found.time,
+            diagnosis,
+        })
+    }
+
+    /// The worst problem of a run that ended with `last`.
+    fn diagnose(&self, run: &mut RecordedRun, last: Option<Finding>, off: &[RuleName]) -> Option<(Finding, Diagnosis)> {
+        // A stall ends the run before its history is checked.
+        let is_stalled = last.as_ref().is_some_and(|found| found.problem.liveness().is_some());
+        let inconsistent = if is_stalled { run.check_consistency().err() } else { None };
+        let mut findings = run.tolerated().to_vec();
+        findings.extend(last.into_iter().chain(inconsistent.map(|problem| run.finding(problem))));
+        // The shrinker switches rules on again.
+        let off: Vec<_> = off.iter().copied().filter(|&rule| !self.cluster.rules().has(rule)).collect();
+        diagnose(&findings, &off)
     }
 }
 
 impl Failure {
-    pub(crate) fn new(case: Case, run: &RecordedRun, fault_actions: usize, problem: Unhealthy) -> Self {
-        let all_actions = run.actions().to_vec();
-        let actions = all_actions[..fault_actions].to_vec();
-        let lost_by_chance = run.lost_by_chance().to_vec();
-        Self { case, actions, problem, all_actions, lost_by_chance, time: run.world().now() }
-    }
-
     /// What went wrong.
     pub const fn problem(&self) -> &Unhealthy {
         &self.problem
+    }
+
+    /// What the failure means, if it is that of a [diagnosed](super::Trial::diagnosed) trial.
+    pub const fn diagnosis(&self) -> Option<&Diagnosis> {
+        self.diagnosis.as_ref()
     }
 
     /// Number of actions in the phase of faults; healing, if that comes after it, is not counted.
@@ -192,6 +224,7 @@ mod tests {
             recovery: Recovery::draw(&mut Stream::new(1, 0), RuleSet::default()),
             habits: Vec::new(),
             sabotage: None,
+            diagnosed_without: None,
         };
         assert_eq!(case.fails(&actions).map(|failure| failure.problem().to_string()), None);
     }

@@ -3,8 +3,9 @@
 use raft_core::{Entry, EntryKind, LogIndex, Node, NodeSetup};
 use std::collections::BTreeSet;
 
+use super::diagnosis::{Finding, HARMS};
 use super::tally::Tally;
-use super::{Coverage, Sabotage, Unhealthy, assumptions, restart_equivalence};
+use super::{Coverage, RecoveryFaults, Sabotage, Unhealthy, assumptions, restart_equivalence};
 use crate::base::time::Time;
 use crate::check::health::Habit;
 use crate::model::action::{Action, KindName, MessagePattern, MessageSelector, Pick};
@@ -42,7 +43,22 @@ pub(crate) struct RecordedRun {
     is_undecided: bool,
     /// The situations reached, if coverage is enabled.
     coverage: Option<Coverage>,
+    /// The faults of the recovery phase, once it has begun.
+    recovery: Option<RecoveryFaults>,
+    /// Present if the run goes on after a problem that is no harm.
+    tolerated: Option<Tolerated>,
     scratch: Vec<Event>,
+}
+
+/// The problems that did not end a run.
+#[derive(Clone, Default)]
+struct Tolerated {
+    /// The first violation of an invariant, and the first of each health property.
+    findings: Vec<Finding>,
+    /// How many of the world's violations have been examined.
+    violations: usize,
+    /// How many of the health monitor's violations have been examined.
+    lapses: usize,
 }
 
 impl RecordedRun {
@@ -56,6 +72,8 @@ impl RecordedRun {
             lost_by_chance: Vec::new(),
             is_undecided: false,
             coverage: None,
+            recovery: None,
+            tolerated: None,
             scratch: Vec::new(),
         }
     }
@@ -97,9 +115,32 @@ impl RecordedRun {
         self.is_undecided = true;
     }
 
-    /// Starts the recovery phase, in which nothing counts as a fault.
-    pub(super) const fn begin_recovery(&mut self) {
+    /// Starts the recovery phase, whose faults are not counted.
+    pub(super) fn begin_recovery(&mut self, faults: RecoveryFaults) {
         self.tally.is_over = true;
+        self.recovery = Some(faults);
+    }
+
+    /// Updates the record of the recovery phase's faults.
+    pub(super) fn note_recovery(&mut self, update: impl FnOnce(&mut RecoveryFaults)) {
+        if let Some(faults) = &mut self.recovery {
+            update(faults);
+        }
+    }
+
+    /// From here on, only harm ends the run early.
+    pub(super) fn go_on_until_harm(&mut self) {
+        self.tolerated.get_or_insert_default();
+    }
+
+    /// The problems that did not end the run, oldest first.
+    pub(super) fn tolerated(&self) -> &[Finding] {
+        self.tolerated.as_ref().map_or(&[], |tolerated| &tolerated.findings)
+    }
+
+    /// A problem that has just been detected.
+    pub(super) fn finding(&self, problem: Unhealthy) -> Finding {
+        Finding { problem, time: self.world.now(), actions: self.actions.len(), recovery: self.recovery.clone() }
     }
 
     /// Records that a leader passed the stability check.
@@ -192,10 +233,30 @@ impl RecordedRun {
         self.tally.count_events(&self.scratch);
         self.remember();
         self.conduct.observe(&self.world, &self.scratch);
+        if let Some(mut tolerated) = self.tolerated.take() {
+            let result = self.tolerate(&mut tolerated);
+            self.tolerated = Some(tolerated);
+            return result;
+        }
         if let Some(found) = self.world.violations().get(0) {
             return Err(Unhealthy::Violation(found.violation.clone()));
         }
         self.conduct.lapses().first().map_or(Ok(()), |lapse| Err(Unhealthy::Lapse(lapse.clone())))
+    }
+
+    /// Records the problems of the latest step, and fails if one is harm.
+    fn tolerate(&self, tolerated: &mut Tolerated) -> Result<(), Unhealthy> {
+        let (listed, lapses) = (self.world.violations(), self.conduct.lapses());
+        let new = listed.range(tolerated.violations..listed.len()).map(|found| &found.violation);
+        let new: Vec<_> = new.chain(self.world.unlisted_violations()).collect();
+        let first = new.first().filter(|_| tolerated.violations == 0).map(|&found| Unhealthy::Violation(found.clone()));
+        let harm = HARMS.iter().find_map(|&harm| new.iter().find(|found| found.invariant == harm));
+        // Where the first step with violations has harm, that harm is the whole result.
+        let first = first.filter(|_| harm.is_none());
+        let new_lapses = lapses[tolerated.lapses..].iter().cloned().map(Unhealthy::Lapse);
+        tolerated.findings.extend(first.into_iter().chain(new_lapses).map(|problem| self.finding(problem)));
+        (tolerated.violations, tolerated.lapses) = (listed.len(), lapses.len());
+        harm.map_or(Ok(()), |&found| Err(Unhealthy::Violation(found.clone())))
     }
 
     /// Remembers what was just applied, and what was lost.

@@ -1,6 +1,7 @@
 //! The recovery phase: the order of healing, and the liveness properties that must hold.
 
 use raft_core::{Configuration, Node, NodeId, QuorumRule, Rpc, Rule, Term};
+use serde::Serialize;
 
 use super::clients::KEYS;
 use super::recorded_run::RecordedRun;
@@ -33,14 +34,54 @@ pub(crate) struct Recovery {
     checks_quorum: bool,
 }
 
+/// The faults that a trial injects when it repairs all others.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[non_exhaustive]
+pub struct RecoveryFaults {
+    /// When the earlier faults were repaired and these began.
+    #[serde(rename = "atMs")]
+    #[cfg_attr(feature = "ts", tsify(type = "number"))]
+    pub time: Time,
+    /// Whether all servers lost power and restarted.
+    pub blackout: bool,
+    /// A minority that stays unreachable while the others must work.
+    pub unreachable: Vec<UnreachableServer>,
+    /// When that minority became reachable again, if it did.
+    #[serde(rename = "reconnectedMs")]
+    #[cfg_attr(feature = "ts", tsify(type = "number | null"))]
+    pub reconnected: Option<Time>,
+}
+
+/// A server that stays unreachable during recovery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[non_exhaustive]
+pub struct UnreachableServer {
+    /// Its id.
+    pub server: u64,
+    /// Its fault.
+    pub how: Absence,
+}
+
 /// How a server is unreachable.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Absence {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Absence {
+    /// All its links are cut.
     CutOff,
+    /// It can send, but receives nothing.
     CannotReceive,
+    /// It can receive, but its messages are lost.
     CannotSend,
+    /// It is paused.
     Paused,
 }
+
+/// The number of an outsider that stays reachable.
+const REACHABLE: u64 = 7;
 
 impl Recovery {
     /// Draws the recovery for a seed.
@@ -61,6 +102,13 @@ impl Recovery {
         Self { outsiders: None, is_blackout: false, watch: 2, keeps_leader, has_no_op, checks_quorum }
     }
 
+    /// Leaves out fault `number`: the blackout, and then each outsider. Returns whether there was such a fault.
+    pub(crate) fn remove_fault(&mut self, number: usize) -> bool {
+        let Some(at) = number.checked_sub(1) else { return std::mem::take(&mut self.is_blackout) };
+        let absence = self.outsiders.as_mut().and_then(|absences| absences.get_mut(at));
+        absence.is_some_and(|absence| std::mem::replace(absence, REACHABLE) <= 3)
+    }
+
     /// The same recovery, but always with outsiders, which stay unreachable for a long time.
     pub(crate) fn with_permanent_outsiders(mut self, stream: &mut Stream) -> Self {
         let mut absences = [0; 7];
@@ -77,8 +125,13 @@ impl RecordedRun {
     /// Heals everything, possibly a majority first. The cluster must then elect a stable leader, accept a write,
     /// converge, and hold every acknowledged write.
     pub(crate) fn recover(&mut self, recovery: &Recovery) -> Result<(), Unhealthy> {
-        self.begin_recovery();
         let time = self.fresh_moment();
+        self.begin_recovery(RecoveryFaults {
+            time,
+            blackout: recovery.is_blackout,
+            unreachable: Vec::new(),
+            reconnected: None,
+        });
         self.run_before(time)?;
         for action in Chaos::healing(self.world()) {
             self.act(&action, time)?;
@@ -157,6 +210,9 @@ impl RecordedRun {
     /// return.
     fn run_without(&mut self, outsiders: &[(u64, Absence)], recovery: &Recovery, time: Time) -> Result<(), Unhealthy> {
         let everybody: Vec<_> = self.world().servers().iter().map(|at| at.id().0).collect();
+        self.note_recovery(|faults| {
+            faults.unreachable = outsiders.iter().map(|&(server, how)| UnreachableServer { server, how }).collect();
+        });
         for &(id, absence) in outsiders {
             for &other in everybody.iter().filter(|other| **other != id) {
                 if matches!(absence, Absence::CutOff | Absence::CannotReceive) {
@@ -198,6 +254,7 @@ impl RecordedRun {
             return Err(deposed);
         }
         let is_steady = is_steady && !self.knows_higher(term);
+        self.note_recovery(|faults| faults.reconnected = Some(time));
         self.act(&Action::Heal, time)?;
         for &(server, _) in outsiders.iter().filter(|(_, absence)| *absence == Absence::Paused) {
             self.act(&Action::Resume { server }, time)?;

@@ -20,6 +20,8 @@ pub struct Trial {
     chaos: Chaos,
     habits: Vec<Habit>,
     sabotage: Option<Sabotage>,
+    without: Vec<RuleName>,
+    is_diagnosed: bool,
 }
 
 impl Trial {
@@ -44,7 +46,16 @@ impl Trial {
         let chaos = chaos.without(rules);
         let world =
             World::new(&Scenario::of_cluster(chaos.cluster().clone())).expect("every mix draws a valid cluster");
-        Self { run: RecordedRun::new(world, habits.clone()), chaos, habits, sabotage: None }
+        let run = RecordedRun::new(world, habits.clone());
+        Self { run, chaos, habits, sabotage: None, without: rules.to_vec(), is_diagnosed: false }
+    }
+
+    /// The same trial, but [`Self::failure`] goes on after a violation until harm follows or the trial ends. It returns the
+    /// worst problem, with a [`Failure::diagnosis`].
+    #[must_use]
+    pub const fn diagnosed(mut self) -> Self {
+        self.is_diagnosed = true;
+        self
     }
 
     /// The trial for this chaos, with a bug injected into the code around the nodes.
@@ -133,14 +144,9 @@ impl Trial {
         let end = Time::of_ticks(self.chaos.mix().span_ms);
         let (cluster, recovery, habits) =
             (self.chaos.cluster().clone(), self.chaos.recovery().clone(), self.habits.clone());
-        let mut case = Case { cluster, end, recovers: false, recovery, habits, sabotage: self.sabotage };
-        if let Err(problem) = self.endure() {
-            return Some(Failure::new(case, &self.run, self.actions().len(), problem));
-        }
-        case.recovers = true;
-        let fault_actions = self.actions().len();
-        let problem = self.recover().err()?;
-        Some(Failure::new(case, &self.run, fault_actions, problem))
+        let diagnosed_without = self.is_diagnosed.then(|| self.without.clone());
+        let case = Case { cluster, end, recovers: true, recovery, habits, sabotage: self.sabotage, diagnosed_without };
+        case.run(&mut self.run, &mut self.chaos)
     }
 
     /// The phase of faults. Ends at the first violation.

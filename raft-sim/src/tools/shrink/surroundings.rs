@@ -9,6 +9,9 @@ use crate::tools::chaos::{Case, Failure};
 /// Simplifies one aspect of a case. Returns `false` if it is already simple.
 type Simplify = fn(&mut Case, &mut Actions, &Failure) -> bool;
 
+/// The blackout and seven outsiders.
+const RECOVERY_FAULTS: usize = 8;
+
 /// In the order in which they are tried.
 const ALL: &[Simplify] = &[
     |case, _, _| std::mem::take(&mut case.recovers),
@@ -72,9 +75,16 @@ const ALL: &[Simplify] = &[
 /// Applies simplification `number`. `None` if there are no more, `Some(None)` if it changes nothing.
 #[allow(clippy::option_option, reason = "two different kinds of nothing")]
 pub(super) fn simpler(failure: &Failure, number: usize) -> Option<Option<(Case, Actions)>> {
-    let simplify = ALL.get(number)?;
     let (mut case, mut actions) = (failure.case.clone(), failure.actions.clone());
-    Some(simplify(&mut case, &mut actions, failure).then_some((case, actions)))
+    let has_changed = match ALL.get(number) {
+        Some(simplify) => simplify(&mut case, &mut actions, failure),
+        // A diagnosis lists the faults of the recovery phase, so it should have only those that the failure needs.
+        None if case.recovers && failure.diagnosis().is_some() && number < ALL.len() + RECOVERY_FAULTS => {
+            case.recovery.remove_fault(number - ALL.len())
+        }
+        None => return None,
+    };
+    Some(has_changed.then_some((case, actions)))
 }
 
 fn latency(cluster: &mut ClusterConfig, simple: (Time, Time)) -> bool {

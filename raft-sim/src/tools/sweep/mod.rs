@@ -29,7 +29,7 @@ use crate::base::limits::{MAX_SEED, MAX_SWEEP_TRIALS};
 use crate::base::time::Time;
 use crate::model::rules::RuleName;
 use crate::scenario::Scenario;
-use crate::tools::chaos::{Chaos, Coverage, Dials, FaultKind, Style, Trial, Unhealthy};
+use crate::tools::chaos::{Chaos, Coverage, Diagnosis, Dials, Failure, FaultKind, Style, Trial, Unhealthy};
 use crate::tools::shrink::Shrinker;
 
 /// The configuration of a sweep.
@@ -186,14 +186,20 @@ pub enum TrialOutcome {
 impl SweepResult {
     /// Carries out one trial of a sweep.
     pub fn of(style: Style, seed: u64, config: &SweepConfig) -> Self {
+        Self::run(style, seed, config, false).0
+    }
+
+    fn run(style: Style, seed: u64, config: &SweepConfig, is_diagnosed: bool) -> (Self, Option<Diagnosis>) {
         let chaos = Chaos::new(style, seed).with_dials(&config.dials).guided(config.guided);
         let chaos = if config.outsiders { chaos.with_permanent_outsiders() } else { chaos };
-        let mut trial = Trial::of(chaos, &config.without);
+        let trial = Trial::of(chaos, &config.without);
+        let mut trial = if is_diagnosed { trial.diagnosed() } else { trial };
         if config.covers {
             trial.cover();
         }
         let failure = trial.failure();
         let problem = failure.as_ref().map(|failure| failure.problem().clone());
+        let diagnosis = failure.as_ref().and_then(Failure::diagnosis).cloned();
         let shrunk = failure.filter(|_| config.shrink_runs > 0).map(|failure| {
             let mut shrinker = Shrinker::new(failure);
             shrinker.advance(config.shrink_runs);
@@ -205,7 +211,7 @@ impl SweepResult {
             Some(problem) if problem.liveness().is_some() => TrialOutcome::Liveness,
             Some(_) => TrialOutcome::Violation,
         };
-        Self {
+        let result = Self {
             seed,
             style,
             dials: config.dials.clone(),
@@ -227,7 +233,8 @@ impl SweepResult {
             sim_time: world.now(),
             shrunk,
             trace: format!("{:016x}", world.trace_hash()),
-        }
+        };
+        (result, diagnosis)
     }
 
     /// Whether the trial passed.
@@ -320,17 +327,26 @@ impl Sweep {
     pub fn advance(&mut self, count: u64) -> Vec<SweepResult> {
         self.take(usize::try_from(count).unwrap_or(usize::MAX)).collect()
     }
+
+    /// Runs the next trial as a [diagnosed](Trial::diagnosed) one. A failure comes with its diagnosis.
+    pub fn next_diagnosed(&mut self) -> Option<(SweepResult, Option<Diagnosis>)> {
+        self.run_next(true)
+    }
+
+    fn run_next(&mut self, is_diagnosed: bool) -> Option<(SweepResult, Option<Diagnosis>)> {
+        if self.is_over() {
+            return None;
+        }
+        let (style, seed) = self.trial(self.done());
+        self.next += 1;
+        Some(SweepResult::run(style, seed, &self.config, is_diagnosed))
+    }
 }
 
 impl Iterator for Sweep {
     type Item = SweepResult;
 
     fn next(&mut self) -> Option<SweepResult> {
-        if self.is_over() {
-            return None;
-        }
-        let (style, seed) = self.trial(self.done());
-        self.next += 1;
-        Some(SweepResult::of(style, seed, &self.config))
+        self.run_next(false).map(|(result, _)| result)
     }
 }

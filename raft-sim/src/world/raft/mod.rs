@@ -68,6 +68,8 @@ pub struct World {
     script: Cursor,
     checker: Checker,
     violations: SharedVec<FoundViolation>,
+    /// The first violation of each invariant after `violations` was full. It has no event and is not hashed.
+    unlisted_violations: Vec<Violation>,
     /// The health monitor, if the scenario refers to a health property.
     conduct: Option<Box<Conduct>>,
     /// Measures the run, if the scenario has a condition on a metric.
@@ -155,6 +157,7 @@ impl World {
             script: Cursor::new(scenario.script.clone().into(), scenario.rule),
             checker: Checker::new(servers.len()),
             violations: SharedVec::new(),
+            unlisted_violations: Vec::new(),
             conduct: None,
             metrics: scenario.is_measured().then(|| Box::new(Metrics::new(Metrics::WINDOW))),
             injected_bug: None,
@@ -315,7 +318,10 @@ impl World {
         }
         for violation in self.checker.take_found() {
             if self.violations.len() >= MAX_VIOLATIONS {
-                return;
+                if self.unlisted_violations.iter().all(|known| known.invariant != violation.invariant) {
+                    self.unlisted_violations.push(violation);
+                }
+                continue;
             }
             let server = violation.servers.last().copied();
             let number = self.violations.len() as u32;
@@ -435,6 +441,11 @@ impl World {
     /// The invariant violations so far, oldest first.
     pub const fn violations(&self) -> &SharedVec<FoundViolation> {
         &self.violations
+    }
+
+    /// The first violation of each invariant that [`Self::violations`] had no room for.
+    pub(crate) fn unlisted_violations(&self) -> &[Violation] {
+        &self.unlisted_violations
     }
 
     /// The first violation of each health property. They are checked only if the scenario refers to one.

@@ -50,8 +50,8 @@ export const englishBlock = {
   read: (server: number, block: ReadBlock): string => `S${server} ${waiting(block)}`,
   transfer: (server: number, block: TransferBlock): string =>
     block.type === 'logBehind'
-      ? `S${server} transfers leadership once S${block.target} catches up (matchIndex ${block.matchIndex} of ${block.lastIndex}); ${block.ticks} ${plural(block.ticks, 'tick')} left`
-      : `S${server} has sent TimeoutNow and waits for S${block.target} to start an election; ${block.ticks} ${plural(block.ticks, 'tick')} left`,
+      ? `S${server} transfers leadership once S${block.target} catches up (matchIndex ${block.matchIndex} of ${block.lastIndex}); ${block.ticks} ms left`
+      : `S${server} has sent TimeoutNow and waits for S${block.target} to start an election; ${block.ticks} ms left`,
 };
 
 const vote = (preVote: boolean): string => (preVote ? 'pre-vote' : 'vote');
@@ -59,7 +59,7 @@ const plural = (count: number, noun: string): string => (count === 1 ? noun : `$
 
 export const SENTENCES: Sentences = {
   electionTimeout: (_, who) => `${who} times out: its election timer expired`,
-  electionTimeoutDrawn: ({ ticks }, who) => `${who} picks an election timeout of ${ticks} ${plural(ticks, 'tick')}`,
+  electionTimeoutDrawn: ({ ticks }, who) => `${who} picks an election timeout of ${ticks} ms`,
   becomeFollower: ({ term, leader, reason }, who) =>
     `${who} is a follower in term ${term}${leader === null ? '' : ` (leader S${leader})`}: ${follows(reason)}`,
   becomePreCandidate: ({ term }, who) => `${who} starts a pre-vote for term ${term}`,
@@ -193,7 +193,7 @@ function denies(reason: VoteDenial): string {
         ? `both have last log term ${reason.myTerm}, but its own log is longer (${reason.myIndex} > ${reason.theirIndex})`
         : `its own last log term is higher (${reason.myTerm} > ${reason.theirTerm})`;
     case 'leaderAlive':
-      return `it recently heard from a leader and will not vote for another ${reason.ticks} ${plural(reason.ticks, 'tick')}`;
+      return `it recently heard from a leader and refuses to vote for the next ${reason.ticks} ms`;
   }
 }
 

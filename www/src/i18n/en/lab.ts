@@ -11,8 +11,8 @@ const counted = (count: number, one: string, many = `${one}s`): string =>
 export const lab = {
   start: 'Start',
   cancel: 'Cancel',
-  rulesOff: 'Rules off',
-  rulesNamed: (names: string[]): string => names.join('; ') || 'none',
+  rules: 'Rules',
+  rulesNamed: (names: string[]): string => (names.length === 0 ? 'all on' : `all on except ${names.join('; ')}`),
   wholeNumber: 'Enter a whole number, 0 or more.',
   oneAtLeast: 'Enter 1 or more.',
   /** The worker's message about a rejected field. `null`: there is no translation. */
@@ -34,7 +34,7 @@ export const lab = {
 export const chaos = {
   empty: 'Test Raft with random faults',
   intro:
-    'Each seed generates a cluster, its clients and a mix of faults. The faults then stop, and the cluster must recover. Every trial is checked for safety, liveness and consistency. You can shrink a failure to a few actions and replay it.',
+    'Each seed generates a cluster, its clients and a mix of faults. The faults are then repaired, except that a minority may stay unreachable, and the cluster must recover. Switch a rule off to see what it protects against. You can shrink a failure to the faults that it needs, and replay it.',
   style: 'Fault profile',
   first: 'First seed',
   count: 'Number of seeds',
@@ -71,7 +71,7 @@ export const chaos = {
   failures: (failed: number): string => counted(failed, 'failure'),
   ended: (done: number): string => `${counted(done, 'trial')} completed.`,
   cancelled: (done: number, total: number): string => `Cancelled after ${number(done)} of ${counted(total, 'trial')}.`,
-  allHeld: 'No violations found.',
+  allHeld: 'No safety violation was found.',
   faults: (count: number): string => `${counted(count, 'fault')} injected`,
   fault: {
     drop: 'Message loss',
@@ -106,16 +106,14 @@ export const chaos = {
     sweptWith: (dials: string): string => `Fixed rates: ${dials}.`,
     reset: 'Reset rates',
   },
-  table: 'Failures',
+  table: 'Findings',
   servers: 'Servers',
   anyServers: 'Any',
   column: {
     seed: 'Seed',
     style: 'Profile',
-    broken: 'Violation',
+    broken: 'Result',
     servers: 'Servers',
-    steps: 'Steps',
-    actions: 'Actions',
   },
   rows: (shown: number, all: number): string => `Showing the first ${number(shown)} of ${number(all)}.`,
   property: {
@@ -144,24 +142,20 @@ export const chaos = {
   } as Record<string, string>,
   shrink: 'Shrink',
   shrinkLabel: (seed: number): string => `Shrink seed ${seed}`,
-  shrunkTo: (actions: number): string => `${counted(actions, 'action')} left`,
-  shrunkLabel: (seed: number, actions: number): string => `Seed ${seed}: ${counted(actions, 'action')} left`,
+  shrinkChosen: 'Shrink to the faults that it needs',
+  show: 'Show',
+  showLabel: (seed: number): string => `Show seed ${seed}`,
   found: (seed: number): string => `Seed ${seed}`,
   shrinking: (runs: number, actions: number, before: number): string =>
     `${counted(runs, 'attempt')}, ${number(actions)} of ${counted(before, 'action')} left`,
   shrunk: (actions: number, before: number, runs: number): string =>
-    `Shrunk from ${number(before)} to ${counted(actions, 'action')} in ${counted(runs, 'attempt')}.`,
-  noActions: 'This failure needs no injected fault or client request.',
+    `Shrinking removed ${number(before - actions)} of ${counted(before, 'random action')} in ${counted(runs, 'attempt')}.`,
   cluster: (servers: number, seed: number | null): string =>
     `${counted(servers, 'server')}${seed === null ? '' : `, seed ${seed}`}.`,
   saysStarted: (total: number): string => `Started ${counted(total, 'trial')}.`,
-  saysProgress: (done: number, total: number, failed: number): string =>
-    `${number(done)} of ${counted(total, 'trial')}, ${counted(failed, 'failure')}.`,
-  saysFailure: (seed: number, what: string): string => `First failure: seed ${seed}, ${what}.`,
-  saysEnded: (done: number, failed: number): string =>
-    `Finished: ${counted(done, 'trial')}, ${counted(failed, 'failure')}.`,
+  saysFailure: (seed: number, what: string): string => `First finding: seed ${seed}, ${what}.`,
   saysCancelled: 'Cancelled.',
-  saysShrunk: (actions: number): string => `Shrunk to ${counted(actions, 'action')}.`,
+  saysShrunk: 'Shrinking is done.',
 };
 
 /** Strings of the explorer panel. */

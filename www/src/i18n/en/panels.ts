@@ -1,7 +1,9 @@
 import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
+import { englishAction } from './actions.js';
 import { branches } from './branches.js';
 import { breakpoints } from './breakpoints.js';
+import { diagnosis } from './diagnosis.js';
 import { diagram } from './diagram.js';
 import { englishFact } from './facts.js';
 import { findingInEnglish } from './findings.js';
@@ -111,6 +113,9 @@ export const panelWords = {
   metrics,
   lab,
   chaos,
+  diagnosis,
+  /** An action of any run. `happened` is for the current one. */
+  action: englishAction,
   explorer,
   branches,
   breakpoints,

@@ -40,15 +40,15 @@ export const chineseBlock = {
   read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
   transfer: (server: number, block: TransferBlock): string =>
     block.type === 'logBehind'
-      ? `S${server} 等 S${block.target} 追平日志后转移 Leader（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} 个 tick`
-      : `S${server} 已发送 TimeoutNow，等待 S${block.target} 发起选举；还剩 ${block.ticks} 个 tick`,
+      ? `S${server} 等 S${block.target} 追平日志后转移 Leader（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} ms`
+      : `S${server} 已发送 TimeoutNow，等待 S${block.target} 发起选举；还剩 ${block.ticks} ms`,
 };
 
 const vote = (preVote: boolean): string => (preVote ? '预投票' : '投票');
 
 export const SENTENCES: Sentences = {
   electionTimeout: (_, who) => `${who} 选举超时`,
-  electionTimeoutDrawn: ({ ticks }, who) => `${who} 选定选举超时：${ticks} 个 tick`,
+  electionTimeoutDrawn: ({ ticks }, who) => `${who} 选定选举超时：${ticks} ms`,
   becomeFollower: ({ term, leader, reason }, who) =>
     `${who} 成为任期 ${term} 的 Follower${leader === null ? '' : `（Leader 是 S${leader}）`}：${follows(reason)}`,
   becomePreCandidate: ({ term }, who) => `${who} 为任期 ${term} 发起预投票`,
@@ -169,7 +169,7 @@ function denies(reason: VoteDenial): string {
         ? `最后一条日志的任期同为 ${reason.myTerm}，但自己的日志更长：${reason.myIndex} > ${reason.theirIndex}`
         : `自己最后一条日志的任期更高：${reason.myTerm} > ${reason.theirTerm}`;
     case 'leaderAlive':
-      return `刚收到过 Leader 的消息，再过 ${reason.ticks} 个 tick 才能投票`;
+      return `刚收到过 Leader 的消息，再过 ${reason.ticks} ms 才能投票`;
   }
 }
 

@@ -63,6 +63,8 @@ const LOOKUPS = new Set([
   ...['words', 'ruleName', 'ruleProtects', 'invariantName'],
   ...[
     'happened',
+    'action',
+    'diagnosis.facts',
     'messageLine',
     'hindrances',
     'fact',

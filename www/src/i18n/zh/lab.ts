@@ -44,8 +44,8 @@ const PROBLEMS: readonly Phrase[] = [
 export const lab: PanelWords['lab'] = {
   start: '开始',
   cancel: '取消',
-  rulesOff: '关闭的规则',
-  rulesNamed: (names) => names.join('；') || '无',
+  rules: '规则',
+  rulesNamed: (names) => (names.length === 0 ? '全部开启' : `已关闭 ${names.join('；')}`),
   wholeNumber: '请输入非负整数。',
   oneAtLeast: '至少为 1。',
   refused: (message: string): string | null => first(REFUSALS, message),
@@ -64,7 +64,7 @@ export const lab: PanelWords['lab'] = {
 export const chaos: PanelWords['chaos'] = {
   empty: '用随机故障测试 Raft',
   intro:
-    '每个种子生成一个集群、一组客户端和一组故障。故障停止后，集群必须恢复正常。每次试验都会检查安全性、活性和一致性。失败的试验可以缩减到几个操作后重放。',
+    '每个种子生成一个集群、一组客户端和一组故障。随后故障被修复（少数节点可能仍不可达），集群必须恢复正常。关闭一条规则，就能看到它防止的是什么问题。失败的试验可以缩减到必需的故障后重放。',
   style: '故障模式',
   first: '起始种子',
   count: '种子数量',
@@ -100,7 +100,7 @@ export const chaos: PanelWords['chaos'] = {
   failures: (failed: number): string => `${number(failed)} 次失败`,
   ended: (done) => `已完成 ${number(done)} 次试验。`,
   cancelled: (done, total) => `已取消，完成了 ${number(done)} / ${number(total)} 次试验。`,
-  allHeld: '未发现违例。',
+  allHeld: '未发现违反安全性的情况。',
   faults: (count) => `共注入 ${number(count)} 次故障`,
   fault: {
     drop: '丢包',
@@ -133,10 +133,10 @@ export const chaos: PanelWords['chaos'] = {
     sweptWith: (dials) => `固定频率：${dials}。`,
     reset: '重置频率',
   },
-  table: '失败的试验',
+  table: '发现的问题',
   servers: '节点数',
   anyServers: '不限',
-  column: { seed: '种子', style: '模式', broken: '违反的性质', servers: '节点数', steps: '步数', actions: '操作数' },
+  column: { seed: '种子', style: '模式', broken: '结果', servers: '节点数' },
   rows: (shown: number, all: number): string => `共 ${number(all)} 个，显示前 ${number(shown)} 个。`,
   property: {
     L1: '恰有一个 Leader',
@@ -164,22 +164,20 @@ export const chaos: PanelWords['chaos'] = {
   },
   shrink: '缩减',
   shrinkLabel: (seed: number): string => `缩减种子 ${seed}`,
-  shrunkTo: (actions: number): string => `剩 ${number(actions)} 个操作`,
-  shrunkLabel: (seed: number, actions: number): string => `种子 ${seed}：剩 ${number(actions)} 个操作`,
+  shrinkChosen: '缩减到必需的故障',
+  show: '查看',
+  showLabel: (seed: number): string => `查看种子 ${seed}`,
   found: (seed: number): string => `种子 ${seed}`,
   shrinking: (runs, actions, before) =>
     `已尝试 ${number(runs)} 次，${number(before)} 个操作中还剩 ${number(actions)} 个`,
   shrunk: (actions, before, runs) =>
-    `经过 ${number(runs)} 次尝试，从 ${number(before)} 个操作缩减到 ${number(actions)} 个。`,
-  noActions: '无需注入故障或发送请求即可复现。',
+    `经过 ${number(runs)} 次尝试，从 ${number(before)} 个随机操作中去掉了 ${number(before - actions)} 个。`,
   cluster: (servers: number, seed: number | null): string =>
     `${number(servers)} 个节点${seed === null ? '' : `，种子 ${seed}`}。`,
   saysStarted: (total) => `开始测试，共 ${number(total)} 次试验。`,
-  saysProgress: (done, total, failed) => `已完成 ${number(done)} / ${number(total)} 次试验，${number(failed)} 次失败。`,
-  saysFailure: (seed: number, what: string): string => `第一次失败：种子 ${seed}，${what}。`,
-  saysEnded: (done, failed) => `测试结束：${number(done)} 次试验，${number(failed)} 次失败。`,
+  saysFailure: (seed: number, what: string): string => `第一个问题：种子 ${seed}，${what}。`,
   saysCancelled: '已取消。',
-  saysShrunk: (actions: number): string => `缩减到 ${number(actions)} 个操作。`,
+  saysShrunk: '缩减完成。',
 };
 
 /** Strings of the explorer panel. */

@@ -1,8 +1,10 @@
 import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
 import type { PanelWords } from '../index.js';
+import { chineseAction } from './actions.js';
 import { branches } from './branches.js';
 import { breakpoints } from './breakpoints.js';
+import { diagnosis } from './diagnosis.js';
 import { diagram } from './diagram.js';
 import { chineseFact } from './facts.js';
 import { findingInChinese } from './findings.js';
@@ -104,6 +106,8 @@ export const panelWords: PanelWords = {
   metrics,
   lab,
   chaos,
+  diagnosis,
+  action: chineseAction,
   explorer,
   branches,
   breakpoints,

@@ -1,4 +1,5 @@
 import type { ChaosCommand, ChaosForm, Trial } from '../../model/chaos.js';
+import { type Result, resultOf } from '../../model/diagnosis.js';
 import type { TakeCommand } from '../../model/found-run.js';
 import type { Failure, RuleName, ShrinkProgress, ShrunkFailure, SweepResult } from '../../model/index.js';
 import { failureOf } from '../../state/failure.js';
@@ -10,7 +11,8 @@ import { openWorkshop } from '../../ui/lab/open-workshop.js';
 import { FormError, refusalOf } from '../../ui/lab/refusal.js';
 import { Pace } from '../../util/pace.js';
 import type { SweepConfig, SweepProgress } from '../../workshop.js';
-import { type ChaosState, keyOf, type Sweep } from './chaos.js';
+import { type ChaosState, keyOf, type Sweep, worstFirst } from './chaos.js';
+import { captioned } from './explanation.js';
 import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './stored-state.js';
 
 /** Events that are announced to screen readers. */
@@ -125,14 +127,29 @@ export class ChaosJob implements Resumable {
     const began = performance.now();
     const failures: SweepResult[] = [];
     const faults: Record<string, number> = {};
+    const counts: Partial<Record<Result, number>> = {};
     const { dials = {}, guided = false } = config;
     const onProgress = ({ done, total, failed, results }: SweepProgress) => {
       const status = 'running';
-      const sweep: Sweep = { status, done, total, failed, perSecond: null, failures, faults, without, dials, guided };
+      const sweep: Sweep = {
+        status,
+        done,
+        total,
+        failed,
+        results: counts,
+        perSecond: null,
+        failures,
+        faults,
+        without,
+        dials,
+        guided,
+      };
       if (this.#sweep?.failures !== failures) this.#begin(sweep);
       for (const result of results) {
         for (const [kind, count] of Object.entries(result.faults)) faults[kind] = (faults[kind] ?? 0) + (count ?? 0);
         if (result.outcome === 'ok') continue;
+        const kind = result.diagnosis && resultOf(result.diagnosis);
+        if (kind) counts[kind] = (counts[kind] ?? 0) + 1;
         if (failures.length === 0) this.hooks?.onNews({ kind: 'failure', trial: result });
         if (failures.length < MAX_FAILURES) failures.push(result);
       }
@@ -157,6 +174,7 @@ export class ChaosJob implements Resumable {
 
   #end(status: 'ended' | 'cancelled'): void {
     if (this.#sweep?.status === 'running') this.#sweep = { ...this.#sweep, status };
+    this.#chosen ??= worstFirst(this.#sweep?.failures ?? [])[0] ?? null;
     if (status === 'cancelled') this.hooks?.onNews({ kind: 'cancelled' });
     else if (this.#sweep) this.hooks?.onNews({ kind: 'ended', sweep: this.#sweep });
   }
@@ -184,14 +202,17 @@ export class ChaosJob implements Resumable {
     this.#changed();
     const { without = [], dials = {}, guided = false } = this.#sweep ?? {};
     const { style, seed } = trial;
+    const diagnosis = this.#chosen?.diagnosis;
     try {
       const workshop = await openWorkshop(abort.signal);
       const onProgress = (progress: ShrinkProgress) => {
         this.#shrinkProgress = progress;
         this.#changed();
       };
-      const failed = { style, seed, without: [...without], dials, guided };
-      const failure = await workshop.shrink(failed, { onProgress, signal: abort.signal });
+      const failed = { style, seed, without: [...without], dials, guided, ...(diagnosis && { diagnosis }) };
+      const shrunk = await workshop.shrink(failed, { onProgress, signal: abort.signal });
+      const failure = { ...shrunk, scenario: await captioned(shrunk) };
+      abort.signal.throwIfAborted();
       this.#shrunk.set(keyOf(trial), failure);
       this.hooks?.onNews({ kind: 'shrunk', failure });
     } catch (error) {
@@ -221,7 +242,7 @@ export function configOf(
   const seeds = wholeNumber(count);
   if (seeds === null) throw new FormError('count', 'wholeNumber');
   if (seeds === 0) throw new FormError('count', 'oneAtLeast');
-  return { seeds: [from, from + seeds], style, without: [...without], dials, guided };
+  return { seeds: [from, from + seeds], style, without: [...without], dials, guided, diagnose: true };
 }
 
 function fieldAt(path: string): string | null {

@@ -1,6 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { decimal } from '../../i18n/numbers.js';
 import type { ChaosForm, Trial } from '../../model/chaos.js';
+import { RESULTS, type Result, resultOf } from '../../model/diagnosis.js';
 import { invariantNamed } from '../../model/found-run.js';
 import type { Dials, Failure, RuleName, ShrinkProgress, ShrunkFailure, Style, SweepResult } from '../../model/index.js';
 import {
@@ -14,18 +15,22 @@ import {
   runButtons,
 } from '../../ui/lab/fields.js';
 import { pace } from '../../ui/lab/format.js';
-import { emptyResults, steps, takes } from '../../ui/lab/found.js';
+import { emptyResults, lineList, steps, takes } from '../../ui/lab/found.js';
 import css from '../../ui/lab/lab.css?inline';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { neededFaults, symptomTitle } from './explanation.js';
 import ratesCss from './fault-rates.css?inline';
 import { ratesField, ratesText } from './fault-rates.js';
+import { resultCounts, sweepVerdict, trialVerdict } from './verdict.js';
 
 export interface Sweep {
   status: 'running' | 'ended' | 'cancelled';
   done: number;
   total: number;
   failed: number;
+  /** How many of the failed trials had each result. Absent, like the diagnoses, in a sweep that 4b4f5f8 stored. */
+  results?: Readonly<Partial<Record<Result, number>>>;
   perSecond: number | null;
   failures: readonly SweepResult[];
   /** How often each kind of fault occurred in all trials together. */
@@ -54,6 +59,12 @@ export interface ChaosState {
 
 export const keyOf = ({ style, seed }: Trial): string => `${style} ${seed}`;
 
+/** Failures by result, and then in the order in which they were found. */
+export function worstFirst(failures: readonly SweepResult[]): SweepResult[] {
+  const rank = ({ diagnosis }: SweepResult) => (diagnosis ? RESULTS.indexOf(resultOf(diagnosis)) : 0);
+  return failures.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /** Rows of the table of failures. */
 const MAX_ROWS = 100;
 
@@ -67,8 +78,12 @@ export class ChaosView extends PanelView {
   /** The failure that was last scrolled into view, and its shrunk form at that time. */
   #seen: readonly [chosen: SweepResult | null, small: ShrunkFailure | undefined] | null = null;
 
-  constructor(host: PanelHost) {
+  readonly #home: () => URL | null;
+
+  /** `home` gives the site that has the lessons. */
+  constructor(host: PanelHost, home: () => URL | null) {
     super(host);
+    this.#home = home;
     this.root.classList.add('lab');
     adopt(this.root, css);
     adopt(this.root, ratesCss);
@@ -146,7 +161,7 @@ export class ChaosView extends PanelView {
     const parts = [
       words.progress(done, total),
       ...(perSecond === null ? [] : [words.pace(pace(perSecond))]),
-      words.failures(failed),
+      ...resultCounts(sweep, this.t),
     ];
     return html`
       ${
@@ -155,10 +170,7 @@ export class ChaosView extends PanelView {
               <progress max=${total} value=${done} aria-label=${words.running}></progress>
               <p>${parts.join(' · ')}</p>
             </div>`
-          : html`<div class="lab-verdict ${failed > 0 ? 'broken' : status === 'ended' ? 'ok' : 'limit'}">
-              <p>${status === 'ended' ? words.ended(done) : words.cancelled(done, total)} ${failed > 0 ? html`<b>${words.failures(failed)}</b>` : words.allHeld}
-                ${perSecond === null ? nothing : html`<span class="quiet">${words.pace(pace(perSecond))}</span>`}</p>
-            </div>`
+          : sweepVerdict(sweep, { t: this.t, home: this.#home() })
       }
       ${dials === null ? nothing : html`<p class="quiet">${words.dials.sweptWith(dials)}</p>`}
       ${sweep.guided ? html`<p class="quiet">${words.wasGuided}</p>` : nothing}
@@ -185,7 +197,7 @@ export class ChaosView extends PanelView {
     const { column } = words;
     const sizes = [...new Set(failures.map(({ servers }) => servers))].sort((a, b) => a - b);
     const fitting = failures.filter(({ servers }) => this.#servers === 0 || servers === this.#servers);
-    const rows = fitting.slice(0, MAX_ROWS);
+    const rows = worstFirst(fitting).slice(0, MAX_ROWS);
     const isMixed = failures.some(({ style }) => style !== failures[0]?.style);
     // Beyond `MAX_FAILURES`, only the total is known.
     const all = this.#servers === 0 ? failed : failed > failures.length ? 0 : fitting.length;
@@ -199,7 +211,7 @@ export class ChaosView extends PanelView {
       </div>
       <div class="lab-table scroller" tabindex="0" role="region" aria-label=${words.table}>
         <table>
-          <thead><tr><th scope="col">${column.seed}</th><th scope="col" class="words">${column.broken}</th><th scope="col"><span class="visually-hidden">${words.shrink}</span></th>${isMixed ? html`<th scope="col" class="words">${column.style}</th>` : nothing}<th scope="col">${column.servers}</th><th scope="col">${column.actions}</th><th scope="col">${column.steps}</th></tr></thead>
+          <thead><tr><th scope="col">${column.seed}</th><th scope="col" class="words">${column.broken}</th><th scope="col"><span class="visually-hidden">${words.shrink}</span></th>${isMixed ? html`<th scope="col" class="words">${column.style}</th>` : nothing}<th scope="col">${column.servers}</th></tr></thead>
           <tbody>${rows.map((trial) => this.#row(trial, state, isMixed))}</tbody>
         </table>
       </div>
@@ -213,16 +225,17 @@ export class ChaosView extends PanelView {
     const isBusy = isChosen && shrinking !== null;
     // One button for both, so that the focus stays where it is.
     const button = html`<button type="button" class="small" data-do=${small ? 'choose' : 'shrink'} aria-pressed=${small ? String(isChosen) : nothing} aria-disabled=${isBusy ? 'true' : nothing}
-      aria-label=${small ? words.shrunkLabel(trial.seed, small.actions) : words.shrinkLabel(trial.seed)}
-      @click=${() => isBusy || this.emit('chaos', { do: small ? 'choose' : 'shrink', trial })}>${small ? words.shrunkTo(small.actions) : words.shrink}</button>`;
+      aria-label=${small ? words.showLabel(trial.seed) : words.shrinkLabel(trial.seed)}
+      @click=${() => isBusy || this.emit('chaos', { do: small ? 'choose' : 'shrink', trial })}>${small ? words.show : words.shrink}</button>`;
     return html`<tr class=${isChosen ? 'chosen' : ''} data-seed=${trial.seed}>
-      <th scope="row">${trial.seed}</th><td class="words">${this.#broken(trial)}</td><td>${button}</td>
-      ${isMixed ? html`<td class="words">${words.styles[trial.style]}</td>` : nothing}<td>${trial.servers}</td><td>${decimal(trial.actions)}</td><td>${decimal(trial.steps)}</td>
+      <th scope="row">${trial.seed}</th><td class="words">${this.#result(trial)} ${failureTitle(trial, this.t)}</td><td>${button}</td>
+      ${isMixed ? html`<td class="words">${words.styles[trial.style]}</td>` : nothing}<td>${trial.servers}</td>
     </tr>`;
   }
 
-  #broken({ property = '', problem = '' }: { property?: string; problem?: string }): string {
-    return propertyName(this.t, property, problem);
+  #result({ diagnosis }: SweepResult): TemplateResult | typeof nothing {
+    const result = diagnosis && resultOf(diagnosis);
+    return result ? html`<span class="lab-result ${result}">${this.t.diagnosis.results[result]}</span>` : nothing;
   }
 
   #choose(servers: number): void {
@@ -236,12 +249,18 @@ export class ChaosView extends PanelView {
     const { t } = this;
     const words = t.chaos;
     const small = shrunk.get(keyOf(trial));
-    const problem = small?.problem ?? trial.problem ?? '';
-    return html`<section class="found" aria-label=${words.found(trial.seed)}>
-      <h3>${words.found(trial.seed)} · ${this.#broken(small ?? trial)}</h3>
-      <p>${t.lab.problem(problem)}</p>
+    const shown = small ?? trial;
+    const { diagnosis, problem = '' } = shown;
+    const shrink = () => {
+      this.emit('chaos', { do: 'shrink', trial });
+      this.#focusRow();
+    };
+    return html`<section class="found ${diagnosis ? resultOf(diagnosis) : ''}" aria-label=${words.found(trial.seed)}>
+      <h3>${words.found(trial.seed)} · ${failureTitle(shown, t)}</h3>
+      ${diagnosis ? trialVerdict(diagnosis, { t, home: this.#home() }) : html`<p>${t.lab.problem(problem)}</p>`}
       ${shrinking === null ? nothing : this.#shrinking(shrinking)}
       ${small ? this.#small(small) : nothing}
+      ${small || shrinking ? nothing : html`<button type="button" class="primary" data-do="shrink-chosen" @click=${shrink}>${words.shrinkChosen}</button>`}
     </section>`;
   }
 
@@ -257,17 +276,25 @@ export class ChaosView extends PanelView {
 
   #cancelShrink(): void {
     this.emit('chaos', { do: 'cancelShrink' });
-    // The Cancel button disappears, so the focus returns to the Shrink button.
+    this.#focusRow();
+  }
+
+  /** The pressed button disappears, so the focus moves to the button in the failure's row. */
+  #focusRow(): void {
     this.root.querySelector<HTMLElement>('tr.chosen button')?.focus();
   }
 
-  #small({ scenario, property, actions, actionsBefore, runs }: ShrunkFailure): TemplateResult {
+  #small(failure: ShrunkFailure): TemplateResult {
+    const { scenario, property, actions, actionsBefore, runs, diagnosis } = failure;
     const { t } = this;
     const words = t.chaos;
     const { servers, seed = null } = scenario.cluster;
+    const faults = neededFaults(failure, t);
+    const listed = faults.length === 0 ? html`<p>${t.diagnosis.noFaults}</p>` : lineList(faults, t);
     return html`
-      <p class="quiet">${words.shrunk(actions, actionsBefore, runs)} ${words.cluster(servers, seed)}</p>
-      ${actions === 0 ? html`<p>${words.noActions}</p>` : steps(scenario, t)}
+      <h4>${t.diagnosis.needs}</h4>
+      ${diagnosis ? listed : steps(scenario, t)}
+      <p class="quiet">${words.cluster(servers, seed)} ${actionsBefore > actions ? words.shrunk(actions, actionsBefore, runs) : nothing}</p>
       ${takes(
         {
           play: () => this.emit('visit', { scenario, breaks: property, play: true }),
@@ -279,8 +306,12 @@ export class ChaosView extends PanelView {
   }
 }
 
-/** The name of a violated invariant, liveness property, health property or consistency level. */
-export function propertyName(t: PanelHost['t'], property: string, problem: string): string {
+/** What went wrong. Without a diagnosis, the name of the property that failed. */
+export function failureTitle(
+  { diagnosis, property = '', problem = '' }: Pick<SweepResult, 'diagnosis' | 'property' | 'problem'>,
+  t: PanelHost['t'],
+): string {
+  if (diagnosis) return symptomTitle(diagnosis.symptom, t);
   const named = invariantNamed(problem);
   const name = named === null ? (t.chaos.property[property] ?? property) : t.invariantName(property, named);
   return /^[A-Z]\d+$/.test(property) ? `${name} (${property})` : name;

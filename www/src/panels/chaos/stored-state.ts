@@ -1,5 +1,6 @@
 import * as is from '../../engine/arguments.js';
 import type { ChaosForm, Trial } from '../../model/chaos.js';
+import { RESULTS } from '../../model/diagnosis.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
 import { amount, count, having, orNull, rules, scenario, text } from '../../state/stored-shapes.js';
 import type { Sweep } from './chaos.js';
@@ -19,13 +20,30 @@ export interface ChaosNotes {
 }
 
 const dials = is.record(is.oneOf(...DIALS), count);
+const symptom = having({ property: is.text, atMs: amount, facts: is.list(having({ type: is.text }), 2) });
+const unreachable = having({ server: count, how: is.oneOf('cutOff', 'cannotReceive', 'cannotSend', 'paused') });
+const diagnosis = having(
+  {
+    severity: is.oneOf('harm', 'violation', 'progress'),
+    symptom,
+    firstViolation: symptom,
+    allowedBy: rules,
+    recovery: having({
+      atMs: amount,
+      blackout: is.boolean,
+      unreachable: is.list(unreachable),
+      reconnectedMs: orNull(amount),
+    }),
+  },
+  ['severity', 'symptom', 'allowedBy'],
+);
 const trial = { style: is.text, seed: count };
 const numbers = { servers: count, actions: count, steps: count };
-const failure = having<SweepResult>({ ...trial, ...numbers, property: text, problem: text }, [
+const failure = having<SweepResult>({ ...trial, ...numbers, property: text, problem: text, diagnosis }, [
   ...Object.keys(trial),
   ...Object.keys(numbers),
 ]);
-const sweep = having<Sweep>({
+const sweepFields = {
   status: is.oneOf('running', 'ended', 'cancelled'),
   done: count,
   total: count,
@@ -36,15 +54,20 @@ const sweep = having<Sweep>({
   without: rules,
   dials,
   guided: is.boolean,
-});
-const left = having<ShrunkFailure>({
+};
+const sweep = having<Sweep>(
+  { ...sweepFields, results: is.record(is.oneOf(...RESULTS), count) },
+  Object.keys(sweepFields),
+);
+const leftFields = {
   property: text,
   problem: text,
   runs: count,
   actions: count,
   actionsBefore: count,
   scenario,
-});
+};
+const left = having<ShrunkFailure>({ ...leftFields, diagnosis }, Object.keys(leftFields));
 
 export const chaosNotes = having<ChaosNotes>({
   form: having({ style: is.text, first: is.text, count: is.text, dials, guided: is.boolean }),

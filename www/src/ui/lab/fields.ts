@@ -68,23 +68,23 @@ export function checkField(
     @change=${(event: Event) => onChange((event.target as HTMLInputElement).checked)} /> <span>${label}</span></label>`;
 }
 
-/** A collapsible list of rules. Its summary names those that are off. */
+/** A collapsible list of switches, as in the Rules tab. Its summary names the rules that are off. */
 export function rulesField(
-  host: FormHost,
+  { t, id, refusal }: FormHost,
   rules: readonly RuleName[],
   off: readonly RuleName[],
   onChange: (off: RuleName[]) => void,
 ): TemplateResult {
-  const { t, id, refusal } = host;
   const wrong = refusal?.field === 'rules';
   const named = t.lab.rulesNamed(off.map((rule) => t.ruleName(rule)));
-  const toggle = (rule: RuleName, isOff: boolean) =>
-    onChange(rules.filter((one) => (one === rule ? isOff : off.includes(one))));
+  const toggle = (rule: RuleName, isOn: boolean) =>
+    onChange(rules.filter((one) => (one === rule ? !isOn : off.includes(one))));
+  const ruleSwitch = (rule: RuleName) =>
+    html`<label class="check"><input type="checkbox" role="switch" class="switch" name="rule-${rule}" .checked=${!off.includes(rule)}
+      @change=${(event: Event) => toggle(rule, (event.target as HTMLInputElement).checked)} /> <span>${t.ruleName(rule)}</span></label>`;
   return html`<details class="rules-off">
-      <summary>${t.lab.rulesOff}: <b>${named}</b></summary>
-      <div class="rule-checks" role="group" aria-label=${t.lab.rulesOff}>
-        ${rules.map((rule) => checkField(host, `off-${rule}`, t.ruleName(rule), off.includes(rule), (isOff) => toggle(rule, isOff)))}
-      </div>
+      <summary>${t.lab.rules}: <b>${named}</b></summary>
+      <div class="rule-checks" role="group" aria-label=${t.lab.rules}>${rules.map(ruleSwitch)}</div>
     </details>
     ${wrong ? refusalText(t, fieldId(id, 'rules'), refusal) : nothing}`;
 }

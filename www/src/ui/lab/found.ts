@@ -21,17 +21,31 @@ export function steps(scenario: Scenario, t: PanelStrings): TemplateResult | typ
 }
 
 function list(all: readonly Step[], t: PanelStrings): TemplateResult {
-  const more = all.length - MAX_LINES;
-  return html`
-    <ol class="steps">${all.slice(0, MAX_LINES).map((step) => line(step, t))}</ol>
-    ${more > 0 ? html`<p class="quiet">${t.lab.moreSteps(more)}</p>` : nothing}`;
+  return lineList(
+    all.map((step) => actionLine(step, t)),
+    t,
+  );
 }
 
-function line({ timeMs, action }: Step, t: PanelStrings): TemplateResult {
-  return html`<li><div class="step">
+/** Something that happens in a found run. */
+export interface Line {
+  timeMs: number | null;
+  text: string;
+}
+
+export function actionLine({ timeMs, action }: Step, t: PanelStrings): Line {
+  return { timeMs, text: t.action(action) };
+}
+
+export function lineList(all: readonly Line[], t: PanelStrings): TemplateResult {
+  const more = all.length - MAX_LINES;
+  const line = ({ timeMs, text }: Line) => html`<li><div class="step">
     ${timeMs === null ? nothing : html`<span class="when">${t.ms(timeMs)}</span>`}
-    <span>${t.happened({ kind: 'acted', data: action, server: null })}</span>
+    <span>${text}</span>
   </div></li>`;
+  return html`
+    <ol class="steps">${all.slice(0, MAX_LINES).map(line)}</ol>
+    ${more > 0 ? html`<p class="quiet">${t.lab.moreSteps(more)}</p>` : nothing}`;
 }
 
 /** What the results column shows before the first run. */

@@ -1,0 +1,72 @@
+import type { diagnosis as english } from '../en/diagnosis.js';
+import { decimal } from '../numbers.js';
+
+const named = (rules: string[]): string => rules.map((rule) => `“${rule}”`).join('和');
+
+export const diagnosis: typeof english = {
+  results: { unexplained: '原因不明', harm: '造成危害', violation: '未造成危害', expected: '符合预期' },
+  counts: {
+    unexplained: (count) => `${decimal(count)} 次试验失败且原因不明。`,
+    harm: (count) => `${decimal(count)} 次试验造成了实际危害。`,
+    violation: (count) => `${decimal(count)} 次试验违反了不变式，但没有造成危害。`,
+    expected: (count) => `${decimal(count)} 次试验出现停滞或额外开销，这是关闭相应规则后的预期行为。`,
+  },
+  causes: {
+    unexplained: () =>
+      '已关闭的规则都无法解释这个结果。可能是本实现的 bug，也可能是故障太重，集群来不及在限定时间内恢复。',
+    harm: (rules) => `关闭${named(rules)}后就可能出现这种情况。`,
+    violation: (rules) =>
+      `关闭${named(rules)}后就可能出现这种情况。试验继续运行，但没有造成危害：同一任期没有两个 Leader，没有丢失写入，也没有过期读。课程演示了这条规则防止的问题。`,
+    expected: (rules) => `关闭${named(rules)}时，这是预期行为，没有丢失数据。`,
+  },
+  deafLeader: '只能发、不能收的 Leader 无法提交日志，但它的心跳让其他节点不会发起选举。',
+  noHarmYet: '虽然关闭了安全规则，但随机故障没有造成危害。对应的课程演示了会造成危害的故障序列。',
+  lesson: (rule) => `课程：${rule}`,
+  at: (time, text) => `${time} 时：${text}`,
+  firstViolation: (time, title) => `最早的征兆出现在 ${time}：${title}。`,
+  facts: (facts) => `${facts.join('；')}。`,
+  symptoms: {
+    I1: ['同一任期出现两个 Leader'],
+    I2: ['Leader 改写了自己的日志'],
+    I3: ['两份日志有相同的条目，此前的内容却不同'],
+    I4: ['新 Leader 缺少已提交的日志'],
+    I5: ['节点应用了不同的命令'],
+    I28: ['已确认的写入丢失'],
+    I29: ['过期读（stale read）'],
+    I30: ['命令被重复或乱序应用'],
+    L1: ['没有可用的 Leader', '互相连通的多数派在十个选举超时内没有确定唯一的 Leader。'],
+    L2: ['客户端得到的写入结果有误', '已确认的写入不在日志中，或者已报告失败的写入出现在日志中。'],
+    L3: ['日志没有收敛', '写入后过了十个选举超时，各节点的日志或 commitIndex 仍不一致。'],
+    L4: ['请求没有完成', '客户端请求在十个选举超时内没有完成。'],
+    L5: ['成员变更没有完成', '写入后过了十个选举超时，集群仍处于联合配置。'],
+    L6: ['正常的 Leader 被迫退位', 'Leader 与多数派连通，却失去了 Leader 身份。'],
+    C1: ['没有选出 Leader', '多数节点在运行，但十个选举超时内没有选出 Leader。'],
+    C2: ['选举打断了正常的 Leader', '多数派仍在跟随 Leader 时，有节点发起了选举。'],
+    C3: ['被隔离的 Leader 没有退位', 'Leader 在一个选举超时内没有收到多数派的响应，却没有退位。'],
+    C4: ['日志修复缓慢', 'Leader 查找与 Follower 日志的分歧点时，每个任期用了不止一次往返。'],
+    C5: ['旧任期的日志迟迟没有提交', '没有新的写入，新 Leader 就无法提交之前任期的日志。'],
+    C6: ['Leader 发送过快', '发往某个 Follower 的在途 AppendEntries 超过了窗口。'],
+    C7: ['节点停止响应', '节点生成快照期间没有处理消息。'],
+    C8: ['写入排队等待磁盘', '每次写入都要单独等待一次 fsync。'],
+    C9: ['新投票成员尚未追上日志', 'Leader 还不知道该节点有任何日志，就给了它投票权。'],
+    linearizable: ['客户端看到的结果互相矛盾', '任何操作顺序都无法解释客户端看到的结果：历史不满足线性一致性。'],
+    'monotonic-reads': ['读到的数据倒退', '客户端读到了比之前更旧的值。'],
+    'read-your-writes': ['客户端没有读到自己的写入', '客户端的写入已经完成，却读到了写入之前的值。'],
+    audit: ['最终检查未通过', '节点的状态与已提交的日志不一致，或者运行无法结束。'],
+  },
+  needs: '复现条件',
+  noFaults: '无需任何故障或客户端请求即可复现。',
+  loss: (percent) => `网络丢弃 ${percent}% 的消息`,
+  duplicates: (percent) => `网络重复投递 ${percent}% 的消息`,
+  jitter: (fromMs, toMs) => `消息延迟为 ${fromMs} 到 ${toMs} ms，可能乱序`,
+  slowDisks: (ms) => `写盘最多耗时 ${ms} ms`,
+  repaired: '之前的故障全部修复',
+  blackout: '所有节点同时断电并重启',
+  unreachable: {
+    cutOff: (server) => `此后 S${server} 与其他节点隔离`,
+    cannotReceive: (server) => `此后 S${server} 只能发送，不能接收`,
+    cannotSend: (server) => `此后 S${server} 只能接收，不能发送`,
+    paused: (server) => `此后 S${server} 保持暂停`,
+  },
+  reconnected: '所有节点恢复连通',
+};
