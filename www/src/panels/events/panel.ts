@@ -1,6 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { EventView } from '../../model/index.js';
+import { isSpareIn } from '../../model/spares.js';
 import { debugButton } from '../../ui/debug-button.js';
 import css from '../../ui/event-list.css?inline';
 import { eventText } from '../../ui/event-row.js';
@@ -28,7 +29,12 @@ export const mount: Mount = ({ store, root, t, invalidate }) => {
     </li>`;
   return {
     update(cluster) {
-      const events = feed.latest(cluster, filter, store.state.playing);
+      const latest = feed.latest(cluster, filter, store.state.playing);
+      const frame = cluster.frame();
+      // A spare is not on the stage, but its timers run.
+      const events = latest.filter(
+        ({ kind, server }) => kind === 'acted' || server === null || !isSpareIn(frame, server),
+      );
       render(
         html`
           <div class="event-filter">${checkbox('messages', t.showMessages)} ${checkbox('details', t.showDetails)}</div>
