@@ -50,6 +50,8 @@ pub struct Timeline<W: Course = World> {
     recent: Vec<(BranchId, W)>,
     /// The moment that is shown: at or after the last step, before the next.
     shown: Time,
+    /// The branch, world and time of the cursor that is not in use. See [`Timeline::swap_cursors`].
+    other_cursor: Option<(BranchId, W, Time)>,
     scratch: Vec<Event<W::Kind>>,
 }
 
@@ -120,6 +122,7 @@ impl<W: Course> Timeline<W> {
             world,
             recent: Vec::new(),
             shown: Time(0),
+            other_cursor: None,
             scratch: Vec::new(),
         })
     }
@@ -377,6 +380,16 @@ impl<W: Course> Timeline<W> {
             self.show(end_time);
         }
         Ok(())
+    }
+
+    /// Exchanges the current moment with a second one, which starts as a copy of it. Use the second cursor to read
+    /// another step or branch: swapping again returns to the first one exactly, without a replay.
+    pub fn swap_cursors(&mut self) {
+        let (branch, world, shown) =
+            self.other_cursor.get_or_insert_with(|| (self.current, self.world.clone(), self.shown));
+        mem::swap(&mut self.current, branch);
+        mem::swap(&mut self.world, world);
+        mem::swap(&mut self.shown, shown);
     }
 
     fn show(&mut self, time: Time) {

@@ -104,6 +104,12 @@ impl Simulation {
         self.timeline.seek_time(time(time_ms)?).map_err(thrown)
     }
 
+    /// Exchanges the current moment with a second one, so that another step can be read without moving the run.
+    #[wasm_bindgen(js_name = swapCursors)]
+    pub fn swap_cursors(&mut self) {
+        self.timeline.swap_cursors();
+    }
+
     /// The last recorded step of the current branch at or before a time.
     #[wasm_bindgen(js_name = stepAt)]
     pub fn step_at(&self, time_ms: f64) -> JsResult<u32> {

@@ -60,6 +60,18 @@ impl ContrastSimulation {
         self.timeline.seek_time(time(time_ms)?).map_err(thrown)
     }
 
+    /// Exchanges the current moment with a second one, so that another step can be read without moving the run.
+    #[wasm_bindgen(js_name = swapCursors)]
+    pub fn swap_cursors(&mut self) {
+        self.timeline.swap_cursors();
+    }
+
+    /// The last recorded step of the current branch at or before a time.
+    #[wasm_bindgen(js_name = stepAt)]
+    pub fn step_at(&self, time_ms: f64) -> JsResult<u32> {
+        Ok(self.timeline.step_at(time(time_ms)?))
+    }
+
     /// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
     #[wasm_bindgen(unchecked_return_type = "ActOutcome")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> JsResult<JsValue> {
