@@ -105,7 +105,7 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
   await reaches(0, false);
   await element.evaluate((node: Contrast) => node.goTo(4));
   await reaches(4, true);
-  expect(await element.locator('.replica-mark.crashed').count()).toBe(0);
+  expect(await element.locator('[data-server].crashed').count()).toBe(0);
 
   const harmWith = (r: number, w: number) =>
     element.evaluate(
@@ -117,8 +117,7 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
         await ready();
         const scenario = structuredClone(node.cluster?.scenario);
         Object.assign(scenario?.cluster.design ?? {}, sizes);
-        node.load(scenario ?? {});
-        await ready();
+        await node.load(scenario ?? {});
         node.seek(Number.MAX_SAFE_INTEGER);
         return [node.cluster?.view().staleReads, node.cluster?.view().conflicts, node.moments.length];
       },
@@ -126,6 +125,23 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
     );
   expect(await harmWith(1, 1)).toEqual([8, 6, 0]);
   expect(await harmWith(1, 5)).toEqual([0, 0, 0]);
+  expect(problems).toEqual([]);
+});
+
+test('the stage has the menus of a Raft run, with failover in place of the election timeout', async () => {
+  const { element, problems } = await open('async-primary&start=1');
+  const choose = async (server: number, name: string) => {
+    await element.locator(`[data-server="${server}"]`).click();
+    await element.getByRole('menuitem', { name }).click();
+  };
+  await choose(1, 'Isolate');
+  await choose(2, 'Promote');
+  expect(await element.locator('[data-server="2"]').getAttribute('aria-label')).toContain('S2, Primary, epoch 2');
+  await element.locator('.heal-wall').click();
+  expect(await element.evaluate((node: Contrast) => node.cluster?.view().cut)).toEqual([]);
+  // What only a Raft run can serve is not offered.
+  expect(await element.getByRole('tab').allTextContents()).toEqual(['Inspect', 'Events']);
+  expect(await element.locator('.corner button:visible').count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -217,7 +233,7 @@ test('another language goes on with the run, and another experiment brings the p
   const before = await count(element, 'staleReads');
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="judge"]').textContent()).toMatch(/\p{Script=Han}/u);
-  expect(await element.locator('[data-do="variant"]').inputValue()).toBe('1');
+  expect(await element.locator('[data-do="variant"]').inputValue()).toBe(await element.getAttribute('variant'));
   expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(300);
   expect(await count(element, 'staleReads')).toBe(before);
   await page.locator('#experiments').selectOption('scenario=split-brain');

@@ -277,3 +277,21 @@ test('<raft-contrast>: attributes, events, methods, parts and custom properties'
   expect(await element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
   expect(problems).toEqual([]);
 });
+
+test.each([
+  ['raft-playground', 'controls', 'split-brain'],
+  ['raft-contrast', '', 'write-all'],
+])('<%s>: load and goTo resolve to whether their run or moment is shown', async (tag, attributes, id) => {
+  const { page, element, problems } = await embed(`<${tag} ${attributes} scenario="${id}"></${tag}>`);
+  await next(page, 'ready');
+  const scenario = readFileSync(new URL(`../../scenarios/${id}.json`, import.meta.url), 'utf8');
+  const answers = await element.evaluate(async (node: Playground, text) => {
+    const first = node.cluster;
+    const [superseded, loaded, moment] = [node.load(text), node.load(text), node.goTo('50ms')];
+    const shown = [await superseded, await loaded, node.cluster !== first, await moment, node.cluster?.view().timeMs];
+    return [...shown, await node.goTo('later'), await node.load('{ "cluster": 1 }')];
+  }, scenario);
+  expect(answers).toEqual([false, true, true, true, 50, false, false]);
+  expect(await page.evaluate(() => heard.error?.length)).toBe(2);
+  expect(problems).toEqual([]);
+});

@@ -29,7 +29,7 @@ test.for([
   ['its language', /assets\/zh-/, figure('lang="zh"'), /无法加载/],
   ['its scenario', /assets\/figure-8-/, figure(), /could not be started/],
   ['a view', /assets\/panels?-/, figure(), /could not be loaded/],
-  ['the code of another design', /assets\/baseline-/, CONTRAST, /could not be loaded/],
+  ['the code of another design', /assets\/contrast-/, CONTRAST, /could not be loaded/],
   ['the scenario of another design', /assets\/write-all-/, CONTRAST, /could not be loaded/],
 ] as const)('a figure says so if %s is missing', async ([, missing, markup, message]) => {
   const page = await openWithout(missing, markup);

@@ -8,7 +8,7 @@ import { manualPages } from '../../scripts/docs/pages.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../scripts/docs/source.mjs';
 import { at } from '../../scripts/lib/paths.mjs';
 import { optionsIn } from './element/fences.js';
-import { openSource, type Source } from './state/source.js';
+import { openCluster, type Source } from './state/source.js';
 import { runProgram } from './testing/examples.js';
 import { parseJsonc } from './util/json.js';
 import { Workshop } from './workshop.js';
@@ -85,7 +85,7 @@ function programsOf(blocks: Block[]): Block[] {
 
 async function expectToRun(source: Source): Promise<void> {
   const { scenario, variant, rule } = optionsIn(source.script ?? '');
-  const cluster = await openSource({
+  const cluster = await openCluster({
     ...source,
     scenario: source.scenario ?? scenario,
     variant: source.variant ?? variant,

@@ -1,16 +1,19 @@
+import { languageOf } from './element/attributes.js';
+import { Controller } from './element/controller.js';
 import { showLoadFailure } from './element/load-failure.js';
 import { json } from './engine/arguments.js';
+import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
-import { RaftError } from './engine/error.js';
+import type { FigureOptions } from './model/figure.js';
 import type { RaftMoment } from './raft-playground.js';
-import type { Baseline } from './shell/baseline.js';
-import type { BaselineSource } from './shell/baseline-source.js';
 
 /** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
-const DEFAULT_SPEED = 0.04;
-let instances = 0;
+const LESSON: FigureOptions = {
+  ...{ show: 'ring history', controls: true, isLesson: true },
+  ...{ compare: false, loop: false, start: null, end: null },
+};
 
 /**
  * A cluster that replicates data without Raft, for comparison.
@@ -41,174 +44,116 @@ let instances = 0;
 export class RaftContrast extends Base {
   static readonly observedAttributes = ['scenario', 'variant', 'start', 'end', 'layout', 'lang'];
 
-  readonly #id = `raft-contrast-${++instances}`;
-  #baseline: Baseline | null = null;
-  /** Aborted when attributes change or the element is removed, so that the latest request wins. */
-  #request = new AbortController();
-  /** The scenario that `load` was given. */
-  #text: string | undefined;
-  /** The run that is wanted. `null`: the attributes have to be read again. */
-  #source: BaselineSource | null = null;
-  /** Calls that wait for the run that is on its way. `null`: it has been opened. */
-  #queue: ((baseline: Baseline) => void)[] | null = [];
-  #observer: IntersectionObserver | undefined;
-  #visible = true;
+  readonly #controller: Controller = new Controller(this, {
+    code: () => import('./shell/contrast.js'),
+    poster: () => {
+      const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
+      root.replaceChildren(document.createElement('slot'));
+      return root;
+    },
+    source: (text) => {
+      const [scenario, variant, end] = ['scenario', 'variant', 'end'].map(
+        (name) => this.getAttribute(name) ?? undefined,
+      );
+      return text === undefined ? { scenario, variant, end } : { text };
+    },
+    figure: () => (this.getAttribute('layout') === 'lesson' ? LESSON : null),
+    isPlain: () => false,
+    start: () => (this.#controller.isLoaded ? null : this.getAttribute('start')),
+    dropsCalls: true,
+    onDownloadFailure: () => showLoadFailure(this, languageOf(this)),
+    notify: (type, detail) => {
+      const notify = (detail?: unknown) =>
+        this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
+      // Its listeners find `start` and the queued calls applied.
+      if (type === 'ready') this.#controller.later(() => notify());
+      // An action that the user is refused is only a notice.
+      else if (type === 'momentchange' || (type === 'error' && this.#controller.isBusy)) notify(detail);
+    },
+  });
 
   connectedCallback(): void {
-    this.#observer = new IntersectionObserver((entries) => {
-      this.#visible = entries.at(-1)?.isIntersecting ?? true;
-      this.#baseline?.store.suspend(!this.#visible);
-    });
-    this.#observer.observe(this);
-    void this.#show();
+    this.#start();
   }
 
   disconnectedCallback(): void {
-    this.#request.abort();
-    this.#observer?.disconnect();
-    this.#baseline?.dispose();
-    this.#baseline = null;
-    this.#queue = [];
-    this.shadowRoot?.replaceChildren(document.createElement('slot'));
+    this.#controller.release();
   }
 
   attributeChangedCallback(name: string, before: string | null, after: string | null): void {
     if (before === after) return;
-    if (name === 'scenario') this.#text = undefined;
-    if (name !== 'lang') this.#source = null;
-    if (this.isConnected) void this.#show();
+    if (name === 'scenario') this.#controller.unload();
+    if (this.#hasSource) this.#controller.update(name !== 'lang');
+    this.#start();
   }
 
   /** The headless cluster, for the console and for scripts; `null` until `ready`. Acting on it redraws the element. */
   get cluster(): ContrastCluster | null {
-    return this.#baseline?.store.open?.cluster ?? null;
+    return (this.#controller.playground?.store.run as BaselineRun | null | undefined)?.cluster ?? null;
   }
 
   /** Whether the run is playing. */
   get playing(): boolean {
-    return this.#baseline?.store.open?.player.playing ?? false;
+    return this.#controller.playground?.store.player?.playing ?? false;
   }
 
   /** The steps of the lesson, in the element's language. Empty until `ready`. */
   get moments(): RaftMoment[] {
-    return this.#baseline?.moments ?? [];
+    return this.#controller.moments;
   }
 
-  /** Pauses and shows a moment: the number of a step (`3`), or a time (`'1200ms'`). This undoes the user's actions. */
-  goTo(moment: number | string): void {
-    this.#later((baseline) => baseline.store.goTo(String(moment)));
+  /**
+   * Pauses and shows a moment: the number of a step (`3`), or a time (`'1200ms'`). This undoes the user's actions.
+   * Resolves to whether the moment is shown. It never rejects: the `error` event has the reason.
+   */
+  goTo(moment: number | string): Promise<boolean> {
+    return this.#controller.goTo(String(moment));
   }
 
   /** Plays on to a step and stops there. It jumps if that is not ahead, or if the user prefers reduced motion. */
   playTo(number: number): void {
-    this.#later((baseline) => baseline.playTo(Number(number)));
+    this.#controller.later((playground) => playground.playTo(Number(number)));
   }
 
   /** Plays from the current step. */
   play(): void {
-    this.#later(({ store }) => store.play());
+    this.#controller.play();
   }
 
   /** Stops playing. */
   pause(): void {
-    this.#later(({ store }) => store.open?.player.pause());
+    this.#controller.withPlayer((player) => player.pause());
   }
 
   /** Shows a recorded step of the current branch. */
   seek(step: number): void {
-    this.#later(({ store }) => store.open?.player.seek(step));
+    this.#controller.seek(step);
   }
 
-  /** Replaces the cluster by a scenario of another design than Raft, given as JSON or as the parsed object. */
-  load(scenario: string | object): void {
-    this.#text = json(scenario, 'scenario');
-    this.#source = null;
-    if (this.isConnected) void this.#show();
+  /**
+   * Replaces the cluster by a scenario of another design than Raft, given as JSON or as the parsed object.
+   * Resolves to whether that run is shown. It never rejects: the `error` event has the reason.
+   */
+  load(scenario: string | object): Promise<boolean> {
+    const shown = this.#controller.load(json(scenario, 'scenario'));
+    this.#start();
+    return shown;
   }
 
   /** Redraws at once instead of in the next frame. */
   refresh(): void {
-    this.#baseline?.refresh();
+    this.#controller.playground?.refresh();
   }
 
-  async #show(): Promise<void> {
-    this.#request.abort();
-    this.#baseline?.store.cancelLoad();
-    this.#request = new AbortController();
-    const { signal } = this.#request;
-    const scenario = this.getAttribute('scenario');
-    if (scenario === null && this.#text === undefined) return;
-    if (!this.#source) this.#queue ??= [];
-    this.#source ??= {
-      scenario: scenario ?? '',
-      text: this.#text,
-      variant: this.getAttribute('variant'),
-      start: this.#text === undefined ? this.getAttribute('start') : null,
-      end: this.#text === undefined ? this.getAttribute('end') : null,
-      isLesson: this.getAttribute('layout') === 'lesson',
-    };
-    const source = this.#source;
-    try {
-      const { Baseline } = await import('./shell/baseline.js');
-      if (signal.aborted) return;
-      const speed = Number(this.getAttribute('speed'));
-      this.#baseline ??= new Baseline(this, this.#id, {
-        speed: speed > 0 ? speed : DEFAULT_SPEED,
-        notify: (type, detail) => {
-          if (type === 'ready') this.#runQueue();
-          this.#notify(type, detail);
-        },
-        onVariant: (id) => this.#reflectVariant(id),
-      });
-      this.#baseline.store.suspend(!this.#visible);
-      await this.#baseline.show(source, this.#language(), signal);
-    } catch (error) {
-      if (signal.aborted) return;
-      this.#queue = null;
-      const isDownload = !(error instanceof RaftError) || error.code === 'loadFailed';
-      if (isDownload && !this.cluster) showLoadFailure(this, this.#language());
-      this.#notifyError(error);
-    }
+  get #hasSource(): boolean {
+    return this.hasAttribute('scenario') || this.#controller.isLoaded;
   }
 
-  #later(work: (baseline: Baseline) => void): void {
-    if (this.#queue) this.#queue.push(work);
-    else this.#call(work);
-  }
-
-  #runQueue(): void {
-    const queue = this.#queue ?? [];
-    this.#queue = null;
-    for (const work of queue) this.#call(work);
-  }
-
-  #call(work: (baseline: Baseline) => void): void {
-    try {
-      if (this.#baseline) work(this.#baseline);
-    } catch (error) {
-      this.#notifyError(error);
-    }
-    this.refresh();
-  }
-
-  #reflectVariant(id: string | undefined): void {
-    // The steps of another run have other numbers.
-    for (const moment of ['start', 'end']) this.removeAttribute(moment);
-    if (id === undefined) this.removeAttribute('variant');
-    else this.setAttribute('variant', id);
-  }
-
-  #notifyError(error: unknown): void {
-    const { code = 'internal', message = String(error) } = error as { code?: string; message?: string };
-    this.#notify('error', { code, message });
-  }
-
-  #notify(type: 'ready' | 'momentchange' | 'error', detail?: unknown): void {
-    this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
-  }
-
-  #language(): string {
-    return this.getAttribute('lang') ?? this.closest('[lang]')?.getAttribute('lang') ?? document.documentElement.lang;
+  /** It also starts again after a download that failed. */
+  #start(): void {
+    if (!this.isConnected || !this.#hasSource) return;
+    this.#controller.connect();
+    void this.#controller.start();
   }
 }
 

@@ -12,66 +12,58 @@ export interface FigureListener {
 /** The element beside the text. `<raft-contrast>` has the same methods and events. */
 export class Figure {
   readonly element: RaftPlayground;
+  readonly #listener: FigureListener;
   readonly #scenario: string;
   /** The lesson's run that the element was asked for, or `null` for a changed scenario. */
   #run: string | null = 'main';
+  /** The request for a run that has not been answered yet. */
   #opening: Promise<boolean> | null = null;
-  #isReady = false;
-  #settle: (isOpen: boolean) => void = () => {};
+  /** The element's latest error. */
+  #failure: Failure = { code: 'loadFailed', message: '' };
 
   constructor(element: RaftPlayground, listener: FigureListener) {
     this.element = element;
+    this.#listener = listener;
     this.#scenario = element.getAttribute('scenario') as string;
-    if (!element.cluster) void this.#expectRun();
-    element.addEventListener('ready', () => {
-      this.#isReady = true;
-    });
     element.addEventListener('error', (event) => {
-      // Any other error is an action that was refused, which the element reports itself.
-      if (!this.#opening) return;
-      this.#settle(false);
-      listener.failure((event as Event as CustomEvent<Failure>).detail);
+      this.#failure = (event as Event as CustomEvent<Failure>).detail;
     });
     element.addEventListener('momentchange', (event) => {
       const { number, inStory } = (event as CustomEvent<{ number: number; inStory: boolean }>).detail;
-      // The first one of a new run comes after the calls that were queued for it.
-      if (this.#isReady) this.#settle(true);
       if (!this.#opening && this.#run !== null) listener.moment(number, inStory);
     });
   }
 
   get isOpen(): boolean {
-    return this.#opening === null;
+    return this.#opening === null && this.element.cluster !== null;
   }
 
-  /** Shows a run of the lesson. */
-  open(run: string): void {
-    if (run === this.#run) return;
+  /** Shows a step of one of the lesson's runs. */
+  show(run: string, step: number): void {
     const { element } = this;
-    const variant = variantOf(run);
-    void this.#expectRun();
-    if (this.#run === null) element.removeAttribute('scenario');
-    this.#run = run;
-    this.#set('scenario', this.#scenario);
-    this.#set('highlight', null);
-    this.#set('variant', variant === 'main' ? null : variant);
-    this.#set('rule', isRuleOff(run) ? 'off' : null);
+    const wasOpen = this.isOpen && run === this.#run;
+    if (run !== this.#run) {
+      const variant = variantOf(run);
+      if (this.#run === null) element.removeAttribute('scenario');
+      this.#run = run;
+      this.#set('scenario', this.#scenario);
+      this.#set('highlight', null);
+      this.#set('variant', variant === 'main' ? null : variant);
+      this.#set('rule', isRuleOff(run) ? 'off' : null);
+    }
+    const shown = element.goTo(step === 0 ? '0ms' : step);
+    if (!wasOpen) void this.#await(shown);
   }
 
   /** Shows a changed scenario at its end. Resolves to false if it fails, or if another run is asked for first. */
   load(scenario: Scenario, highlight: string | null): Promise<boolean> {
-    const opened = this.#expectRun();
     this.#run = null;
     this.#set('variant', null);
     this.#set('rule', null);
     this.#set('highlight', highlight);
-    this.element.load(scenario);
+    const shown = this.element.load(scenario);
     this.element.seek(Number.MAX_SAFE_INTEGER);
-    return opened;
-  }
-
-  goTo(step: number): void {
-    this.element.goTo(step === 0 ? '0ms' : step);
+    return this.#await(shown);
   }
 
   showView(view: string): void {
@@ -83,16 +75,12 @@ export class Figure {
     else this.element.setAttribute(name, value);
   }
 
-  #expectRun(): Promise<boolean> {
-    this.#settle(false);
-    this.#isReady = false;
-    const opening = new Promise<boolean>((resolve) => {
-      this.#settle = (isOpen) => {
-        this.#opening = null;
-        resolve(isOpen);
-      };
-    });
-    this.#opening = opening;
-    return opening;
+  async #await(request: Promise<boolean>): Promise<boolean> {
+    this.#opening = request;
+    const isShown = await request;
+    if (request !== this.#opening) return false;
+    this.#opening = null;
+    if (!isShown) this.#listener.failure(this.#failure);
+    return isShown;
   }
 }

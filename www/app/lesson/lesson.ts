@@ -99,8 +99,7 @@ export class Lesson {
   }
 
   #show(run: RunText, step: number, phase: LessonState['phase'] = 'step'): void {
-    this.#figure.open(run.key);
-    this.#figure.goTo(step);
+    this.#figure.show(run.key, step);
     this.#set({ run, step, phase, inStory: true });
   }
 

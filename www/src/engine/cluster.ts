@@ -15,7 +15,7 @@ import type {
   Vocabularies,
 } from '../generated/glue.js';
 import { SENTENCES } from '../i18n/en/events.js';
-import type { Ability } from '../model/run.js';
+import type { Ability, RunState } from '../model/run.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { ExportFormat } from './export.js';
@@ -48,6 +48,7 @@ const ABILITIES: ReadonlySet<Ability> = new Set(['raft', 'events', 'history', 'a
 export class Cluster extends Acting {
   readonly #instance: Instance;
   readonly #transcript: Transcript;
+  #reader: Cluster | undefined;
 
   private constructor(instance: Instance) {
     super();
@@ -220,6 +221,16 @@ export class Cluster extends Acting {
   /** @internal */
   get abilities(): ReadonlySet<Ability> {
     return ABILITIES;
+  }
+
+  /**
+   * Reads a recorded step without moving the run. The object is reused: the next call moves it.
+   * @internal
+   */
+  at(step: number, branch = this.frame().header.branch): ClusterState {
+    this.#reader ??= new Cluster(this.#instance.secondCursor());
+    this.#reader.#instance.change('at', [step, branch], (s) => s.switchBranch(branch, step));
+    return this.#reader;
   }
 
   /** Calls `listener` after every call that steps, seeks, acts or changes the branch. Returns a function that removes it. */
@@ -471,6 +482,9 @@ export class Cluster extends Acting {
     this.dispose();
   }
 }
+
+/** What can be read of a cluster at another step. */
+export interface ClusterState extends RunState, Pick<Cluster, 'metrics' | 'traceHash' | 'pack'> {}
 
 export interface ClusterView {
   timeMs: number;

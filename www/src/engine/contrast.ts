@@ -19,22 +19,21 @@ import { arriving, instantiate, type WasmSource, workshopModule } from './module
  */
 export class ContrastCluster {
   readonly scenario: Scenario;
-  readonly #create: () => ContrastSimulation;
+  readonly #glue: Glue;
   readonly #simulation: ContrastSimulation;
   readonly #listeners = new Set<() => void>();
   #view: ContrastView | null = null;
   #isModified = false;
 
-  private constructor(create: () => ContrastSimulation) {
-    this.#create = create;
-    this.#simulation = guard(create);
+  private constructor(glue: Glue, scenario: Scenario) {
+    const json = is.json(scenario, 'scenario');
+    this.#glue = glue;
+    this.#simulation = guard(() => glue.ContrastSimulation.fromScenario(json));
     this.scenario = this.#simulation.scenario();
   }
 
   static async fromScenario(scenario: Scenario, source: WasmSource = {}): Promise<ContrastCluster> {
-    const { ContrastSimulation: Simulation } = await engine(source);
-    const json = is.json(scenario, 'scenario');
-    return new ContrastCluster(() => Simulation.fromScenario(json));
+    return new ContrastCluster(await engine(source), scenario);
   }
 
   /** A scenario, then its variants, each as a complete scenario with its own title. */
@@ -45,9 +44,9 @@ export class ContrastCluster {
     return runs.map(({ scenario }, i) => ({ ...scenario, title: variants[i - 1]?.title ?? scenario.title }));
   }
 
-  /** A new cluster at the start of the same scenario. */
-  fresh(): ContrastCluster {
-    return new ContrastCluster(this.#create);
+  /** A new cluster at the start of a scenario, by default the same one. */
+  fresh(scenario = this.scenario): ContrastCluster {
+    return new ContrastCluster(this.#glue, scenario);
   }
 
   /** Whether `act` has changed the run, so that it may differ from its scenario. */
@@ -74,6 +73,27 @@ export class ContrastCluster {
   /** The metrics of the run so far. This replays the run, so do not call it in every frame. */
   metrics(windowMs = 100): MetricsReport {
     return guard(() => this.#simulation.metrics(windowMs));
+  }
+
+  /** The latest recorded step at or before a simulated time. */
+  stepAt(timeMs: number): number {
+    return guard(() => this.#simulation.stepAt(timeMs));
+  }
+
+  /**
+   * Reads a recorded step of the current branch without moving the run.
+   * @internal
+   */
+  readAt<T>(step: number, read: (state: ContrastState) => T): T {
+    const { branch } = this.view();
+    const simulation = this.#simulation;
+    simulation.swapCursors();
+    try {
+      guard(() => simulation.switchBranch(branch, step));
+      return guard(() => read(simulation));
+    } finally {
+      simulation.swapCursors();
+    }
   }
 
   advanceTo(timeMs: number, maxSteps: number): number {
@@ -122,6 +142,9 @@ export class ContrastCluster {
     return result;
   }
 }
+
+/** What can be read of a baseline cluster at one step. */
+export type ContrastState = Pick<ContrastSimulation, 'view' | 'events' | 'history' | 'save'>;
 
 async function engine(source: WasmSource): Promise<Glue> {
   const code = arriving(import('../generated/workshop-glue.js'));

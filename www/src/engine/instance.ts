@@ -1,4 +1,4 @@
-import type { Glue, Scenario, Simulation, Vocabularies } from '../generated/glue.js';
+import type { FrameLayout, Glue, Scenario, Simulation, Vocabularies } from '../generated/glue.js';
 import { createGlue } from '../generated/glue.js';
 import { refuse } from './arguments.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
@@ -22,26 +22,37 @@ export interface EngineSource extends WasmSource {
 /** Makes a simulation with the classes of a module, whichever it is. */
 type Make = (glue: Glue) => Simulation | Promise<Simulation>;
 
+/** What the two cursors of a simulation share. */
+interface Engine {
+  simulation: Simulation | undefined;
+  dead?: RaftError;
+  /** Whether a call is inside wasm. Another call can then only come from the console of a paused debugger. */
+  isBusy: boolean;
+  /** Whether the simulation's second cursor is the one in use. */
+  isSwapped: boolean;
+  readonly calls: CallRecorder;
+  readonly layout: FrameLayout;
+  readonly scenario: Scenario;
+  readonly vocabularies: Vocabularies;
+}
+
 /** One instance of the compiled engine with one simulation in it. Keeps what is needed to tell how it died, if it does. */
 export class Instance {
-  #simulation: Simulation | undefined;
-  #dead: RaftError | undefined;
+  readonly #engine: Engine;
+  readonly #isSecond: boolean;
   readonly #frame: Frame;
   /** Whether the frame was read before the last change. */
   #stale = true;
-  /** Whether a call is inside wasm. Another call can then only come from the console of a paused debugger. */
-  #isBusy = false;
   readonly #listeners = new Set<() => void>();
-  readonly #calls: CallRecorder;
   readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
 
-  private constructor({ Simulation }: Glue, simulation: Simulation, scenario: Scenario, calls: CallRecorder) {
-    this.#simulation = simulation;
-    this.#calls = calls;
-    this.#frame = new Frame(Simulation.frameLayout());
-    this.vocabularies = Simulation.vocabularies();
-    this.scenario = scenario;
+  private constructor(engine: Engine, isSecond = false) {
+    this.#engine = engine;
+    this.#isSecond = isSecond;
+    this.#frame = new Frame(engine.layout);
+    this.vocabularies = engine.vocabularies;
+    this.scenario = engine.scenario;
   }
 
   static async #of(glue: Glue, made: RecordedCall, make: Make): Promise<Instance> {
@@ -49,7 +60,9 @@ export class Instance {
     calls.add(made);
     try {
       const simulation = await make(glue);
-      return new Instance(glue, simulation, JSON.parse(simulation.writtenScenario()), calls);
+      const scenario = JSON.parse(simulation.writtenScenario());
+      const [layout, vocabularies] = [glue.Simulation.frameLayout(), glue.Simulation.vocabularies()];
+      return new Instance({ simulation, isBusy: false, isSwapped: false, calls, layout, scenario, vocabularies });
     } catch (error) {
       throw translate(error, calls, null);
     }
@@ -75,6 +88,11 @@ export class Instance {
     return this.scenario.cluster.seed ?? null;
   }
 
+  /** The same simulation, seen through its second cursor. */
+  secondCursor(): Instance {
+    return new Instance(this.#engine, true);
+  }
+
   /** What is drawn every frame. */
   read(simulation: Simulation): Frame {
     if (this.#stale) this.#frame.decode(simulation.frame());
@@ -97,42 +115,45 @@ export class Instance {
   /** Runs every step due up to a moment, at most `max`. */
   advanceTo(timeMs: number, max: number): number {
     const steps = this.#change(['advanceTo', timeMs, max], (simulation) => simulation.advanceTo(timeMs, max));
-    this.#calls.advanced(steps, max);
+    this.#engine.calls.advanced(steps, max);
     this.#notify();
     return steps;
   }
 
   look<T>(call: (simulation: Simulation) => T): T {
     const simulation = this.#usable();
-    this.#isBusy = true;
+    this.#engine.isBusy = true;
     try {
+      if (this.#engine.isSwapped !== this.#isSecond) simulation.swapCursors();
+      this.#engine.isSwapped = this.#isSecond;
       return call(simulation);
     } catch (error) {
       throw this.#translate(error);
     } finally {
-      this.#isBusy = false;
+      this.#engine.isBusy = false;
     }
   }
 
   /** Its memory goes as a whole. To free a long run piece by piece before that would only take time. */
   dispose(): void {
     // This tells the glue not to do that later, either.
-    (this.#simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();
-    this.#simulation = undefined;
+    (this.#engine.simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();
+    this.#engine.simulation = undefined;
     this.#listeners.clear();
   }
 
   #usable(): Simulation {
-    if (this.#dead) throw this.#dead;
-    if (!this.#simulation) throw new RaftError('disposed', 'this cluster has been disposed of');
+    if (this.#engine.dead) throw this.#engine.dead;
+    if (!this.#engine.simulation) throw new RaftError('disposed', 'this cluster has been disposed of');
     // Even a call that only reads would overwrite the top of the paused call's stack.
-    if (this.#isBusy) throw new RaftError('engineBusy', 'the engine is paused inside another call: resume it first');
-    return this.#simulation;
+    if (this.#engine.isBusy)
+      throw new RaftError('engineBusy', 'the engine is paused inside another call: resume it first');
+    return this.#engine.simulation;
   }
 
   #change<T>(recorded: RecordedCall, call: (simulation: Simulation) => T): T {
     this.#usable();
-    this.#calls.add(recorded);
+    this.#engine.calls.add(recorded);
     try {
       return this.look(call);
     } finally {
@@ -145,8 +166,8 @@ export class Instance {
   }
 
   #translate(error: unknown): RaftError {
-    const known = translate(error, this.#calls, this.seed);
-    if (known.code === 'panic') this.#dead = known;
+    const known = translate(error, this.#engine.calls, this.seed);
+    if (known.code === 'panic') this.#engine.dead = known;
     return known;
   }
 }

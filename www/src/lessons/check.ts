@@ -1,12 +1,12 @@
 // Plays every run of a lesson and checks its text against it. The tests and `npm run lesson` use this.
 
+import { BaselineRun } from '../engine/baseline-run.js';
 import { ContrastCluster } from '../engine/contrast.js';
 import { Cluster } from '../engine.js';
 import { hasMessage, type Target } from '../model/highlight.js';
 import type { Scenario } from '../model/index.js';
 import { type Bilingual, type Lesson, type LessonRun, plainText, runKey } from '../model/lesson.js';
 import { hasReached, type Moment, type Story } from '../model/story.js';
-import { scriptedBaseline } from '../panels/baseline/run.js';
 import { recentOperations } from '../panels/stage/facts.js';
 import { lessonStory, type ScriptedRun, scriptedRun } from '../state/lesson-story.js';
 import { Workshop } from '../workshop.js';
@@ -79,7 +79,7 @@ async function openBaseline(scenario: Scenario): Promise<OpenedRun> {
   const play = async (script = scenario.script) =>
     (await workshop.playScenario(JSON.stringify({ ...scenario, script }))).problems;
   return {
-    ...scriptedBaseline(cluster),
+    ...scriptedRun(new BaselineRun(cluster)),
     state: () => baselineState(cluster),
     shows: (target) => target.kind !== 'client' || cluster.history().some(({ client }) => client === target.name),
     async holds({ at: { line, afterMs }, claim }) {

@@ -8,7 +8,7 @@ import type { LessonRun, Step } from '../model/lesson.js';
 import { lessonFor } from '../state/lessons.js';
 import { moveTo } from '../state/pacing.js';
 import { scenarioNames } from '../state/scenarios.js';
-import { openSource, type Source } from '../state/source.js';
+import { openCluster, type Source } from '../state/source.js';
 import { pacedRun } from '../state/story.js';
 import { Workshop } from '../workshop.js';
 import { checkLesson } from './check.js';
@@ -50,7 +50,7 @@ test.each<[string, (runs: { main: Run; 'main/off'?: Run }) => unknown, string]>(
 
 test('a run gets the text of exactly that run, also from a link', async () => {
   const lastStep = async (source: Source) => {
-    const cluster = await openSource(source);
+    const cluster = await openCluster(source);
     const [text, link] = [lessonFor(cluster)?.story.moments.at(-1)?.text.en, await cluster.link()];
     cluster.dispose();
     return { text, link };
@@ -67,7 +67,7 @@ test.each(scenarioNames())('%s: the task opens at its step, with no script left 
   const { step } = readLesson(scenario).tryIt;
   const states = [];
   for (const end of [undefined, String(step)]) {
-    const cluster = await openSource({ scenario, end });
+    const cluster = await openCluster({ scenario, end });
     const moment = lessonFor(cluster)?.story.moments[step - 1];
     if (!moment) throw new Error(`there is no step ${step}`);
     moveTo(pacedRun(cluster), moment);
@@ -89,7 +89,7 @@ test.each([
   ['linearizable-or-not', 'overlap', []],
   ['linearizable-or-not', 'none', ['linearizable']],
 ])('%s %s violates the levels that its text names', async (scenario, variant, violated) => {
-  const cluster = await openSource({ scenario, variant });
+  const cluster = await openCluster({ scenario, variant });
   const workshop = new Workshop({ worker: false });
   cluster.runScript();
   const { levels } = await workshop.judge(cluster.save());

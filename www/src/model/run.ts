@@ -3,18 +3,23 @@
 
 import type { Cluster } from '../engine/cluster.js';
 
-/** What only some runs can do. The shell offers a panel or a control only if the run has the abilities that it needs. */
-export type Ability =
+/** What only some runs can do. The shell offers a panel or a control only if the run has the ability that it needs. */
+export const ABILITIES = [
   /** Its servers run Raft, so they have terms, timers and logs. */
-  | 'raft'
+  'raft',
+  /** Its servers run a baseline design. */
+  'baseline',
   /** It has events with their causes. */
-  | 'events'
+  'events',
   /** It has the clients' operations. */
-  | 'history'
-  /** It takes actions, and continues past its last recorded step. */
-  | 'act'
+  'history',
+  /** An engine is behind it: it takes actions, continues past its last recorded step, and has a recording to check. */
+  'act',
   /** It is a `Cluster`, with branches, rules, breakpoints, metrics, links and the tools of the Lab. */
-  | 'cluster';
+  'cluster',
+] as const;
+
+export type Ability = (typeof ABILITIES)[number];
 
 /**
  * The state of a run at one step. The methods are those of `Cluster`, where they are documented.
@@ -58,18 +63,29 @@ export interface Run
       | 'dispose'
     > {
   readonly abilities: ReadonlySet<Ability>;
+  /** Reads a recorded step of the current branch without moving the run. The next call may reuse the object. */
+  at(step: number): RunState;
 }
 
-/** The methods that come with an ability. */
-interface Methods {
-  act: Pick<Cluster, 'act'>;
+/** The type of a run that has an ability. */
+export type RunWith<A extends Ability> = {
   cluster: Cluster;
+  act: Pick<Cluster, 'act' | 'pack'> & { at(step: number): RunState & Pick<Cluster, 'pack'> } & Run;
+  baseline: Run & { readonly isModified: boolean; fresh(): Run };
+  raft: Run;
+  events: Run;
+  history: Run;
+}[A];
+
+/** Whether a run has an ability. If that comes with more methods, the type of `run` is narrowed. */
+export function can<A extends 'cluster' | 'act' | 'baseline'>(run: Run | null, ability: A): run is RunWith<A>;
+export function can(run: Run | null, ability: Ability): boolean;
+export function can(run: Run | null, ability: Ability): boolean {
+  return run?.abilities.has(ability) ?? false;
 }
 
-/** Whether a run has an ability. If so, its type has the methods that come with it. */
-export function can<A extends Ability>(
-  run: Run | null,
-  ability: A,
-): run is Run & (A extends keyof Methods ? Methods[A] : { readonly [K in A]?: never }) {
-  return run?.abilities.has(ability) ?? false;
+/** The state at the last recorded step of the current branch. */
+export function atHead(run: Run): RunState {
+  const { step, headStep } = run.frame().header;
+  return step === headStep ? run : run.at(headStep);
 }

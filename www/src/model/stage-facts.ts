@@ -1,4 +1,4 @@
-import type { OperationView, Scenario } from './index.js';
+import type { Action, OperationView, Scenario } from './index.js';
 
 /** What the stage shows of a run besides its current frame. */
 export interface RingFacts {
@@ -108,3 +108,12 @@ export const NO_FACTS: RingFacts = {
   quorums: { election: null, commit: null },
   links: { usual: usualQuality(undefined), special: new Map() },
 };
+
+/** What the stage shows for a baseline design, in place of Raft's roles, terms and messages. */
+export interface DesignLabels {
+  /** A server's role, and the text in place of its term, which may be empty. */
+  server(id: number): { role: string; tag: string };
+  message(id: number): string;
+  /** The menu items in place of the election timeout. */
+  failover(id: number): { label: string; action: Action }[];
+}

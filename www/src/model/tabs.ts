@@ -1,3 +1,5 @@
+import { type Ability, can, type Run } from './run.js';
+
 /** The tabs of each layout of the full application, in order. */
 export const TABS = {
   sandbox: ['inspect', 'events', 'rules'],
@@ -11,3 +13,23 @@ export const layoutOf = (tab: Tab): Layout => (TABS.sandbox.some((one) => one ==
 
 /** The tab with this name, if there is one. */
 export const findTab = (name: unknown): Tab | undefined => [...TABS.sandbox, ...TABS.lab].find((tab) => tab === name);
+
+/** A run has a tab if it has one of these abilities. The other tabs need a `Cluster`. */
+const NEEDS: Partial<Record<Tab, readonly Ability[]>> = {
+  inspect: ['raft', 'baseline'],
+  events: ['events', 'baseline'],
+  diagram: ['events'],
+  history: ['history'],
+};
+
+/** The tabs of a layout that a run can serve. A baseline design has no Lab: its client history is in the Sandbox. */
+export function tabsOf(run: Run | null, layout: Layout): Tab[] {
+  if (layout === 'lab' && can(run, 'baseline')) return [];
+  return TABS[layout].filter((tab) => !run || (NEEDS[tab] ?? ['cluster']).some((ability) => can(run, ability)));
+}
+
+/** This tab if the run can serve it, or else the first of its layout, or else the first of the Sandbox. */
+export function nearestTab(run: Run | null, tab: Tab): Tab {
+  const tabs = tabsOf(run, layoutOf(tab));
+  return tabs.includes(tab) ? tab : (tabs[0] ?? TABS.sandbox[0]);
+}

@@ -1,5 +1,5 @@
 import { effect, untracked } from '@preact/signals-core';
-import type { Cluster } from '../engine.js';
+import type { Run } from '../model/run.js';
 import { endOf, placeOf, type Story } from '../model/story.js';
 import type { Store } from '../state/store.js';
 import { resolveMoment } from '../state/story.js';
@@ -9,7 +9,7 @@ export class Comparison {
   readonly #first: Store;
   readonly other: Store;
   readonly #stop: () => void;
-  #followed: Cluster | null = null;
+  #followed: Run | null = null;
   /** The position of the first run that the other one matches. */
   #matched = '';
 
@@ -17,21 +17,21 @@ export class Comparison {
     this.#first = first;
     this.other = other;
     this.#stop = effect(() => {
-      const [cluster, highlight] = [first.cluster, first.state.highlight];
+      const [run, highlight] = [first.run, first.state.highlight];
       // Reading the story makes this run again once the other run has been opened.
       void other.state.story;
       untracked(() => {
         other.set({ highlight, playing: first.state.playing, still: first.state.still });
-        if (cluster) this.#follow(cluster);
+        if (run) this.#follow(run);
       });
     });
   }
 
   /** Shows the same caption or the same time as the first run has just been sent to. */
   goTo(moment: string): void {
-    const { cluster, state } = this.other;
-    if (!cluster || !/s\s*$/i.test(moment)) return;
-    resolveMoment(cluster, moment, state.story?.moments ?? []);
+    const { run, state } = this.other;
+    if (!run || !/s\s*$/i.test(moment)) return;
+    resolveMoment(run, moment, state.story?.moments ?? []);
     this.other.changed();
   }
 
@@ -40,17 +40,17 @@ export class Comparison {
     this.other.dispose();
   }
 
-  #follow(cluster: Cluster): void {
+  #follow(run: Run): void {
     const { other } = this;
-    if (cluster !== this.#followed) {
-      this.#followed = cluster;
+    if (run !== this.#followed) {
+      this.#followed = run;
       other.close();
       other.set({ story: null });
       void other.loader.open({ ...this.#first.loader.source, rule: 'off' }, null);
     }
-    const { header } = cluster.frame();
+    const { header } = run.frame();
     const [story, otherStory] = [this.#first.story, other.story];
-    const position = `${header.step} ${header.timeMs} ${otherStory ? other.cluster?.frame().header.endTimeMs : ''}`;
+    const position = `${header.step} ${header.timeMs} ${otherStory ? other.run?.frame().header.endTimeMs : ''}`;
     if (!story || !otherStory || position === this.#matched) return;
     this.#matched = position;
     other.storyPlayer?.show(matchingPlace(story, otherStory, placeOf(story, header)));

@@ -1,14 +1,14 @@
 import { RaftError } from '../engine/error.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { FigureCommand } from '../model/figure-command.js';
-import { findTab, type Tab } from '../model/tabs.js';
+import { findTab, nearestTab, type Tab } from '../model/tabs.js';
 import type { Store } from '../state/store.js';
 import { captioned, lowered, type Picture } from '../ui/figure/caption.js';
 import { widthOf } from '../ui/figure/letters.js';
 import { readPalette } from '../ui/figure/palette.js';
 import { pictured } from '../ui/figure/portrait.js';
 import { toFile, toSvg } from '../ui/figure/write.js';
-import type { Panel } from '../ui/panel.js';
+import type { RunPanel } from '../ui/panel.js';
 import { download } from '../util/download.js';
 import { fileName } from '../util/file-name.js';
 import type { PanelName } from './registry.js';
@@ -27,7 +27,7 @@ export interface Views {
   root: ShadowRoot;
   store: Store;
   scheduler: RenderScheduler;
-  mount(name: PanelName): Promise<Panel | undefined>;
+  mount(name: PanelName): Promise<RunPanel | undefined>;
 }
 
 /** Saves what a panel shows as an image, with a line that names the run. Resolves to a notice for the user. */
@@ -37,18 +37,18 @@ export async function saveFigure(views: Views, { of, format }: FigureCommand, t:
   const wasPlaying = store.state.playing;
   store.player?.pause();
   const picture = await capture(views, of);
-  const { cluster } = store;
-  if (!picture || !cluster) throw new Error(t.share.noFigure(t.share.view[of]));
+  const { run } = store;
+  if (!picture || !run) throw new Error(t.share.noFigure(t.share.view[of]));
   const { scenario, rulesOff, rulesOffOnBranch } = store.summary;
   const off = WHOLE_BRANCH.has(of) ? rulesOffOnBranch : rulesOff;
-  const run = picture.instead ?? { id: scenario.id, title: t.words(scenario.title), rulesOff: off.length };
-  const title = `${run.title} · ${picture.about ?? t.ms(cluster.frame().header.timeMs)}`;
+  const about = picture.instead ?? { id: scenario.id, title: t.words(scenario.title), rulesOff: off.length };
+  const title = `${about.title} · ${picture.about ?? t.ms(run.frame().header.timeMs)}`;
   if (wasPlaying) store.play();
-  const modified = run.rulesOff > 0 ? t.modified(run.rulesOff) : '';
+  const modified = about.rulesOff > 0 ? t.modified(about.rulesOff) : '';
   const playground = root.querySelector('.playground') as HTMLElement;
   const look = { ...readPalette(playground), font: getComputedStyle(playground).fontFamily };
   const drawing = captioned(picture, { title, modified }, look, widthOf);
-  const name = fileName(run.id, run.rulesOff > 0, `${of}.${format}`);
+  const name = fileName(about.id, about.rulesOff > 0, `${of}.${format}`);
   download(await toFile({ drawing, title: modified === '' ? title : `${title} · ${modified}`, format }), name);
   return t.share.saved(name);
 }
@@ -61,8 +61,8 @@ export async function posterOf({
   shells,
 }: Omit<Views, 'mount'> & { shells: Pick<Views, 'mount'>[] }): Promise<string> {
   const figure = root.querySelector<HTMLElement>('.figure');
-  if (!figure || !store.cluster) throw new RaftError('notReady', 'only a figure that shows a run has a poster');
-  const title = store.t.words(store.caption ?? store.cluster.experiment.title);
+  if (!figure || !store.run) throw new RaftError('notReady', 'only a figure that shows a run has a poster');
+  const title = store.t.words(store.caption ?? store.run.experiment.title);
   const origin = figure.getBoundingClientRect();
   const marks: Picture['marks'][number][] = [];
   const add = (drawn: Element | Picture | null | undefined, box: Element) => {
@@ -82,7 +82,7 @@ export async function posterOf({
 
 /** Waits until a panel has something to export. */
 async function whenDrawn(
-  panel: Panel,
+  panel: RunPanel,
   scheduler: RenderScheduler,
   isShown: () => boolean,
 ): Promise<Element | Picture | null | undefined> {
@@ -101,7 +101,7 @@ async function whenDrawn(
 /** The picture of a panel. A hidden panel draws nothing, so its tab is opened for as long as this takes. */
 async function capture({ store, scheduler, mount }: Views, of: Subject): Promise<Picture | null | undefined> {
   const { tab: before, lastTabs } = store.state;
-  const tab: Tab = of === 'timeline' ? before : (findTab(of) ?? lastTabs.sandbox);
+  const tab: Tab = of === 'timeline' ? before : nearestTab(store.run, findTab(of) ?? lastTabs.sandbox);
   store.set({ tab });
   try {
     const panel = await mount(of === 'ring' ? 'stage' : of === 'timeline' ? 'transport' : of);

@@ -5,12 +5,12 @@ import { VIEW_PANELS } from './layouts.js';
 
 /** The markup of a figure. Each `data-slot` is the root of the panel of that name. */
 export function figureFrame(props: FrameProps, figure: FigureOptions): TemplateResult {
-  const { t, state, hasRun, dispatch } = props;
+  const { t, state, hasRun, lacks, dispatch } = props;
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   // Without controls, a click still stops what moves.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
   return html`
-    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${status}" data-layout="figure" part="playground" lang=${t.tag}>
+    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${status}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag}>
       <div class="main">
         <div class="runs" @click=${toggle}>
           <div class="run">${runFrame(figure)}</div>

@@ -13,12 +13,19 @@ export interface FrameProps {
   state: UiState;
   visible: ReadonlySet<PanelName>;
   hasRun: boolean;
+  /** The abilities that the run lacks, separated by spaces. `layout.css` hides the controls that need them. */
+  lacks: string;
+  /** The tabs that the run can serve. */
+  tabs: Record<Layout, readonly Tab[]>;
+  isBaseline: boolean;
   dispatch(command: Command): void;
 }
 
 /** The markup around the panels. Each `data-slot` is the root of the panel of that name, and Lit leaves its children alone. */
 export function frame(props: FrameProps): TemplateResult {
-  const { t, id, state, visible, hasRun, dispatch } = props;
+  const { t, id, state, visible, hasRun, lacks, isBaseline, dispatch } = props;
+  // A baseline design has no logs, and shows its client history there.
+  const below = isBaseline ? 'history' : 'logs';
   const layout = layoutOf(state.tab);
   const slot = (name: PanelName, className: string = name) =>
     html`<div class=${className} data-slot=${name} ?hidden=${!visible.has(name)}></div>`;
@@ -29,19 +36,19 @@ export function frame(props: FrameProps): TemplateResult {
     </div>`;
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   return html`
-    <div class="playground full ${status} ${state.home ? '' : 'homeless'}" data-layout=${layout} part="playground" lang=${t.tag}>
+    <div class="playground full ${status} ${state.home ? '' : 'homeless'}" data-layout=${layout} data-lacks=${lacks} part="playground" lang=${t.tag}>
       <div class="main">
         <header class="top">${slot('scenario')} ${corner(props)}</header>
         ${slot('toolbar', 'tools')} ${slot('stage')}
-        <div class="logs" ?hidden=${!visible.has('logs')}><div class="log-view" data-slot="logs"></div></div>
+        <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p>
           <div class="transport" part="toolbar" data-slot="transport"></div>
         </div>
         <div class="side">
-          ${wayBack(props)} ${slot('recording')} ${slot('violations')}
+          ${wayBack(props)} ${slot('recording')} ${slot('violations')} ${slot('status', 'summary')}
           <div class="panels">
-            ${tabList(props)} ${[...TABS.sandbox, ...TABS.lab].map(tabPanel)}
+            ${tabList(props)} ${allTabs(props).map(tabPanel)}
           </div>
         </div>
         <section class="share-sheet" role="dialog" tabindex="-1" aria-labelledby="${id}-share" ?hidden=${!visible.has('share')}>
@@ -53,6 +60,7 @@ export function frame(props: FrameProps): TemplateResult {
         </section>
       </div>
       <div class="fatal" data-slot="fatal" ?hidden=${!state.fatal}></div>
+      ${isBaseline ? html`<slot class="poster" ?hidden=${hasRun}></slot>` : nothing}
       <div data-slot="help"></div>
       <div data-slot="tour"></div>
       <div class="visually-hidden" aria-live="polite" data-slot="live"></div>
@@ -60,13 +68,15 @@ export function frame(props: FrameProps): TemplateResult {
   `;
 }
 
-function corner({ t, state, dispatch }: FrameProps): TemplateResult {
+const allTabs = ({ isBaseline }: FrameProps): Tab[] => [...TABS.sandbox, ...(isBaseline ? [] : TABS.lab)];
+
+function corner({ t, state, tabs, dispatch }: FrameProps): TemplateResult {
   const on = (command: Command) => () => dispatch(command);
   const layoutButton = (layout: Layout) =>
     html`<button type="button" data-layout=${layout} aria-pressed=${layoutOf(state.tab) === layout} @click=${on({ name: 'showLayout', detail: layout })}>${t.layouts[layout]}</button>`;
   return html`
     <div class="group corner">
-      <div class="segmented layout-switch" role="group" aria-label=${t.layoutsLabel}>${layoutButton('sandbox')}${layoutButton('lab')}</div>
+      <div class="segmented layout-switch" role="group" aria-label=${t.layoutsLabel} ?hidden=${tabs.lab.length === 0}>${layoutButton('sandbox')}${layoutButton('lab')}</div>
       <button type="button" class="icon-button" data-do="reset" title=${t.reset} aria-label=${t.reset} @click=${on({ name: 'reset', detail: undefined })}>${icon('reset')}</button>
       <button type="button" class="icon-button" data-do="copyLink" title=${t.copyLink} aria-label=${t.copyLink} @click=${on({ name: 'copyLink', detail: undefined })}>${icon('link')}</button>
       <button type="button" class="open-share" data-do="share" aria-haspopup="dialog" aria-expanded=${state.sharing} @click=${on({ name: 'sharing', detail: !state.sharing })}>${t.panels.share}</button>
@@ -76,10 +86,9 @@ function corner({ t, state, dispatch }: FrameProps): TemplateResult {
 }
 
 /** The tabs of the current layout. Left and right move between them. */
-export function tabList(
-  { t, id, state, dispatch }: Pick<FrameProps, 't' | 'id' | 'dispatch'> & { state: { tab: Tab } },
-  tabs: readonly Tab[] = TABS[layoutOf(state.tab)],
-): TemplateResult {
+function tabList(props: FrameProps): TemplateResult {
+  const { t, id, state, dispatch } = props;
+  const tabs = props.tabs[layoutOf(state.tab)];
   const onKey = (event: KeyboardEvent) => {
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (!move) return;
@@ -91,7 +100,7 @@ export function tabList(
   };
   return html`
     <div class="tabs" role="tablist" aria-label=${t.panelsLabel} @keydown=${onKey}>
-      ${[...TABS.sandbox, ...TABS.lab].map(
+      ${allTabs(props).map(
         (
           tab,
         ) => html`<button type="button" role="tab" id="${id}-tab-${tab}" data-panel=${tab} aria-controls="${id}-panel-${tab}"

@@ -57,7 +57,7 @@ function withModifier(key: string, isShifted: boolean): Command[] | null {
 }
 
 /** The keys of the transport's buttons. */
-export function transportCommands(key: string, steps: number): Command[] | null {
+function transportCommands(key: string, steps: number): Command[] | null {
   switch (key) {
     case ' ':
     case 'k':

@@ -1,15 +1,19 @@
 import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { layoutOf } from '../model/tabs.js';
 import type { UiState } from '../state/ui-state.js';
-import type { PanelName } from './registry.js';
+import type { PanelName, PanelSet } from './registry.js';
 
 /** What a shell shows: the application, a figure, or the second run of a figure that compares two. */
-export type Look = { kind: 'app' } | { kind: 'figure' | 'compared'; figure: FigureOptions };
+export type Look = ({ kind: 'app' } | { kind: 'figure' | 'compared'; figure: FigureOptions }) & {
+  /** The panels of the baseline designs, if it shows those. */
+  baseline?: PanelSet | undefined;
+};
 
 /** The panels of the application's layouts, besides the open tab. */
 const LAYOUTS = {
   sandbox: ['scenario', 'toolbar', 'stage', 'logs', 'transport'],
   lab: ['scenario', 'transport'],
+  baseline: ['scenario', 'toolbar', 'stage', 'history', 'transport', 'status'],
 } satisfies Record<string, PanelName[]>;
 
 /** The panel that draws each view of a run. */
@@ -23,13 +27,13 @@ export const VIEW_PANELS = {
 
 /** The panels that are visible in this state. */
 export function visiblePanels(look: Look, state: UiState, hasViolations: boolean, isRecording = false): PanelName[] {
-  const panels = look.kind === 'app' ? appPanels(state, hasViolations, isRecording) : figurePanels(look, state);
+  const panels = look.kind === 'app' ? appPanels(look, state, hasViolations, isRecording) : figurePanels(look, state);
   return panels.filter((name) => name !== false);
 }
 
-function appPanels(state: UiState, hasViolations: boolean, isRecording: boolean): (PanelName | false)[] {
+function appPanels(look: Look, state: UiState, hasViolations: boolean, isRecording: boolean): (PanelName | false)[] {
   return [
-    ...LAYOUTS[layoutOf(state.tab)],
+    ...LAYOUTS[look.baseline ? 'baseline' : layoutOf(state.tab)],
     hasViolations && 'violations',
     state.tab,
     state.tab === 'events' && state.asksWhy && 'why',

@@ -2,19 +2,26 @@ import { effect } from '@preact/signals-core';
 import { loadStrings, type Strings } from '../i18n/index.js';
 import { checkViews, type FigureOptions, showsText } from '../model/figure.js';
 import { type Highlight, NO_HIGHLIGHT, parseHighlight } from '../model/highlight.js';
+import type { Run } from '../model/run.js';
 import { momentAt } from '../model/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
 import { part, whileAlive } from '../state/failure.js';
 import { findHome } from '../state/home.js';
 import type { Notify } from '../state/run-monitor.js';
+import type { Source } from '../state/source.js';
 import { Store } from '../state/store.js';
 import { offerTour } from '../state/tour.js';
 import { Comparison } from './comparison.js';
+import type { Look } from './layouts.js';
+import type { PanelSet } from './registry.js';
 import { RenderScheduler } from './scheduler.js';
 import { Shell } from './shell.js';
 import { styles } from './styles.js';
 
 export { loadStrings };
+
+export const createPlayground = (root: ShadowRoot, options: PlaygroundOptions): Playground =>
+  new Playground(root, options);
 
 export interface PlaygroundOptions {
   /** Prefix that keeps ids unique. */
@@ -26,9 +33,11 @@ export interface PlaygroundOptions {
   isPlain(): boolean;
   notify: Notify;
   reflect(attribute: 'rule' | 'variant', value: string | undefined): boolean;
+  /** For the baseline designs: how their runs are opened, and their own panels. */
+  baseline?: { open(source: Source): Promise<Run>; panels: PanelSet };
 }
 
-/** What stands behind one `<raft-playground>`: a store, a render scheduler, and the shell that shows them. */
+/** What stands behind one element: a store, a render scheduler, and the shell that shows them. */
 export class Playground {
   readonly store: Store;
   readonly #root: ShadowRoot;
@@ -58,6 +67,7 @@ export class Playground {
           notify(type, detail);
         },
         reflect,
+        open: options.baseline?.open,
         figure,
         isPlain,
         announce: (kind, text) => this.#shell.announcer?.say(kind, text),
@@ -78,11 +88,11 @@ export class Playground {
     store.t = t;
     store.say('');
     try {
-      const { cluster } = store;
+      const { run } = store;
       const isSameKind =
-        !cluster || (store.state.compact === (figure !== null) && store.state.plain === store.playsPlainly(cluster));
+        !run || (store.state.compact === (figure !== null) && store.state.plain === store.playsPlainly(run));
       if (figure) checkViews(figure.show);
-      store.set({ ...modeOf(figure), ...(isSameKind ? {} : store.storyFor(cluster)) });
+      store.set({ ...modeOf(figure), ...(isSameKind ? {} : store.storyFor(run)) });
     } catch (error) {
       store.set({ compact: true });
       store.fail(error, true);
@@ -98,10 +108,11 @@ export class Playground {
     if (wanted) this.#shell.dispatch({ name: 'showPanel', detail: wanted });
   }
 
-  /** Shows a numbered caption or a time. */
-  goTo(moment: string): void {
-    this.#shell.dispatch({ name: 'moment', detail: moment });
+  /** Shows a numbered caption or a time. Returns whether it is shown. */
+  goTo(moment: string): boolean {
+    const isShown = this.#shell.dispatch({ name: 'moment', detail: moment });
     this.#compared?.comparison.goTo(moment);
+    return isShown && this.store.run !== null;
   }
 
   /** Plays on to a numbered caption. If that is not ahead, or the user prefers reduced motion, it is shown at once. */
@@ -159,13 +170,9 @@ export class Playground {
     const { store } = this;
     const { id } = this.#options;
     const figure = this.#options.figure();
-    const shell = new Shell(
-      this.#root,
-      store,
-      this.#scheduler,
-      id,
-      figure ? { kind: 'figure', figure } : { kind: 'app' },
-    );
+    const baseline = this.#options.baseline?.panels;
+    const look: Look = figure ? { kind: 'figure', figure, baseline } : { kind: 'app', baseline };
+    const shell = new Shell(this.#root, store, this.#scheduler, id, look);
     if (!figure?.compare) return shell;
     const other: Store = new Store(
       store.t,
@@ -205,16 +212,13 @@ export class Playground {
   /** Points out what the current caption names, and dispatches `momentchange`. Returns a function that stops it. */
   #followMoments(): () => void {
     const current = () => {
-      const { cluster, story } = this.store;
-      return { cluster, story, moment: cluster && story ? momentAt(story, cluster.frame().header) : undefined };
+      const { run, story } = this.store;
+      return { run, story, moment: run && story ? momentAt(story, run.frame().header) : undefined };
     };
     let reported: Partial<ReturnType<typeof current>> = {};
     const report = () => {
       const now = whileAlive(current);
-      if (
-        !now?.cluster ||
-        (now.cluster === reported.cluster && now.story === reported.story && now.moment === reported.moment)
-      )
+      if (!now?.run || (now.run === reported.run && now.story === reported.story && now.moment === reported.moment))
         return;
       reported = now;
       this.#options.notify('momentchange', { number: now.moment?.number ?? 0, inStory: now.story !== null });

@@ -1,4 +1,5 @@
 import { type PanelStrings, type Strings, withPanelWords } from '../i18n/index.js';
+import type { Ability, Run } from '../model/run.js';
 import { isSpareIn, withoutSpares } from '../model/spares.js';
 import * as caption from '../panels/figure/caption.js';
 import * as controls from '../panels/figure/controls.js';
@@ -12,7 +13,7 @@ import type { PanelCommand } from '../state/commands.js';
 import type { Mount, PanelContext } from '../ui/panel.js';
 
 /** A panel whose code, strings and styles are downloaded when it is first shown. */
-function lazy(load: () => Promise<{ mount: Mount }>): Mount<Strings> {
+function lazy<R extends Run>(load: () => Promise<{ mount: Mount<PanelStrings, R> }>): Mount<Strings, R> {
   return async (context: PanelContext<Strings>) => {
     const [{ mount }, t] = await Promise.all([load(), withPanelWords(context.t)]);
     return mount({ ...context, t: hidingSpares(t, context) });
@@ -21,7 +22,7 @@ function lazy(load: () => Promise<{ mount: Mount }>): Mount<Strings> {
 
 /** The same strings, but `happened` leaves the spares of the current run out of a partition, as the stage does. */
 function hidingSpares(t: PanelStrings, { store }: PanelContext<Strings>): PanelStrings {
-  const isHidden = (server: number) => store.cluster !== null && isSpareIn(store.cluster.frame(), server);
+  const isHidden = (server: number) => store.run !== null && isSpareIn(store.run.frame(), server);
   return {
     ...t,
     happened: (event) =>
@@ -59,6 +60,32 @@ export const PANELS = {
 } satisfies Record<string, Mount<Strings>>;
 
 export type PanelName = keyof typeof PANELS;
+
+/** Panels that take the place of those of the same name. */
+export type PanelSet = Partial<Record<PanelName, Mount<Strings, Run>>>;
+
+/** The panels that need no `Cluster`, and the ability that each needs instead. `null`: it shows any run. */
+const NEEDS: { [K in PanelName]?: (typeof PANELS)[K] extends Mount<Strings, Run> ? Ability | null : never } = {
+  scenario: null,
+  stage: null,
+  transport: null,
+  caption: null,
+  controls: null,
+  status: null,
+  violations: null,
+  logs: 'raft',
+  inspect: 'raft',
+  why: 'events',
+  events: 'events',
+  diagram: 'events',
+  history: 'history',
+};
+
+/** Whether a run can serve a panel. */
+export function serves(run: Run, name: PanelName): boolean {
+  const { [name]: ability = 'cluster' } = NEEDS;
+  return ability === null || run.abilities.has(ability);
+}
 
 /** The panel that handles each command that is not in the store's command table. */
 export const COMMAND_OWNERS: Record<Exclude<PanelCommand, 'figure'>, PanelName> = {

@@ -1,14 +1,15 @@
 import { computed, untracked } from '@preact/signals-core';
 import { render } from 'lit';
-import type { Cluster } from '../engine.js';
-import { withPanelWords } from '../i18n/index.js';
+import { type Strings, withPanelWords } from '../i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../model/commands.js';
 import type { FigureCommand } from '../model/figure-command.js';
+import { ABILITIES, can, type Run } from '../model/run.js';
+import { tabsOf } from '../model/tabs.js';
 import { COMMANDS } from '../state/commands.js';
 import { errorText, isMissing, part } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';
-import type { Panel } from '../ui/panel.js';
+import type { Mount, RunPanel } from '../ui/panel.js';
 import { Announcer } from './announcer.js';
 import { FatalView } from './fatal.js';
 import { figureFrame, runFrame } from './figure-frame.js';
@@ -16,7 +17,7 @@ import { FileDrop } from './file-drop.js';
 import { frame } from './frame.js';
 import { commandsFor, pressOf } from './keyboard.js';
 import { type Look, visiblePanels } from './layouts.js';
-import { COMMAND_OWNERS, PANELS, type PanelName } from './registry.js';
+import { COMMAND_OWNERS, PANELS, type PanelName, serves } from './registry.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
 
 /** These draw their own closed state, so they are updated when hidden too. */
@@ -34,16 +35,18 @@ export class Shell {
   readonly #look: Look;
   readonly #fatal: FatalView | null = null;
   readonly #tasks: TaskHandle[] = [];
-  readonly #panels = new Map<PanelName, Panel>();
-  readonly #loading = new Map<PanelName, Promise<Panel | undefined>>();
+  readonly #panels = new Map<PanelName, RunPanel>();
+  readonly #loading = new Map<PanelName, Promise<RunPanel | undefined>>();
   /** Panels whose download failed. The next command tries again. */
   readonly #failed = new Set<PanelName>();
-  readonly #hasRun = computed(() => this.#store.cluster !== null);
-  readonly #hasViolations = computed(() => (this.#store.cluster?.frame().header.violations ?? 0) > 0);
-  readonly #visible = computed(
-    () =>
-      new Set(visiblePanels(this.#look, this.#store.state, this.#hasViolations.value, this.#store.author.isRecording)),
-  );
+  /** Changes only with another run, and not with each step. */
+  readonly #run = computed(() => this.#store.run);
+  readonly #hasViolations = computed(() => (this.#store.run?.frame().header.violations ?? 0) > 0);
+  readonly #visible = computed(() => {
+    const { state, author } = this.#store;
+    const panels = visiblePanels(this.#look, state, this.#hasViolations.value, author.isRecording);
+    return new Set(panels.filter((name) => this.#isServed(name)));
+  });
   readonly #frameTask: TaskHandle;
   #isDisposed = false;
 
@@ -64,38 +67,39 @@ export class Shell {
     this.#fatal = new FatalView({ root: this.slot('fatal'), t: store.t, id: `${id}-fatal` });
     this.#container.addEventListener(COMMAND_EVENT, (event) => this.dispatch((event as CustomEvent<Command>).detail));
     this.#container.addEventListener('keydown', (event) => this.press(event));
-    this.#addTask(() => store.cluster && store.reportPosition());
-    if (look.kind !== 'app') return;
+    this.#addTask(() => store.run && store.reportPosition());
+    if (look.kind !== 'app' || look.baseline) return;
     new FileDrop(this.#container, store.t.dropHere, (files) => void store.loader.openFile(files));
     // A job that is running announces its result even while its panel is closed.
     for (const name of Object.keys(PANELS) as PanelName[]) if (store.panels.hasJob(name)) void this.mount(name);
   }
 
-  /** Carries out a command and draws its result. */
-  dispatch(command: Command): void {
+  /** Carries out a command and draws its result. Returns whether it succeeded. */
+  dispatch(command: Command): boolean {
     const restoreFocus = holdFocus(this.#root);
-    this.#store.attempt(() => this.#route(command));
+    const isDone = this.#store.attempt(() => this.#route(command));
     if (this.#failed.size > 0) this.#frameTask.invalidate();
     this.#failed.clear();
     this.#scheduler.flush();
     this.#moveFocus(command);
     restoreFocus();
+    return isDone;
   }
 
   /** Handles a key that was pressed in the playground, or on the page while nothing had the focus. */
   press(event: KeyboardEvent): void {
-    const { cluster, state } = this.#store;
+    const { run, state } = this.#store;
     const press = pressOf(event);
     if (event.key === 'Escape' && state.sharing && !state.help) this.dispatch({ name: 'sharing', detail: false });
-    else if (press && cluster && !this.#container.querySelector('dialog:popover-open')) {
-      const commands = commandsFor(press, { ...state, frame: cluster.frame() });
+    else if (press && run && !this.#container.querySelector('dialog:popover-open')) {
+      const commands = commandsFor(press, { ...state, frame: run.frame() });
       if (commands) event.preventDefault();
       for (const command of commands ?? []) this.dispatch(command);
     }
   }
 
   /** The controller of a panel, which is mounted on first use. `undefined`: its download failed. */
-  mount(name: PanelName): Promise<Panel | undefined> {
+  mount(name: PanelName): Promise<RunPanel | undefined> {
     const loading = this.#loading.get(name) ?? this.#load(name);
     this.#loading.set(name, loading);
     return loading;
@@ -108,11 +112,17 @@ export class Shell {
   /** Unmounts the views. Their state and their jobs stay in the store. */
   dispose(): void {
     this.#isDisposed = true;
-    this.#store.panels.detachViews(this.#store.cluster);
+    this.#store.panels.detachViews(this.#store.run);
     for (const task of this.#tasks) task.remove();
     for (const panel of this.#panels.values()) panel.dispose?.();
     this.announcer?.dispose();
     this.#container.remove();
+  }
+
+  /** Without a run, every panel keeps its place. */
+  #isServed(name: PanelName): boolean {
+    const run = this.#run.value;
+    return !run || serves(run, name) || this.#look.baseline?.[name] !== undefined;
   }
 
   #route({ name, detail }: Command): void {
@@ -121,8 +131,9 @@ export class Shell {
     else if (name === 'figure') void store.report(this.#saveFigure(detail));
     else {
       const owner = COMMAND_OWNERS[name as keyof typeof COMMAND_OWNERS];
-      const handle = (panel?: Panel) => store.cluster && panel?.commands?.[name]?.(detail as never, store.cluster);
-      if (!this.slot(owner)) return;
+      const handle = (panel?: RunPanel) =>
+        store.run && this.#isServed(owner) && panel?.commands?.[name]?.(detail as never, store.run);
+      if (!this.slot(owner) || !this.#isServed(owner)) return;
       if (this.#panels.has(owner)) handle(this.#panels.get(owner));
       else void this.mount(owner).then((panel) => store.attempt(() => handle(panel)));
     }
@@ -144,7 +155,13 @@ export class Shell {
     const { t, state } = this.#store;
     const look = this.#look;
     const dispatch = (command: Command) => this.dispatch(command);
-    const props = { t, state, id: this.#id, hasRun: this.#hasRun.value, visible: this.#visible.value, dispatch };
+    const run = this.#run.value;
+    const props = {
+      ...{ t, state, id: this.#id, hasRun: run !== null, visible: this.#visible.value, dispatch },
+      lacks: ABILITIES.filter((ability) => run && !can(run, ability)).join(' '),
+      tabs: { sandbox: tabsOf(run, 'sandbox'), lab: tabsOf(run, 'lab') },
+      isBaseline: look.baseline !== undefined,
+    };
     render(
       look.kind === 'app'
         ? frame(props)
@@ -160,23 +177,25 @@ export class Shell {
     this.#render();
     const { fatal } = state;
     if (fatal) this.#fatal?.update({ ...fatal, message: errorText(fatal.error, t), canRetry: isMissing(fatal.error) });
-    if (!this.#hasRun.value) return;
+    if (!this.#run.value) return;
     const missing = [...this.#visible.value].filter((name) => !this.#failed.has(name));
     untracked(() => {
       for (const name of missing) void this.mount(name);
     });
   }
 
-  async #load(name: PanelName): Promise<Panel | undefined> {
+  async #load(name: PanelName): Promise<RunPanel | undefined> {
     const store = this.#store;
     const tasks: TaskHandle[] = [];
     const invalidate = () => {
       for (const task of tasks) task.invalidate();
       store.loader.remember();
     };
-    let panel: Panel;
+    let panel: RunPanel;
     try {
-      const mounted = PANELS[name]({
+      // A panel is only ever given a run that serves it.
+      const mount = this.#look.baseline?.[name] ?? (PANELS[name] as Mount<Strings, Run>);
+      const mounted = mount({
         root: this.slot(name),
         t: store.t,
         id: `${this.#id}-${name}`,
@@ -192,11 +211,11 @@ export class Shell {
     }
     if (this.#isDisposed) return void panel.dispose?.();
     this.#panels.set(name, panel);
-    const isShown = computed(() => OVERLAYS.has(name) || this.#visible.value.has(name));
-    const whenShown = (draw: (cluster: Cluster) => void) => () => isShown.value && store.cluster && draw(store.cluster);
-    tasks.push(this.#addTask(whenShown((cluster) => panel.update(cluster))));
+    const isShown = computed(() => (OVERLAYS.has(name) && this.#isServed(name)) || this.#visible.value.has(name));
+    const whenShown = (draw: (run: Run) => void) => () => isShown.value && store.run && draw(store.run);
+    tasks.push(this.#addTask(whenShown((run) => panel.update(run))));
     if (panel.frame) {
-      const drawFrame = whenShown((cluster) => panel.frame?.(cluster));
+      const drawFrame = whenShown((run) => panel.frame?.(run));
       tasks.push(this.#addTask(drawFrame, true));
     }
     // A view's empty frame must not be painted, because its content would move it.

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals-core';
-import type { Cluster } from '../engine.js';
 import type { Embedding } from '../model/author-command.js';
 import type { Scenario } from '../model/index.js';
+import type { Run } from '../model/run.js';
 import type { Mark } from './author-marks.js';
 
 /** The author's state as plain data, for the session. */
@@ -20,7 +20,7 @@ export class AuthorState implements AuthorNotes {
   /** Earlier drafts, the latest one last. */
   past: (Scenario | null)[] = [];
   readonly #isRecording = signal(false);
-  readonly #marks = new WeakMap<Cluster, Mark[]>();
+  readonly #marks = new WeakMap<Run, Mark[]>();
   readonly #marksRevision = signal(0);
 
   get isRecording(): boolean {
@@ -32,13 +32,13 @@ export class AuthorState implements AuthorNotes {
   }
 
   /** The captions and assertions that were added to a run. */
-  marksOf(cluster: Cluster): Mark[] {
+  marksOf(run: Run): Mark[] {
     void this.#marksRevision.value;
-    return this.#marks.get(cluster) ?? [];
+    return this.#marks.get(run) ?? [];
   }
 
-  setMarks(cluster: Cluster, marks: Mark[]): void {
-    this.#marks.set(cluster, marks);
+  setMarks(run: Run, marks: Mark[]): void {
+    this.#marks.set(run, marks);
     this.#marksRevision.value = this.#marksRevision.peek() + 1;
   }
 

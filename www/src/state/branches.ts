@@ -1,5 +1,6 @@
 import type { Packed } from '../engine/transcript.js';
 import { type BranchView, type Cluster, RaftError } from '../engine.js';
+import type { Run } from '../model/run.js';
 import { part } from './failure.js';
 
 /** Longest name of a branch. */
@@ -24,12 +25,12 @@ export interface BranchNotes {
  */
 export class BranchBook {
   /** Per run, because the user can return to an earlier one. */
-  readonly #notes = new WeakMap<Cluster, Notes>();
+  readonly #notes = new WeakMap<Run, Notes>();
 
   /** The branches that are not deleted, with their names. */
-  list(cluster: Cluster): BranchView[] {
-    const notes = this.#of(cluster);
-    const all = cluster.branches();
+  list(run: Run): BranchView[] {
+    const notes = this.#of(run);
+    const all = run.branches();
     // Undo or a script can switch to a deleted branch. That restores it and its ancestors.
     for (let at = all.find((branch) => branch.current); at; at = all[at.parent ?? -1]) {
       const { id } = at;
@@ -41,8 +42,8 @@ export class BranchBook {
       .map((branch) => ({ ...branch, name: notes.names.get(branch.id) ?? branch.name }));
   }
 
-  current(cluster: Cluster): BranchView | undefined {
-    return this.list(cluster).find((branch) => branch.current);
+  current(run: Run): BranchView | undefined {
+    return this.list(run).find((branch) => branch.current);
   }
 
   rename(cluster: Cluster, id: number, name: string): void {
@@ -91,14 +92,14 @@ export class BranchBook {
   }
 
   /** The renames and deletions of a run, for `recall`. */
-  notes(cluster: Cluster): BranchNotes {
-    const { names, deletions } = this.#of(cluster);
+  notes(run: Run): BranchNotes {
+    const { names, deletions } = this.#of(run);
     return { names: [...names], deletions: [...deletions] };
   }
 
   /** Restores the renames and deletions of a run that was stored with all its branches. */
-  recall(cluster: Cluster, { names, deletions }: BranchNotes): void {
-    this.#notes.set(cluster, { names: new Map(names), deletions: [...deletions] });
+  recall(run: Run, { names, deletions }: BranchNotes): void {
+    this.#notes.set(run, { names: new Map(names), deletions: [...deletions] });
   }
 
   /** The run as the hash of a URL, like `Cluster.link`; `recordingIn` reads it. */
@@ -114,11 +115,11 @@ export class BranchBook {
     return found;
   }
 
-  #of(cluster: Cluster): Notes {
-    let notes = this.#notes.get(cluster);
+  #of(run: Run): Notes {
+    let notes = this.#notes.get(run);
     if (!notes) {
       notes = { names: new Map(), deletions: [] };
-      this.#notes.set(cluster, notes);
+      this.#notes.set(run, notes);
     }
     return notes;
   }

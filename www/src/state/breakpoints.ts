@@ -10,6 +10,7 @@ import {
   type ListedBreakpoint,
 } from '../model/breakpoints.js';
 import { INVARIANTS } from '../model/invariants.js';
+import type { Run } from '../model/run.js';
 
 /** Most breakpoints of a playground. */
 export const MAX_BREAKPOINTS = 50;
@@ -47,10 +48,10 @@ export class Breakpoints {
   #lastId = 0;
   /** The only one that counts for now. */
   #only: number | null = null;
-  #cluster: Cluster | null = null;
+  #cluster: Run | null = null;
   #latest: Hit | null = null;
   /** What was hit in clusters that may be shown again. */
-  readonly #counted = new WeakMap<Cluster, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
+  readonly #counted = new WeakMap<Run, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
   #untold: Hit | null = null;
 
   /** Adds one that is enabled and returns its number. `hits` are those that it has had before. */
@@ -87,7 +88,7 @@ export class Breakpoints {
   }
 
   /** Counts the hits of this cluster from now on: where it left off, or from 0. */
-  meet(cluster: Cluster): void {
+  meet(cluster: Run): void {
     if (cluster === this.#cluster) return;
     const all = [...this.#all, ...this.#removed];
     const counts = new Map(all.map(({ id, hits }) => [id, hits]));
@@ -126,7 +127,7 @@ export class Breakpoints {
   }
 
   /** All, in the order in which they were added; `here` are those at which the cluster stands. */
-  list(cluster: Cluster): ListedBreakpoint[] {
+  list(cluster: Run): ListedBreakpoint[] {
     const { branch, step } = cluster.frame().header;
     const latest = cluster === this.#cluster ? this.#latest : null;
     const here = latest?.branch === branch && latest.step === step ? latest.ids : [];

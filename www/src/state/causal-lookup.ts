@@ -1,5 +1,5 @@
-import type { Cluster } from '../engine.js';
 import type { EventView, Marker, Selection } from '../model/index.js';
+import type { Run } from '../model/run.js';
 
 /** The number of events searched after each marker, and before the current step. */
 const WINDOW = 2_000;
@@ -19,15 +19,15 @@ const CHANGES: readonly EventView['kind'][] = [
 ];
 
 /** The event that explains the selection: the last change of a server, or the sending of a message. */
-export function eventBehind(cluster: Cluster, selection: Selection, markers: readonly Marker[]): number | null {
+export function eventBehind(run: Run, selection: Selection, markers: readonly Marker[]): number | null {
   switch (selection.kind) {
     case 'server':
-      return pauseOf(cluster, selection.id, markers) ?? lastChange(cluster, selection.id, markers);
+      return pauseOf(run, selection.id, markers) ?? lastChange(run, selection.id, markers);
     case 'message':
       return (
-        cluster.messages({ payloads: false }).find(({ id }) => id === selection.id)?.sentEvent ??
+        run.messages({ payloads: false }).find(({ id }) => id === selection.id)?.sentEvent ??
         // It is no longer in flight: how it ended says more.
-        cluster.lastEvents({ since: recently(cluster), message: selection.id })[0]?.id ??
+        run.lastEvents({ since: recently(run), message: selection.id })[0]?.id ??
         null
       );
     case 'link':
@@ -37,8 +37,8 @@ export function eventBehind(cluster: Cluster, selection: Selection, markers: rea
 }
 
 /** The action that paused a server, if it is paused. */
-function pauseOf(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
-  const { header, servers } = cluster.frame();
+function pauseOf(run: Run, id: number, markers: readonly Marker[]): number | null {
+  const { header, servers } = run.frame();
   if (servers[id - 1]?.status !== 2) return null;
   const isIt = ({ step, event, data }: Marker) =>
     step <= header.step && event === 'acted' && data.type === 'pause' && data.server === id;
@@ -46,14 +46,14 @@ function pauseOf(cluster: Cluster, id: number, markers: readonly Marker[]): numb
 }
 
 /** Servers change around elections, faults and actions, so a long run is searched only there. */
-function lastChange(cluster: Cluster, id: number, markers: readonly Marker[]): number | null {
-  const { events, step } = cluster.frame().header;
+function lastChange(run: Run, id: number, markers: readonly Marker[]): number | null {
+  const { events, step } = run.frame().header;
   let end = events;
   let room = MAX_SEARCHED;
   /** Searches the events from `first` on that have not been searched yet. */
   const since = (first: number): number | null => {
     const limit = Math.min(WINDOW, end - first);
-    const [found] = cluster.lastEvents({ since: first, until: first + limit, server: id, kinds: CHANGES });
+    const [found] = run.lastEvents({ since: first, until: first + limit, server: id, kinds: CHANGES });
     room -= limit;
     end = first;
     return found?.id ?? null;
@@ -76,5 +76,4 @@ function mayChangeServers(marker: Marker): boolean {
 }
 
 /** The id of the first of the most recent events. */
-export const recently = (cluster: Cluster, events = RECENT): number =>
-  Math.max(0, cluster.frame().header.events - events);
+export const recently = (run: Run, events = RECENT): number => Math.max(0, run.frame().header.events - events);

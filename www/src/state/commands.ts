@@ -3,7 +3,8 @@ import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
 import { type Action, isSpare, type Selection } from '../model/index.js';
 import { differences, SPARES } from '../model/presets.js';
-import { hasReached } from '../model/story.js';
+import { type Ability, can, type Run, type RunWith } from '../model/run.js';
+import { hasReached, parseMoment } from '../model/story.js';
 import { layoutOf } from '../model/tabs.js';
 import { nextMark } from '../model/timeline-marks.js';
 import type { Player } from '../player.js';
@@ -21,56 +22,66 @@ export type PanelCommand =
 
 type Handler<Detail> = (store: Store, detail: Detail) => void;
 
-interface Context {
+interface Context<R extends Run = Cluster> {
   store: Store;
-  cluster: Cluster;
+  run: R;
   player: Player;
 }
 
 /** A command about the run. Without a run it does nothing. */
-function onRun<Detail>(handle: (context: Context, detail: Detail) => void): Handler<Detail> {
+function onRun<Detail>(handle: (context: Context<Run>, detail: Detail) => void): Handler<Detail> {
   return (store, detail) => {
-    const { cluster, player } = store;
-    if (!cluster || !player) return;
-    handle({ store, cluster, player }, detail);
+    const { run, player } = store;
+    if (!run || !player) return;
+    handle({ store, run, player }, detail);
     store.changed();
   };
 }
 
-/** The same for a command that moves to another moment, and so pauses first. */
-function paused<Detail>(handle: (context: Context, detail: Detail) => void): Handler<Detail> {
-  return onRun((context, detail) => {
-    context.player.pause();
-    handle(context, detail);
-  });
+/** The same for a command that needs an ability. */
+function needing<A extends Ability, Detail>(
+  ability: A,
+  handle: (context: Context<RunWith<A>>, detail: Detail) => void,
+): Handler<Detail> {
+  return onRun((context, detail) => can(context.run, ability) && handle(context as Context<RunWith<A>>, detail));
+}
+
+const onCluster = <Detail>(handle: (context: Context, detail: Detail) => void) => needing('cluster', handle);
+
+/** A command that moves to another moment, and so pauses first. */
+function paused<Detail>(handle: Handler<Detail>): Handler<Detail> {
+  return (store, detail) => {
+    store.player?.pause();
+    handle(store, detail);
+  };
 }
 
 /** What each command does to the store. */
 export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<Commands[K]> } = {
-  act: onRun(act),
-  traffic: onRun(({ store }, traffic) => {
+  act: needing('act', act),
+  traffic: onCluster(({ store }, traffic) => {
     store.set({ traffic });
     if (traffic) playAtHead(store);
   }),
-  addServer: onRun(addServer),
-  membership: onRun(({ store }, goal) => {
+  addServer: onCluster(addServer),
+  membership: onCluster(({ store }, goal) => {
     store.set({ goal, sheet: null });
     if (goal) playAtHead(store);
   }),
-  preset: onRun((context, preset) => {
+  preset: onCluster((context, preset) => {
     for (const { name, on } of differences(preset, context.store.summary.rules))
       act(context, { type: 'setRule', rule: name, on: !on });
   }),
-  restartWith: onRun(restartWith),
-  fork: onRun((context) => {
-    context.cluster.fork();
+  restartWith: onCluster(restartWith),
+  fork: onCluster((context) => {
+    context.run.fork();
     sayForked(context);
   }),
-  undo: paused(({ store, cluster }) =>
-    store.say(store.state.undo.undo(cluster) ? store.t.undone : store.t.nothingToUndo),
+  undo: paused(
+    onCluster(({ store, run }) => store.say(store.state.undo.undo(run) ? store.t.undone : store.t.nothingToUndo)),
   ),
-  redo: paused(({ store, cluster }) =>
-    store.say(store.state.undo.redo(cluster) ? store.t.redone : store.t.nothingToRedo),
+  redo: paused(
+    onCluster(({ store, run }) => store.say(store.state.undo.redo(run) ? store.t.redone : store.t.nothingToRedo)),
   ),
 
   togglePlay: onRun(({ store, player }) => (player.playing ? player.pause() : store.play())),
@@ -82,46 +93,46 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     if (steps < 0) player.stepBack(-steps);
     else player.step(steps);
   }),
-  end: onRun(({ store, cluster, player }) => {
-    const { headStep } = cluster.frame().header;
+  end: onRun(({ store, run, player }) => {
+    const { headStep } = run.frame().header;
     store.say('');
     if (store.breakpoints.aim(null)) player.rush(headStep);
     else if (store.state.compact && store.story) store.storyPlayer?.show(Number.POSITIVE_INFINITY, store.track);
     else player.seek(headStep);
   }),
   seekStep: onRun(({ player }, step) => player.seek(step)),
-  seekTime: paused(({ cluster }, timeMs) => cluster.seekTime(Math.min(timeMs, cluster.frame().header.endTimeMs))),
-  seekStory: paused(({ store }, at) => store.storyPlayer?.show(at, store.track)),
-  moment: paused(({ store, cluster }, moment) => showMoment(store, cluster, moment)),
+  seekTime: paused(onRun(({ run }, timeMs) => run.seekTime(Math.min(timeMs, run.frame().header.endTimeMs)))),
+  seekStory: paused(onRun(({ store }, at) => store.storyPlayer?.show(at, store.track))),
+  moment: paused(onRun(showMoment)),
   mark: onRun(jumpToMark),
 
-  branch: paused(({ cluster }, branch) => cluster.switchBranch(branch)),
-  goTo: paused(({ cluster }, { branch, step }) => cluster.switchBranch(branch, step)),
-  renameBranch: onRun(({ store, cluster }, { branch, name }) => store.branches.rename(cluster, branch, name)),
-  deleteBranch: paused(({ store, cluster }, branch) => store.branches.remove(cluster, branch)),
-  restoreBranch: onRun(({ store, cluster }) => store.branches.restore(cluster)),
+  branch: paused(onCluster(({ run }, branch) => run.switchBranch(branch))),
+  goTo: paused(onCluster(({ run }, { branch, step }) => run.switchBranch(branch, step))),
+  renameBranch: onCluster(({ store, run }, { branch, name }) => store.branches.rename(run, branch, name)),
+  deleteBranch: paused(onCluster(({ store, run }, branch) => store.branches.remove(run, branch))),
+  restoreBranch: onCluster(({ store, run }) => store.branches.restore(run)),
 
-  breakpoint: onRun(({ store }, command) => store.breakpoints.handle(command)),
-  runToNext: onRun(runToBreakpoint),
+  breakpoint: onCluster(({ store }, command) => store.breakpoints.handle(command)),
+  runToNext: onCluster(runToBreakpoint),
 
   select,
-  pick: (store, servers) => store.set({ picked: servers && new Set(servers), sheet: null }),
-  quorums: (store, quorums) => store.set({ quorums }),
-  explain: onRun((context, event) => {
+  pick: needing('act', ({ store }, servers) => store.set({ picked: servers && new Set(servers), sheet: null })),
+  quorums: needing('events', ({ store }, quorums) => store.set({ quorums })),
+  explain: needing('events', (context, event) => {
     if (event === null) context.store.set({ explained: null, subject: null, asksWhy: false });
     else explain(context, event, null);
   }),
-  why: onRun((context, subject) => {
-    explain(context, subject && eventBehind(context.cluster, subject, context.store.summary.markers), subject);
+  why: needing('events', (context, subject) => {
+    explain(context, subject && eventBehind(context.run, subject, context.store.summary.markers), subject);
   }),
 
-  debug: paused(({ store, cluster }, event) => void store.report(debug(store, cluster, event))),
+  debug: paused(onCluster(({ store, run }, event) => void store.report(debug(store, run, event)))),
 
   showPanel: (store, tab) => store.showTab(tab),
   showLayout: (store, layout) => store.showTab(store.state.lastTabs[layout]),
   sheet: (store, sheet) => store.set({ sheet, picked: null }),
-  sharing: (store, sharing) => store.set({ sharing }),
-  help: (store, help) => store.set({ help }),
+  sharing: (store, sharing) => store.set({ sharing: sharing && store.cluster !== null }),
+  help: (store, help) => store.set({ help: help && store.cluster !== null }),
   tour: (store, tour) => {
     if (tour !== null) store.showTab(store.state.lastTabs.sandbox);
     store.set({ tour });
@@ -132,9 +143,9 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     const rule = on ? 'on' : 'off';
     if (!store.host.reflect?.('rule', rule)) void store.loader.again({ rule });
   },
-  variant: onRun(({ store, cluster }, variant) => {
+  variant: onRun(({ store, run }, variant) => {
     const source = {
-      scenario: cluster.experiment.id,
+      scenario: run.experiment.id,
       variant,
       end: undefined,
       text: undefined,
@@ -147,40 +158,40 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
   openFiles: (store, files) => void store.loader.openFile(files),
   historyFile: (store, historyFile) => store.set({ historyFile }),
   back: (store) => store.loader.goBack(),
-  copyLink: onRun(({ store, cluster }) => void store.report(copyLink(store, cluster))),
+  copyLink: onCluster(({ store, run }) => void store.report(copyLink(store, run))),
 };
 
-function act(context: Context, action: Action): void {
-  const { store, cluster, player } = context;
+function act(context: Context<RunWith<'act'>>, action: Action): void {
+  const { store, run, player } = context;
   // A search for a breakpoint returns to its start if it finds nothing, which would take this action back.
   if (player.rushing) player.pause();
   const { selection, undo } = store.state;
   const isGone =
-    selection?.kind === 'message' && !cluster.messages({ payloads: false }).some(({ id }) => id === selection.id);
-  const outcome = undo.act(cluster, () => cluster.act(action));
+    selection?.kind === 'message' && !run.messages({ payloads: false }).some(({ id }) => id === selection.id);
+  const outcome = undo.act(run, () => run.act(action));
   store.say('');
   if (outcome.forked) {
     sayForked(context);
     // On the new branch, its id may be given to another message.
     if (isGone) store.set({ selection: newRunView().selection });
   }
-  const refusal = cluster.events({ since: outcome.firstEvent, limit: 8 }).find(({ kind }) => kind === 'refused');
+  const refusal = run.events({ since: outcome.firstEvent, limit: 8 }).find(({ kind }) => kind === 'refused');
   if (refusal) void store.report(withPanelWords(store.t).then((t) => t.happened(refusal)));
   if ('client' in action && outcome.operation != null) store.summary.noteRequest(outcome.operation);
 }
 
 /** Plays, so that the operator's requests are made. In the past this opens a branch, as any other action there does. */
 function playAtHead(store: Store): void {
-  const { cluster } = store;
-  if (!cluster) return;
-  const { step, headStep } = cluster.frame().header;
-  if (step < headStep) cluster.fork();
+  const run = store.cluster;
+  if (!run) return;
+  const { step, headStep } = run.frame().header;
+  if (step < headStep) run.fork();
   store.play();
 }
 
-function addServer({ store, cluster }: Context): void {
+function addServer({ store, run }: Context): void {
   const { goal } = store.state;
-  const { servers } = cluster.frame();
+  const { servers } = run.frame();
   const isKnown = servers.some(({ member }) => member !== 0);
   const free = servers.filter((one) => (isKnown ? one.member === 0 : isSpare(one)) && !goal?.voters.includes(one.id));
   const server = (free.find(isSpare) ?? free[0])?.id;
@@ -193,8 +204,8 @@ function addServer({ store, cluster }: Context): void {
   }
 }
 
-function restartWith({ store, cluster }: Context, change: Commands['restartWith']): void {
-  const scenario = cluster.scenario();
+function restartWith({ store, run }: Context, change: Commands['restartWith']): void {
+  const scenario = run.scenario();
   const config = scenario.cluster;
   if (change === 'spares') config.spares = Math.min((config.spares ?? 0) + SPARES, MAX_SERVERS - config.servers);
   else config.options = { ...config.options, ...change };
@@ -203,8 +214,8 @@ function restartWith({ store, cluster }: Context, change: Commands['restartWith'
   void store.loader.visit({ scenario, breaks: null, play: store.state.playing, leftFor: 'anew' });
 }
 
-function sayForked({ store, cluster }: Context): void {
-  const branch = store.branches.current(cluster);
+function sayForked({ store, run }: Context<Run>): void {
+  const branch = store.branches.current(run);
   // A lesson's page has words of its own for this.
   if (branch && !store.state.compact) store.say(store.t.forked(store.t.branchTitle(branch.name)));
 }
@@ -216,38 +227,45 @@ function select(store: Store, selection: Selection): void {
   if (layoutOf(store.state.tab) === 'sandbox') store.showTab('inspect');
 }
 
-function explain({ store, cluster }: Context, event: number | null, subject: Selection | null): void {
-  const explained = event === null ? null : ([cluster.frame().header.branch, event] as const);
+function explain({ store, run }: Context<Run>, event: number | null, subject: Selection | null): void {
+  const explained = event === null ? null : ([run.frame().header.branch, event] as const);
   // A copy, so that asking again about the same subject explains its current state.
   store.set({ explained, subject: subject && { ...subject }, asksWhy: true });
   store.showTab('events');
 }
 
-function showMoment(store: Store, cluster: Cluster, moment: string): void {
+function showMoment({ store }: Context<Run>, moment: string): void {
+  // A moment that is refused must not take back any action.
+  if (store.state.story) parseMoment(moment, store.state.story.moments);
   store.rejoinStory();
-  const { story } = store.state;
-  const run = pacedRun(cluster);
-  if (story && cluster.frame().header.branch !== story.branch) cluster.switchBranch(story.branch, 0);
-  const before = positionOf(run);
+  const {
+    run,
+    cluster,
+    state: { story },
+  } = store;
+  if (!run) return;
+  const paced = pacedRun(run);
+  if (story && run.frame().header.branch !== story.branch) cluster?.switchBranch(story.branch, 0);
+  const before = positionOf(paced);
   try {
-    moveTo(run, resolveMoment(cluster, moment, story?.moments ?? captionMoments(cluster)));
+    moveTo(paced, resolveMoment(run, moment, story?.moments ?? captionMoments(run)));
     store.say('');
   } catch (error) {
-    moveTo(run, before);
+    moveTo(paced, before);
     throw error;
   }
 }
 
 /** Goes to the next or previous mark of the timeline, and names it. */
-function jumpToMark({ store, cluster, player }: Context, direction: 1 | -1): void {
+function jumpToMark({ store, run, player }: Context<Run>, direction: 1 | -1): void {
   const { markers } = store.summary;
-  const { header } = cluster.frame();
+  const { header } = run.frame();
   const stops = (store.state.compact && store.story?.stops) || [];
   const stop =
     direction > 0 ? stops.find((one) => !hasReached(header, one)) : stops.findLast((one) => !hasReached(one, header));
   if (stop) COMMANDS.moment(store, String(stop.number));
   if (stops.length > 0) return;
-  const mark = nextMark(markers, cluster.frame().header.step, direction);
+  const mark = nextMark(markers, run.frame().header.step, direction);
   if (!mark) {
     store.say(store.t.noMark(direction));
     return;
@@ -255,34 +273,34 @@ function jumpToMark({ store, cluster, player }: Context, direction: 1 | -1): voi
   player.seek(mark.step);
   // A violation's marker names its invariant only from that step on.
   const there = markers.filter(({ step }) => step === mark.step);
-  const named = cluster.markers({ since: there[0]?.id ?? 0, commits: false, limit: there.length });
+  const named = run.markers({ since: there[0]?.id ?? 0, commits: false, limit: there.length });
   store.say(store.t.markName(nextMark(named, mark.step - 1, 1) ?? mark));
 }
 
 /** Runs to the next hit of a breakpoint. If there is none, returns to the step where it began. */
-function runToBreakpoint({ store, cluster, player }: Context, id: number | null): void {
+function runToBreakpoint({ store, run, player }: Context, id: number | null): void {
   store.allowMore();
   const isAimed = store.breakpoints.aim(id);
   store.say(isAimed ? store.t.searching : store.t.noBreakpoint);
   if (!isAimed) return;
-  const from = cluster.frame().header.step;
+  const from = run.frame().header.step;
   player.rush(undefined, (isDone) => {
-    const { step } = cluster.frame().header;
-    if (step !== from && store.breakpoints.list(cluster).some(({ here }) => here)) return;
+    const { step } = run.frame().header;
+    if (step !== from && store.breakpoints.list(run).some(({ here }) => here)) return;
     // An interrupted search stays where it is, and so does one that found a violation.
-    if (!isDone || cluster.violations().some((violation) => violation.step === step)) return store.say('');
+    if (!isDone || run.violations().some((violation) => violation.step === step)) return store.say('');
     player.seek(from);
     store.say(store.t.notFound(step));
   });
 }
 
-async function debug(store: Store, cluster: Cluster, event: number): Promise<string> {
+async function debug(store: Store, run: Cluster, event: number): Promise<string> {
   const [{ stepInto }, t] = await Promise.all([part(import('../devtools/step-into.js')), withPanelWords(store.t)]);
   store.say(t.debugLoading);
-  return t.debugDone((await stepInto(cluster, event)).event.step);
+  return t.debugDone((await stepInto(run, event)).event.step);
 }
 
-async function copyLink(store: Store, cluster: Cluster): Promise<string> {
+async function copyLink(store: Store, run: Cluster): Promise<string> {
   const [{ addressOf, copyAddress }, t] = await Promise.all([part(import('./addresses.js')), withPanelWords(store.t)]);
-  return copyAddress(await addressOf(cluster, store), t);
+  return copyAddress(await addressOf(run, store), t);
 }

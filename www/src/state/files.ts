@@ -1,7 +1,7 @@
 import { MAX_JSON } from '../engine/arguments.js';
-import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { HistoryFile } from '../model/history-file.js';
+import type { Run } from '../model/run.js';
 import { errorText, part } from './failure.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
@@ -15,7 +15,7 @@ const MAX_TEXT = 256 << 10;
 
 /** A run that was read from a file. */
 interface OpenedRun {
-  cluster: Cluster;
+  run: Run;
   source: Source;
   /** The notice to show with it. */
   remark: string;
@@ -66,5 +66,5 @@ async function openTrace(trace: string, name: string, t: PanelStrings): Promise<
 
 async function openRun(text: string, remark: string, isProblem: boolean): Promise<OpenedRun> {
   const source = text.length > MAX_TEXT ? { file: new Blob([text]) } : { text };
-  return { cluster: await openSource(source), source, remark, isProblem };
+  return { run: await openSource(source), source, remark, isProblem };
 }

@@ -2,6 +2,7 @@ import { Cluster, RaftError } from '../engine.js';
 import { parseHighlight } from '../model/highlight.js';
 import type { Condition, Scenario } from '../model/index.js';
 import { type Anchor, type LessonRun, plainText, runKey } from '../model/lesson.js';
+import { can, type Run } from '../model/run.js';
 import { hasReached, type Moment, type Story } from '../model/story.js';
 import { lessonFor, type RunLesson, rememberLesson } from './lessons.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
@@ -18,10 +19,11 @@ export interface ScriptedRun {
   runUntil(condition: Condition): boolean;
 }
 
-export const scriptedRun = (cluster: Cluster): ScriptedRun => ({
-  run: pacedRun(cluster),
-  linesCarriedOut: () => cluster.linesCarriedOut(),
-  runUntil: (condition) => cluster.runUntil(condition, { maxSteps: MAX_STEPS }).held,
+/** Only a `Cluster` evaluates conditions, so the steps of a baseline design's lesson are script lines. */
+export const scriptedRun = (run: Run): ScriptedRun => ({
+  run: pacedRun(run),
+  linesCarriedOut: () => run.linesCarriedOut(),
+  runUntil: (condition) => can(run, 'cluster') && run.runUntil(condition, { maxSteps: MAX_STEPS }).held,
 });
 
 /** Plays a new run to the last step of its lesson. `onStep` is called at each step. Throws if a step is never reached. */
@@ -67,19 +69,21 @@ export async function builtInLesson(scenario: Scenario): Promise<RunLesson | nul
 }
 
 /** A new run of the same scenario, without the lines of its script that come after a moment. Moves `whole`. */
-export async function withScriptCut(whole: Cluster, end: string): Promise<Cluster> {
+export async function withScriptCut<R extends Run>(
+  whole: Run,
+  end: string,
+  open: (scenario: Scenario) => Promise<R>,
+): Promise<R> {
   const lesson = lessonFor(whole);
-  const run = pacedRun(whole);
+  const paced = pacedRun(whole);
   const moments = lesson?.story.moments ?? captionMoments(whole);
   const last = resolveMoment(whole, end, moments);
-  moveTo(run, last);
-  const { variants: _variants, breaks: _breaks, script = [], ...scenario } = whole.scenario();
-  const cluster = await Cluster.fromScenario(
-    JSON.stringify({ ...scenario, script: script.slice(0, whole.linesCarriedOut()) }),
-  );
+  moveTo(paced, last);
+  const { variants: _variants, breaks: _breaks, script = [], ...scenario } = whole.experiment;
+  const run = await open({ ...scenario, script: script.slice(0, whole.linesCarriedOut()) });
   const reached = moments.filter((moment) => hasReached(last, moment));
-  if (lesson) rememberLesson(cluster, { ...lesson, story: storyOf(run, 0, reached, { step: 0, timeMs: 0 }, last) });
-  return cluster;
+  if (lesson) rememberLesson(run, { ...lesson, story: storyOf(paced, 0, reached, { step: 0, timeMs: 0 }, last) });
+  return run;
 }
 
 /** What decides a run. Rules are on unless a scenario switches them off. */

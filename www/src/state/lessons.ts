@@ -1,5 +1,5 @@
-import type { Cluster } from '../engine.js';
 import type { Words } from '../model/index.js';
+import type { Run } from '../model/run.js';
 import type { Story } from '../model/story.js';
 
 /** What is known of a run that belongs to a built-in lesson. */
@@ -10,8 +10,8 @@ export interface RunLesson {
   variant: string | undefined;
 }
 
-const lessons = new WeakMap<Cluster, RunLesson>();
+const lessons = new WeakMap<Run, RunLesson>();
 
-export const lessonFor = (cluster: Cluster): RunLesson | null => lessons.get(cluster) ?? null;
+export const lessonFor = (run: Run): RunLesson | null => lessons.get(run) ?? null;
 
-export const rememberLesson = (cluster: Cluster, lesson: RunLesson): void => void lessons.set(cluster, lesson);
+export const rememberLesson = (run: Run, lesson: RunLesson): void => void lessons.set(run, lesson);

@@ -6,13 +6,13 @@ import { Cluster } from '../engine.js';
 import { LONG_LINK } from './addresses.js';
 import { linkToRun, recordingIn } from './link-text.js';
 import { scenarioNames } from './scenarios.js';
-import { openSource } from './source.js';
+import { openCluster } from './source.js';
 
 /** The address of a site, and what is selected. */
 const AROUND = 'https://raft-playground.example/playground/'.length + '&select=S1'.length;
 
 async function played(scenario: string, rule?: 'on' | 'off'): Promise<Cluster> {
-  const cluster = await openSource({ scenario, rule });
+  const cluster = await openCluster({ scenario, rule });
   cluster.advance(20_000, { maxSteps: 3_000 });
   return cluster;
 }
@@ -23,7 +23,7 @@ describe('links to runs of built-in scenarios', () => {
     const link = await linkToRun(cluster.save());
     expect(link.length + AROUND).toBeLessThan(LONG_LINK);
     expect(link).toContain(`&words=${name}`);
-    const again = await openSource({ src: `${link}&select=S2` });
+    const again = await openCluster({ src: `${link}&select=S2` });
     expect(again.scenario()).toEqual(cluster.scenario());
     expect(again.stateHash()).toBe(cluster.stateHash());
     expect(again.traceHash()).toBe(cluster.traceHash());
@@ -34,7 +34,7 @@ describe('links to runs of built-in scenarios', () => {
     const cluster = await played('figure-8', 'off');
     const link = await linkToRun(cluster.save());
     expect(link.length + AROUND).toBeLessThan(LONG_LINK);
-    const again = await openSource({ src: link });
+    const again = await openCluster({ src: link });
     expect(again.scenario()).toEqual(cluster.scenario());
     expect(again.scenario().cluster?.rules?.commitCurrentTermOnly).toBe(false);
   });
@@ -43,7 +43,7 @@ describe('links to runs of built-in scenarios', () => {
     const cluster = await played('figure-8');
     const link = await linkToRun(cluster.save());
     for (const other of [link.replace(/&.*/, ''), link.replace(/&.*/, '&words=split-brain'), `${link}x`]) {
-      const again = await openSource({ src: other });
+      const again = await openCluster({ src: other });
       expect(again.traceHash()).toBe(cluster.traceHash());
       expect(again.scenario().script?.length).toBe(cluster.scenario().script?.length);
       expect(again.scenario().script?.[1]?.caption).toBeUndefined();

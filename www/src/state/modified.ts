@@ -1,6 +1,6 @@
-import type { Cluster } from '../engine.js';
 import type { Marker, RuleView, Scenario } from '../model/index.js';
 import { isSafetyRule } from '../model/rules.js';
+import type { Run } from '../model/run.js';
 import { markersOf } from './marker-feed.js';
 
 /** What a run is asked for to tell whether it is Raft. */
@@ -14,13 +14,13 @@ interface Known {
 /**
  * The safety rules that were off at any time up to the current step. Switching one back on does not undo what happened without it.
  */
-export function rulesEverOff(cluster: Cluster, known?: Known): RuleView[] {
-  return rulesOffBefore(cluster.frame().header.events, known ?? ask(cluster));
+export function rulesEverOff(run: Run, known?: Known): RuleView[] {
+  return rulesOffBefore(run.frame().header.events, known ?? ask(run));
 }
 
 /** Those that were off at any time of the shown branch, also later than the shown moment. */
-export function rulesEverOffOnBranch(cluster: Cluster, known?: Known): RuleView[] {
-  return rulesOffBefore(Number.POSITIVE_INFINITY, known ?? ask(cluster));
+export function rulesEverOffOnBranch(run: Run, known?: Known): RuleView[] {
+  return rulesOffBefore(Number.POSITIVE_INFINITY, known ?? ask(run));
 }
 
 function rulesOffBefore(events: number, known: Known): RuleView[] {
@@ -41,6 +41,6 @@ export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]
   return rules.some(({ name }) => isSafetyRule(name) && cluster.rules?.[name] === false);
 }
 
-function ask(cluster: Cluster): Known {
-  return { scenario: cluster.experiment, rules: cluster.rules(), markers: markersOf(cluster) };
+function ask(run: Run): Known {
+  return { scenario: run.experiment, rules: run.rules(), markers: markersOf(run) };
 }

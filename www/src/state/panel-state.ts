@@ -1,4 +1,4 @@
-import type { Cluster } from '../engine.js';
+import type { Run } from '../model/run.js';
 
 /** The state of a panel, as plain data that IndexedDB can store. */
 export interface Notes {
@@ -10,9 +10,9 @@ export interface Notes {
 
 /** A panel or job whose state survives a reload and a change of language. */
 export interface Resumable {
-  notes(cluster: Cluster): Notes;
+  notes(run: Run): Notes;
   /** Restores stored state. Throws, and changes nothing, if that is damaged. */
-  resume(notes: Notes, cluster: Cluster): void;
+  resume(notes: Notes, run: Run): void;
 }
 
 /** Long work in the background. It goes on while its panel is unmounted. */
@@ -22,14 +22,14 @@ export type Job = Resumable & { dispose(): void };
 export class PanelState {
   #notes: Readonly<Record<string, Notes | undefined>> = {};
   /** The run that `#notes` were taken from. */
-  #cluster: Cluster | null = null;
+  #run: Run | null = null;
   readonly #attached = new Map<string, Resumable>();
   readonly #jobs = new Map<string, Job>();
 
   /** Keeps the state that panels had with this run, until they are mounted. */
-  fill(notes: Readonly<Record<string, Notes | undefined>>, cluster: Cluster): void {
+  fill(notes: Readonly<Record<string, Notes | undefined>>, run: Run): void {
     this.#notes = { ...notes };
-    this.#cluster = cluster;
+    this.#run = run;
   }
 
   /** Restores the state of a part, and reads it from that part from now on. */
@@ -37,7 +37,7 @@ export class PanelState {
     const notes = this.#notes[name];
     try {
       // IndexedDB also stores what is not plain data, such as a cyclic object.
-      if (notes && this.#cluster) part.resume(JSON.parse(JSON.stringify(notes)), this.#cluster);
+      if (notes && this.#run) part.resume(JSON.parse(JSON.stringify(notes)), this.#run);
     } catch {
       // Only the damaged state is lost.
     }
@@ -46,8 +46,8 @@ export class PanelState {
   }
 
   /** Takes over the state of the mounted panels before they are unmounted. */
-  detachViews(cluster: Cluster | null): void {
-    if (cluster) this.fill(this.collect(cluster), cluster);
+  detachViews(run: Run | null): void {
+    if (run) this.fill(this.collect(run), run);
     for (const name of this.#attached.keys()) if (!this.#jobs.has(name)) this.#attached.delete(name);
   }
 
@@ -62,12 +62,12 @@ export class PanelState {
   }
 
   /** The state of every panel, for the session. */
-  collect(cluster: Cluster): Record<string, Notes> {
+  collect(run: Run): Record<string, Notes> {
     const names = new Set([...Object.keys(this.#notes), ...this.#attached.keys()]);
     const all = [...names].map((name): [string, Notes] => {
       const part = this.#attached.get(name);
-      const { always, ofRun } = part?.notes(cluster) ?? this.#notes[name] ?? {};
-      return [name, part || cluster === this.#cluster ? { always, ofRun } : { always }];
+      const { always, ofRun } = part?.notes(run) ?? this.#notes[name] ?? {};
+      return [name, part || run === this.#run ? { always, ofRun } : { always }];
     });
     return Object.fromEntries(all);
   }

@@ -1,52 +1,53 @@
-import type { Cluster } from '../engine.js';
+import { can, type Run } from '../model/run.js';
 import type { Playable } from '../player.js';
 import type { Breakpoints } from './breakpoints.js';
 
 /** The events after which another server, or none, may be the leader. */
 const LEADER_EVENTS = ['becomeLeader', 'becomeFollower', 'crashed', 'acted'] as const;
 
-/** The cluster as the player sees it: it only moves in time. */
+/** The run as the player sees it: it only moves in time. Only a `Cluster` stops at breakpoints. */
 export class PlayableRun implements Playable {
-  readonly #cluster: Cluster;
+  readonly #run: Run;
   readonly #breakpoints: Breakpoints;
 
-  constructor(cluster: Cluster, breakpoints: Breakpoints) {
-    this.#cluster = cluster;
+  constructor(run: Run, breakpoints: Breakpoints) {
+    this.#run = run;
     this.#breakpoints = breakpoints;
   }
 
   get timeMs(): number {
-    return this.#cluster.frame().header.timeMs;
+    return this.#run.frame().header.timeMs;
   }
 
   get step(): number {
-    return this.#cluster.frame().header.step;
+    return this.#run.frame().header.step;
   }
 
   get headStep(): number {
-    return this.#cluster.frame().header.headStep;
+    return this.#run.frame().header.headStep;
   }
 
   get nextTimeMs(): number {
-    return this.#cluster.frame().header.nextTimeMs;
+    return this.#run.frame().header.nextTimeMs;
   }
 
   get quiet(): boolean {
-    return this.#cluster.frame().header.messages === 0;
+    return this.#run.frame().header.messages === 0;
   }
 
   advanceTo(timeMs: number, maxSteps: number): number {
-    const cluster = this.#cluster;
-    const query = { since: cluster.frame().header.events, kinds: LEADER_EVENTS };
+    const run = this.#run;
+    if (!can(run, 'cluster')) return run.advanceTo(timeMs, { maxSteps });
+    const query = { since: run.frame().header.events, kinds: LEADER_EVENTS };
     // The batch ends with such a step, so that listeners of `leaderchange` find the cluster at that step.
-    return this.#breakpoints.advance(cluster, timeMs, maxSteps, () => cluster.lastEvents(query).length > 0);
+    return this.#breakpoints.advance(run, timeMs, maxSteps, () => run.lastEvents(query).length > 0);
   }
 
   stepOnce(): boolean {
-    return this.#breakpoints.step(this.#cluster);
+    return can(this.#run, 'cluster') ? this.#breakpoints.step(this.#run) : this.#run.step();
   }
 
   seek(step: number): void {
-    this.#cluster.seek(step);
+    this.#run.seek(step);
   }
 }

@@ -1,7 +1,7 @@
-import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
 import type { HistoryFile } from '../model/history-file.js';
+import { can, type Run } from '../model/run.js';
 import { selectionIn } from '../model/selection.js';
 import type { AuthorNotes } from './author-state.js';
 import { errorText, isMissing, part } from './failure.js';
@@ -18,7 +18,7 @@ const MAX_STACK = 6;
 const SUPERSEDED = -1;
 
 /** A run that has been loaded to replace the current one, or something that is shown beside it. */
-type Loaded = ({ cluster: Cluster; source: Source } | { cluster?: never; source?: never }) & { onShown(): void };
+type Loaded = ({ run: Run; source: Source } | { run?: never; source?: never }) & { onShown(): void };
 
 /** Opens runs, restores the stored session, and keeps the stack of runs that the user can go back to. */
 export class RunLoader {
@@ -39,7 +39,7 @@ export class RunLoader {
   #request = 0;
   #isDisposed = false;
   /** Runs that the user has been told are too long to be stored. */
-  readonly #warned = new WeakSet<Cluster>();
+  readonly #warned = new WeakSet<Run>();
 
   constructor(store: Store) {
     this.#store = store;
@@ -82,7 +82,7 @@ export class RunLoader {
 
   reset(): void {
     // Some browsers do not request a failed module again until the page is reloaded.
-    if (this.#unrestored && !this.#store.cluster) location.reload();
+    if (this.#unrestored && !this.#store.run) location.reload();
     else {
       if (!this.#unrestored) this.#keeper.forget();
       void this.again();
@@ -91,7 +91,7 @@ export class RunLoader {
 
   /** Starts the current run again, optionally changed. */
   again(change: Partial<Source> = {}): Promise<boolean> {
-    if (this.#unrestored && !this.#store.cluster) return this.open(this.#unrestored.source, this.#unrestored.name);
+    if (this.#unrestored && !this.#store.run) return this.open(this.#unrestored.source, this.#unrestored.name);
     return this.#open({ ...(this.#requested ?? this.#source), ...change });
   }
 
@@ -110,9 +110,9 @@ export class RunLoader {
       if (play) store.play();
     };
     return this.#replace(leftFor, async () => {
-      const cluster = await openSource(source);
-      if (atEnd) cluster.runScript();
-      return { cluster, source, onShown };
+      const run = await openSource(source);
+      if (atEnd && can(run, 'cluster')) run.runScript();
+      return { run, source, onShown };
     });
   }
 
@@ -127,22 +127,22 @@ export class RunLoader {
       const [{ openFile }, words] = await Promise.all([import('./files.js'), withPanelWords(store.t)]);
       const opened = await openFile(file, words);
       if ('history' in opened) return { onShown: () => this.#showHistory(opened) };
-      const { cluster, source, remark, isProblem } = opened;
-      return { cluster, source, onShown: () => store.say(remark, isProblem) };
+      const { run, source, remark, isProblem } = opened;
+      return { run, source, onShown: () => store.say(remark, isProblem) };
     });
   }
 
   /** Returns to the run that was left last. If the user has changed the current one, it goes to the bottom of the stack. */
   goBack(): void {
     const store = this.#store;
-    const { cluster, state } = store;
+    const { run, state } = store;
     const previous = state.stack.at(-1);
     if (!previous) return;
-    const kept = cluster && this.#isModified(cluster) ? [this.#stacked(cluster, 'other')] : [];
+    const kept = run && this.#isModified(run) ? [this.#stacked(run, 'other')] : [];
     this.#request++;
     store.set({ stack: [...kept, ...state.stack.slice(0, -1)] });
     store.close(kept.length > 0);
-    this.#show(previous.cluster, previous.source, previous.view);
+    this.#show(previous.run, previous.source, previous.view);
     if (previous.tab) store.showTab(previous.tab);
     if (state.stack.length === 0) store.say(store.t.visits.isBack);
   }
@@ -155,21 +155,21 @@ export class RunLoader {
   dispose(): void {
     this.#isDisposed = true;
     this.#request++;
-    for (const { cluster } of this.#store.state.stack) cluster.dispose();
+    for (const { run } of this.#store.state.stack) run.dispose();
     this.#keeper.dispose();
   }
 
   #session(): Session | null {
     const store = this.#store;
-    const { cluster } = store;
+    const { run } = store;
     // Writing would overwrite the session that is waiting to be restored.
-    if (!cluster || this.#unrestored) return null;
-    const { session, tooLong } = sessionOf(store, this.#origin, this.#stacked(cluster, 'anew'));
+    if (!run || this.#unrestored) return null;
+    const { session, tooLong } = sessionOf(store, this.#origin, this.#stacked(run, 'anew'));
     const fresh = tooLong.filter((one) => !this.#warned.has(one));
     for (const one of fresh) this.#warned.add(one);
     const { draft, text, isRecording } = session.author ?? {};
     if (this.#draft && !draft && text == null && !isRecording) session.author = this.#draft;
-    if (fresh.length > 0) this.#sayAboutSession(fresh.includes(cluster) ? 'tooLongToKeep' : 'leftTooLongToKeep');
+    if (fresh.length > 0) this.#sayAboutSession(fresh.includes(run) ? 'tooLongToKeep' : 'leftTooLongToKeep');
     return session;
   }
 
@@ -185,7 +185,7 @@ export class RunLoader {
     const runs = await part(import('./session-restore.js'))
       .then(async ({ restore }) => {
         const restored = await restore(session, store);
-        if (restored) await store.prepare(restored.shown.cluster);
+        if (restored) await store.prepare(restored.shown.run);
         restored?.apply(request === this.#request);
         return restored;
       })
@@ -198,15 +198,15 @@ export class RunLoader {
     if (!runs) return false;
     if (request !== this.#request) {
       // Another run was opened meanwhile: offer the restored ones as the way back from it.
-      for (const run of [...runs.stack, { ...runs.shown, leftFor: 'anew' as const }]) {
-        if (this.#isDisposed) run.cluster.dispose();
-        else this.#push(run);
+      for (const stacked of [...runs.stack, { ...runs.shown, leftFor: 'anew' as const }]) {
+        if (this.#isDisposed) stacked.run.dispose();
+        else this.#push(stacked);
       }
       return false;
     }
     store.close();
     for (const run of runs.stack) this.#push(run);
-    this.#show(runs.shown.cluster, runs.shown.source, runs.shown.view);
+    this.#show(runs.shown.run, runs.shown.source, runs.shown.view);
     if (runs.isRestarted) this.#sayAboutSession('begunAnew');
     else if (session.playing && !store.state.still) store.play();
     else store.say(store.t.resumed);
@@ -245,27 +245,27 @@ export class RunLoader {
     const request = ++this.#request;
     this.#isOpening = true;
     store.say(store.t.loading);
-    let cluster: Cluster | null = null;
+    let run: Run | null = null;
     try {
-      cluster = await openSource(source);
-      await store.prepare(cluster);
-      const selection = selectionIn(source.text ?? source.src ?? '', cluster.frame().header.servers);
+      run = await (store.host.open ?? openSource)(source);
+      await store.prepare(run);
+      const selection = selectionIn(source.text ?? source.src ?? '', run.frame().header.servers);
       if (request !== this.#request) {
-        cluster.dispose();
+        run.dispose();
         return false;
       }
-      const current = store.cluster;
+      const current = store.run;
       const keep = current !== null && !store.state.compact && this.#isModified(current);
       if (keep) this.#push(this.#stacked(current, 'anew'));
       store.close(keep);
-      this.#show(cluster, source, { ...newRunView(), ...(selection && { selection }) });
+      this.#show(run, source, { ...newRunView(), ...(selection && { selection }) });
       return true;
     } catch (error) {
-      if (cluster !== store.cluster) cluster?.dispose();
+      if (run !== store.run) run?.dispose();
       if (request === this.#request) {
         this.#isOpening = false;
         store.fail(error, true);
-        if (store.cluster) this.#requested = null;
+        if (store.run) this.#requested = null;
       }
       return false;
     }
@@ -275,20 +275,20 @@ export class RunLoader {
     const store = this.#store;
     const request = ++this.#request;
     try {
-      const { cluster, source, onShown } = await load();
-      if (request !== this.#request) return cluster?.dispose();
-      if (!cluster) {
+      const { run, source, onShown } = await load();
+      if (request !== this.#request) return run?.dispose();
+      if (!run) {
         await this.#resumeOpening();
         return onShown();
       }
-      const current = store.cluster;
+      const current = store.run;
       // One preview replaces another, unless the user has changed that one.
       const isPreview = leftFor === 'preview' && store.state.stack.at(-1)?.leftFor === 'preview';
       const keep = !(isPreview || leftFor === 'anew') || (current !== null && this.#isModified(current));
       if (current && keep) this.#push(this.#stacked(current, leftFor));
       store.close(keep);
       store.set({ historyFile: null });
-      this.#show(cluster, source);
+      this.#show(run, source);
       onShown();
     } catch (error) {
       if (request !== this.#request) return;
@@ -299,7 +299,7 @@ export class RunLoader {
 
   /** Opens the page's first run after all, if the request that superseded it brought none. */
   async #resumeOpening(): Promise<void> {
-    if (!this.#store.cluster && this.#isOpening) await this.#open(this.#requested ?? this.#origin);
+    if (!this.#store.run && this.#isOpening) await this.#open(this.#requested ?? this.#origin);
   }
 
   #showHistory(historyFile: HistoryFile): void {
@@ -310,31 +310,32 @@ export class RunLoader {
     store.say('');
   }
 
-  #stacked(cluster: Cluster, leftFor: StackedRun['leftFor']): StackedRun {
+  #stacked(run: Run, leftFor: StackedRun['leftFor']): StackedRun {
     const { state } = this.#store;
-    return { cluster, source: this.#source, view: runViewOf(state), leftFor, tab: state.tab };
+    return { run, source: this.#source, view: runViewOf(state), leftFor, tab: state.tab };
   }
 
-  #push(run: StackedRun): void {
-    const stack = [...this.#store.state.stack, run];
+  #push(stacked: StackedRun): void {
+    const stack = [...this.#store.state.stack, stacked];
     // The first one is the user's own, so the second is dropped.
-    if (stack.length > MAX_STACK) for (const { cluster } of stack.splice(1, 1)) cluster.dispose();
+    if (stack.length > MAX_STACK) for (const { run } of stack.splice(1, 1)) run.dispose();
     this.#store.set({ stack });
   }
 
-  #show(cluster: Cluster, source: Source, view?: RunView): void {
+  #show(run: Run, source: Source, view?: RunView): void {
     this.#source = source;
     this.#requested = null;
     this.#isOpening = false;
-    this.#store.open(cluster, view, source.breaks);
+    this.#store.open(run, view, source.breaks);
     void this.#retryRestore();
   }
 
   /** Whether the user has acted on a run or captioned it. A run whose engine has panicked is not worth keeping. */
-  #isModified(cluster: Cluster): boolean {
+  #isModified(run: Run): boolean {
+    if (!can(run, 'cluster')) return false;
     try {
-      const branches = cluster.branches();
-      const marks = this.#store.author.marksOf(cluster);
+      const branches = run.branches();
+      const marks = this.#store.author.marksOf(run);
       return branches.length > 1 || branches.some(({ actions }) => actions > 0) || marks.length > 0;
     } catch {
       return false;

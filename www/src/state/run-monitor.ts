@@ -1,7 +1,7 @@
-import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
 import { leaderOf } from '../model/index.js';
+import { can, type Run } from '../model/run.js';
 import type { Layout, Tab } from '../model/tabs.js';
 
 /** The events of the element. Each detail is plain data. */
@@ -29,9 +29,9 @@ const STRETCH_STEPS = 100_000;
 /** The limit for one run, to bound the page's memory. */
 const MAX_STEPS = 1_000_000;
 
-/** Follows one cluster: says what changes, and knows where a user would want the run to stop. */
+/** Follows one run: says what changes, and knows where a user would want the run to stop. */
 export class RunMonitor {
-  readonly #cluster: Cluster;
+  readonly #run: Run;
   readonly #t: () => Strings;
   readonly #listener: Listener;
   readonly #breaks: string | undefined;
@@ -49,8 +49,8 @@ export class RunMonitor {
   #stepLimit = STRETCH_STEPS;
 
   /** `breaks`: what the run was made to break, where its scenario does not say so. */
-  constructor(cluster: Cluster, t: () => Strings, listener: Listener, breaks?: string) {
-    this.#cluster = cluster;
+  constructor(run: Run, t: () => Strings, listener: Listener, breaks?: string) {
+    this.#run = run;
     this.#breaks = breaks;
     this.#t = t;
     this.#listener = listener;
@@ -58,8 +58,8 @@ export class RunMonitor {
 
   /** Dispatches `step` if the position has changed. */
   reportPosition(): void {
-    const { step, headStep, timeMs } = this.#cluster.frame().header;
-    const position = positionOf(this.#cluster);
+    const { step, headStep, timeMs } = this.#run.frame().header;
+    const position = positionOf(this.#run);
     if (position === this.#reported) return;
     this.#reported = position;
     this.#listener.notify('step', { step, headStep, timeMs });
@@ -67,7 +67,8 @@ export class RunMonitor {
 
   /** Reports a change of leader. */
   followLeader(): void {
-    const leader = leaderOf(this.#cluster.frame());
+    if (!can(this.#run, 'raft')) return;
+    const leader = leaderOf(this.#run.frame());
     const id = leader?.id ?? null;
     if (id !== this.#leader) {
       this.#leader = id;
@@ -78,19 +79,19 @@ export class RunMonitor {
 
   /** Whether the run has moved since `look()`. */
   get hasMoved(): boolean {
-    return positionOf(this.#cluster) !== this.#seen;
+    return positionOf(this.#run) !== this.#seen;
   }
 
   /** Tells the page and the live region what has changed. */
   look(): void {
-    this.#seen = positionOf(this.#cluster);
+    this.#seen = positionOf(this.#run);
     this.followLeader();
-    const frame = this.#cluster.frame();
+    const frame = this.#run.frame();
     const commitIndex = Math.max(...frame.servers.map((server) => server.commitIndex));
     if (commitIndex > this.#commitIndex) this.#listener.announce('commit', this.#t().saysCommitted(commitIndex));
     this.#commitIndex = commitIndex;
     const count = frame.header.violations;
-    const violation = count > this.#violations ? this.#cluster.violations().at(-1) : undefined;
+    const violation = count > this.#violations ? this.#run.violations().at(-1) : undefined;
     if (violation) {
       const { invariant, name, step, text } = violation;
       this.#listener.announce('violation', this.#t().saysViolation(this.#t().invariantName(invariant, name)));
@@ -101,14 +102,14 @@ export class RunMonitor {
 
   /** The user has pressed Play: raises the step limit. */
   allowMore(): void {
-    const { step } = this.#cluster.frame().header;
+    const { step } = this.#run.frame().header;
     while (this.#stepLimit <= step && this.#stepLimit < MAX_STEPS) this.#stepLimit += STRETCH_STEPS;
     this.#ended = this.#isDecided();
   }
 
   /** Why a run should stop here: `null` if it should not, else what to say, which may be nothing. A search goes on after the end. */
   reasonToStop(how: 'play' | 'search' = 'play'): string | null {
-    const { step, violations } = this.#cluster.frame().header;
+    const { step, violations } = this.#run.frame().header;
     if (step >= this.#stepLimit) return this.#t().longRun(step, this.#stepLimit >= MAX_STEPS);
     if (!this.#stoppedAtViolation && violations > this.#violations && this.#stopAtViolation()) return '';
     const before = this.#ended;
@@ -118,22 +119,22 @@ export class RunMonitor {
 
   /** If the scenario names the invariant that it violates, playback stops only at that one. */
   #stopAtViolation(): boolean {
-    const breaks = this.#cluster.experiment.breaks ?? this.#breaks;
-    const violations = this.#cluster.violations().slice(this.#violations);
+    const breaks = this.#run.experiment.breaks ?? this.#breaks;
+    const violations = this.#run.violations().slice(this.#violations);
     const found = violations.find(({ invariant }) => !breaks?.startsWith('I') || invariant === breaks);
     if (!found) return false;
     this.#stoppedAtViolation = true;
-    this.#cluster.seek(found.step);
+    this.#run.seek(found.step);
     return true;
   }
 
   #isDecided(): boolean {
-    const claims = this.#cluster.expectations();
+    const claims = this.#run.expectations();
     return claims.length > 0 && claims.every(({ result }) => result !== 'pending');
   }
 }
 
-function positionOf(cluster: Cluster): string {
-  const { branch, step, headStep, timeMs } = cluster.frame().header;
+function positionOf(run: Run): string {
+  const { branch, step, headStep, timeMs } = run.frame().header;
   return `${branch} ${step} ${headStep} ${timeMs}`;
 }

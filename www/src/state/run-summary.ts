@@ -1,5 +1,5 @@
-import type { Cluster } from '../engine.js';
 import type { Marker, OperationView, RuleView, Scenario, ViolationView } from '../model/index.js';
+import type { Run } from '../model/run.js';
 import { type RingFacts, usualQuality } from '../model/stage-facts.js';
 import { Cache } from '../util/cache.js';
 import { LinkHistory } from './link-history.js';
@@ -7,7 +7,7 @@ import { markersOf } from './marker-feed.js';
 import { ruleOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 import { QuorumFinder } from './quorum-finder.js';
 
-/** What several panels show about a run, pulled from its cluster once for all of them. */
+/** What several panels show about a run, read once for all of them. */
 export class RunSummary {
   readonly scenario: Scenario;
   /** The clients that the script names, in the order of their first actions. */
@@ -19,7 +19,7 @@ export class RunSummary {
   rulesOffOnBranch: readonly RuleView[] = [];
   violations: readonly ViolationView[] = [];
   markers: readonly Marker[] = [];
-  readonly #cluster: Cluster;
+  readonly #run: Run;
   readonly #rules = new Cache<RuleView[]>();
   readonly #violations = new Cache<ViolationView[]>();
   readonly #quorums = new QuorumFinder();
@@ -30,9 +30,9 @@ export class RunSummary {
   #switches: readonly Marker[] = [];
   #request: OperationView | null = null;
 
-  constructor(cluster: Cluster) {
-    this.#cluster = cluster;
-    this.scenario = cluster.experiment;
+  constructor(run: Run) {
+    this.#run = run;
+    this.scenario = run.experiment;
     const { script = [] } = this.scenario;
     this.clients = [
       ...new Set(script.flatMap(({ do: action }) => (action && 'client' in action ? [action.client] : []))),
@@ -42,20 +42,20 @@ export class RunSummary {
   /** Updates the summary, unless it is already at this revision of the store. */
   at(revision: number, playing: boolean): this {
     if (revision === this.#revision) return this;
-    const cluster = this.#cluster;
-    const { branch, step, violations, rulesOff } = cluster.frame().header;
+    const run = this.#run;
+    const { branch, step, violations, rulesOff } = run.frame().header;
     // During playback the caches may lag; a paused run is always exact.
     const key = playing ? `${branch} ${rulesOff}` : `${branch} ${rulesOff} ${step}`;
-    this.rules = this.#rules.get(key, true, () => cluster.rules());
+    this.rules = this.#rules.get(key, true, () => run.rules());
     this.violations = this.#violations.get(`${branch} ${violations}`, !playing, () =>
-      violations > 0 ? cluster.violations() : [],
+      violations > 0 ? run.violations() : [],
     );
-    const markers = markersOf(cluster);
+    const markers = markersOf(run);
     if (markers !== this.markers) this.#switches = markers.filter((marker) => ruleOff(marker) !== null);
     this.markers = markers;
     const known = { scenario: this.scenario, rules: this.rules, markers: this.#switches };
-    this.rulesOff = rulesEverOff(cluster, known);
-    this.rulesOffOnBranch = rulesEverOffOnBranch(cluster, known);
+    this.rulesOff = rulesEverOff(run, known);
+    this.rulesOffOnBranch = rulesEverOffOnBranch(run, known);
     this.#facts = null;
     this.#revision = revision;
     return this;
@@ -63,10 +63,10 @@ export class RunSummary {
 
   /** The quorums of the last election and commit, and the quality of each link. */
   get facts(): RingFacts {
-    const frame = this.#cluster.frame();
+    const frame = this.#run.frame();
     const { step, servers } = frame.header;
     this.#facts ??= {
-      quorums: this.#quorums.find(this.#cluster, frame, this.markers),
+      quorums: this.#quorums.find(this.#run, frame, this.markers),
       links: this.#links.at(step, servers, this.markers, usualQuality(this.scenario.cluster.network)),
     };
     return this.#facts;
@@ -87,6 +87,6 @@ export class RunSummary {
   }
 
   #operation(id: number): OperationView | undefined {
-    return this.#cluster.history({ since: id, limit: 1 })[0];
+    return this.#run.history({ since: id, limit: 1 })[0];
   }
 }

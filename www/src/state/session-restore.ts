@@ -1,6 +1,7 @@
 import * as is from '../engine/arguments.js';
 import { condition } from '../engine/shapes.js';
 import { Cluster } from '../engine.js';
+import { can } from '../model/run.js';
 import { findTab } from '../model/tabs.js';
 import type { Mark } from './author-marks.js';
 import type { AuthorNotes, AuthorState } from './author-state.js';
@@ -60,17 +61,17 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
     const opened = await openKept(run, store);
     if (!opened) continue;
     stack.push(opened);
-    isRestarted = run.recording === null;
+    isRestarted = run.recording === null && can(opened.run, 'cluster');
   }
   const shown = stack.pop();
   if (!shown) return null;
   const apply = (isShown: boolean) => {
-    store.panels.fill(session.panels ?? {}, shown.cluster);
+    store.panels.fill(session.panels ?? {}, shown.run);
     if (isShown) {
       store.set({ speed: session.speed > 0 ? session.speed : store.state.speed, quorums: session.quorums === true });
       // 172bb09 showed explanations in a tab of their own.
       store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
-      store.breakpoints.meet(shown.cluster);
+      store.breakpoints.meet(shown.run);
     }
     if (isShown || isEmpty(store.author)) restoreWork(session, store, isShown && !isRestarted);
   };
@@ -104,23 +105,24 @@ function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boo
 type Kept = Session['breakpoints'][number];
 
 /** A run as it was left; `null`: it cannot be opened. */
-async function openKept(run: KeptRun, store: Store): Promise<StackedRun | null> {
+async function openKept(kept: KeptRun, store: Store): Promise<StackedRun | null> {
   try {
-    const from = source(run.source, 'source');
-    const cluster = run.recording === null ? await openSource(from) : await Cluster.load(run.recording);
-    if (run.recording !== null) await findLesson(cluster).catch(() => {});
-    const { servers } = cluster.frame().header;
+    const from = source(kept.source, 'source');
+    const loaded = kept.recording === null ? null : await Cluster.load(kept.recording);
+    if (loaded) await findLesson(loaded).catch(() => {});
+    const run = loaded ?? (await openSource(from));
+    const { servers } = run.frame().header;
     const selected = orNull(selection(servers));
-    store.branches.recall(cluster, sound(branchNotes, run.notes, { names: [], deletions: [] }));
-    store.author.setMarks(cluster, sound(marks, run.marks, []));
+    store.branches.recall(run, sound(branchNotes, kept.notes, { names: [], deletions: [] }));
+    store.author.setMarks(run, sound(marks, kept.marks, []));
     const view = {
       picked: null,
-      selection: sound(selected, run.selection, null),
-      explained: sound(event, run.explained, null),
-      subject: sound(selected, run.subject, null),
-      undo: new UndoStack(sound(trail, run.trail, undefined)),
+      selection: sound(selected, kept.selection, null),
+      explained: sound(event, kept.explained, null),
+      subject: sound(selected, kept.subject, null),
+      undo: new UndoStack(sound(trail, kept.trail, undefined)),
     };
-    return { cluster, source: from, view, leftFor: sound(reason, run.leftFor, 'file') };
+    return { run, source: from, view, leftFor: sound(reason, kept.leftFor, 'file') };
   } catch (error) {
     // Nothing is wrong with the run.
     if (isMissing(error)) throw error;

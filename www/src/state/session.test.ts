@@ -11,43 +11,48 @@ import { scenario } from './stored-shapes.js';
 import { newRunView } from './ui-state.js';
 
 const host = { scheduler: { now: () => 0, request: () => 0, cancel() {} }, notify() {}, announce() {} };
-const newStore = (stack: Awaited<ReturnType<typeof run>>[] = []) => new Store(en, host, { stack });
+const newStore = (stack: Awaited<ReturnType<typeof stacked>>[] = []) => new Store(en, host, { stack });
 
 /** A run whose recording is so long. */
-async function run(length: number) {
+async function stacked(length: number) {
   const cluster = await Cluster.create({ servers: 3, seed: length });
   cluster.save = () => ' '.repeat(length);
-  return { cluster, source: { servers: 3, seed: length }, view: newRunView(), leftFor: 'file' as const };
+  return { run: cluster, source: { servers: 3, seed: length }, view: newRunView(), leftFor: 'file' as const };
 }
 
 test('of too many runs the shown one is kept first, then those that were left first', async () => {
   const part = MAX_SESSION / 4;
-  const [shown, first, second, third] = await Promise.all([run(part), run(2 * part), run(part + 1), run(part)]);
+  const [shown, first, second, third] = await Promise.all([
+    stacked(part),
+    stacked(2 * part),
+    stacked(part + 1),
+    stacked(part),
+  ]);
   const { session, tooLong } = sessionOf(newStore([first, second, third]), {}, shown);
-  expect(tooLong).toEqual([second.cluster]);
+  expect(tooLong).toEqual([second.run]);
   expect(session.runs.map(({ source }) => source.seed)).toEqual([2 * part, part, part]);
 });
 
 test('a shown run that is too long begins anew, without what was noted of it, and the others stay', async () => {
-  const [shown, left] = await Promise.all([run(MAX_SESSION + 1), run(7)]);
-  left.cluster.save = Cluster.prototype.save;
+  const [shown, left] = await Promise.all([stacked(MAX_SESSION + 1), stacked(7)]);
+  left.run.save = Cluster.prototype.save;
   const { session, tooLong } = sessionOf(newStore([left]), {}, shown);
-  expect(tooLong).toEqual([shown.cluster]);
+  expect(tooLong).toEqual([shown.run]);
   const again = await restore(structuredClone(session), newStore());
   expect(again?.isRestarted).toBe(true);
-  expect(again?.shown.cluster.seed).toBe(MAX_SESSION + 1);
-  expect(again?.stack.map(({ cluster }) => cluster.seed)).toEqual([7]);
+  expect(again?.shown.run.seed).toBe(MAX_SESSION + 1);
+  expect(again?.stack.map(({ run }) => run.seed)).toEqual([7]);
 });
 
 test('a text that is too long itself is not begun anew: the page opens what it asks for', async () => {
-  const shown = { ...(await run(MAX_SESSION + 1)), source: { text: ' '.repeat(MAX_SESSION + 1) } };
+  const shown = { ...(await stacked(MAX_SESSION + 1)), source: { text: ' '.repeat(MAX_SESSION + 1) } };
   const { session } = sessionOf(newStore([]), { servers: 5 }, shown);
   expect(session.runs).toMatchObject([{ recording: null, source: { servers: 5 } }]);
 });
 
 test('what is damaged in a run is lost alone', async () => {
-  const shown = await run(3);
-  shown.cluster.save = Cluster.prototype.save;
+  const shown = await stacked(3);
+  shown.run.save = Cluster.prototype.save;
   const { session } = sessionOf(newStore([]), {}, shown);
   const [kept] = session.runs;
   const damage = {
@@ -68,7 +73,7 @@ test('what is damaged in a run is lost alone', async () => {
   expect(again?.stack).toEqual([]);
   expect(again?.shown).toMatchObject({ view: { selection: null, explained: null, subject: null } });
   expect(its.author.draft).toBeNull();
-  expect(again && its.branches.list(again.shown.cluster).map(({ name }) => name)).toEqual(['main']);
+  expect(again && its.branches.list(again.shown.run).map(({ name }) => name)).toEqual(['main']);
 });
 
 test('every scenario there is counts as sound', () => {

@@ -1,7 +1,7 @@
 import { type Packed, sizeOf } from '../engine/transcript.js';
-import type { Cluster } from '../engine.js';
 import type { BreakWhen } from '../model/breakpoints.js';
 import type { Selection } from '../model/index.js';
+import { can, type Run } from '../model/run.js';
 import type { Mark } from './author-marks.js';
 import type { AuthorNotes } from './author-state.js';
 import type { BranchNotes } from './branches.js';
@@ -13,7 +13,7 @@ import type { UndoNotes } from './undo-stack.js';
 
 /** A run as it is kept: the recording has the actions, the branches and the moment. */
 export interface KeptRun {
-  /** `null`: it is too long, and begins anew. */
+  /** `null`: it is opened from its source again, because it is too long or has no engine. */
   recording: Packed | null;
   source: Source;
   notes: BranchNotes;
@@ -49,17 +49,18 @@ export interface Session {
 export const MAX_SESSION = 16_000_000;
 
 /** The session to store, and the runs that are too long for it. The current run has the first claim to space, then the oldest. */
-export function sessionOf(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Cluster[] } {
+export function sessionOf(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
   const { state, breakpoints, author, panels } = store;
-  const tooLong: Cluster[] = [];
+  const tooLong: Run[] = [];
   let room = MAX_SESSION;
-  const kept = (run: StackedRun, leftFor: KeptRun['leftFor']): KeptRun[] => {
-    const stored = keptRun(run, leftFor, store);
-    if (sizeOf(stored.recording) > room) {
-      tooLong.push(run.cluster);
+  const kept = (stacked: StackedRun, leftFor: KeptRun['leftFor']): KeptRun[] => {
+    const stored = keptRun(stacked, leftFor, store);
+    const size = sizeOf(stored.recording ?? stored.source.file ?? stored.source.text ?? '');
+    if (size > room) {
+      tooLong.push(stacked.run);
       return [];
     }
-    room -= sizeOf(stored.recording);
+    room -= size;
     return [stored];
   };
   const [last = beginning(shown.source, origin)] = kept(shown, null);
@@ -71,11 +72,11 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
     quorums: state.quorums,
     playing: state.playing,
     breakpoints: breakpoints
-      .list(shown.cluster)
+      .list(shown.run)
       .filter(({ scripted }) => !scripted)
       .map(({ when, enabled, hits }) => ({ when, enabled, hits })),
     author: author.notes(),
-    panels: panels.collect(shown.cluster),
+    panels: panels.collect(shown.run),
   };
   return { session, tooLong };
 }
@@ -94,16 +95,16 @@ function beginning(source: Source, origin: Source): KeptRun {
 }
 
 function keptRun(
-  { cluster, source, view }: StackedRun,
+  { run, source, view }: StackedRun,
   leftFor: StackedRun['leftFor'] | null,
   { branches, author }: Store,
-): KeptRun & { recording: Packed } {
+): KeptRun {
   const { selection, explained, subject, undo } = view;
   return {
-    recording: cluster.pack(),
+    recording: can(run, 'cluster') ? run.pack() : null,
     source,
-    notes: branches.notes(cluster),
-    marks: author.marksOf(cluster),
+    notes: branches.notes(run),
+    marks: author.marksOf(run),
     trail: undo.notes(),
     selection,
     explained,

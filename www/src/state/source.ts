@@ -1,6 +1,7 @@
 import stripJsonComments from 'strip-json-comments';
 import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
+import type { Run } from '../model/run.js';
 import { parseJsonc } from '../util/json.js';
 import { part } from './failure.js';
 import { rememberLesson } from './lessons.js';
@@ -48,7 +49,11 @@ const fromTextForm = new WeakSet<Cluster>();
 /** Whether the run's scenario was compiled from the text form. */
 export const isFromTextForm = (cluster: Cluster): boolean => fromTextForm.has(cluster);
 
-export async function openSource(source: Source): Promise<Cluster> {
+export async function openSource(source: Source): Promise<Run> {
+  return openCluster(source);
+}
+
+export async function openCluster(source: Source): Promise<Cluster> {
   const cluster = await openRun(source);
   try {
     await findLesson(cluster);
@@ -61,7 +66,7 @@ export async function openSource(source: Source): Promise<Cluster> {
   if (source.end === undefined) return cluster;
   try {
     const { withScriptCut } = await part(import('./lesson-story.js'));
-    return await withScriptCut(cluster, source.end);
+    return await withScriptCut(cluster, source.end, (cut) => Cluster.fromScenario(JSON.stringify(cut)));
   } finally {
     cluster.dispose();
   }
@@ -142,7 +147,7 @@ async function openTextForm(text: string, source: Source): Promise<Cluster> {
   const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
   const isNamed = scenario !== undefined || source.src !== undefined;
   if (isNamed && statements.length === 0)
-    return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
+    return openCluster({ ...source, script: undefined, scenario, seed, rule, variant });
   const isOn = switched(rule);
   const asked = { servers, seed, rule: isOn === undefined ? undefined : isOn ? 'on' : 'off' };
   // Cast, not checked: the engine refuses what is no number.

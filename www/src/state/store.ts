@@ -1,26 +1,28 @@
 import { batch, computed, type Signal, signal, untracked } from '@preact/signals-core';
+import { RaftError } from '../engine/error.js';
 import { onSettledChange } from '../engine/settled-change.js';
-import { type Cluster, RaftError } from '../engine.js';
+import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
 import type { Hit } from '../model/breakpoints.js';
 import { captionOf } from '../model/caption.js';
 import { type FigureOptions, showsText } from '../model/figure.js';
 import type { Words } from '../model/index.js';
+import { can, type Run } from '../model/run.js';
 import { endOf, extendedTo, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
-import { layoutOf, type Tab } from '../model/tabs.js';
+import { layoutOf, nearestTab, type Tab } from '../model/tabs.js';
 import { type Going, Player, type Scheduler } from '../player.js';
 import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';
 import { errorText } from './failure.js';
-import { lessonFor } from './lessons.js';
+import { lessonFor, rememberLesson } from './lessons.js';
 import { Operator } from './operator.js';
 import { PanelState } from './panel-state.js';
 import { PlayableRun } from './playable.js';
 import { RunLoader } from './run-loader.js';
 import { type Notify, RunMonitor } from './run-monitor.js';
 import { RunSummary } from './run-summary.js';
-import { isFromTextForm } from './source.js';
+import { isFromTextForm, type Source } from './source.js';
 import { pacedRun, previewStory, runAhead } from './story.js';
 import { readingMs, StoryPlayer } from './story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
@@ -40,12 +42,14 @@ export interface Host {
   figure?(): FigureOptions | null;
   /** Whether the element's markup asks for plain playback. */
   isPlain?(): boolean;
+  /** Opens the runs of a baseline design. Without it, sources are opened as Raft runs. */
+  open?: ((source: Source) => Promise<Run>) | undefined;
   /** Speaks through the live region. A later text of the same kind replaces one that is still waiting. */
   announce(kind: string, text: string): void;
 }
 
 interface OpenRun {
-  cluster: Cluster;
+  run: Run;
   player: Player;
   storyPlayer: StoryPlayer;
   monitor: RunMonitor;
@@ -58,7 +62,7 @@ interface OpenRun {
  * The state of one playground. It outlives the views, so a change of language or controls only mounts them again.
  *
  * Each field of `state` is a signal, and so is the run as a whole: a panel is redrawn when something that it read has changed.
- * The run itself stays in wasm; `changed()` tells its readers to pull it again.
+ * The run itself is not copied; `changed()` tells its readers to pull it again.
  */
 export class Store {
   /** The strings of the current language. */
@@ -78,10 +82,10 @@ export class Store {
     return story ? this.cluster?.actions(story.branch, story.actions ?? 0, 1)[0] : undefined;
   });
   /** The stories of runs that a figure plays plainly. */
-  readonly #previews = new WeakMap<Cluster, Story | null>();
+  readonly #previews = new WeakMap<Run, Story | null>();
   /** `playTo` is under way. It follows the story's pace, also in plain playback. */
   #isPlayingTo = false;
-  #run: OpenRun | null = null;
+  #open: OpenRun | null = null;
   #suspended = false;
   /** The breakpoint hit that the player is stopping at. */
   #hit: Hit | null = null;
@@ -98,26 +102,32 @@ export class Store {
   }
 
   /** The run that is shown. */
-  get cluster(): Cluster | null {
+  get run(): Run | null {
     void this.#revision.value;
-    return this.#run?.cluster ?? null;
+    return this.#open?.run ?? null;
+  }
+
+  /** The run that is shown, if it is a `Cluster`. */
+  get cluster(): Cluster | null {
+    const { run } = this;
+    return can(run, 'cluster') ? run : null;
   }
 
   get player(): Player | null {
-    return this.#run?.player ?? null;
+    return this.#open?.player ?? null;
   }
 
   get storyPlayer(): StoryPlayer | null {
-    return this.#run?.storyPlayer ?? null;
+    return this.#open?.storyPlayer ?? null;
   }
 
   /** The run's story, unless the user or a script has left it: for another branch, by an action, or past a figure's end. */
   get story(): Story | null {
-    const { cluster, state } = this;
+    const { run, state } = this;
     const { story } = state;
-    if (!cluster || !story) return null;
-    const { branch, step } = cluster.frame().header;
-    if (branch !== story.branch) return null;
+    if (!run || !story) return null;
+    const { branch, step } = run.frame().header;
+    if (branch !== story.branch || (can(run, 'baseline') && run.isModified)) return null;
     const isRunAhead = state.compact && !state.plain;
     const last = isRunAhead ? story.headStep : (this.#firstAction.value?.step ?? Number.POSITIVE_INFINITY);
     return step <= last ? story : null;
@@ -125,24 +135,24 @@ export class Store {
 
   /** What a figure's timeline shows: the story and, in plain playback, what has been played after it. */
   get track(): Story | null {
-    const { cluster, story } = this;
-    if (!cluster || !story || !this.state.plain) return story;
-    const { headStep, endTimeMs } = cluster.frame().header;
+    const { run, story } = this;
+    if (!run || !story || !this.state.plain) return story;
+    const { headStep, endTimeMs } = run.frame().header;
     return extendedTo(story, { step: headStep, timeMs: endTimeMs });
   }
 
   /** The caption of the current position. */
   get caption(): Words | null {
-    const { cluster, story } = this;
-    if (!cluster) return null;
-    if (story) return momentAt(story, cluster.frame().header)?.text ?? null;
-    return captionOf(cluster.experiment, cluster.linesCarriedOut());
+    const { run, story } = this;
+    if (!run) return null;
+    if (story?.moments.length) return momentAt(story, run.frame().header)?.text ?? null;
+    return captionOf(run.experiment, run.linesCarriedOut());
   }
 
   /** What several panels need to know about the run, computed once for each change. There must be a run. */
   get summary(): RunSummary {
-    if (!this.#run) throw new RaftError('disposed', 'there is no run');
-    return this.#run.summary.at(this.#revision.value, this.#run.player.playing);
+    if (!this.#open) throw new RaftError('disposed', 'there is no run');
+    return this.#open.summary.at(this.#revision.value, this.#open.player.playing);
   }
 
   set(patch: Partial<UiState>): void {
@@ -152,7 +162,9 @@ export class Store {
     this.loader.remember();
   }
 
-  showTab(tab: Tab): void {
+  /** Opens a tab, or else the nearest one that the run can serve. */
+  showTab(wanted: Tab): void {
+    const tab = nearestTab(this.#open?.run ?? null, wanted);
     this.set({ tab, lastTabs: { ...this.state.lastTabs, [layoutOf(tab)]: tab } });
   }
 
@@ -165,24 +177,41 @@ export class Store {
   changed(): void {
     this.#revision.value = this.#revision.peek() + 1;
     this.attempt(() => {
-      if (!this.#run) return;
-      this.state.undo.follow(this.#run.cluster);
-      this.set({ hurrying: this.#run.player.hurrying });
-      this.#run.monitor.look();
+      if (!this.#open) return;
+      this.state.undo.follow(this.#open.run);
+      this.set({ hurrying: this.#open.player.hurrying });
+      this.#open.monitor.look();
     });
   }
 
   /** Dispatches the element's `step` event if the position has changed. */
   reportPosition(): void {
-    untracked(() => this.#run?.monitor.reportPosition());
+    untracked(() => this.#open?.monitor.reportPosition());
   }
 
   /** Shows a run from its current step. `breaks` names an invariant that it is known to violate. */
-  open(cluster: Cluster, view: RunView = newRunView(), breaks?: string): void {
-    const playback = this.storyFor(cluster);
+  open(run: Run, view: RunView = newRunView(), breaks?: string): void {
+    this.#show(run, view, breaks);
+    const { seed, experiment } = run;
+    this.host.notify('ready', { servers: run.frame().header.servers, seed, scenario: experiment.id });
+  }
+
+  /** Shows another run of the same lesson, without a `ready` event. `hasStory`: the lesson's steps apply to it. */
+  replace(run: Run, hasStory: boolean): void {
+    const lesson = this.run && lessonFor(this.run);
+    if (lesson) rememberLesson(run, lesson);
+    batch(() => {
+      this.close();
+      this.#show(run, newRunView());
+      if (!hasStory) this.set({ story: null });
+    });
+  }
+
+  #show(run: Run, view: RunView, breaks?: string): void {
+    const playback = this.storyFor(run);
     this.#isPlayingTo = false;
-    this.breakpoints.meet(cluster);
-    const storyPlayer = new StoryPlayer(new PlayableRun(cluster, this.breakpoints), pacedRun(cluster), {
+    this.breakpoints.meet(run);
+    const storyPlayer = new StoryPlayer(new PlayableRun(run, this.breakpoints), pacedRun(run), {
       story: () => this.#pacedStory(),
       loops: () => this.host.figure?.()?.loop ?? false,
       restAt: (moment) => this.#restAt(moment),
@@ -195,14 +224,15 @@ export class Store {
       shouldStop: (how) => this.#shouldStop(how),
     });
     player.suspend(this.#suspended);
-    const monitor = new RunMonitor(cluster, () => this.t, this.host, breaks);
-    // A script may act on `element.cluster`. The store's own changes have been seen by then, and a panel's seeks undone.
-    const stopListening = onSettledChange(cluster, () => this.attempt(() => monitor.hasMoved && this.changed()));
-    const summary = new RunSummary(cluster);
-    this.#run = { cluster, player, storyPlayer, monitor, summary, operator: new Operator(), stopListening };
+    const monitor = new RunMonitor(run, () => this.t, this.host, breaks);
+    // A script may act on `element.cluster`. The store's own changes have been seen by then.
+    const stopListening = onSettledChange(run, () => this.attempt(() => monitor.hasMoved && this.changed()));
+    const summary = new RunSummary(run);
+    this.#open = { run, player, storyPlayer, monitor, summary, operator: new Operator(), stopListening };
     this.set({
       ...view,
       ...playback,
+      tab: nearestTab(run, this.state.tab),
       playing: false,
       traffic: false,
       goal: null,
@@ -211,47 +241,50 @@ export class Store {
     });
     this.say('');
     this.changed();
-    const { seed, experiment } = cluster;
-    this.host.notify('ready', { servers: cluster.frame().header.servers, seed, scenario: experiment.id });
   }
 
   /** Whether a run is played as in release 172bb09, which did not have the text form. */
-  playsPlainly(cluster: Cluster): boolean {
-    return (this.host.isPlain?.() ?? false) && !isFromTextForm(cluster);
+  playsPlainly(run: Run): boolean {
+    return (this.host.isPlain?.() ?? false) && can(run, 'cluster') && !isFromTextForm(run);
   }
 
   /** Finds the story of a run that a figure is about to play plainly. */
-  async prepare(cluster: Cluster): Promise<void> {
+  async prepare(run: Run): Promise<void> {
     const figure = this.host.figure?.();
-    if (figure && this.playsPlainly(cluster) && !this.#previews.has(cluster))
-      this.#previews.set(cluster, await previewStory(cluster, figure));
+    if (figure && can(run, 'cluster') && this.playsPlainly(run) && !this.#previews.has(run))
+      this.#previews.set(run, await previewStory(run, figure));
   }
 
   /**
    * A figure plays its run ahead, unless it plays plainly. The application records only what has been played, and knows only the
    * stories of lessons.
    */
-  storyFor(cluster: Cluster): Pick<UiState, 'story' | 'plain'> {
-    const [figure, plain] = [this.host.figure?.(), this.playsPlainly(cluster)];
-    if (figure && !plain) return { story: runAhead(cluster, figure), plain };
-    return { story: this.#previews.get(cluster) ?? lessonFor(cluster)?.story ?? null, plain };
+  storyFor(run: Run): Pick<UiState, 'story' | 'plain'> {
+    const [figure, plain] = [this.host.figure?.(), this.playsPlainly(run)];
+    if (figure && !plain) return { story: runAhead(run, figure), plain };
+    return { story: this.#previews.get(run) ?? lessonFor(run)?.story ?? null, plain };
   }
 
   /** Executes a figure's script up to a step that has not been played yet, so that it can be sought. */
   recordUpTo(step: number): void {
-    const { cluster, story, state } = this;
-    if (!cluster || !story || !state.compact || this.#firstAction.value) return;
-    const [{ headStep }, last] = [cluster.frame().header, Math.min(step, story.headStep)];
+    const { run, story, state } = this;
+    if (!run || !story || !state.compact || this.#firstAction.value) return;
+    const [{ headStep }, last] = [run.frame().header, Math.min(step, story.headStep)];
     if (!(last > headStep)) return;
-    cluster.seek(headStep);
-    for (let at = headStep; at < last && cluster.step(); ) at++;
+    run.seek(headStep);
+    for (let at = headStep; at < last && run.step(); ) at++;
   }
 
-  /** In a figure that plays plainly, an action is on the story's own branch. The story then continues on a new branch, without it. */
+  /**
+   * Takes back the actions that are on the story's own branch. A figure that plays plainly continues the story on a new branch,
+   * and a baseline design in a new run.
+   */
   rejoinStory(): void {
-    const { cluster, state } = this;
+    const { run, cluster, state } = this;
+    if (!state.story) return;
+    if (can(run, 'baseline') && run.isModified) this.replace(run.fresh(), true);
     const action = this.#firstAction.value;
-    if (!cluster || !state.story || !state.compact || !state.plain || !action) return;
+    if (!cluster || !state.compact || !state.plain || !action) return;
     cluster.switchBranch(state.story.branch, action.step);
     this.set({ story: { ...state.story, branch: cluster.fork(), actions: 0 } });
   }
@@ -267,40 +300,42 @@ export class Store {
     return true;
   }
 
-  /** Stops showing the run. With `keep`, the caller disposes of its cluster later. */
+  /** Stops showing the run. With `keep`, the caller disposes of it later. */
   close(keep = false): void {
-    this.#run?.stopListening();
-    this.#run?.player.dispose();
-    if (!keep) this.#run?.cluster.dispose();
-    this.#run = null;
+    this.#open?.stopListening();
+    this.#open?.player.dispose();
+    if (!keep) this.#open?.run.dispose();
+    this.#open = null;
     this.#revision.value = this.#revision.peek() + 1;
   }
 
   play(): void {
     this.allowMore();
     this.breakpoints.aim(null);
-    if (!this.state.playing) this.#run?.storyPlayer.cue();
-    this.#run?.player.play();
+    if (!this.state.playing) this.#open?.storyPlayer.cue();
+    this.#open?.player.play();
   }
 
   /** The user asked for more of the run: it may pass the limit or the ending at which it stopped. */
   allowMore(): void {
     this.say('');
-    this.#run?.monitor.allowMore();
+    this.#open?.monitor.allowMore();
   }
 
   /** Holds the player while nobody can see the run. */
   suspend(hidden: boolean): void {
     this.#suspended = hidden;
-    this.#run?.player.suspend(hidden);
+    this.#open?.player.suspend(hidden);
   }
 
-  /** Runs `work` and reports what it throws. */
-  attempt(work: () => void): void {
+  /** Runs `work` and reports what it throws. Returns whether it succeeded. */
+  attempt(work: () => void): boolean {
     try {
       work();
+      return true;
     } catch (error) {
       this.fail(error);
+      return false;
     }
   }
 
@@ -316,14 +351,15 @@ export class Store {
 
   /**
    * A refused action becomes a notice, and so does a run that fails to load while another is shown. A panic, or a failed load with
-   * nothing else to show, replaces the cluster with an explanation. A figure has no room for a notice about loading.
+   * nothing else to show, replaces the run with an explanation. A figure of Raft has no room for a notice about loading.
    */
   fail(error: unknown, loading = false): void {
     const known = error instanceof RaftError ? error : null;
     const message = error instanceof Error ? error.message : String(error);
     this.host.notify('error', { code: known?.code ?? 'internal', message });
     const isPanic = known?.code === 'panic';
-    if (loading ? this.#run && !this.state.compact : known && !isPanic) {
+    const run = this.#open?.run;
+    if (loading ? run && (!this.state.compact || can(run, 'baseline')) : known && !isPanic) {
       this.say(errorText(error, this.t), true);
       return;
     }
@@ -340,10 +376,10 @@ export class Store {
 
   /** The story that sets the pace of playback. In the application the run continues after it. */
   #pacedStory(): Story | null {
-    const { story, cluster } = this;
+    const { story, run } = this;
     if (this.state.plain) return this.#isPlayingTo ? story : null;
-    if (!story || !cluster || this.state.compact) return story;
-    return this.player?.rushing || hasReached(cluster.frame().header, endOf(story)) ? null : story;
+    if (!story || !run || this.state.compact) return story;
+    return this.player?.rushing || hasReached(run.frame().header, endOf(story)) ? null : story;
   }
 
   /** How long playback rests at a caption so that it can be read, in simulated time. Faster playback rests for less. */
@@ -355,8 +391,9 @@ export class Store {
 
   #onSteps(): void {
     const { traffic, goal } = this.state;
-    const run = this.#run;
-    if (run && (traffic || goal)) this.attempt(() => this.set({ goal: run.operator.act(run.cluster, traffic, goal) }));
+    const [cluster, operator] = [this.cluster, this.#open?.operator];
+    if (cluster && operator && (traffic || goal))
+      this.attempt(() => this.set({ goal: operator.act(cluster, traffic, goal) }));
     this.changed();
   }
 
@@ -376,9 +413,9 @@ export class Store {
     this.#hit = hit;
     // A story has its own end, and goes on past a violation.
     const goesOn = how === 'go' || this.#pacedStory() !== null;
-    const reason = hit ? this.t.stoppedAt(hit) : goesOn ? null : (this.#run?.monitor.reasonToStop(how) ?? null);
+    const reason = hit ? this.t.stoppedAt(hit) : goesOn ? null : (this.#open?.monitor.reasonToStop(how) ?? null);
     if (reason) this.say(reason);
-    this.#run?.monitor.followLeader();
+    this.#open?.monitor.followLeader();
     return reason !== null;
   }
 }

@@ -1,5 +1,6 @@
 import { Cluster, MESSAGE_KIND, RaftError } from '../engine.js';
 import { checkViews, type FigureOptions } from '../model/figure.js';
+import { can, type Run } from '../model/run.js';
 import {
   endOf,
   hasReached,
@@ -19,32 +20,32 @@ const MAX_STEPS = 100_000;
 const TAIL_MS = 200;
 
 /**
- * Runs the script ahead, and leaves the cluster at the story's start. `null`: the run has neither a script nor an end.
+ * Runs the script ahead, and leaves the run at the story's start. `null`: the run has neither a script nor an end.
  * Throws if the options do not fit the run.
  */
-export function runAhead(cluster: Cluster, { show, compare, loop, start, end }: FigureOptions): Story | null {
+export function runAhead(run: Run, { show, compare, loop, start, end }: FigureOptions): Story | null {
   checkViews(show);
-  if (compare && !cluster.experiment.rule)
+  if (compare && !run.experiment.rule)
     throw new RaftError('invalidScenario', 'compare needs a scenario that names a rule');
-  const run = pacedRun(cluster);
-  const shown = positionOf(run);
-  const isUntouched = cluster.frame().header.branch === 0 && cluster.actions(0, 0, 1).length === 0;
-  const lesson = isUntouched ? lessonFor(cluster) : null;
-  const moments = lesson ? recordedMoments(run, lesson.story) : captionMoments(cluster);
-  const recorded = recordedEnd(cluster);
-  const last = end === null ? recorded : resolveMoment(cluster, end, moments);
-  const first = start === null ? { step: 0, timeMs: 0 } : resolveMoment(cluster, start, moments);
-  if (end === null && !cluster.experiment.script?.length && !(loop && recorded.step > 0)) {
-    moveTo(run, start === null ? shown : first);
+  const paced = pacedRun(run);
+  const shown = positionOf(paced);
+  const isUntouched = run.frame().header.branch === 0 && !(can(run, 'cluster') && run.actions(0, 0, 1).length > 0);
+  const known = isUntouched ? lessonFor(run)?.story : null;
+  const moments = known ? recordedMoments(paced, known) : captionMoments(run);
+  const recorded = recordedEnd(run);
+  const last = end === null ? recorded : resolveMoment(run, end, moments);
+  const first = start === null ? { step: 0, timeMs: 0 } : resolveMoment(run, start, moments);
+  if (end === null && !run.experiment.script?.length && !(loop && recorded.step > 0)) {
+    moveTo(paced, start === null ? shown : first);
     return null;
   }
   if (!hasReached(last, first)) {
     if (end === null) throw unknownMoment(String(start), `${Math.floor(last.timeMs)}ms`);
     throw new RaftError('unknownMoment', `end ${JSON.stringify(end)} is before start ${JSON.stringify(start)}`);
   }
-  const story = storyOf(run, cluster.frame().header.branch, moments, first, last);
+  const story = storyOf(paced, run.frame().header.branch, moments, first, last);
   // A link names a moment of its own.
-  moveTo(run, start === null && hasReached(last, shown) ? shown : first);
+  moveTo(paced, start === null && hasReached(last, shown) ? shown : first);
   return story;
 }
 
@@ -66,60 +67,62 @@ export async function previewStory(cluster: Cluster, figure: FigureOptions): Pro
 }
 
 /** The story between two recorded positions. Moves the run. */
-export function storyOf(run: PacedRun, branch: number, moments: Moment[], first: Position, last: Position): Story {
+export function storyOf(paced: PacedRun, branch: number, moments: Moment[], first: Position, last: Position): Story {
   const inside = moments.filter((moment) => hasReached(moment, first) && hasReached(last, moment));
-  const knots = planPace(run, [first, ...inside, last]);
+  const knots = planPace(paced, [first, ...inside, last]);
   const stops = inside.map((moment) => ({
     ...moment,
     at: (knots.find((knot) => hasReached(knot, moment)) as Knot).at,
   }));
-  return { branch, headStep: run.headStep, moments, knots, stops };
+  return { branch, headStep: paced.headStep, moments, knots, stops };
 }
 
-/** The position that a caption's number or a time names. For a time, it moves the cluster there. */
-export function resolveMoment(cluster: Cluster, text: string, moments: readonly Moment[]): Position {
+/** The position that a caption's number or a time names. For a time, it moves the run there. */
+export function resolveMoment(run: Run, text: string, moments: readonly Moment[]): Position {
   const moment = parseMoment(text, moments);
   if (typeof moment !== 'number') return moment;
-  const run = pacedRun(cluster);
-  const { endTimeMs } = cluster.frame().header;
-  cluster.seekTime(Math.min(moment, endTimeMs));
-  const maxSteps = Math.max(1, MAX_STEPS - run.step);
-  if (moment > endTimeMs && cluster.advanceTo(Math.min(moment, 1e9), { maxSteps }) === maxSteps)
-    throw unknownMoment(text, `${Math.floor(run.timeMs)}ms`);
-  return positionOf(run);
+  const paced = pacedRun(run);
+  const { endTimeMs } = run.frame().header;
+  run.seekTime(Math.min(moment, endTimeMs));
+  const maxSteps = Math.max(1, MAX_STEPS - paced.step);
+  if (moment > endTimeMs && run.advanceTo(Math.min(moment, 1e9), { maxSteps }) === maxSteps)
+    throw unknownMoment(text, `${Math.floor(paced.timeMs)}ms`);
+  return positionOf(paced);
 }
 
-function recordedMoments(run: PacedRun, story: Story): Moment[] {
-  moveTo(run, endOf(story));
+function recordedMoments(paced: PacedRun, story: Story): Moment[] {
+  moveTo(paced, endOf(story));
   return [...story.moments];
 }
 
 /** Plays the script from the start, and notes where each caption appears. */
-export function captionMoments(cluster: Cluster): Moment[] {
-  const { script = [] } = cluster.experiment;
+export function captionMoments(run: Run): Moment[] {
+  const { script = [] } = run.experiment;
   const moments: Moment[] = [];
-  const run = pacedRun(cluster);
-  const isRecorded = run.headStep > 0;
-  cluster.seek(0);
-  for (let steps = 0, done = 0; steps < MAX_STEPS && cluster.scriptPosition() < script.length; steps++) {
-    if (!cluster.step()) break;
-    for (const lines = cluster.linesCarriedOut(); done < lines; done++) {
+  const paced = pacedRun(run);
+  const isRecorded = paced.headStep > 0;
+  // After a line that fails, a cluster skips the rest.
+  const linesDone = () => (can(run, 'cluster') ? run.scriptPosition() : run.linesCarriedOut());
+  run.seek(0);
+  for (let steps = 0, done = 0; steps < MAX_STEPS && linesDone() < script.length; steps++) {
+    if (!run.step()) break;
+    for (const lines = run.linesCarriedOut(); done < lines; done++) {
       const text = script[done]?.caption;
-      if (text) moments.push({ ...positionOf(run), number: moments.length + 1, text });
+      if (text) moments.push({ ...positionOf(paced), number: moments.length + 1, text });
     }
   }
-  if (!isRecorded && script.at(-1)?.do) cluster.advance(TAIL_MS, { maxSteps: MAX_STEPS });
+  if (!isRecorded && script.at(-1)?.do) run.advanceTo(paced.timeMs + TAIL_MS, { maxSteps: MAX_STEPS });
   return moments;
 }
 
-function recordedEnd(cluster: Cluster): Position {
-  const { headStep, endTimeMs } = cluster.frame().header;
+function recordedEnd(run: Run): Position {
+  const { headStep, endTimeMs } = run.frame().header;
   return { step: headStep, timeMs: endTimeMs };
 }
 
-/** A cluster that is moved without a look at breakpoints. */
-export function pacedRun(cluster: Cluster): PacedRun {
-  const header = () => cluster.frame().header;
+/** A run that is moved without a look at breakpoints. */
+export function pacedRun(run: Run): PacedRun {
+  const header = () => run.frame().header;
   /** When a message other than a heartbeat or its reply was last seen. */
   let busyMs = -1;
   return {
@@ -136,11 +139,11 @@ export function pacedRun(cluster: Cluster): PacedRun {
       return header().nextTimeMs;
     },
     quiet: false,
-    advanceTo: (timeMs, maxSteps) => cluster.advanceTo(timeMs, { maxSteps }),
-    stepOnce: () => cluster.step(),
-    seek: (step) => cluster.seek(step),
+    advanceTo: (timeMs, maxSteps) => run.advanceTo(timeMs, { maxSteps }),
+    stepOnce: () => run.step(),
+    seek: (step) => run.seek(step),
     isBusy() {
-      const frame = cluster.frame();
+      const frame = run.frame();
       const messages = frame.messages.slice(0, frame.header.messages).filter(({ arrivesMs }) => arrivesMs >= 0);
       const isReply = ({ kind, success }: (typeof messages)[number]) =>
         kind === MESSAGE_KIND.appendEntriesReply && success === 1;

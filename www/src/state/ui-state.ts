@@ -1,7 +1,7 @@
-import type { Cluster } from '../engine.js';
 import { type Highlight, NO_HIGHLIGHT } from '../model/highlight.js';
 import type { HistoryFile } from '../model/history-file.js';
 import type { Selection, Words } from '../model/index.js';
+import type { Run } from '../model/run.js';
 import type { MembershipGoal, Sheet } from '../model/sandbox.js';
 import type { Story } from '../model/story.js';
 import type { Layout, Tab } from '../model/tabs.js';
@@ -22,7 +22,7 @@ export interface RunView {
 
 /** A run that was left for another one. The user can go back to it. */
 export interface StackedRun {
-  cluster: Cluster;
+  run: Run;
   source: Source;
   view: RunView;
   /** What replaced it. */

@@ -1,4 +1,5 @@
 import type { Cluster } from '../engine.js';
+import type { Run } from '../model/run.js';
 
 /** A moment of a run. */
 export interface Moment {
@@ -44,19 +45,19 @@ export class UndoStack {
   }
 
   /** Carries out an action. A refused one is not recorded. */
-  act<T>(cluster: Cluster, action: () => T): T {
-    this.follow(cluster);
-    const before = momentOf(cluster);
+  act<T>(run: Run, action: () => T): T {
+    this.follow(run);
+    const before = momentOf(run);
     const outcome = action();
-    this.#done.push({ before, branch: momentOf(cluster).branch });
+    this.#done.push({ before, branch: momentOf(run).branch });
     this.#done.splice(0, this.#done.length - MAX_UNDO);
     this.#undone.length = 0;
     return outcome;
   }
 
   /** An undone action that playback has passed again can be undone again. */
-  follow(cluster: Cluster): void {
-    const { branch, step } = momentOf(cluster);
+  follow(run: Run): void {
+    const { branch, step } = momentOf(run);
     while (true) {
       const { before, branch: its } = this.#undone.at(-1) ?? {};
       if (before?.branch !== branch || its !== branch || step <= before.step) return;
@@ -98,7 +99,7 @@ export class UndoStack {
   }
 }
 
-function momentOf(cluster: Cluster): Moment {
-  const { branch, step } = cluster.frame().header;
+function momentOf(run: Run): Moment {
+  const { branch, step } = run.frame().header;
   return { branch, step };
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { optionsIn } from '../element/fences.js';
 import { type Cluster, RaftError } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';
-import { openSource, type Source } from '../state/source.js';
+import { openCluster, type Source } from '../state/source.js';
 import { MAX_CHARACTERS, MAX_LINES, parse } from './parse.js';
 
 const DOCS = readFileSync(new URL('../../../docs/text-form.md', import.meta.url), 'utf8');
@@ -11,7 +11,7 @@ const [STORY = '', BUILT_IN = ''] = [...DOCS.matchAll(/```raft\n([^`]+)```/g)].m
 
 /** Runs a text to its end. In tests, `; ` separates lines. */
 async function run(text: string, source: Source = {}): Promise<Cluster> {
-  const cluster = await openSource({ script: text.replaceAll('; ', '\n'), ...source });
+  const cluster = await openCluster({ script: text.replaceAll('; ', '\n'), ...source });
   expect(cluster.runScript()).toBe(true);
   expect(cluster.linesCarriedOut()).toBe(cluster.experiment.script.length);
   return cluster;
@@ -27,7 +27,7 @@ const captions = (cluster: Cluster) => cluster.experiment.script.flatMap(({ capt
 
 describe('runs', () => {
   test('the ten-line example does what its captions say', async () => {
-    const cluster = await openSource({ script: STORY });
+    const cluster = await openCluster({ script: STORY });
     const seen = [];
     for (const [at, { caption }] of cluster.experiment.script.entries()) {
       while (cluster.scriptPosition() <= at) cluster.step();
@@ -93,18 +93,18 @@ describe('runs', () => {
 
 describe('sources', () => {
   test('a text may name a built-in scenario, or leave that to the element', async () => {
-    expect((await openSource({ script: BUILT_IN })).experiment.id).toBe('figure-8');
-    expect((await openSource({ script: 'loop', scenario: 'figure-7' })).experiment.id).toBe('figure-7');
+    expect((await openCluster({ script: BUILT_IN })).experiment.id).toBe('figure-8');
+    expect((await openCluster({ script: 'loop', scenario: 'figure-7' })).experiment.id).toBe('figure-7');
   });
 
   test('a loaded text may start with a comment', async () => {
-    const cluster = await openSource({ text: '# Three servers\nservers 3\nseed 4', seed: 9 });
+    const cluster = await openCluster({ text: '# Three servers\nservers 3\nseed 4', seed: 9 });
     expect(cluster.experiment.cluster).toMatchObject({ servers: 3, seed: 9 });
   });
 
   test('JSON in place needs no version, id or title', async () => {
     const script = '\n  // A comment\n  { "cluster": { "servers": 3 }, "script": [{ "caption": "你好" }] }';
-    expect((await openSource({ script })).experiment).toMatchObject({
+    expect((await openCluster({ script })).experiment).toMatchObject({
       version: 2,
       script: [{ caption: { en: '你好' } }],
     });

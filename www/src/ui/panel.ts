@@ -1,6 +1,7 @@
 import type { Cluster } from '../engine.js';
 import type { PanelStrings, Strings } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
+import type { Run } from '../model/run.js';
 import type { Store } from '../state/store.js';
 import type { Picture } from './figure/caption.js';
 import type { ViewHost } from './view.js';
@@ -13,24 +14,30 @@ export interface PanelContext<T extends Strings = PanelStrings> extends ViewHost
 }
 
 /**
- * The controller of a panel: it pulls from the store and the cluster what its view shows.
+ * The controller of a panel: it pulls from the store and the run what its view shows. `R` is the kind of run that it needs.
  *
  * The scheduler calls `update` and `frame` while the panel is visible, and again when a part of the store that they read has changed.
  */
-export interface Panel {
+export interface Panel<R extends Run = Cluster> {
   /** Draws what is read. During playback this is called at most ten times a second. */
-  update(cluster: Cluster): void;
+  update: (run: R) => void;
   /** Draws what moves, in every frame. */
-  frame?(cluster: Cluster): void;
+  frame?: (run: R) => void;
   /** Handlers of the commands that the registry routes to this panel. */
-  commands?: { [K in keyof Commands]?: (detail: Commands[K], cluster: Cluster) => void };
+  commands?: { [K in keyof Commands]?: (detail: Commands[K], run: R) => void };
   /** What to export as a figure. `null`: it is not ready yet; `undefined`: there is nothing to export. */
   figure?(): Element | Picture | null | undefined | Promise<Element | Picture | null>;
   dispose?(): void;
 }
 
 /** The signature of `mount`, which the `panel.ts` of each panel exports. */
-export type Mount<T extends Strings = PanelStrings> = (context: PanelContext<T>) => Panel | Promise<Panel>;
+export type Mount<T extends Strings = PanelStrings, R extends Run = Cluster> = (
+  context: PanelContext<T>,
+) => Panel<R> | Promise<Panel<R>>;
+
+/** A panel that needs no engine. */
+export type RunPanel = Panel<Run>;
+export type RunMount = Mount<PanelStrings, Run>;
 
 /** A host for one of several views of a panel, in a new child element. */
 export function childHost<T extends Strings>({ root, t, id }: ViewHost<T>, className: string): ViewHost<T> {

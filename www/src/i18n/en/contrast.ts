@@ -8,13 +8,8 @@ export const contrast = {
     asyncPrimary: 'The primary acknowledges a write at once and replicates it later.',
     quorum: 'There is no leader. Any server coordinates reads and writes.',
   },
-  variant: 'Variant',
-  original: 'Original scenario',
   role: { primary: 'Primary', backup: 'Backup', replica: 'Replica', crashed: 'Crashed', paused: 'Paused' },
   epoch: (epoch: number): string => `epoch ${epoch}`,
-  noData: 'no data',
-  differs: 'The servers disagree on this key',
-  server: (id: number, role: string, values: string): string => `S${id}, ${role}, ${values}`,
   staleReads: 'Stale reads',
   conflicts: 'Write conflicts',
   quorums: 'Quorum sizes',
@@ -50,7 +45,6 @@ export const contrast = {
   trafficHint: 'Repeats the run with five more clients that read and write continuously.',
   noEvents: 'No events yet.',
   event: ({ fact, server, sentence }: ContrastEventView): string => (fact ? describe(fact, server) : sentence),
-  forked: 'You acted in the past, so the run continues on a new branch.',
 };
 
 export type ContrastWords = typeof contrast;

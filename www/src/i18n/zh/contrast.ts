@@ -8,13 +8,8 @@ export const contrast: ContrastWords = {
     asyncPrimary: '主节点先响应客户端，再异步复制到备节点。',
     quorum: '没有 Leader，任何节点都可以协调读写。',
   },
-  variant: '变体',
-  original: '原始场景',
   role: { primary: '主节点', backup: '备节点', replica: '副本', crashed: '已宕机', paused: '已暂停' },
   epoch: (epoch) => `纪元 ${epoch}`,
-  noData: '无数据',
-  differs: '各节点上这个键的值不一致',
-  server: (id, role, values) => `节点 S${id}：${role}，${values}`,
   staleReads: '过期读',
   conflicts: '写冲突',
   quorums: '读写 quorum 的大小',
@@ -50,7 +45,6 @@ export const contrast: ContrastWords = {
   trafficHint: '增加五个持续读写的客户端，并重新运行。',
   noEvents: '暂无事件。',
   event: ({ fact, server, sentence }) => (fact ? describe(fact, server) : sentence),
-  forked: '你在过去的时刻执行了操作，运行将在新分支上继续。',
 };
 
 const REFUSED: Record<Extract<ContrastFact, { type: 'refused' }>['why'], string> = {

@@ -1,9 +1,10 @@
 import { html, type TemplateResult } from 'lit';
 import type { Action } from '../../model/index.js';
-import type { BaselineProps } from './props.js';
+import type { BaselineProps } from './side.js';
 
 /** One row with a client's request and the switch for automatic traffic. */
-export function toolbar({ words, view, dispatch }: BaselineProps, traffic: boolean): TemplateResult {
+export function toolbar({ words, run, dispatch, configure }: BaselineProps): TemplateResult {
+  const { traffic = false } = run.settings;
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     dispatch({ name: 'act', detail: requestOf(new FormData(event.target as HTMLFormElement, event.submitter)) });
@@ -16,8 +17,8 @@ export function toolbar({ words, view, dispatch }: BaselineProps, traffic: boole
       <label>${words.value}<input name="value" value="9" maxlength="40" /></label>
       <label title=${words.expectedHint}>${words.expected}<input name="expected" maxlength="40" /></label>
       <label>${words.client}<input name="client" value="me" required maxlength="20" /></label>
-      <label>${words.sendTo}<select name="server"><option value="0">${words.anyServer}</option>${view.servers.map(({ id }) => html`<option value=${id}>S${id}</option>`)}</select></label>
-      <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${() => dispatch({ name: 'configure', detail: { traffic: !traffic } })}>${words.traffic}</button>
+      <label>${words.sendTo}<select name="server"><option value="0">${words.anyServer}</option>${run.view().servers.map(({ id }) => html`<option value=${id}>S${id}</option>`)}</select></label>
+      <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${() => configure({ traffic: !traffic })}>${words.traffic}</button>
     </form>`;
 }
 

@@ -3,7 +3,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BranchView, Cluster, RaftError } from '../../engine.js';
 import { BranchBook, MAX_NAME } from '../../state/branches.js';
-import { keepingPlace } from '../../state/keep-position.js';
 import { Comparer, commonSteps, lastSame } from './compare.js';
 
 let cluster: Cluster;
@@ -210,12 +209,7 @@ describe('comparing', () => {
     cluster.switchBranch(1);
     cluster.advance(0.5);
     const before = { ...cluster.frame().header };
-    expect(() =>
-      keepingPlace(cluster, () => {
-        cluster.switchBranch(0, 3);
-        throw new Error('no');
-      }),
-    ).toThrow('no');
+    compare(0, 1);
     expect({ ...cluster.frame().header }).toEqual(before);
   });
 

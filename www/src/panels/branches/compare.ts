@@ -1,6 +1,6 @@
 import type { BranchView, Cluster } from '../../engine.js';
 import { appearance, isSpare } from '../../model/index.js';
-import { keepingPlace } from '../../state/keep-position.js';
+import type { RunState } from '../../model/run.js';
 import { align } from './align.js';
 import type { Comparison, ServerState } from './branches.js';
 
@@ -12,7 +12,6 @@ const AFTER = 64;
 const STEPS_AFTER = 64;
 /** The engine's checkpoint interval is this many steps, or a multiple of it. */
 const COPY_EVERY = 1_024;
-const END_OF_TIME = 1e9;
 
 /** How many steps two branches have in common, and whether the next one is known to differ. */
 interface Divergence {
@@ -26,37 +25,30 @@ export class Comparer {
   /** The divergence of each pair of branches. */
   readonly #shared = new Map<string, Divergence>();
 
-  /** Restores the cluster's position afterwards. */
   compare(cluster: Cluster, a: BranchView, b: BranchView, branches: readonly BranchView[]): Comparison {
     if (cluster !== this.#cluster) this.#shared.clear();
     this.#cluster = cluster;
-    return keepingPlace(cluster, () => {
-      const { steps, parted } = this.#divergence(cluster, a, b, branches);
-      cluster.switchBranch(a.id, steps);
-      const { timeMs, events } = cluster.frame().header;
-      const since = Math.max(0, events - BEFORE);
-      const later = ({ id, headStep }: BranchView) => {
-        cluster.switchBranch(id, Math.min(headStep, steps + STEPS_AFTER));
-        const spares = cluster
-          .frame()
-          .servers.filter(isSpare)
-          .map((server) => server.id);
-        const all = cluster.events({ since, limit: events - since + AFTER });
-        return all.filter(({ server }) => server === null || !spares.includes(server));
-      };
-      const statesAt = ({ id, headStep }: BranchView, step: number) => {
-        cluster.switchBranch(id, Math.min(headStep, step));
-        return states(cluster);
-      };
-      return {
-        steps,
-        timeMs,
-        parted,
-        rows: parted ? align(later(a), later(b)).slice(0, ROWS) : [],
-        difference: [statesAt(a, steps + 1), statesAt(b, steps + 1)],
-        ends: [statesAt(a, a.headStep), statesAt(b, b.headStep)],
-      };
-    });
+    const { steps, parted } = this.#divergence(cluster, a, b, branches);
+    const { timeMs, events } = cluster.at(steps, a.id).frame().header;
+    const since = Math.max(0, events - BEFORE);
+    const later = ({ id, headStep }: BranchView) => {
+      const there = cluster.at(Math.min(headStep, steps + STEPS_AFTER), id);
+      const spares = there
+        .frame()
+        .servers.filter(isSpare)
+        .map((server) => server.id);
+      const all = there.events({ since, limit: events - since + AFTER });
+      return all.filter(({ server }) => server === null || !spares.includes(server));
+    };
+    const statesAt = ({ id, headStep }: BranchView, step: number) => states(cluster.at(Math.min(headStep, step), id));
+    return {
+      steps,
+      timeMs,
+      parted,
+      rows: parted ? align(later(a), later(b)).slice(0, ROWS) : [],
+      difference: [statesAt(a, steps + 1), statesAt(b, steps + 1)],
+      ends: [statesAt(a, a.headStep), statesAt(b, b.headStep)],
+    };
   }
 
   /** Finds where two branches diverge, by their trace hashes. */
@@ -94,11 +86,7 @@ function divergence(cluster: Cluster, a: number, b: number, from: number, end: n
 
 /** The trace hash after each step from `from` to `to`. */
 function* hashesFrom(cluster: Cluster, branch: number, from: number, to: number): Generator<string> {
-  cluster.switchBranch(branch, from);
-  for (let step = from; step < to; step++) {
-    cluster.advanceTo(END_OF_TIME, { maxSteps: 1 });
-    yield cluster.traceHash();
-  }
+  for (let step = from + 1; step <= to; step++) yield hashAt(cluster, branch, step);
 }
 
 /** The last common step up to `end`, given that `from` is common, by exponential and then binary search. */
@@ -145,12 +133,11 @@ function headOf(branches: readonly BranchView[], id: number): number {
 }
 
 function hashAt(cluster: Cluster, branch: number, step: number): string {
-  cluster.switchBranch(branch, step);
-  return cluster.traceHash();
+  return cluster.at(step, branch).traceHash();
 }
 
-function states(cluster: Cluster): { timeMs: number; servers: ServerState[] } {
-  const { header, servers } = cluster.frame();
+function states(state: RunState): { timeMs: number; servers: ServerState[] } {
+  const { header, servers } = state.frame();
   return {
     timeMs: header.timeMs,
     servers: servers.map((server) => ({

@@ -27,8 +27,8 @@ export class EventFeed {
   #source: EventSource | null = null;
   #branch = -1;
 
-  /** Fetches the new events up to a position. */
-  follow(source: EventSource, position: Position): void {
+  /** Fetches the new events up to a position. `reader` is the same run at that position, if the run is elsewhere. */
+  follow(source: EventSource, position: Position, reader = source): void {
     const { count, servers, branch } = position;
     if (source !== this.#source || servers !== this.history.servers) this.#restart(position);
     else if (branch && branch.id !== this.#branch) this.#switchTo(branch, position);
@@ -38,7 +38,7 @@ export class EventFeed {
     if (count < firstId || count - firstId - events.length > KEPT_EVENTS) this.#restart(position);
     else if (events.length > MOST_EVENTS) this.#keep(events.length - KEPT_EVENTS, events.length);
     const since = this.history.firstId + this.history.events.length;
-    if (since < count) for (const event of source.events({ since, limit: count - since })) this.history.add(event);
+    if (since < count) for (const event of reader.events({ since, limit: count - since })) this.history.add(event);
   }
 
   /** A child of the known branch shares its events up to the fork. */

@@ -1,11 +1,10 @@
 import * as is from '../../engine/arguments.js';
-import type { Cluster } from '../../engine.js';
 import { isSpare } from '../../model/index.js';
-import { atHead } from '../../state/keep-position.js';
+import { atHead, type Run, type RunState } from '../../model/run.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { amount, having } from '../../state/stored-shapes.js';
 import type { Picture } from '../../ui/figure/caption.js';
-import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { EventFeed, KEPT_EVENTS } from './feed.js';
 import { SpaceTimeView, type ViewState } from './space-time.js';
 
@@ -20,14 +19,14 @@ const viewState = having<ViewState>({
   open: is.list(is.integer(-1), 10_000),
 });
 
-export const mount: Mount = (context) => context.store.panels.attach('diagram', new DiagramPanel(context));
+export const mount: RunMount = (context) => context.store.panels.attach('diagram', new DiagramPanel(context));
 
 /** Feeds the events of the current branch to the space-time diagram. */
-class DiagramPanel implements Panel, Resumable {
+class DiagramPanel implements RunPanel, Resumable {
   readonly #store: PanelContext['store'];
   readonly #view: SpaceTimeView;
   readonly #feed = new EventFeed();
-  #cluster: Cluster | null = null;
+  #run: Run | null = null;
   /** The branch and head step that have been read. */
   #readTo = '';
 
@@ -36,53 +35,53 @@ class DiagramPanel implements Panel, Resumable {
     this.#view = new SpaceTimeView(context, context.invalidate, context.store.state.compact);
   }
 
-  update(cluster: Cluster): void {
-    if (cluster !== this.#cluster) {
+  update(run: Run): void {
+    if (run !== this.#run) {
       this.#view.reset();
       this.#readTo = '';
     }
-    this.#cluster = cluster;
-    this.#read(cluster);
+    this.#run = run;
+    this.#read(run);
     const { history } = this.#feed;
-    const { header, servers } = cluster.frame();
+    const { header, servers } = run.frame();
     history.spares = new Set(servers.filter(isSpare).map(({ id }) => id));
     const { step, timeMs } = header;
-    this.#view.update({ history, step, timeMs, messages: cluster.messages({ payloads: false }) });
+    this.#view.update({ history, step, timeMs, messages: run.messages({ payloads: false }) });
   }
 
-  frame(cluster: Cluster): void {
-    const { step, timeMs } = cluster.frame().header;
+  frame(run: Run): void {
+    const { step, timeMs } = run.frame().header;
     this.#view.frame(step, timeMs);
   }
 
   /** Reads the events up to the playhead. While paused it also reads those after it, unless the branch is too long to keep. */
-  #read(cluster: Cluster): void {
+  #read(run: Run): void {
     const { markers } = this.#store.summary;
-    const { branch: id, headStep } = cluster.frame().header;
-    const branch = cluster.branches().find(({ current }) => current);
-    const follow = () => {
-      const { events: count, servers } = cluster.frame().header;
-      this.#feed.follow(cluster, { count, servers, branch, markers });
+    const { branch: id, headStep } = run.frame().header;
+    const branch = run.branches().find(({ current }) => current);
+    const follow = (state: RunState) => {
+      const { events: count, servers } = state.frame().header;
+      this.#feed.follow(run, { count, servers, branch, markers }, state);
     };
     const end = this.#store.state.playing ? '' : `${id} ${headStep}`;
-    if (end !== '' && end !== this.#readTo)
-      atHead(cluster, () => cluster.frame().header.events <= KEPT_EVENTS && follow());
+    const head = end !== '' && end !== this.#readTo ? atHead(run) : null;
+    if (head && head.frame().header.events <= KEPT_EVENTS) follow(head);
     this.#readTo = end;
-    follow();
+    follow(run);
   }
 
   figure(): Picture | null {
     return this.#view.figure();
   }
 
-  notes(cluster: Cluster): Notes {
-    return cluster === this.#cluster ? { ofRun: this.#view.viewState } : {};
+  notes(run: Run): Notes {
+    return run === this.#run ? { ofRun: this.#view.viewState } : {};
   }
 
-  resume({ ofRun }: Notes, cluster: Cluster): void {
+  resume({ ofRun }: Notes, run: Run): void {
     if (!ofRun) return;
     this.#view.goTo(viewState(ofRun, 'notes'));
-    this.#cluster = cluster;
+    this.#run = run;
   }
 
   dispose(): void {

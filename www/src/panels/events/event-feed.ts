@@ -1,7 +1,7 @@
-import type { Cluster } from '../../engine.js';
 import { SENTENCES } from '../../i18n/en/events.js';
 import { withoutRepeatedCalls } from '../../model/event-rows.js';
 import type { EventView } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 
 type Kind = EventView['kind'];
 
@@ -38,17 +38,17 @@ function kindsOf({ messages, details }: EventFilter): Kind[] {
 /** The latest events that pass a filter, however many heartbeats came after them. */
 export class EventFeed {
   #events: EventView[] = [];
-  #source: { cluster: Cluster; key: string; until: number } | null = null;
+  #source: { run: Run; key: string; until: number } | null = null;
 
   /** Newest first. During playback only the events since the last call are searched. */
-  latest(cluster: Cluster, filter: EventFilter, playing: boolean): EventView[] {
-    const { branch, events: until } = cluster.frame().header;
+  latest(run: Run, filter: EventFilter, playing: boolean): EventView[] {
+    const { branch, events: until } = run.frame().header;
     const key = `${branch} ${filter.messages} ${filter.details}`;
     const last = this.#source;
-    const since = playing && last?.cluster === cluster && last.key === key && last.until <= until ? last.until : 0;
-    const added = cluster.lastEvents({ since, kinds: kindsOf(filter), limit: MAX_ROWS });
+    const since = playing && last?.run === run && last.key === key && last.until <= until ? last.until : 0;
+    const added = run.lastEvents({ since, kinds: kindsOf(filter), limit: MAX_ROWS });
     this.#events = [...added, ...(since > 0 ? this.#events : [])].slice(0, MAX_ROWS);
-    this.#source = { cluster, key, until };
+    this.#source = { run, key, until };
     const isPassedCheck = (event: EventView) => event.kind === 'expected' && event.data.held;
     return withoutRepeatedCalls(this.#events).filter((event) => filter.details || !isPassedCheck(event));
   }

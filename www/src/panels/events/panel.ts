@@ -5,13 +5,13 @@ import { isSpareIn } from '../../model/spares.js';
 import { debugButton } from '../../ui/debug-button.js';
 import css from '../../ui/event-list.css?inline';
 import { eventText } from '../../ui/event-row.js';
-import type { Mount } from '../../ui/panel.js';
+import type { RunMount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';
 import { EventFeed, type EventFilter } from './event-feed.js';
 
 /** The latest events, newest first. A click on one explains it. */
-export const mount: Mount = ({ store, root, t, invalidate }) => {
+export const mount: RunMount = ({ store, root, t, invalidate }) => {
   adopt(root, css);
   const feed = new EventFeed();
   const filter: EventFilter = { messages: false, details: false };
@@ -28,9 +28,9 @@ export const mount: Mount = ({ store, root, t, invalidate }) => {
       ${debugButton(t, () => dispatch(root, 'debug', event.id))}
     </li>`;
   return {
-    update(cluster) {
-      const latest = feed.latest(cluster, filter, store.state.playing);
-      const frame = cluster.frame();
+    update(run) {
+      const latest = feed.latest(run, filter, store.state.playing);
+      const frame = run.frame();
       // A spare is not on the stage, but its timers run.
       const events = latest.filter(
         ({ kind, server }) => kind === 'acted' || server === null || !isSpareIn(frame, server),

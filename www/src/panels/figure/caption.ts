@@ -1,10 +1,10 @@
 import { html, render } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import type { Words } from '../../model/index.js';
-import type { Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunPanel } from '../../ui/panel.js';
 
 /** The current caption of a figure. Before the first one it shows the scenario's title. */
-export function mount({ store, t, root }: PanelContext<Strings>): Panel {
+export function mount({ store, t, root }: PanelContext<Strings>): RunPanel {
   const textOf = ({ caption }: { caption: Words | null }) => caption && t.words(caption);
   return {
     update({ experiment: { title } }) {

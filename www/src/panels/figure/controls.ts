@@ -1,22 +1,23 @@
 import { html, nothing, render } from 'lit';
 import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
+import { can } from '../../model/run.js';
 import { icon } from '../../ui/icons.js';
-import type { Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { storyTrack } from '../../ui/story-track.js';
 import { dispatch } from '../../ui/view.js';
 
 /** A figure's one line of controls: play, the timeline with its numbered captions, and a link to the Sandbox. */
-export function mount({ store, t, root, invalidate }: PanelContext<Strings>): Panel {
+export function mount({ store, t, root, invalidate }: PanelContext<Strings>): RunPanel {
   let link = { of: '', href: '' };
 
   /** The link is compressed asynchronously, so it arrives with a later update. */
-  function followLink(cluster: Cluster, home: URL): void {
-    const { branch, step, timeMs } = cluster.frame().header;
-    const of = `${home} ${cluster.experiment.id} ${store.summary.rulesOff.length} ${branch} ${step} ${timeMs}`;
+  function followLink(run: Cluster, home: URL): void {
+    const { branch, step, timeMs } = run.frame().header;
+    const of = `${home} ${run.experiment.id} ${store.summary.rulesOff.length} ${branch} ${step} ${timeMs}`;
     if (of === link.of) return;
     link.of = of;
-    void cluster.link().then((hash) => {
+    void run.link().then((hash) => {
       if (link.of !== of) return;
       link = { of, href: new URL(hash, home).href };
       invalidate();
@@ -24,17 +25,17 @@ export function mount({ store, t, root, invalidate }: PanelContext<Strings>): Pa
   }
 
   return {
-    update(cluster) {
+    update(run) {
       const { playing, interactive } = store.state;
       // A lesson's page has its own link.
-      const home = interactive ? null : store.state.home;
-      if (home) followLink(cluster, home);
+      const home = interactive || !can(run, 'cluster') ? null : store.state.home;
+      if (home && can(run, 'cluster')) followLink(run, home);
       const label = playing ? t.pause : t.play;
       render(
         html`
           <div class="figure-controls" role="group" aria-label=${t.transportLabel}>
             <button type="button" class="icon-button primary" data-do="play" title=${label} aria-label=${label} @click=${() => dispatch(root, 'togglePlay', undefined)}>${icon(playing ? 'pause' : 'play')}</button>
-            ${storyTrack({ t, root, story: store.track, header: cluster.frame().header, markers: store.summary.markers })}
+            ${storyTrack({ t, root, story: store.track, header: run.frame().header, markers: store.summary.markers })}
             ${home ? html`<a class="open" data-do="open" href=${link.href || home.href} target="_blank" rel="noopener" title=${t.figure.openHint} @click=${() => store.player?.pause()}>${t.figure.open} <span aria-hidden="true">↗</span></a>` : nothing}
           </div>
         `,

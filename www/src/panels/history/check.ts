@@ -1,4 +1,5 @@
 import type { HistoryReport } from '../../model/index.js';
+import type { RunWith } from '../../model/run.js';
 import { judge } from '../../state/consistency-check.js';
 import { failureOf } from '../../state/failure.js';
 import type { Hooks, JudgeProgress } from '../../workshop.js';
@@ -55,7 +56,6 @@ interface CheckedRun {
   frameKey: string;
   playing: boolean;
   operations: number;
-  save(): string;
 }
 
 /** Checks a lesson's history up to each moment at which the run pauses. */
@@ -69,12 +69,12 @@ export class MomentCheck {
   }
 
   /** The result for the current moment of `run`. `frameKey` differs for each moment. */
-  at(run: object, { frameKey, playing, operations, save }: CheckedRun): Judgement {
+  at(run: RunWith<'act'>, { frameKey, playing, operations }: CheckedRun): Judgement {
     const key = playing || operations === 0 || operations > MAX_OPERATIONS ? '' : frameKey;
     if (key !== this.#key || run !== this.#run) {
       [this.#key, this.#run] = [key, run];
       this.#check.clear();
-      if (key) this.#check.start(0, (hooks) => judge(save(), hooks));
+      if (key) this.#check.start(0, (hooks) => judge(run.pack(), hooks));
     }
     return this.#check.state;
   }

@@ -1,6 +1,5 @@
-import type { Cluster } from '../../engine.js';
 import type { OperationView } from '../../model/index.js';
-import { atHead } from '../../state/keep-position.js';
+import { atHead, type Run, type RunState } from '../../model/run.js';
 import type { Tick } from './bars.js';
 
 /** The most operations that the engine returns in one call. */
@@ -10,7 +9,7 @@ const MAX_EVENTS = 20_000;
 
 /** The client history of the current branch, up to its end. Only what may have changed is fetched again. */
 export class HistoryFeed {
-  #cluster: Cluster | null = null;
+  #run: Run | null = null;
   #branch = -1;
   #headStep = -1;
   #operations: OperationView[] = [];
@@ -21,12 +20,12 @@ export class HistoryFeed {
   #nextEvent = 0;
 
   /** `operations` is the same array until an operation changes. */
-  read(cluster: Cluster): { operations: readonly OperationView[]; ticks: ReadonlyMap<string, readonly Tick[]> } {
-    const { branch, headStep } = cluster.frame().header;
-    if (cluster !== this.#cluster || branch !== this.#branch || headStep < this.#headStep) this.#clear();
-    this.#cluster = cluster;
+  read(run: Run): { operations: readonly OperationView[]; ticks: ReadonlyMap<string, readonly Tick[]> } {
+    const { branch, headStep } = run.frame().header;
+    if (run !== this.#run || branch !== this.#branch || headStep < this.#headStep) this.#clear();
+    this.#run = run;
     this.#branch = branch;
-    if (headStep !== this.#headStep) atHead(cluster, () => this.#fetch(cluster));
+    if (headStep !== this.#headStep) this.#fetch(atHead(run));
     this.#headStep = headStep;
     return { operations: this.#operations, ticks: this.#ticks };
   }
@@ -40,16 +39,16 @@ export class HistoryFeed {
     this.#nextEvent = 0;
   }
 
-  #fetch(cluster: Cluster): void {
+  #fetch(run: RunState): void {
     const known = this.#operations;
     // A client may retry its last write, however old that is.
     const open = new Set([...this.#pending, ...[...this.#lastWrites.values()].map(({ id }) => id)]);
-    const updated = [...open].flatMap((id) => cluster.history({ since: id, limit: 1 }));
+    const updated = [...open].flatMap((id) => run.history({ since: id, limit: 1 }));
     const changed = updated.filter((op) => !isSame(known[op.id], op));
-    const added = cluster.history({ since: known.length, limit: MAX_OPERATIONS });
+    const added = run.history({ since: known.length, limit: MAX_OPERATIONS });
     if (changed.length + added.length > 0) this.#operations = known.concat(added);
     for (const op of changed.concat(added)) this.#store(op);
-    if (this.#operations.length > 0) this.#fetchTicks(cluster);
+    if (this.#operations.length > 0) this.#fetchTicks(run);
   }
 
   #store(op: OperationView): void {
@@ -62,11 +61,11 @@ export class HistoryFeed {
     else this.#lastWrites.set(client, op);
   }
 
-  #fetchTicks(cluster: Cluster): void {
-    const { events } = cluster.frame().header;
+  #fetchTicks(run: RunState): void {
+    const { events } = run.frame().header;
     const since = Math.max(this.#nextEvent, events - MAX_EVENTS);
     this.#nextEvent = events;
-    for (const { timeMs, kind, data } of cluster.events({ since, limit: MAX_EVENTS })) {
+    for (const { timeMs, kind, data } of run.events({ since, limit: MAX_EVENTS })) {
       if ((kind !== 'resent' && kind !== 'redirected') || data.client === null) continue;
       const ticks = this.#ticks.get(data.client) ?? [];
       ticks.push({ timeMs, client: data.client, kind });

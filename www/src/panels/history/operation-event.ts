@@ -1,5 +1,5 @@
-import type { Cluster } from '../../engine.js';
 import type { OperationView } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 
 /** Events that are looked at together. */
 const PIECE = 500;
@@ -8,17 +8,17 @@ const PIECE = 500;
  * The event with which a client's operation ended, or with which it was called while it is open; `null`: the run is not there yet.
  * Events stand in the order of time, so few of a long run are looked at.
  */
-export function eventOf(cluster: Cluster, { id, calledMs, returnedMs }: OperationView): number | null {
+export function eventOf(run: Run, { id, calledMs, returnedMs }: OperationView): number | null {
   const [kind, timeMs] = returnedMs === null ? ['called', calledMs] : ['returned', returnedMs];
-  let [first, end] = [0, cluster.frame().header.events];
-  const timeAt = (event: number) => cluster.events({ since: event, limit: 1 })[0]?.timeMs ?? Number.POSITIVE_INFINITY;
+  let [first, end] = [0, run.frame().header.events];
+  const timeAt = (event: number) => run.events({ since: event, limit: 1 })[0]?.timeMs ?? Number.POSITIVE_INFINITY;
   while (first < end) {
     const middle = (first + end) >> 1;
     if (timeAt(middle) < timeMs) first = middle + 1;
     else end = middle;
   }
   for (;;) {
-    const events = cluster.events({ since: first, limit: PIECE });
+    const events = run.events({ since: first, limit: PIECE });
     const found = events.find(
       (event) => event.kind === kind && 'operation' in event.data && event.data.operation === id,
     );

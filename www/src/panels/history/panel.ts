@@ -1,16 +1,15 @@
 import * as is from '../../engine/arguments.js';
-import type { Cluster } from '../../engine.js';
 import type { HistoryFile } from '../../model/history-file.js';
 import type { OperationView } from '../../model/index.js';
+import { can, type Run } from '../../model/run.js';
 import { staleReads } from '../../model/stale-reads.js';
 import { endOf, type Story, startOf } from '../../model/story.js';
 import { judge, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
-import { atHead } from '../../state/keep-position.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { having, orNull, span } from '../../state/stored-shapes.js';
 import { pictured } from '../../ui/figure/portrait.js';
-import type { Mount, Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';
 import { fileHeader, filePicker } from './file-controls.js';
@@ -31,10 +30,10 @@ const historyNotes = having<HistoryNotes>({
   isJudged: is.boolean,
 });
 
-export const mount: Mount = (context) => context.store.panels.attach('history', new HistoryPanel(context));
+export const mount: RunMount = (context) => context.store.panels.attach('history', new HistoryPanel(context));
 
 /** Shows and checks the client history of the run, or that of a file. */
-class HistoryPanel implements Panel, Resumable {
+class HistoryPanel implements RunPanel, Resumable {
   readonly #context: PanelContext;
   readonly #view: HistoryView;
   readonly #feed = new HistoryFeed();
@@ -42,7 +41,7 @@ class HistoryPanel implements Panel, Resumable {
   readonly #runCheck: Check;
   readonly #fileCheck: Check;
   readonly #momentCheck: MomentCheck;
-  #cluster: Cluster | null = null;
+  #run: Run | null = null;
   /** The branch that `#runCheck` is about. */
   #checkedBranch = -1;
   /** The run had been checked before the page was reloaded. */
@@ -50,10 +49,10 @@ class HistoryPanel implements Panel, Resumable {
   #shown: { file: HistoryFile; imported: ImportedHistory } | null = null;
 
   readonly commands = {
-    judge: (on: boolean, cluster: Cluster) => {
+    judge: (on: boolean, run: Run) => {
       if (!on) (this.#shown ? this.#fileCheck : this.#runCheck).cancel();
       else if (this.#shown) this.#checkFile(this.#shown.file, this.#shown.imported);
-      else this.#checkRun(cluster);
+      else this.#checkRun(run);
     },
   };
 
@@ -64,14 +63,14 @@ class HistoryPanel implements Panel, Resumable {
     this.#momentCheck = new MomentCheck(context.invalidate);
     this.#view = new HistoryView(context, {
       recall: (timeMs) => {
-        const holdings = whileAlive(() => this.#cluster && this.#stateAtTime.at(this.#cluster, timeMs));
+        const holdings = whileAlive(() => this.#run && this.#stateAtTime.at(this.#run, timeMs));
         return holdings && { holdings };
       },
-      eventOf: (operation) => this.#cluster && eventOf(this.#cluster, operation),
+      eventOf: (operation) => this.#run && eventOf(this.#run, operation),
     });
   }
 
-  update(cluster: Cluster): void {
+  update(run: Run): void {
     const file = this.#context.store.state.historyFile;
     if (file?.history !== this.#shown?.file.history) {
       this.#view.reset();
@@ -79,7 +78,7 @@ class HistoryPanel implements Panel, Resumable {
       this.#shown = null;
     }
     if (file) this.#showFile(file);
-    else this.#showRun(cluster);
+    else this.#showRun(run);
   }
 
   /** The chart; `undefined` if there are no operations. */
@@ -92,21 +91,21 @@ class HistoryPanel implements Panel, Resumable {
     return picture && { ...picture, about, instead: { id: name, title: name, rulesOff: 0 } };
   }
 
-  notes(cluster: Cluster): Notes {
-    if (cluster !== this.#cluster) return {};
+  notes(run: Run): Notes {
+    if (run !== this.#run) return {};
     const { status } = this.#runCheck.state;
-    const isCurrent = cluster.frame().header.branch === this.#checkedBranch;
+    const isCurrent = run.frame().header.branch === this.#checkedBranch;
     const isJudged = this.#wasChecked || (isCurrent && (status === 'judging' || status === 'judged'));
     const outlook = this.#shown ? { span: null, follows: true } : this.#view.outlook;
     return { ofRun: { outlook, isJudged } satisfies HistoryNotes };
   }
 
-  resume({ ofRun }: Notes, cluster: Cluster): void {
+  resume({ ofRun }: Notes, run: Run): void {
     if (ofRun === undefined) return;
     const { outlook, isJudged } = historyNotes(ofRun, 'notes');
     this.#view.outlook = outlook;
     this.#wasChecked = isJudged;
-    this.#cluster = cluster;
+    this.#run = run;
   }
 
   dispose(): void {
@@ -116,36 +115,34 @@ class HistoryPanel implements Panel, Resumable {
     this.#view.dispose();
   }
 
-  #showRun(cluster: Cluster): void {
+  #showRun(run: Run): void {
     const { root, store, t } = this.#context;
-    if (cluster !== this.#cluster) {
-      this.#cluster = cluster;
+    if (run !== this.#run) {
+      this.#run = run;
       this.#wasChecked = false;
       this.#runCheck.clear();
       this.#view.reset();
     }
-    if (this.#wasChecked) this.#checkRun(cluster);
-    const { branch, step, timeMs, endTimeMs } = cluster.frame().header;
+    if (this.#wasChecked) this.#checkRun(run);
+    const { branch, step, timeMs, endTimeMs } = run.frame().header;
     const { compact, interactive, playing } = store.state;
     const story = store.state.compact ? store.story : null;
-    const { operations, ticks } = this.#feed.read(cluster);
-    const moment = {
-      frameKey: `${branch} ${step}`,
-      playing,
-      operations: operations.length,
-      save: () => cluster.save(),
-    };
+    const { markers } = store.summary;
+    const { operations, ticks } = this.#feed.read(run);
+    const moment = { frameKey: `${branch} ${step}`, playing, operations: operations.length };
     const checked: Judgement = branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' };
     this.#view.update({
       // A figure must not give away what its story has not reached.
       ...(story && operations.length <= MAX_OPERATIONS
-        ? { operations: cluster.history(), ticks: new Map() }
+        ? { operations: run.history(), ticks: new Map() }
         : { operations, ticks }),
       storySpan: story && spanOf(story, operations),
       stale: store.state.compact ? staleReads(operations, timeMs) : undefined,
-      ...{ timeMs, endTimeMs, markers: store.summary.markers, playing },
+      ...{ timeMs, endTimeMs, playing },
+      // A baseline design marks each stale read, which its lesson asks the learner to predict.
+      markers: story && can(run, 'baseline') ? markers.filter((marker) => marker.step <= step) : markers,
       // A figure in an article does not download the checkers.
-      judgement: compact && interactive ? this.#momentCheck.at(cluster, moment) : checked,
+      judgement: compact && interactive && can(run, 'act') ? this.#momentCheck.at(run, moment) : checked,
       tools: filePicker(root, t),
     });
   }
@@ -168,12 +165,13 @@ class HistoryPanel implements Panel, Resumable {
     });
   }
 
-  #checkRun(cluster: Cluster): void {
-    const { branch, endTimeMs } = cluster.frame().header;
+  #checkRun(run: Run): void {
+    if (!can(run, 'act')) return;
+    const { branch, step, headStep, endTimeMs } = run.frame().header;
     if (branch !== this.#checkedBranch) this.#runCheck.clear();
     this.#checkedBranch = branch;
     this.#wasChecked = false;
-    const recording = atHead(cluster, () => cluster.pack());
+    const recording = (step === headStep ? run : run.at(headStep)).pack();
     this.#runCheck.start(endTimeMs, (hooks) => judge(recording, hooks));
   }
 

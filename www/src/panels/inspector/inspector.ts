@@ -143,7 +143,7 @@ export class InspectorView extends PanelView {
         ${field(t.sentAt, t.ms(message.sentMs))}
         ${field(t.arrivesAt, message.arrivesMs === null ? t.held : t.ms(message.arrivesMs))}
       </dl>
-      <button type="button" class="small" @click=${() => this.emit('explain', message.sentEvent)}>${t.whySent}</button>
+      <button type="button" class="small" data-do="why" @click=${() => this.emit('explain', message.sentEvent)}>${t.whySent}</button>
     `;
   }
 
@@ -181,7 +181,7 @@ export class InspectorView extends PanelView {
     const { t } = this;
     const oneWay = (from: number, to: number) => {
       const isCut = frame.cut(from, to);
-      return html`<button type="button" class="small" @click=${() => this.emit('act', { type: isCut ? 'mend' : 'cut', a: from, b: to, oneWay: true })}>
+      return html`<button type="button" class="small" data-act="oneWay" @click=${() => this.emit('act', { type: isCut ? 'mend' : 'cut', a: from, b: to, oneWay: true })}>
         ${isCut ? t.mendOneWay(from, to) : t.cutOneWay(from, to)}
       </button>`;
     };

@@ -1,6 +1,6 @@
 import { html, render } from 'lit';
 import { linkOf } from '../../model/selection.js';
-import type { Mount } from '../../ui/panel.js';
+import type { RunMount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import css from './inspector.css?inline';
 import { InspectorView } from './inspector.js';
@@ -9,7 +9,7 @@ import { MessageListView } from './message-list.js';
 import { MoreActionsView } from './more-actions.js';
 
 /** The selected server, message or link, and the messages in flight. */
-export const mount: Mount = ({ store, root, t, id, invalidate }) => {
+export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
   adopt(root, css);
   render(
     html`<div class="inspector"></div>
@@ -30,21 +30,20 @@ export const mount: Mount = ({ store, root, t, id, invalidate }) => {
   const messages = new MessageListView(host('messages', '.messages > div'));
   let focusesLink = false;
   return {
-    update(cluster) {
+    update(run) {
       const { selection } = store.state;
-      const frame = cluster.frame();
+      const frame = run.frame();
       inspector.update({
         frame,
         selection,
-        server: selection?.kind === 'server' ? cluster.inspect(selection.id) : null,
-        message:
-          selection?.kind === 'message' ? (cluster.messages().find(({ id }) => id === selection.id) ?? null) : null,
+        server: selection?.kind === 'server' ? run.inspect(selection.id) : null,
+        message: selection?.kind === 'message' ? (run.messages().find(({ id }) => id === selection.id) ?? null) : null,
       });
       link.update(selection?.kind === 'link' ? { frame, links: store.summary.facts.links, ...selection } : null);
       if (focusesLink) link.focus();
       focusesLink = false;
       if (isOpen('.more-deeds')) actions.update(selection);
-      if (isOpen('.messages')) messages.update({ messages: cluster.messages({ payloads: false }), selection });
+      if (isOpen('.messages')) messages.update({ messages: run.messages({ payloads: false }), selection });
     },
     commands: {
       editLink(ends) {

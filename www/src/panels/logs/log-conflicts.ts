@@ -1,4 +1,4 @@
-import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine.js';
+import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine/frame.js';
 
 /**
  * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one

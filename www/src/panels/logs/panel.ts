@@ -1,4 +1,4 @@
-import { type Cluster, ROLE, STATUS } from '../../engine.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Strings } from '../../i18n/index.js';
 import {
   appearance,
@@ -9,8 +9,9 @@ import {
   type Selection,
 } from '../../model/index.js';
 import type { LogRow } from '../../model/log-cells.js';
+import type { Run } from '../../model/run.js';
 import { whileAlive } from '../../state/failure.js';
-import type { Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import type { ViewHost } from '../../ui/view.js';
 import { extentOf } from './axis.js';
 import { labelsOf } from './labels.js';
@@ -22,13 +23,13 @@ const ALIASES = new Map<string, Record<number, string>>([
   ['figure-7', { 2: '(a)', 3: '(b)', 4: '(c)', 5: '(d)', 6: '(e)', 7: '(f)' }],
 ]);
 
-export function mount(context: PanelContext<Strings>): Panel {
+export function mount(context: PanelContext<Strings>): RunPanel {
   const logs = new LogsPane(context);
   return {
-    update(cluster) {
+    update(run) {
       const { selection, highlight, compact } = context.store.state;
       const hasNotes = compact && !context.root.closest('.figure')?.querySelector('[data-view="ring"]');
-      logs.refresh(cluster, compact ? null : selection, { highlight, compact, hasNotes });
+      logs.refresh(run, compact ? null : selection, { highlight, compact, hasNotes });
     },
     figure: () => context.root.querySelector('table'),
     dispose: () => logs.dispose(),
@@ -39,7 +40,7 @@ export function mount(context: PanelContext<Strings>): Panel {
 class LogsPane {
   readonly #view: LogsView;
   readonly #t: Strings;
-  #cluster: Cluster | null = null;
+  #run: Run | null = null;
   #selection: Selection | null = null;
   #conflicts = new Map<number, number | null>();
   #conflictsOf = '';
@@ -50,17 +51,17 @@ class LogsPane {
     this.#view = new LogsView(host, () => this.#move());
   }
 
-  refresh(cluster: Cluster, selection: Selection | null, look: LogsLook): void {
+  refresh(run: Run, selection: Selection | null, look: LogsLook): void {
     if (this.#view.setLook(look)) this.#shown = '';
-    if (cluster !== this.#cluster) {
-      this.#cluster = cluster;
+    if (run !== this.#run) {
+      this.#run = run;
       this.#conflictsOf = '';
       this.#shown = '';
       this.#view.reset();
     }
     this.#selection = selection;
     // Messages alone change nothing here.
-    if (keyOf(cluster.frame(), selection) !== this.#shown) this.#show(cluster);
+    if (keyOf(run.frame(), selection) !== this.#shown) this.#show(run);
   }
 
   dispose(): void {
@@ -69,18 +70,18 @@ class LogsPane {
 
   /** The visible indexes or the width have changed. */
   #move(): void {
-    whileAlive(() => this.#cluster && this.#show(this.#cluster));
+    whileAlive(() => this.#run && this.#show(this.#run));
   }
 
-  #show(cluster: Cluster): void {
-    const frame = cluster.frame();
+  #show(run: Run): void {
+    const frame = run.frame();
     const window = this.#view.place(extentOf(frame.servers));
     const reference = referenceOf(frame.servers);
     if (!window || !reference) return;
     this.#shown = keyOf(frame, this.#selection);
-    this.#compare(cluster, frame, reference);
+    this.#compare(run, frame, reference);
     const row = (server: FrameServer) =>
-      this.#row(cluster, server, reference, cluster.log(server.id, window.first, window.count));
+      this.#row(run, server, reference, run.log(server.id, window.first, window.count));
     this.#view.update({
       rows: frame.servers.filter((server) => !isSpare(server)).map(row),
       reference: row(reference),
@@ -88,13 +89,13 @@ class LogsPane {
     });
   }
 
-  #row(cluster: Cluster, server: FrameServer, reference: FrameServer, log: LogWindow): LogRow {
+  #row(run: Run, server: FrameServer, reference: FrameServer, log: LogWindow): LogRow {
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
-    const known = leads(reference) && reference.id !== id ? cluster.frame().progress(reference.id, id) : undefined;
+    const known = leads(reference) && reference.id !== id ? run.frame().progress(reference.id, id) : undefined;
     return {
       id,
       look: appearance(server),
-      alias: ALIASES.get(cluster.experiment.id)?.[id],
+      alias: ALIASES.get(run.experiment.id)?.[id],
       note: noteOf(server, this.#t),
       commitIndex,
       lastApplied,
@@ -104,12 +105,12 @@ class LogsPane {
       progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
       firstConflict: this.#conflicts.get(id) ?? null,
       log,
-      labels: labelsOf(log.entries, log.firstIndex === 1 ? initialVoters(cluster) : null, this.#t),
+      labels: labelsOf(log.entries, log.firstIndex === 1 ? initialVoters(run) : null, this.#t),
     };
   }
 
   /** Looks for the first conflicts, once for each state of the logs. */
-  #compare(cluster: Cluster, frame: Frame, reference: FrameServer): void {
+  #compare(run: Run, frame: Frame, reference: FrameServer): void {
     const { branch, logVersion, rulesOff, violations } = frame.header;
     const matching = rulesOff === 0 && violations === 0;
     const compacted = frame.servers.map(({ lastIncludedIndex }) => lastIncludedIndex);
@@ -118,14 +119,14 @@ class LogsPane {
     this.#conflictsOf = key;
     this.#conflicts = new Map();
     // A log still knows the term of its last compacted entry.
-    const compared = { ...comparable(cluster, reference), first: reference.lastIncludedIndex || 1 };
+    const compared = { ...comparable(run, reference), first: reference.lastIncludedIndex || 1 };
     for (const server of frame.servers) {
       if (server.id === reference.id) continue;
       const { matchIndex, state } = frame.progress(reference.id, server.id);
       // Where a later leader has written, what this one knows no longer holds.
       const holds = leads(reference) && state > 0 && server.term === reference.term;
       const agreed = holds ? Math.min(matchIndex, server.lastIndex) : 0;
-      this.#conflicts.set(server.id, firstConflict(compared, comparable(cluster, server), agreed, matching));
+      this.#conflicts.set(server.id, firstConflict(compared, comparable(run, server), agreed, matching));
     }
   }
 }
@@ -163,17 +164,17 @@ function noteOf(server: FrameServer, t: Strings): string | undefined {
 }
 
 /** The first configuration, in the form of an entry's text. */
-function initialVoters({ experiment }: Cluster): string {
+function initialVoters({ experiment }: Run): string {
   return Array.from({ length: experiment.cluster.servers }, (_, i) => `S${i + 1}`).join(' ');
 }
 
-function comparable(cluster: Cluster, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {
+function comparable(run: Run, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {
   return {
     first: lastIncludedIndex + 1,
     last: lastIndex,
     termAt: (index) => {
       if (index === lastIndex) return lastTerm;
-      const { lastIncludedTerm, entries } = cluster.log(id, index, 1);
+      const { lastIncludedTerm, entries } = run.log(id, index, 1);
       return index === lastIncludedIndex ? lastIncludedTerm : entries[0]?.term;
     },
   };

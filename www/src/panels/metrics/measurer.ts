@@ -1,6 +1,6 @@
+import type { ClusterState } from '../../engine/cluster.js';
 import type { BranchView, Cluster } from '../../engine.js';
 import { isSpare, type MetricsReport } from '../../model/index.js';
-import { atHead, keepingPlace } from '../../state/keep-position.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { MetricsState, Overlay } from './metrics.js';
 import { type MetricsNotes, metricsNotes, type Pin } from './metrics-notes.js';
@@ -42,7 +42,7 @@ export class Measurer implements Resumable {
     branches: readonly BranchView[],
     playing: boolean,
   ): Omit<MetricsState, 'modified' | 'file' | 'only'> {
-    const { branch, headStep, timeMs, endTimeMs } = cluster.frame().header;
+    const { branch, step, headStep, timeMs, endTimeMs } = cluster.frame().header;
     if (cluster !== this.#cluster) this.#reset(cluster);
     const pin = this.#pins.find(({ id }) => id === this.#overlay);
     // Two runs are only comparable with the same window.
@@ -50,7 +50,12 @@ export class Measurer implements Resumable {
     const start = performance.now();
     const mayWait = playing && start < this.#notBefore;
     if (this.#own?.branch !== branch || !(mayWait || isCurrent(this.#own, headStep, windowMs))) {
-      this.#own = { branch, headStep, windowMs, report: measure(cluster, windowMs) };
+      this.#own = {
+        branch,
+        headStep,
+        windowMs,
+        report: measure(step === headStep ? cluster : cluster.at(headStep), windowMs),
+      };
       const end = performance.now();
       this.#notBefore = end + Math.max(MIN_INTERVAL_MS, (end - start) * BACKOFF);
     }
@@ -123,10 +128,7 @@ export class Measurer implements Resumable {
     if (!chosen) return null;
     const { id: branch, name, headStep } = chosen;
     if (this.#other?.branch !== branch || !isCurrent(this.#other, headStep, windowMs)) {
-      const report = keepingPlace(cluster, () => {
-        cluster.switchBranch(branch, headStep);
-        return measure(cluster, windowMs);
-      });
+      const report = measure(cluster.at(headStep, branch), windowMs);
       this.#other = { branch, headStep, windowMs, report };
     }
     return { name, report: this.#other.report };
@@ -137,15 +139,13 @@ function isCurrent(measured: Measured, headStep: number, windowMs: number): bool
   return measured.headStep === headStep && measured.windowMs === windowMs;
 }
 
-/** The metrics of the whole current branch, without the spare servers. */
-function measure(cluster: Cluster, windowMs: number): MetricsReport {
-  return atHead(cluster, () => {
-    const { servers } = cluster.frame();
-    const spares = new Set(servers.filter(isSpare).map(({ id }) => id));
-    const isShown = ({ server }: { server?: number }) => server === undefined || !spares.has(server);
-    const report = cluster.metrics({ windowMs });
-    return { ...report, series: report.series.filter(isShown), totals: report.totals.filter(isShown) };
-  });
+/** The metrics up to a step, without the spare servers. */
+function measure(state: ClusterState, windowMs: number): MetricsReport {
+  const { servers } = state.frame();
+  const spares = new Set(servers.filter(isSpare).map(({ id }) => id));
+  const isShown = ({ server }: { server?: number }) => server === undefined || !spares.has(server);
+  const report = state.metrics({ windowMs });
+  return { ...report, series: report.series.filter(isShown), totals: report.totals.filter(isShown) };
 }
 
 /** The automatic window for a run of this length. */

@@ -1,5 +1,6 @@
-import { type Cluster, MEMBER } from '../../engine.js';
+import { MEMBER } from '../../engine/frame.js';
 import { type Frame, type FrameServer, isSpare, type OperationView, type ViolationView } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 import type { ClientFact, LinkQualities, Membership } from '../../model/stage-facts.js';
 import { isStale } from '../../model/stale-reads.js';
 import { entryText } from './labels.js';
@@ -21,17 +22,17 @@ export interface Data {
   written: ReadonlyMap<number, number>;
 }
 
-export function recentOperations(cluster: Cluster): OperationView[] {
-  return cluster.history({ since: Math.max(0, cluster.frame().header.clients - WINDOW), limit: WINDOW });
+export function recentOperations(run: Run): OperationView[] {
+  return run.history({ since: Math.max(0, run.frame().header.clients - WINDOW), limit: WINDOW });
 }
 
 /** `named` are clients that a highlight names. They are shown even if others have made later requests. */
-export function readData(cluster: Cluster, violations: readonly ViolationView[], named: readonly string[]): Data {
-  const operations = recentOperations(cluster);
+export function readData(run: Run, violations: readonly ViolationView[], named: readonly string[]): Data {
+  const operations = recentOperations(run);
   const keys = operations.map(({ key }) => key);
   const values = new Map<number, string[]>();
-  for (const { id } of cluster.frame().servers.filter(({ lastApplied }) => lastApplied > 0)) {
-    const entries = Object.entries(cluster.inspect(id).state).reverse();
+  for (const { id } of run.frame().servers.filter(({ lastApplied }) => lastApplied > 0)) {
+    const entries = Object.entries(run.inspect(id).state).reverse();
     entries.sort(([a], [b]) => keys.lastIndexOf(b) - keys.lastIndexOf(a));
     values.set(
       id,
@@ -44,26 +45,26 @@ export function readData(cluster: Cluster, violations: readonly ViolationView[],
   for (const operation of operations.toReversed()) {
     if (clients.has(operation.client) || !shown.includes(operation.client)) continue;
     const stale = isStale(operation, operations) || violations.some((violation) => isAbout(violation, operation));
-    clients.set(operation.client, { operation, server: operation.server ?? serverAsked(cluster, operation), stale });
+    clients.set(operation.client, { operation, server: operation.server ?? serverAsked(run, operation), stale });
   }
-  return { values, clients: [...clients.values()], written: snapshotsWritten(cluster) };
+  return { values, clients: [...clients.values()], written: snapshotsWritten(run) };
 }
 
 /** Writing a snapshot takes the time that the cluster's options name. */
-export function snapshotsWritten(cluster: Cluster): Map<number, number> {
-  const { header, servers } = cluster.frame();
-  const durationMs = cluster.experiment.cluster.options?.snapshotMs || 1;
+export function snapshotsWritten(run: Run): Map<number, number> {
+  const { header, servers } = run.frame();
+  const durationMs = run.experiment.cluster.options?.snapshotMs || 1;
   const progress = (server: number) => {
-    const [begun] = cluster.lastEvents({ server, kinds: ['snapshotBegun'] });
+    const [begun] = run.lastEvents({ server, kinds: ['snapshotBegun'] });
     return Math.min(1, (header.timeMs - (begun?.timeMs ?? header.timeMs)) / durationMs);
   };
   return new Map(servers.filter(({ takingSnapshot }) => takingSnapshot).map(({ id }) => [id, progress(id)]));
 }
 
 /** Where a request went that no server has accepted. */
-function serverAsked(cluster: Cluster, { id, client, calledMs }: OperationView): number | null {
-  const since = Math.max(0, cluster.frame().header.events - RECENT_EVENTS);
-  const events = cluster.lastEvents({ since, kinds: ['asked', 'acted'], limit: 4 * MAX_CLIENTS });
+function serverAsked(run: Run, { id, client, calledMs }: OperationView): number | null {
+  const since = Math.max(0, run.frame().header.events - RECENT_EVENTS);
+  const events = run.lastEvents({ since, kinds: ['asked', 'acted'], limit: 4 * MAX_CLIENTS });
   const request = events.find((event) => {
     if (event.kind === 'asked') return event.data.operation === id;
     return (

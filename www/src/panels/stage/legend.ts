@@ -1,5 +1,5 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
-import { MEMBER } from '../../engine.js';
+import { MEMBER } from '../../engine/frame.js';
 import type { Frame } from '../../model/index.js';
 import { type LinkQuality, type Quorums, sharedBy } from '../../model/stage-facts.js';
 import { View } from '../../ui/view.js';

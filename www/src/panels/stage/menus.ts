@@ -1,7 +1,9 @@
-import { type Cluster, MEMBER } from '../../engine.js';
+import { MEMBER } from '../../engine/frame.js';
 import type { Strings } from '../../i18n/index.js';
 import type { Command } from '../../model/commands.js';
 import { type Action, type Frame, type FrameServer, KIND_NAMES, leaderOf, type Selection } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
+import type { DesignLabels } from '../../model/stage-facts.js';
 import type { MenuContent, MenuItem } from '../../ui/menu.js';
 import { groupsOf, recentOperations } from './facts.js';
 
@@ -14,19 +16,21 @@ type Words = Strings['cluster']['menu'];
 type Name = { [K in keyof Words]: Words[K] extends string ? K : never }[keyof Words];
 
 export interface MenuContext {
-  cluster: Cluster;
+  run: Run;
   t: Strings;
   dispatch(command: Command): void;
   /** Opens the inspector's list of other actions. */
   showMore(): void;
   /** The application's panels and keys are there. A lesson has neither. */
   hasPanels: boolean;
+  /** `null` for Raft. */
+  design: DesignLabels | null;
 }
 
 /** The menu of a server, a message or a link; `null` if it is gone. Items that do not apply are disabled, so that none moves. */
 export function menuOf(selection: Selection, context: MenuContext): MenuContent | null {
-  const { cluster, t, dispatch, hasPanels } = context;
-  const frame = cluster.frame();
+  const { run, t, dispatch, hasPanels, design } = context;
+  const frame = run.frame();
   const words = t.cluster.menu;
   const item = (name: Name, run: () => void, more: Partial<MenuItem> = {}): MenuItem => ({
     name,
@@ -55,16 +59,21 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
         ? act('restart', { type: 'restart', server }, { key: 'C' })
         : act('crash', { type: 'crash', server }, { key: 'C' }),
       status === 2 ? act('resume', { type: 'resume', server }) : act('pause', { type: 'pause', server }, down),
-      act('timeout', { type: 'timeout', server }, { key: 'T', disabled: status !== 0 || role === 3 }),
+      ...(design
+        ?.failover(server)
+        .map(({ label, action }) => ({ name: action.type, label, run: () => send(action), ...down })) ?? [
+        act('timeout', { type: 'timeout', server }, { key: 'T', disabled: status !== 0 || role === 3 }),
+      ]),
       isIsolated
         ? item('reconnect', rejoin)
         : act('isolate', { type: 'partition', groups: [[server], others] }, { disabled: groups.flat().length < 2 }),
     ];
     const requests = [
-      item('write', () => send(request(cluster, 'clientWrite', server)), down),
-      item('read', () => send(request(cluster, 'clientRead', server)), down),
-      item('readLocal', () => send(request(cluster, 'clientRead', server, 'local')), down),
+      item('write', () => send(request(run, 'clientWrite', server)), down),
+      item('read', () => send(request(run, 'clientRead', server)), down),
+      item('readLocal', () => send(request(run, 'clientRead', server, 'local')), down),
     ];
+    if (design) return { title: `S${server}`, groups: [faults, requests] };
     const operations = [
       act('snapshot', { type: 'snapshot', server }, { disabled: status !== 0 || lastApplied <= lastIncludedIndex }),
       act(
@@ -93,7 +102,10 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
       },
       isHeld ? act('release', { type: 'release', message }) : act('hold', { type: 'hold', message }),
     ];
-    return { title: `${KIND_NAMES[found.kind]} S${found.from} → S${found.to}`, groups: [items, ...inPanels(why)] };
+    return {
+      title: `${design?.message(message) ?? KIND_NAMES[found.kind]} S${found.from} → S${found.to}`,
+      groups: [items, ...inPanels(why)],
+    };
   }
 
   function linkMenu(a: number, b: number): MenuContent {
@@ -122,12 +134,12 @@ const isCutBothWays = (frame: Frame, a: number, b: number): boolean => frame.cut
 
 /** A request for the key that was used last. A write has a number that is higher than any recent one. */
 function request(
-  cluster: Cluster,
+  run: Run,
   type: 'clientWrite' | 'clientRead',
   server: number,
   mode: 'readIndex' | 'local' = 'readIndex',
 ): Action {
-  const operations = recentOperations(cluster);
+  const operations = recentOperations(run);
   const key = operations.findLast(({ kind }) => kind !== 'sync')?.key ?? 'x';
   const names = type === 'clientWrite' ? WRITERS : READERS;
   const isIdle = (name: string) => !operations.some(({ client, outcome }) => client === name && outcome === null);

@@ -9,6 +9,8 @@ const TAIL = 0.16;
 export interface MessageState {
   selected: boolean;
   highlighted: boolean;
+  /** The name of a baseline design's message; `null` for Raft. */
+  name: string | null;
   /** Its name is written beside it. */
   named: boolean;
   cut: boolean;
@@ -33,7 +35,7 @@ export class MessageMark {
     const { id, kind, from, to, term, entries, success } = message;
     const held = message.arrivesMs < 0;
     const classes = `${held ? ' held' : ''}${state.cut ? ' cut' : ''}${state.selected ? ' selected' : ''}${state.highlighted ? ' highlighted' : ''}`;
-    const key = `${id} ${kind} ${from} ${to} ${term} ${entries} ${success} ${geometry.message} ${state.dense} ${state.named}${classes}`;
+    const key = `${id} ${kind} ${from} ${to} ${term} ${entries} ${success} ${geometry.message} ${state.dense} ${state.named} ${state.name}${classes}`;
     if (key !== this.#key) this.#build(message, geometry.message, classes, t, state);
     this.#key = key;
     const { start, end } = lane(geometry, from, to);
@@ -62,7 +64,7 @@ export class MessageMark {
     if (!state.dense || state.selected || state.highlighted)
       element.prepend(svg('circle', { class: 'target', r: size + 7 }));
     if (this.#tail) element.prepend(this.#tail);
-    if (state.named) element.append(nameTag(message, size));
+    if (state.named) element.append(nameTag(state.name ?? `${KIND_NAMES[message.kind]} T${message.term}`, size));
     if (sign) element.append(svg('path', { class: 'sign', d: sign }));
     else if (look.shape === 'box') {
       const label = svg('text', { class: 'label', 'aria-hidden': 'true', 'font-size': Math.min(11, size * 1.4) });
@@ -71,13 +73,16 @@ export class MessageMark {
     }
     // Someone who uses voice control says the text that they see.
     const visible = state.named ? `${element.textContent}: ` : '';
-    element.setAttribute('aria-label', visible + t.messageLabel(message, KIND_NAMES[message.kind] ?? 'AppendEntries'));
+    const label = state.name
+      ? `${state.name}, S${message.from} → S${message.to}`
+      : visible + t.messageLabel(message, KIND_NAMES[message.kind] ?? 'AppendEntries');
+    element.setAttribute('aria-label', label);
   }
 }
 
-function nameTag({ kind, term }: FrameMessage, size: number): SVGTextElement {
+function nameTag(name: string, size: number): SVGTextElement {
   const tag = svg('text', { class: 'name-tag', 'aria-hidden': 'true', y: size + 20 });
-  tag.textContent = `${KIND_NAMES[kind]} T${term}`;
+  tag.textContent = name;
   return tag;
 }
 

@@ -1,9 +1,10 @@
-import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { reveals, targetsOf } from '../../model/highlight.js';
 import type { Selection } from '../../model/index.js';
+import { can, type Run } from '../../model/run.js';
+import type { DesignLabels } from '../../model/stage-facts.js';
 import { Menu } from '../../ui/menu.js';
-import { childHost, type Panel, type PanelContext } from '../../ui/panel.js';
+import { childHost, type PanelContext, type RunPanel } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 import { readData, withCommonQuality } from './facts.js';
 import { LegendView } from './legend.js';
@@ -12,7 +13,7 @@ import { menuOf } from './menus.js';
 import { RingView } from './ring.js';
 
 /** The servers, their links, the messages in flight and the clients, with a menu on each server, link and message. */
-export function mount(context: PanelContext<Strings>): Panel {
+export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => DesignLabels): RunPanel {
   const { store, t, root, invalidate } = context;
   const ring = new RingView(childHost(context, 'ring-view'), { invalidate, toggleMenu });
   const legend = new LegendView(childHost(context, 'stage-corner'));
@@ -20,34 +21,35 @@ export function mount(context: PanelContext<Strings>): Panel {
   const losses = new Losses();
   let facts: ReturnType<typeof readFacts> | undefined;
   /** What the open menu is about. */
-  let subject: { cluster: Cluster; selection: Selection } | undefined;
+  let subject: { run: Run; selection: Selection } | undefined;
 
   const showsQuorums = () => store.state.quorums || reveals(store.state.highlight, 'quorums');
 
   /** What is not in the frame. During playback this is read ten times a second. */
-  function readFacts(cluster: Cluster) {
+  function readFacts(run: Run) {
     const { summary } = store;
     return {
-      cluster,
+      run,
       ...readData(
-        cluster,
+        run,
         summary.violations,
         targetsOf(store.state.highlight, 'client').map(({ name }) => name),
       ),
       expectsClients: summary.clients.length > 0,
       highlight: store.state.highlight,
       quorums: showsQuorums() ? summary.facts.quorums : null,
-      links: withCommonQuality(summary.facts.links, cluster.frame().header.servers),
+      links: withCommonQuality(summary.facts.links, run.frame().header.servers),
     };
   }
 
-  function draw(cluster: Cluster, isExport = false): void {
-    const { picked, still, playing, compact, interactive, highlight } = store.state;
+  function draw(run: Run, isExport = false): void {
+    const { picked, still, playing, compact, highlight } = store.state;
+    const acts = can(run, 'act');
     // A figure has no inspector, so a selection would mean nothing.
     const selection = compact ? null : store.state.selection;
-    const isNew = cluster !== facts?.cluster;
-    if (!facts || isNew || !playing || highlight !== facts.highlight) facts = readFacts(cluster);
-    const frame = cluster.frame();
+    const isNew = run !== facts?.run;
+    if (!facts || isNew || !playing || highlight !== facts.highlight) facts = readFacts(run);
+    const frame = run.frame();
     const jumps = still || isNew || isExport;
     ring.update({
       ...facts,
@@ -57,17 +59,20 @@ export function mount(context: PanelContext<Strings>): Panel {
       still,
       jumps,
       compact,
-      interactive,
-      losses: losses.recent(cluster, frame),
+      interactive: store.state.interactive && acts,
+      hasGestures: !compact && acts,
+      design: labelsOf?.(run) ?? null,
+      losses: losses.recent(run, frame),
     });
   }
 
-  const contentOf = (cluster: Cluster, selection: Selection) =>
+  const contentOf = (run: Run, selection: Selection) =>
     menuOf(selection, {
-      cluster,
+      run,
       t,
       showMore,
-      hasPanels: !store.state.compact,
+      hasPanels: !store.state.compact && can(run, 'cluster'),
+      design: labelsOf?.(run) ?? null,
       dispatch: ({ name, detail }) => dispatch(root, name, detail),
     });
 
@@ -80,10 +85,10 @@ export function mount(context: PanelContext<Strings>): Panel {
   }
 
   function toggleMenu(selection: Selection, opener: SVGElement, at: DOMRect | null): void {
-    const { cluster } = store;
+    const { run } = store;
     const wasOpen = menu.opener === opener;
     menu.close();
-    const content = cluster && !wasOpen && contentOf(cluster, selection);
+    const content = run && !wasOpen && contentOf(run, selection);
     if (!content) return;
     // A message would arrive while the user reads its menu.
     const pauses = selection.kind === 'message' && store.state.playing;
@@ -93,7 +98,7 @@ export function mount(context: PanelContext<Strings>): Panel {
     const beside =
       selection.kind === 'link' ? (at ?? middle) : new DOMRect(box.x - 8, box.y, box.width + 22, box.height);
     const stage = root.getBoundingClientRect();
-    subject = { cluster, selection };
+    subject = { run, selection };
     menu.open(content, {
       opener,
       beside,
@@ -101,28 +106,28 @@ export function mount(context: PanelContext<Strings>): Panel {
       within: root.closest('.playground') ?? root,
       byKeyboard: at === null,
       onClose(chosen) {
-        if (pauses && chosen?.name !== 'why' && store.cluster === cluster && !store.state.playing) store.play();
+        if (pauses && chosen?.name !== 'why' && store.run === run && !store.state.playing) store.play();
       },
     });
   }
 
-  function updateMenu(cluster: Cluster): void {
+  function updateMenu(run: Run): void {
     if (!menu.opener) return;
-    const content = subject?.cluster === cluster && menu.opener.isConnected && contentOf(cluster, subject.selection);
+    const content = subject?.run === run && menu.opener.isConnected && contentOf(run, subject.selection);
     if (content) menu.update(content);
     // Closing may resume playback, which is not for a drawing to do.
     else queueMicrotask(() => menu.close());
   }
 
   return {
-    frame: (cluster) => draw(cluster),
-    update(cluster) {
-      if (store.state.playing && facts?.cluster === cluster) facts = readFacts(cluster);
-      legend.root.hidden = store.state.compact;
-      updateMenu(cluster);
-      if (store.state.compact) return;
+    frame: (run) => draw(run),
+    update(run) {
+      if (store.state.playing && facts?.run === run) facts = readFacts(run);
+      legend.root.hidden = store.state.compact || !can(run, 'raft');
+      updateMenu(run);
+      if (legend.root.hidden) return;
       const { quorums, links } = store.summary.facts;
-      const frame = cluster.frame();
+      const frame = run.frame();
       const { usual } = withCommonQuality(links, frame.header.servers);
       legend.update({
         frame,
@@ -131,7 +136,7 @@ export function mount(context: PanelContext<Strings>): Panel {
       });
     },
     figure() {
-      if (store.cluster) draw(store.cluster, true);
+      if (store.run) draw(store.run, true);
       return ring.svg;
     },
     dispose() {

@@ -2,7 +2,7 @@ import { nothing, render, svg as template } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { type Highlight, hasServer, reveals } from '../../model/highlight.js';
 import type { Frame, Selection } from '../../model/index.js';
-import type { LinkQualities, Loss, Quorums } from '../../model/stage-facts.js';
+import type { DesignLabels, LinkQualities, Loss, Quorums } from '../../model/stage-facts.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { clientMarks } from './client-mark.js';
 import { type Data, groupsOf, membershipOf, snapshotProgress } from './facts.js';
@@ -33,8 +33,12 @@ export interface RingState extends Data {
   jumps: boolean;
   /** The user prefers reduced motion. */
   still: boolean;
-  /** A figure: it has no menus and no gestures. */
+  /** A figure: it has no legend. */
   compact: boolean;
+  /** A drag makes a partition or edits a link. */
+  hasGestures: boolean;
+  /** `null` for Raft. */
+  design: DesignLabels | null;
   /** Servers, links and messages have menus. */
   interactive: boolean;
   /** The script has clients, so their room is reserved from the start. */
@@ -84,7 +88,7 @@ export class RingView extends View {
     this.#hooks = hooks;
     const gestures = new Gestures(this.root, {
       geometry: () => this.#geometry,
-      isOffered: () => this.#state?.compact === false,
+      isOffered: () => this.#state?.hasGestures === true,
       picking: () => this.#state?.picked != null,
       parted: (group) => this.#partition(group),
       joined: (a, b) => this.emit('editLink', { a, b }),
@@ -109,7 +113,7 @@ export class RingView extends View {
 
   update(state: RingState): void {
     this.#state = state;
-    const { frame, compact } = state;
+    const { frame, hasGestures } = state;
     if (this.#size.width === 0) this.#measure();
     const geometry = this.#layOut(state);
     const count = geometry.places.size;
@@ -118,8 +122,8 @@ export class RingView extends View {
     this.svg.classList.toggle('crowd', count >= CROWD);
     this.svg.classList.toggle('tight', geometry.width < TIGHT_WIDTH || count > TIGHT_SERVERS);
     this.svg.classList.toggle('picking', state.picked !== null);
-    this.svg.classList.toggle('drawable', !compact);
-    this.svg.ariaLabel ??= compact ? this.t.ringLabelCompact : this.t.ringLabel;
+    this.svg.classList.toggle('drawable', hasGestures);
+    this.svg.ariaLabel ??= hasGestures ? this.t.ringLabel : this.t.ringLabelCompact;
     this.#drawLinks(state, geometry);
     this.#drawServers(state, geometry);
     this.#traffic.update(state, geometry, this.t);
@@ -141,9 +145,14 @@ export class RingView extends View {
   }
 
   /** The layout of this frame. After a partition or a new member, servers move to their new places. */
-  #layOut({ frame, clients, expectsClients, compact, jumps, quorums }: RingState): Geometry {
+  #layOut({ frame, clients, expectsClients, compact, design, jumps, quorums }: RingState): Geometry {
     const hasClients = expectsClients || clients.length > 0;
-    const plan = { ...this.#size, groups: groupsOf(frame), hasClients, hasFooter: !compact || quorums !== null };
+    const plan = {
+      ...this.#size,
+      groups: groupsOf(frame),
+      hasClients,
+      hasFooter: (!compact && !design) || quorums !== null,
+    };
     const [key, now, from] = [JSON.stringify(plan), performance.now(), this.#geometry];
     if (key !== this.#move.plan) this.#move = { plan: key, from, to: layOut(plan), startedAt: now };
     const move = this.#move;
@@ -181,7 +190,7 @@ export class RingView extends View {
       this.#linkLabels,
     );
     const [wall] = geometry.walls;
-    this.#heal.hidden = wall === undefined || state.compact;
+    this.#heal.hidden = wall === undefined || !state.hasGestures;
     if (!this.#heal.hidden) this.#heal.style.translate = `calc(${wall}px - 50%) ${geometry.top + 20}px`;
   }
 
@@ -296,7 +305,7 @@ export class RingView extends View {
 
 function notesOf(
   id: number,
-  { frame, written, selection, picked, quorums, values, clients, compact, interactive, highlight }: RingState,
+  { frame, written, selection, picked, quorums, values, clients, compact, interactive, highlight, design }: RingState,
 ): ServerNotes {
   const server = frame.servers[id - 1];
   const own = values.get(id) ?? [];
@@ -317,5 +326,6 @@ function notesOf(
     showsTimeout: reveals(highlight, 'timeouts'),
     showsState: reveals(highlight, 'state'),
     hasMenu: interactive,
+    design: design?.server(id) ?? null,
   };
 }

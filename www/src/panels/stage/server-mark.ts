@@ -1,8 +1,8 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { STATUS, TIMER } from '../../engine.js';
+import { STATUS, TIMER } from '../../engine/frame.js';
 import type { Strings } from '../../i18n/index.js';
 import { type Appearance, appearance, countBits, type FrameServer, termTint } from '../../model/index.js';
-import type { Membership, Quorums } from '../../model/stage-facts.js';
+import type { DesignLabels, Membership, Quorums } from '../../model/stage-facts.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import { type Geometry, lineHeight, placeOf } from './geometry.js';
 import { flow, SEPARATOR } from './labels.js';
@@ -33,6 +33,8 @@ export interface ServerNotes {
   showsTimeout: boolean;
   showsState: boolean;
   hasMenu: boolean;
+  /** `null` for Raft. */
+  design: ReturnType<DesignLabels['server']> | null;
 }
 
 export const BADGES = {
@@ -56,7 +58,7 @@ export function serverMark(server: FrameServer, notes: ServerNotes, geometry: Ge
   const arc = radius + timer + (look === 'leader' ? 1 : 0);
   const turn = 2 * Math.PI * arc;
   const name = [
-    t.serverLabel(server, look),
+    ...(notes.design ? [`S${server.id}`, notes.design.role, notes.design.tag] : [t.serverLabel(server, look)]),
     ...t.cluster.serverNotes(notes),
     ...revealed(server, notes, t),
     ...activity(server, notes, t),
@@ -64,7 +66,7 @@ export function serverMark(server: FrameServer, notes: ServerNotes, geometry: Ge
   ];
   return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} transform=${translate(placeOf(geometry, server.id))}
       class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}${notes.highlighted ? ' highlighted' : ''}"
-      aria-label=${name.join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
+      aria-label=${name.filter(Boolean).join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
     <circle class="halo" r=${radius + timer + (geometry.lines ? 5 : 2)}></circle>
     <circle class="timer ${timerKind === 1 ? 'election' : 'heartbeat'}" r=${arc} transform="rotate(-90)"
       stroke-dasharray="${(left * turn).toFixed(1)} ${Math.ceil(turn)}"></circle>
@@ -82,7 +84,7 @@ export function serverLabels(
 ): SVGTemplateResult {
   const { radius: r, lines } = geometry;
   const { member, elected, commits, receiving } = notes;
-  const term = t.termShort(server.term);
+  const term = notes.design?.tag ?? t.termShort(server.term);
   const [x, y] = [r * 0.62 + 2, r * 0.6 + 4];
   const size = r < 20 ? 10 : 11;
   // On a full and narrow ring the term faces inward, where no label is.
@@ -98,7 +100,7 @@ export function serverLabels(
     <text class="name" y=${lines ? r * 0.21 : 0} font-size=${Math.max(r * 0.6, lines ? 11 : 7)}>${`S${server.id}`}</text>
     ${
       lines
-        ? svg`${pill(`term ${termTint(server.term)}`, term, side * x, -y, size, side)}${half('old', -y)}${half('new', y)}
+        ? svg`${term ? pill(`term ${termTint(server.term)}`, term, side * x, -y, size, side) : nothing}${half('old', -y)}${half('new', y)}
           ${elected ? badge('elected', 0) : nothing}${commits ? badge('commits', elected ? 15 : 0) : nothing}
           ${elected && commits ? badge('star', 30) : nothing}${caption(server, notes, geometry, t)}`
         : svg`<text class="letter" y=${r * 0.58} font-size=${r * 0.52}>${term}</text>`
@@ -127,7 +129,8 @@ function caption(server: FrameServer, notes: ServerNotes, geometry: Geometry, t:
   const { radius, timer, font, lines } = geometry;
   const { x: center, above, left, right } = placeOf(geometry, server.id);
   const look = appearance(server);
-  const role = notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look];
+  const role =
+    notes.design?.role ?? (notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look]);
   const asked = revealed(server, notes, t);
   const details = [
     ...asked,

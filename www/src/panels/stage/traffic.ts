@@ -2,7 +2,7 @@ import { nothing, type SVGTemplateResult, svg as template } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import { type Highlight, hasMessage, reveals } from '../../model/highlight.js';
 import { type Frame, type FrameMessage, KIND_NAMES, type Selection } from '../../model/index.js';
-import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
+import { type DesignLabels, LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import { between, type Geometry, lane } from './geometry.js';
 import { bodyPath, cross, lookOf, MessageMark } from './message-mark.js';
 import { svg, translate } from './svg.js';
@@ -14,6 +14,8 @@ const DENSE = 60;
 const SPARSE = 40;
 /** Highlighted messages show their names, unless there are more than this. */
 const MAX_NAMED = 2;
+/** The messages of a baseline design have no legend, so on a wide stage they show their names while there are at most this many. */
+const MAX_NAMED_BASELINE = 4;
 
 export interface TrafficState {
   frame: Frame;
@@ -21,6 +23,7 @@ export interface TrafficState {
   highlight: Highlight;
   still: boolean;
   interactive: boolean;
+  design: DesignLabels | null;
 }
 
 /** The messages in flight. Each keeps its element, and so the focus, until it arrives. */
@@ -29,7 +32,11 @@ export class Traffic {
   readonly #marks = new Map<number, MessageMark>();
   #dense = false;
 
-  update({ frame, selection, highlight, still, interactive }: TrafficState, geometry: Geometry, t: Strings): void {
+  update(
+    { frame, selection, highlight, still, interactive, design }: TrafficState,
+    geometry: Geometry,
+    t: Strings,
+  ): void {
     const count = Math.min(frame.header.messages, MAX_DRAWN);
     this.#dense = count > (this.#dense ? SPARSE : DENSE);
     const arrived = new Set(this.#marks.keys());
@@ -50,7 +57,10 @@ export class Traffic {
       const state = {
         selected,
         highlighted: highlighted.includes(message),
-        named: highlighted.length <= MAX_NAMED && highlighted.includes(message),
+        name: design?.message(id) ?? null,
+        named: design
+          ? count <= MAX_NAMED_BASELINE && geometry.gutter > 0
+          : highlighted.length <= MAX_NAMED && highlighted.includes(message),
         cut: frame.cut(from, to),
         still,
         dense: this.#dense,

@@ -1,22 +1,24 @@
 import { type Strings, withPanelWords } from '../../i18n/index.js';
+import { can } from '../../model/run.js';
 import { commitWindowMs } from '../../model/timeline-marks.js';
-import type { Panel, PanelContext } from '../../ui/panel.js';
+import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { TransportView } from './transport.js';
 
 /** Playback controls and the timeline. */
-export function mount(context: PanelContext<Strings>): Panel {
+export function mount(context: PanelContext<Strings>): RunPanel {
   const { store, t, root } = context;
   const view = new TransportView(context);
   return {
-    update(cluster) {
-      const { playing, speed, hurrying, compact } = store.state;
-      const { header } = cluster.frame();
-      const branches = compact ? [] : store.branches.list(cluster);
+    update(run) {
+      const { playing, speed, hurrying } = store.state;
+      const compact = store.state.compact || !can(run, 'cluster');
+      const { header } = run.frame();
+      const branches = compact ? [] : store.branches.list(run);
       view.update({
         ...header,
         ...{ playing, speed, hurrying, compact },
         markers: store.summary.markers,
-        commitsMs: cluster.commitTimes(commitWindowMs(header.endTimeMs)),
+        commitsMs: run.commitTimes(commitWindowMs(header.endTimeMs)),
         branches: branches.map((branch) => ({ ...branch, name: t.branchTitle(branch.name) })),
       });
     },

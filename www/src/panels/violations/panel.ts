@@ -1,7 +1,7 @@
 import type { Anomaly } from '../../model/anomaly.js';
 import type { ViolationView } from '../../model/index.js';
 import { mainViolation } from '../../model/invariants.js';
-import type { Mount } from '../../ui/panel.js';
+import type { RunMount } from '../../ui/panel.js';
 import { anomalyOf } from './anomaly.js';
 import { ViolationsView } from './violations.js';
 
@@ -9,21 +9,20 @@ import { ViolationsView } from './violations.js';
 const MAX_OPERATIONS = 1_000_000;
 
 /** What the invariant checker has found. */
-export const mount: Mount = (context) => {
+export const mount: RunMount = (context) => {
   const view = new ViolationsView(context);
   let known: { violation: ViolationView; anomaly: Anomaly | null } | null = null;
   return {
-    update(cluster) {
+    update(run) {
       const { violations, scenario } = context.store.summary;
       // A violated invariant is usually violated again at every later step. Only the first time is of interest.
       const all = violations.filter((one) => one === violations.find(({ invariant }) => invariant === one.invariant));
       const violation = mainViolation(all, scenario.breaks);
       if (!violation) return view.update(null);
       // The value of a stale read is known only once the reply has reached the client.
-      const mayChange =
-        known?.anomaly?.kind === 'staleState' && cluster.frame().header.timeMs < violation.timeMs + 1_000;
+      const mayChange = known?.anomaly?.kind === 'staleState' && run.frame().header.timeMs < violation.timeMs + 1_000;
       if (known?.violation !== violation || mayChange)
-        known = { violation, anomaly: anomalyOf(violation, () => cluster.history({ limit: MAX_OPERATIONS })) };
+        known = { violation, anomaly: anomalyOf(violation, () => run.history({ limit: MAX_OPERATIONS })) };
       view.update({ ...known, all });
     },
   };

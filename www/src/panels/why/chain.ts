@@ -1,6 +1,6 @@
-import type { Cluster } from '../../engine.js';
 import { withoutRepeatedCalls } from '../../model/event-rows.js';
 import type { Action, EventView, Marker, ViolationView } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 
 /** The events that explain one event, oldest first. */
 export interface Chain {
@@ -13,13 +13,8 @@ export interface Chain {
  * The causes of an event. A missing message causes nothing, so the engine's chain never holds the partition behind a violation:
  * for a violation, and for the reply that reveals it, the link faults in force and the election that its server missed are added.
  */
-export function chainOf(
-  cluster: Cluster,
-  id: number,
-  markers: readonly Marker[],
-  violations: readonly ViolationView[],
-): Chain {
-  const causes = cluster.explain(id);
+export function chainOf(run: Run, id: number, markers: readonly Marker[], violations: readonly ViolationView[]): Chain {
+  const causes = run.explain(id);
   const last = causes.at(-1);
   const violation = violations.find(
     ({ event, step }) => event === id || (last?.kind === 'returned' && step === last.step),
@@ -27,7 +22,7 @@ export function chainOf(
   const before = markers.filter((marker) => marker.id < id);
   const ids = violation ? [...linkFaults(before), ...missedElection(violation, before)].map((marker) => marker.id) : [];
   const background = new Set(ids.filter((one) => !causes.some((cause) => cause.id === one)));
-  const added = [...background].flatMap((one) => cluster.explain(one).slice(-1));
+  const added = [...background].flatMap((one) => run.explain(one).slice(-1));
   return { events: withoutRepeatedCalls([...causes, ...added].sort((a, b) => a.id - b.id)), background };
 }
 

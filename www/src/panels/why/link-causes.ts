@@ -1,5 +1,5 @@
-import type { Cluster } from '../../engine.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 import { recently } from '../../state/causal-lookup.js';
 
 type Link = Extract<Selection, { kind: 'link' }>;
@@ -21,13 +21,13 @@ const HOLDING: ReadonlySet<Action['type']> = new Set(['holdLink', 'releaseLink',
 const FAULTS: ReadonlySet<Action['type']> = new Set(['cut', 'partition', 'flap', 'holdLink']);
 
 /** The event that made a link what it is now; `null` if nothing was ever done to it. */
-export function actionBehind(cluster: Cluster, link: Link, markers: readonly Marker[]): number | null {
-  const action = decisive(cluster.frame(), link, markers);
+export function actionBehind(run: Run, link: Link, markers: readonly Marker[]): number | null {
+  const action = decisive(run.frame(), link, markers);
   if (action?.data.type !== 'flap') return action?.id ?? null;
   // A flapping link keeps changing after the action.
-  const since = Math.max(action.id, recently(cluster));
-  for (let until = cluster.frame().header.events; until > since; until -= STRETCH) {
-    const flaps = cluster.lastEvents({
+  const since = Math.max(action.id, recently(run));
+  for (let until = run.frame().header.events; until > since; until -= STRETCH) {
+    const flaps = run.lastEvents({
       since: Math.max(since, until - STRETCH),
       until,
       kinds: ['linkBroke', 'linkRecovered'],
@@ -40,9 +40,9 @@ export function actionBehind(cluster: Cluster, link: Link, markers: readonly Mar
 }
 
 /** The latest event of each of the last messages over a link, the newest first. */
-export function lastMessages(cluster: Cluster, { a, b }: Link): EventView[] {
+export function lastMessages(run: Run, { a, b }: Link): EventView[] {
   const found = new Map<number | null, EventView>();
-  for (const event of cluster.lastEvents({ since: recently(cluster, SEARCHED), a, b, limit: MAX_EVENTS }))
+  for (const event of run.lastEvents({ since: recently(run, SEARCHED), a, b, limit: MAX_EVENTS }))
     if (!found.has(event.message)) found.set(event.message, event);
   return [...found.values()].slice(0, MAX_MESSAGES);
 }

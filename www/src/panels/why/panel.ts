@@ -1,7 +1,7 @@
-import type { Cluster } from '../../engine.js';
 import type { EventView, Frame, LogWindow, Marker, Selection } from '../../model/index.js';
+import type { Run } from '../../model/run.js';
 import { eventBehind } from '../../state/causal-lookup.js';
-import type { Mount } from '../../ui/panel.js';
+import type { RunMount } from '../../ui/panel.js';
 import { chainOf } from './chain.js';
 import { ExplainView } from './explain.js';
 import { actionBehind, lastMessages } from './link-causes.js';
@@ -12,7 +12,7 @@ const MAX_WAITING = 48;
 type Link = Extract<Selection, { kind: 'link' }>;
 
 /** Explains the event, server or link that the user asked about, and why the cluster makes no progress. */
-export const mount: Mount = (context) => {
+export const mount: RunMount = (context) => {
   const { store, root } = context;
   const view = new ExplainView(context);
   let link: { subject: Link; key: string; event: number | null; messages: readonly EventView[] } | null = null;
@@ -20,44 +20,44 @@ export const mount: Mount = (context) => {
   let question: readonly unknown[] = [];
 
   /** The answer stays while the user follows it to other moments. Another branch or a new action may change it. */
-  function explainLink(cluster: Cluster, subject: Link, markers: readonly Marker[]) {
-    const key = `${cluster.frame().header.branch} ${markers.findLast(({ event }) => event === 'acted')?.id}`;
+  function explainLink(run: Run, subject: Link, markers: readonly Marker[]) {
+    const key = `${run.frame().header.branch} ${markers.findLast(({ event }) => event === 'acted')?.id}`;
     if (link?.subject !== subject || link.key !== key)
-      link = { subject, key, event: actionBehind(cluster, subject, markers), messages: lastMessages(cluster, subject) };
+      link = { subject, key, event: actionBehind(run, subject, markers), messages: lastMessages(run, subject) };
     return link;
   }
 
   /** A server that was still in its initial state when the user asked may have changed since. */
-  function lastChange(cluster: Cluster, subject: Selection | null, markers: readonly Marker[]): number | null {
+  function lastChange(run: Run, subject: Selection | null, markers: readonly Marker[]): number | null {
     if (subject?.kind !== 'server') return null;
-    const { header, servers } = cluster.frame();
+    const { header, servers } = run.frame();
     const { role, term, status } = servers[subject.id - 1] ?? {};
     if (!role && !term && !status) return null;
     const latest = markers.findLast((marker) => marker.server === subject.id && marker.step <= header.step)?.id;
     const key = `${header.branch} ${role} ${term} ${status} ${latest}`;
     if (server?.subject !== subject || server.key !== key)
-      server = { subject, key, event: eventBehind(cluster, subject, markers) };
+      server = { subject, key, event: eventBehind(run, subject, markers) };
     return server.event;
   }
 
   return {
-    update(cluster) {
+    update(run) {
       const { rules, markers, violations } = store.summary;
       const { explained, subject } = store.state;
-      const frame = cluster.frame();
-      const onLink = subject?.kind === 'link' ? explainLink(cluster, subject, markers) : null;
+      const frame = run.frame();
+      const onLink = subject?.kind === 'link' ? explainLink(run, subject, markers) : null;
       // On another branch the same id belongs to another event.
       const asked = explained?.[0] === frame.header.branch ? explained[1] : null;
-      const event = onLink ? onLink.event : (asked ?? lastChange(cluster, explained ? null : subject, markers));
+      const event = onLink ? onLink.event : (asked ?? lastChange(run, explained ? null : subject, markers));
       view.update({
         scene: {
           frame,
-          servers: frame.servers.map(({ id }) => cluster.inspect(id)),
+          servers: frame.servers.map(({ id }) => run.inspect(id)),
           majority: rules.some(({ name, on }) => name === 'majority' && on),
-          waiting: waitingEntries(cluster, frame),
+          waiting: waitingEntries(run, frame),
         },
         markers,
-        chain: event === null ? null : chainOf(cluster, event, markers, violations),
+        chain: event === null ? null : chainOf(run, event, markers, violations),
         subject: explained && event === null ? null : subject,
         messages: onLink?.messages ?? [],
       });
@@ -70,7 +70,7 @@ export const mount: Mount = (context) => {
 };
 
 /** The first uncommitted entries of each leader. */
-function waitingEntries(cluster: Cluster, { servers }: Frame): Map<number, LogWindow['entries']> {
+function waitingEntries(run: Run, { servers }: Frame): Map<number, LogWindow['entries']> {
   const leaders = servers.filter(({ role, commitIndex, lastIndex }) => role === 3 && commitIndex < lastIndex);
-  return new Map(leaders.map(({ id, commitIndex }) => [id, cluster.log(id, commitIndex + 1, MAX_WAITING).entries]));
+  return new Map(leaders.map(({ id, commitIndex }) => [id, run.log(id, commitIndex + 1, MAX_WAITING).entries]));
 }

@@ -1,0 +1,329 @@
+import type { Strings } from '../i18n/index.js';
+import type { FigureOptions } from '../model/figure.js';
+import type { Player } from '../player.js';
+import type { Playground, PlaygroundOptions } from '../shell/playground.js';
+import type { Notify } from '../state/run-monitor.js';
+import type { Source } from '../state/source.js';
+import { languageOf, speedOf } from './attributes.js';
+
+/** What differs between `<raft-playground>` and `<raft-contrast>`. */
+export interface Tag {
+  /** Downloads the store and the shell. */
+  code(): Promise<{
+    loadStrings(language: string): Promise<Strings>;
+    createPlayground(root: ShadowRoot, options: PlaygroundOptions): Playground;
+  }>;
+  /** Shows the element's children in place of a run. */
+  poster(): ShadowRoot;
+  /** Where the run comes from. `text` is what `load()` was given. */
+  source(text: string | undefined): Source;
+  figure(): FigureOptions | null;
+  isPlain(): boolean;
+  /** The moment to go to when a new run has been opened. */
+  start(): string | null;
+  notify: Notify;
+  /** Queued calls are dropped when the element is removed or their run fails to open, even if an earlier run stays. */
+  dropsCalls?: boolean;
+  /** The store exists, and its first run is about to be opened. */
+  onMount?(): void;
+  /** A new run is shown, and the queued calls have been applied to it. */
+  onNewRun?(playground: Playground): void;
+  onDownloadFailure?(): void;
+}
+
+/** A call that waits for a run. `giveUp` answers its promise, if it has one, when that run does not come. */
+interface Call {
+  work(playground: Playground): void;
+  giveUp?(): void;
+}
+
+let instances = 0;
+
+/** The life cycle of an element: it downloads the code, opens the run that was asked for last, and queues calls until then. */
+export class Controller {
+  playground: Playground | null = null;
+  readonly #element: HTMLElement;
+  readonly #tag: Tag;
+  readonly #id = `raft-${++instances}`;
+  #state: 'idle' | 'waiting' | 'starting' | 'ready' = 'idle';
+  /** What `load()` was given, and the answer to its promise. */
+  #loaded: { text: string; answer(isShown: boolean): void } | null = null;
+  #queue: Call[] = [];
+  /** How many calls of the page are being carried out. */
+  #calls = 0;
+  #seen: IntersectionObserver | undefined;
+  #visible = true;
+  #isUpdateQueued = false;
+  /** Counts the runs that were asked for. */
+  #asked = 0;
+  /** The latest of them that has been opened. */
+  #opened = 0;
+  /** Whether attributes have changed since the source was last read. */
+  #outdated = false;
+  /** What the frame was drawn for, and how often it has been asked to change. */
+  #drawn = '';
+  #redraws = 0;
+
+  constructor(element: HTMLElement, tag: Tag) {
+    this.#element = element;
+    this.#tag = tag;
+  }
+
+  /** Whether it is connected, and waits for `start`. */
+  get isWaiting(): boolean {
+    return this.#state === 'waiting';
+  }
+
+  /** Whether the source is what `load()` was given. */
+  get isLoaded(): boolean {
+    return this.#loaded !== null;
+  }
+
+  /** Whether it is opening a run or carrying out a call of the page. */
+  get isBusy(): boolean {
+    return !this.#isSettled || this.#calls > 0;
+  }
+
+  get moments(): { number: number; step: number; timeMs: number; text: string }[] {
+    const { state, t } = this.playground?.store ?? {};
+    const moments = state?.story?.moments ?? [];
+    return moments.map(({ number, step, timeMs, text }) => ({ number, step, timeMs, text: t?.words(text) ?? '' }));
+  }
+
+  /** Returns `false` if it was connected already. */
+  connect(): boolean {
+    if (this.#state !== 'idle') return false;
+    this.#state = 'waiting';
+    return true;
+  }
+
+  /** Downloads the code and opens the first run. `keep` names a stored session that may be restored instead. */
+  async start(keep: string | null = null): Promise<void> {
+    if (this.#state !== 'waiting') return;
+    this.#state = 'starting';
+    const [element, tag, turn] = [this.#element, this.#tag, ++this.#redraws];
+    try {
+      const { createPlayground, loadStrings } = await tag.code();
+      const language = languageOf(element);
+      const t = await loadStrings(language);
+      // The element may have left the page during the download.
+      if (turn !== this.#redraws || !element.isConnected || this.#state !== 'starting') return;
+      this.playground = createPlayground(tag.poster(), {
+        ...{ id: this.#id, t, speed: speedOf(element), figure: tag.figure, isPlain: tag.isPlain, notify: tag.notify },
+        reflect: (name, value) => this.#reflect(name, value),
+      });
+      this.#drawn = this.#look(language);
+    } catch (error) {
+      this.#state = 'idle';
+      tag.onDownloadFailure?.();
+      this.#giveUp(tag.dropsCalls);
+      this.#notifyDownloadFailure(error);
+      return;
+    }
+    this.#watchVisibility();
+    tag.onMount?.();
+    await this.#open(keep);
+  }
+
+  release(): void {
+    this.#seen?.disconnect();
+    globalThis.document?.removeEventListener('visibilitychange', this.#onVisibility);
+    globalThis.document?.removeEventListener('keydown', this.#onPageKey);
+    this.playground?.dispose();
+    this.playground = null;
+    this.#tag.poster();
+    this.#state = 'idle';
+    this.#giveUp(this.#tag.dropsCalls);
+  }
+
+  /** An attribute has changed. Several that change at once mean one new run, or one new frame around the same run. */
+  update(namesAnotherRun: boolean): void {
+    if (this.playground && namesAnotherRun) this.#outdate();
+    if (this.#state !== 'ready' || this.#isUpdateQueued) return;
+    this.#isUpdateQueued = true;
+    queueMicrotask(() => {
+      this.#isUpdateQueued = false;
+      if (this.#state === 'ready') void (this.#outdated ? this.#open() : this.#redraw());
+    });
+  }
+
+  /** Resolves to whether the run in `text` is shown. */
+  load(text: string): Promise<boolean> {
+    this.unload();
+    const shown = new Promise<boolean>((answer) => {
+      this.#loaded = { text, answer };
+    });
+    if (this.#state === 'ready') void this.#open();
+    else if (this.#state === 'starting') this.#outdate();
+    return shown;
+  }
+
+  /** The attributes name the source again. */
+  unload(): void {
+    this.#loaded?.answer(false);
+    this.#loaded = null;
+  }
+
+  reset(): void {
+    this.later(() => void this.#open());
+  }
+
+  /** Resolves to whether the moment is shown. */
+  goTo(moment: string): Promise<boolean> {
+    let answer: (isShown: boolean) => void = () => {};
+    const shown = new Promise<boolean>((resolve) => {
+      answer = resolve;
+    });
+    this.later(
+      (playground) => answer(playground.goTo(moment)),
+      () => answer(false),
+    );
+    return shown;
+  }
+
+  play(): void {
+    this.later((playground) => {
+      playground.store.play();
+      playground.refresh();
+    });
+  }
+
+  seek(step: number): void {
+    this.later(({ store }) => store.attempt(() => store.recordUpTo(step)));
+    this.withPlayer((player) => player.seek(step));
+  }
+
+  withPlayer(work: (player: Player) => void): void {
+    this.later((playground) => {
+      if (playground.store.player) work(playground.store.player);
+      playground.refresh();
+    });
+  }
+
+  /** Calls that are made while a run is being opened are queued, and apply to that run. */
+  later(work: Call['work'], giveUp = () => {}): void {
+    const { playground } = this;
+    if (playground && this.#isSettled) this.#call(() => work(playground));
+    else this.#queue.push({ work, giveUp });
+  }
+
+  /** Whether the run that is shown is the one that was asked for last. */
+  get #isSettled(): boolean {
+    return this.#state === 'ready' && this.#opened === this.#asked && !this.#outdated;
+  }
+
+  #call(work: () => void): void {
+    this.#calls++;
+    try {
+      work();
+    } finally {
+      this.#calls--;
+    }
+  }
+
+  /** No run is coming: answers the promises that wait for one. */
+  #giveUp(dropsCalls = false): void {
+    this.#loaded?.answer(false);
+    for (const call of this.#queue) call.giveUp?.();
+    if (dropsCalls) this.#queue = [];
+  }
+
+  /** Another run is wanted, so the one that is being opened will not be shown. */
+  #outdate(): void {
+    this.#outdated = true;
+    this.playground?.store.loader.cancel();
+  }
+
+  async #open(keep: string | null = null): Promise<void> {
+    const [playground, tag] = [this.playground, this.#tag];
+    if (!playground) return;
+    this.#outdated = false;
+    const turn = ++this.#asked;
+    const [{ store }, loaded] = [playground, this.#loaded];
+    const isNew = await store.loader.open(tag.source(loaded?.text), keep);
+    if (this.playground !== playground) return;
+    if (this.#outdated) return this.#open();
+    // A later request answers the calls.
+    if (turn !== this.#asked) return;
+    this.#opened = turn;
+    // Also without a run: after a source that was refused, another one may be asked for.
+    this.#state = 'ready';
+    void this.#redraw();
+    // Calls that were meant for a run that failed must not reach the next one.
+    if (!store.run || (!isNew && tag.dropsCalls)) return this.#giveUp(true);
+    // With `keep` there was no earlier run, so the one that is shown is the restored one.
+    loaded?.answer(isNew || keep !== null);
+    const start = tag.start();
+    if (isNew && start !== null) this.later(() => playground.goTo(start));
+    // A queued call may ask for yet another run, and the rest then wait for that one.
+    while (this.playground === playground && this.#isSettled && this.#queue.length > 0)
+      this.#call(() => this.#queue.shift()?.work(playground));
+    if (isNew && this.#isSettled) tag.onNewRun?.(playground);
+  }
+
+  /** Shows the same run with other controls or in another language. */
+  async #redraw(): Promise<void> {
+    const turn = ++this.#redraws;
+    const { playground } = this;
+    const language = languageOf(this.#element);
+    if (!playground || this.#look(language) === this.#drawn) return;
+    try {
+      const { loadStrings } = await this.#tag.code();
+      const { store } = playground;
+      const [t] = await Promise.all([loadStrings(language), store.run && store.prepare(store.run)]);
+      if (turn !== this.#redraws || playground !== this.playground) return;
+      this.#drawn = this.#look(language);
+      playground.remount(t);
+    } catch (error) {
+      this.#notifyDownloadFailure(error);
+    }
+  }
+
+  /** What the frame around the run depends on. `zh` and `zh-Hans` have the same strings. */
+  #look(language: string): string {
+    const { show, controls, compare, isLesson } = this.#tag.figure() ?? {};
+    const namesViews = show === this.#element.getAttribute('show');
+    return [show, namesViews, controls, compare, isLesson, language.toLowerCase().split('-')[0]].join();
+  }
+
+  /** The controls of a scenario that the attribute names are reflected in `rule` and `variant`, so that the page can follow them. */
+  #reflect(name: string, value: string | undefined): boolean {
+    const element = this.#element;
+    const { scenario, text } = this.playground?.store.loader.source ?? {};
+    const isSame = (element.getAttribute(name) ?? undefined) === value;
+    if (text !== undefined || scenario !== element.getAttribute('scenario') || isSame) return false;
+    // The steps of another run have other numbers.
+    for (const moment of ['start', 'end']) element.removeAttribute(moment);
+    if (value === undefined) element.removeAttribute(name);
+    else element.setAttribute(name, value);
+    return true;
+  }
+
+  #notifyDownloadFailure(error: unknown): void {
+    const message = error instanceof Error ? error.message : String(error);
+    this.#call(() => this.#tag.notify('error', { code: 'loadFailed', message }));
+  }
+
+  #watchVisibility(): void {
+    document.addEventListener('visibilitychange', this.#onVisibility);
+    document.addEventListener('keydown', this.#onPageKey);
+    this.#seen = new IntersectionObserver((entries) => {
+      this.#visible = entries.at(-1)?.isIntersecting ?? true;
+      this.#onVisibility();
+    });
+    this.#seen.observe(this.#element);
+  }
+
+  readonly #onVisibility = (): void => {
+    this.playground?.store.suspend(document.hidden || !this.#visible);
+  };
+
+  readonly #onPageKey = (event: KeyboardEvent): void => {
+    const element = this.#element;
+    // A user who skips to the element focuses it, and nothing in it.
+    const isUnclaimed =
+      event.composedPath()[0] === document.activeElement &&
+      [document.body, element].includes(event.target as HTMLElement);
+    if (isUnclaimed && this.#visible && element.hasAttribute('page-keys')) this.playground?.press(event);
+  };
+}
