@@ -111,3 +111,44 @@ test('the initial value changes the verdict, and survives a change of language',
   expect(await el('[name="initial"]').inputValue()).toBe('0');
   expect(problems).toEqual([]);
 });
+
+test('a violation names the option that explains it, in both languages', async () => {
+  await open();
+  await drop('zero.edn', fixture('starts-at-zero.edn').toString());
+  await expect.poll(() => el('.hint').textContent()).toContain('If every key starts as 0');
+  await drop('nil.txt', '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil');
+  await expect.poll(() => el('.hint').textContent()).toContain('Knossos');
+  await page.locator('#language').selectOption('zh');
+  await expect.poll(() => el('.hint').textContent()).toContain('请勾选');
+  await el('[name="nilMatchesAny"]').check();
+  await expect.poll(status).toMatch(/^满足线性一致性/);
+  expect(problems).toEqual([]);
+});
+
+test('the bars of a busy Jepsen history have labels, and only the violation is red', async () => {
+  await open({ viewport: { width: 1366, height: 660 } });
+  const rounds = Array.from({ length: 100 }, (_, round) => [
+    `0 :invoke :write ${round}\n1 :invoke :cas [-1 7]\n0 :ok :write ${round}\n1 :fail :cas [-1 7]`,
+    `2 :invoke :read nil\n2 :ok :read ${round === 60 ? 3 : round}`,
+  ]);
+  await drop('history.txt', rounds.flat().join('\n'));
+  await expect.poll(() => el('.op.active.unplaced .label').textContent()).toBe('→3');
+  const labels = await el('[data-op] .label').allTextContents();
+  expect(labels.filter((label) => label !== '').length).toBeGreaterThan(Math.max(5, labels.length * 0.7));
+  const paint = (bar: string) =>
+    el(`[data-op]${bar} .bar`)
+      .first()
+      .evaluate((node) => [getComputedStyle(node).fill, getComputedStyle(node).stroke]);
+  const [[red], failed] = await Promise.all([paint('.unplaced'), paint('.fail')]);
+  expect(failed).not.toContain(red);
+  expect(problems).toEqual([]);
+});
+
+test('a dropped file in the text form opens as a run', async () => {
+  await open();
+  await drop('post.raft', '# from a post\nservers 4\nelect S2\n> S2 leads.');
+  await expect.poll(() => element.evaluate((node: Element) => node.cluster?.experiment.cluster.servers)).toBe(4);
+  await drop('typo.raft', 'servers 4\nelcet S2');
+  await expect.poll(() => element.locator('.notice.problem').textContent()).toMatch(/typo\.raft.*line 2.*elect/);
+  expect(problems).toEqual([]);
+});

@@ -170,6 +170,8 @@ test('five logs are entered, analyzed, and their history is opened', { tags: 'qu
   const result = () => element.locator('.logs-analysis').innerText();
   await analyze('S1: 1\nS2: <b>');
   await expect.poll(result).toContain('line 2: "<b>" is not a term');
+  await analyze('Logs:\nS1: 1\nS2: 1');
+  await expect.poll(result).toMatch(/Read 2 servers.*Skipped the title on line 1: Logs:/s);
   await analyze('S1: 1 1 3\nS2: 1 2 3\nS3: 1');
   await expect.poll(result).toContain('Impossible by Log Matching');
   await analyze('S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3');

@@ -29,6 +29,15 @@ test('impossible and undecided logs come with a reason code', async () => {
   });
 });
 
+test('what is skipped is named', async () => {
+  const { logs, skipped } = await workshop.analyzeLogs('Logs:\nS1: 1\nS2: 1\ncommitIndex = 1');
+  expect(logs.length).toBe(2);
+  expect(skipped).toEqual([
+    { line: 1, kind: 'title', text: 'Logs:' },
+    { line: 4, kind: 'note', text: 'commitIndex = 1' },
+  ]);
+});
+
 test('bad input is rejected with its line and a reason code', async () => {
   const details: LogsErrorDetails = { line: 2, reason: 'notATerm', found: 'x' };
   await expect(workshop.analyzeLogs('S1: 1\nS2: x')).rejects.toMatchObject({ code: 'invalidArgument', details });

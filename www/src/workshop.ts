@@ -67,6 +67,8 @@ export type {
   Severity,
   ShrinkProgress,
   ShrunkFailure,
+  SkippedKind,
+  SkippedText,
   Style,
   Symptom,
   UndecidedReason,
@@ -112,6 +114,8 @@ export interface HistoryOptions {
   initial?: string | number | boolean | null;
   /** The data model of a key. Default: the header's, or inferred from the operations. */
   model?: (typeof shapes.MODELS)[number];
+  /** A successful read of nil matches any value, as in Knossos. By default it says that the key is unset. */
+  nilMatchesAny?: boolean;
 }
 
 /** The trials of a sweep. `seeds` is a count from 0, or a range that excludes its end. */

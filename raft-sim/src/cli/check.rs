@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Duration;
 
 use raft_sim::judge::{
-    Counts, DEFAULT_BUDGET, Expected, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
+    Counts, DEFAULT_BUDGET, Expected, Hint, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
 };
 use raft_sim::{ErrorCode, SimError, limits};
 use serde_json::json;
@@ -46,6 +46,9 @@ pub(super) struct Args {
     /// What a key is: cas-register, kv-append or kv [default: the file's header, or inferred from the operations]
     #[arg(long, value_name = "MODEL", value_parser = Model::named)]
     model: Option<Model>,
+    /// Let a successful read of nil match any value, as Knossos does [default: nil means that the key is unset]
+    #[arg(long)]
+    nil_matches_any: bool,
     /// Give up after this many search steps; a step places one operation
     #[arg(long, value_name = "STEPS", default_value_t = DEFAULT_BUDGET)]
     budget: u64,
@@ -130,11 +133,32 @@ fn check(path: &Path, options: &Args) -> u8 {
 }
 
 fn read(path: &Path, options: &Args) -> Result<HistoryFile, SimError> {
-    let text = input::read(path, limits::MAX_HISTORY_BYTES).map_err(|error| {
+    let bytes = input::read_bytes(path, limits::MAX_HISTORY_BYTES).map_err(|error| {
         let is_too_large = error.kind() == ErrorKind::FileTooLarge;
         SimError::new(if is_too_large { ErrorCode::TooLarge } else { ErrorCode::InvalidHistory }, error.to_string())
     })?;
-    HistoryFile::parse(&text, &ReadOptions::new(options.initial.clone(), options.model))
+    let mut reading = ReadOptions::new(options.initial.clone(), options.model);
+    reading.nil_matches_any = options.nil_matches_any;
+    HistoryFile::parse_bytes(&bytes, &reading).map_err(|error| {
+        let text_form = str::from_utf8(&bytes).ok().and_then(input::text_form_error);
+        text_form.map_or(error, |message| SimError::new(ErrorCode::InvalidHistory, message))
+    })
+}
+
+/// The options that may change a violation into a pass.
+fn hints(file: &HistoryFile, verdict: &Verdict) -> Vec<String> {
+    let words = |hint| match hint {
+        Hint::Initial { value } => {
+            let argument =
+                if value.text().is_some() { format!("'{}'", json!(value)) } else { json!(value).to_string() };
+            Some(format!("if every key starts as {value}, pass --initial {argument}"))
+        }
+        Hint::NilMatchesAny => {
+            Some("to let a read of nil match any value, as Knossos does, pass --nil-matches-any".into())
+        }
+        _ => None,
+    };
+    file.hints(verdict).into_iter().filter_map(words).collect()
 }
 
 /// Runs a check while another thread shows its progress, so that a long search on one key is visible too.
@@ -179,6 +203,7 @@ fn as_text(file: &HistoryFile, counts: Counts, level: Level, verdict: &Verdict, 
             if options.witness && !conflict.prefix.is_empty() {
                 lines.push(format!("longest legal order: {}", list(&conflict.prefix)));
             }
+            lines.extend(hints(file, verdict).iter().map(|hint| format!("hint: {hint}")));
             lines.join("\n  ")
         }
         Verdict::Exhausted { steps, .. } => {
@@ -224,6 +249,7 @@ fn as_json(file: &HistoryFile, level: Level, verdict: &Verdict, options: &Args) 
             })).collect::<Vec<_>>(),
             "prefix": conflict.prefix,
             "words": conflict.words,
+            "hints": hints(file, verdict),
         }),
         Verdict::Exhausted { steps, key } => {
             json!({ "level": level, "verdict": "exhausted", "steps": steps, "key": key.as_deref() })

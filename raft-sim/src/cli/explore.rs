@@ -196,7 +196,8 @@ impl BoundArgs {
 }
 
 fn read(file: &Path) -> CliResult<ExplorerConfig> {
-    Ok(ExplorerConfig::parse(&input::read(file, MAX_SCENARIO_BYTES)?)?)
+    let text = input::read(file, MAX_SCENARIO_BYTES)?;
+    Ok(ExplorerConfig::parse(&text).map_err(|error| input::explain(&text, &error))?)
 }
 
 fn json_report(totals: &ExplorerProgress, found: Option<&Counterexample>) -> String {

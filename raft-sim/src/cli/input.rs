@@ -1,8 +1,16 @@
 //! Text from a file or from stdin, up to a size limit.
 
+use std::fmt::Display;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
+
+/// Enough of the text form's commands to recognize it.
+const TEXT_FORM_COMMANDS: [&str; 12] =
+    ["servers", "scenario", "elect", "timeout", "write", "read", "partition", "isolate", "crash", "rule", "wait", ">"];
+const TEXT_FORM: &str = "this is a scenario in the text form, which only the web page compiles; drop the file on the \
+                         playground, press Use the current run and Save JSON in the Lab's Author tab, \
+                         and give that file to raft-sim run";
 
 /// Whether a path is `-`, which means stdin or stdout.
 pub(super) fn is_stdio(path: &Path) -> bool {
@@ -14,9 +22,28 @@ pub(super) fn name(path: &Path) -> String {
     if is_stdio(path) { "stdin".into() } else { path.display().to_string() }
 }
 
+/// Why a text was refused. For the text form, the reader's own error would mislead.
+pub(super) fn explain(text: &str, error: &dyn Display) -> String {
+    text_form_error(text).unwrap_or_else(|| error.to_string())
+}
+
+/// The error for a text that is written in the text form.
+pub(super) fn text_form_error(text: &str) -> Option<String> {
+    let lines = (1..).zip(text.lines().map(str::trim_start));
+    let mut lines = lines.take_while(|(_, line)| !line.starts_with(['{', '[', '(']) && !line.starts_with("/*"));
+    let is_command = |word: &str| TEXT_FORM_COMMANDS.iter().any(|command| word.eq_ignore_ascii_case(command));
+    let (line, _) = lines.find(|(_, line)| !line.contains(':') && line.split(' ').next().is_some_and(is_command))?;
+    Some(format!("line {line}: {TEXT_FORM}"))
+}
+
 /// Reads UTF-8, or UTF-16 with a byte order mark. More than `max_bytes` is [`ErrorKind::FileTooLarge`]; the limit also holds
 /// for pipes, whose size is not known in advance.
 pub(super) fn read(path: &Path, max_bytes: usize) -> io::Result<String> {
+    decode_utf8(read_bytes(path, max_bytes)?)
+}
+
+/// As [`read`], but what should be UTF-8 is not validated.
+pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
     let too_large = || io::Error::new(ErrorKind::FileTooLarge, format!("more than {max_bytes} bytes, the size limit"));
     let limit = max_bytes as u64;
     let mut bytes = Vec::new();
@@ -35,16 +62,16 @@ pub(super) fn read(path: &Path, max_bytes: usize) -> io::Result<String> {
         return Err(too_large());
     }
     match bytes.as_slice() {
-        [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes),
-        [0xFE, 0xFF, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
-        _ => decode_utf8(bytes),
+        [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes).map(String::into_bytes),
+        [0xFE, 0xFF, rest @ ..] => decode_utf16(rest, u16::from_be_bytes).map(String::into_bytes),
+        _ => Ok(bytes),
     }
 }
 
 fn decode_utf8(bytes: Vec<u8>) -> io::Result<String> {
     let mut text = String::from_utf8(bytes).map_err(|error| {
         let offset = error.utf8_error().valid_up_to();
-        invalid(&error.as_bytes()[..offset], &format!("UTF-8 at byte {offset}"))
+        invalid(&error.as_bytes()[..offset], &format!("UTF-8 at byte {offset}; save the file as UTF-8"))
     })?;
     // Some editors begin a file with a byte order mark.
     if text.starts_with('\u{feff}') {

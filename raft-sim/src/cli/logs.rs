@@ -55,13 +55,13 @@ pub(super) fn run(args: &Args) -> CliResult {
 
 /// The argument is the text itself if it has a separator and no file has that name.
 fn read(argument: &Path) -> Result<Logs, String> {
-    let has_separator = |text: &&str| text.contains(|c: char| c.is_whitespace() || ":;,=：；，".contains(c));
+    let has_separator = |text: &&str| text.contains(|c: char| c.is_whitespace() || ":;,=|[：；，".contains(c));
     if let Some(text) = argument.to_str().filter(has_separator).filter(|_| !argument.exists()) {
         return Logs::parse(text).map_err(|error| format!("the argument is neither a file nor valid logs: {error}"));
     }
     let name = input::name(argument);
     let text = input::read(argument, MAX_TEXT_BYTES).map_err(|error| format!("{name}: {error}"))?;
-    Logs::parse(&text).map_err(|error| format!("{name}: {error}"))
+    Logs::parse(&text).map_err(|error| format!("{name}: {}", input::explain(&text, &error)))
 }
 
 fn report(analysis: &LogsAnalysis) -> String {
@@ -70,6 +70,9 @@ fn report(analysis: &LogsAnalysis) -> String {
         let id = format!("S{}", log.server);
         let alias = if log.name.eq_ignore_ascii_case(&id) { String::new() } else { format!("  # {}", log.name) };
         lines.push(format!("  {id}: {}{alias}", terms(&log.terms)));
+    }
+    for skipped in &analysis.skipped {
+        lines.push(format!("  # skipped the {} on line {}: {}", skipped.kind.name(), skipped.line, skipped.text));
     }
     if !analysis.elections.is_empty() {
         lines.push(format!("\nNext election (majority: {} of {})", analysis.majority, analysis.logs.len()));

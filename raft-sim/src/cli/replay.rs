@@ -20,9 +20,9 @@ pub(super) struct Args {
 }
 
 pub(super) fn run(args: &Args) -> CliResult {
-    let in_file = |error: &dyn std::error::Error| format!("{}: {error}", input::name(&args.trace));
+    let in_file = |error: &dyn std::fmt::Display| format!("{}: {error}", input::name(&args.trace));
     let text = input::read(&args.trace, MAX_TRACE_BYTES).map_err(|error| in_file(&error))?;
-    let trace = Trace::parse(&text).map_err(|error| in_file(&error))?;
+    let trace = Trace::parse(&text).map_err(|error| in_file(&input::explain(&text, &error)))?;
     let ReplayReport { steps, events, divergence } = trace.replay().map_err(|error| in_file(&error))?;
     let is_same = divergence.is_none();
     if args.json {

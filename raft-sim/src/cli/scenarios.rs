@@ -42,7 +42,7 @@ pub(super) fn list(args: &Args) -> CliResult {
 /// Reads a file or stdin. If there is no such file, returns the built-in scenario of that name.
 pub(super) fn read(path: &Path, max_bytes: usize) -> CliResult<String> {
     let error = match input::read(path, max_bytes) {
-        Ok(text) => return Ok(text),
+        Ok(text) => return input::text_form_error(&text).map_or(Ok(text), |error| Err(error.into())),
         Err(error) if error.kind() == ErrorKind::NotFound || path.is_dir() => error,
         Err(error) => return Err(error.into()),
     };

@@ -301,3 +301,20 @@ fn large_input_is_refused_within_a_memory_limit() {
     }
     std::fs::remove_file(file).unwrap();
 }
+
+#[test]
+fn the_text_form_is_refused_with_a_remedy() {
+    for line in ["run -", "export - --format edn", "check -", "replay -", "explore -", "logs -"] {
+        let outcome = pipe(line, b"# a post\nservers 3\nelect S1\n> S1 leads.\nwrite x = 1\n");
+        assert_eq!(outcome.code, 2, "{line}");
+        assert!(outcome.stderr.contains("line 2: this is a scenario in the text form"), "{line}: {}", outcome.stderr);
+    }
+}
+
+#[test]
+fn check_names_the_option_for_knossos_and_reads_other_encodings() {
+    let history = b"0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil\n; \xbd\xe1\n";
+    let strict = pipe("check -", history);
+    assert!(strict.code == 1 && strict.stdout.contains("--nil-matches-any"), "{}{}", strict.stdout, strict.stderr);
+    assert_eq!(pipe("check - --nil-matches-any", history).code, 0);
+}

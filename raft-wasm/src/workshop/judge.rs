@@ -2,11 +2,9 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "a text that may be missing comes from JavaScript by value")]
 
-use std::borrow::Cow;
-
 use raft_sim::judge::{
-    Act, DEFAULT_BUDGET, Expected, History, HistoryFile, Level, Location, Model, ReadOptions, Status, Value, Verdict,
-    clients_of,
+    Act, DEFAULT_BUDGET, Expected, Hint, History, HistoryFile, Level, Location, Model, ReadOptions, Status, Value,
+    Verdict, clients_of,
 };
 use raft_sim::{ContrastWorld, Operation, Recording, Timeline};
 use serde::Serialize;
@@ -59,6 +57,10 @@ struct LevelReport {
     locations: Vec<OperationLocation>,
     /// Why no order exists, in sentences that name the lines of a file. Empty if the level holds.
     words: String,
+    /// Options under which the violation in a file may disappear.
+    #[tsify(type = "({ option: 'initial'; value: string | number | boolean } | { option: 'nilMatchesAny' })[]")]
+    #[serde(skip_serializing_if = "Vec::is_empty", default)]
+    hints: Vec<Hint>,
     /// In which order the operations took effect. Empty if the checker needed none.
     witness: Vec<OrderReport>,
 }
@@ -138,8 +140,13 @@ struct ParsedOperation {
 
 /// Reads a history file without checking it. The arguments are those of `Judging.ofHistory`.
 #[wasm_bindgen(js_name = readHistory, unchecked_return_type = "ParsedHistory")]
-pub fn read_history(text: &[u8], initial: Option<String>, model: Option<String>) -> JsResult<JsValue> {
-    let file = parse(text, initial, model)?;
+pub fn read_history(
+    text: &[u8],
+    initial: Option<String>,
+    model: Option<String>,
+    nil_matches_any: Option<bool>,
+) -> JsResult<JsValue> {
+    let file = parse(text, initial, model, nil_matches_any)?;
     let operations = file.operations().map(|(operation, location)| {
         let is_ok = operation.status == Status::Ok;
         let (kind, value, expected, matched) = match operation.act.clone() {
@@ -178,12 +185,17 @@ pub fn read_history(text: &[u8], initial: Option<String>, model: Option<String>)
     })
 }
 
-fn parse(text: &[u8], initial: Option<String>, model: Option<String>) -> JsResult<HistoryFile> {
-    // Validating is several times faster than the lossy conversion.
-    let text = str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Cow::Borrowed);
+fn parse(
+    text: &[u8],
+    initial: Option<String>,
+    model: Option<String>,
+    nil_matches_any: Option<bool>,
+) -> JsResult<HistoryFile> {
     let initial = initial.map(|json| json.parse::<Value>()).transpose().map_err(|error| thrown(error.at("initial")))?;
     let model = model.map(|name| Model::named(&name)).transpose().map_err(|error| thrown(error.at("model")))?;
-    HistoryFile::parse(&text, &ReadOptions::new(initial, model)).map_err(thrown)
+    let mut options = ReadOptions::new(initial, model);
+    options.nil_matches_any = nil_matches_any.unwrap_or_default();
+    HistoryFile::parse_bytes(text, &options).map_err(thrown)
 }
 
 /// Where a history comes from.
@@ -213,8 +225,9 @@ impl Judging {
         budget: Option<f64>,
         initial: Option<String>,
         model: Option<String>,
+        nil_matches_any: Option<bool>,
     ) -> JsResult<Self> {
-        Self::begin(Source::File(parse(text, initial, model)?), level.as_deref(), budget)
+        Self::begin(Source::File(parse(text, initial, model, nil_matches_any)?), level.as_deref(), budget)
     }
 
     /// What clients saw in a recording up to the moment that it shows, whatever design its servers follow. An operation has the
@@ -300,6 +313,7 @@ impl LevelReport {
             prefix: Vec::new(),
             locations: Vec::new(),
             words: String::new(),
+            hints: file.map(|file| file.hints(&verdict)).unwrap_or_default(),
             witness: Vec::new(),
         };
         match verdict {

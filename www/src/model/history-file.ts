@@ -7,4 +7,5 @@ export interface HistoryFile {
   history: ParsedHistory;
   /** The initial value of every key, as the user typed it. Empty: the file's own. */
   initial: string;
+  nilMatchesAny: boolean;
 }

@@ -22,7 +22,7 @@ interface OpenedRun {
   isProblem: boolean;
 }
 
-/** Opens a recording, a scenario, a trace or a client history. Errors have a message for the user. */
+/** Opens a recording, a scenario as JSON or in the text form, a trace or a client history. Errors have a message for the user. */
 export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun | HistoryFile> {
   const words = t.share;
   const { name, size } = file;
@@ -36,7 +36,7 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
   if (kind.is === 'notJson') throw new Error(words.notJson(name, kind.why));
   if (kind.is === 'foreign' || kind.is === 'emptyFile') throw new Error(words[kind.is](name));
   try {
-    if (kind.is === 'history') return { name, text, history: await (await workshop()).readHistory(text), initial: '' };
+    if (kind.is === 'history') return await openHistory(text, name, t);
     if (kind.is === 'trace') return await openTrace(text, name, t);
     return await openRun(text, words.opened(name), false);
   } catch (error) {
@@ -44,11 +44,28 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
   }
 }
 
-/** Decodes UTF-8, or UTF-16 with a byte order mark. */
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark. Other bytes are tried as GBK and then as Latin-1: replacement characters
+ * would make different values equal.
+ */
 async function readText(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
-  return new TextDecoder(encoding).decode(bytes);
+  if (encoding) return new TextDecoder(encoding).decode(bytes);
+  for (const guess of ['utf-8', 'gb18030']) {
+    try {
+      return new TextDecoder(guess, { fatal: true }).decode(bytes);
+    } catch {
+      // It is another encoding.
+    }
+  }
+  return new TextDecoder('latin1').decode(bytes);
+}
+
+async function openHistory(text: string, name: string, t: PanelStrings): Promise<HistoryFile> {
+  const history = await (await workshop()).readHistory(text);
+  if (history.operations.length === 0) throw new Error(t.history.file.noOperations);
+  return { name, text, history, initial: '', nilMatchesAny: false };
 }
 
 async function workshop() {

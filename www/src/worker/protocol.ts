@@ -68,6 +68,7 @@ export interface HistoryInput {
   /** As JSON. */
   initial: string | undefined;
   model: string | undefined;
+  nilMatchesAny: boolean | undefined;
 }
 
 /** The level and the budget of a consistency check. */

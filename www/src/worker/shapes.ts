@@ -49,10 +49,10 @@ const initial: is.Check<string> = (value, path) => {
   if (typeof value === 'number') return String(is.integer(Number.MIN_SAFE_INTEGER)(value, path));
   return JSON.stringify(value === null || typeof value === 'boolean' ? value : text(value, path));
 };
-const reading = { initial, model: is.oneOf(...MODELS) };
+const reading = { initial, model: is.oneOf(...MODELS), nilMatchesAny: is.boolean };
 
-function historyInput(history: unknown, { initial, model }: { initial?: string; model?: string }): HistoryInput {
-  return { history: history instanceof Blob ? history : text(history, 'history'), initial, model };
+function historyInput(history: unknown, { initial, model, nilMatchesAny }: Partial<HistoryInput>): HistoryInput {
+  return { history: history instanceof Blob ? history : text(history, 'history'), initial, model, nilMatchesAny };
 }
 
 /** The arguments of `readHistory`. */

@@ -29,12 +29,14 @@ export function begin<T extends TaskName>(
 }
 
 const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {
-  *check(glue, { history, level, budget, initial, model }) {
-    return yield* judged(glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model));
+  *check(glue, { history, level, budget, initial, model, nilMatchesAny }) {
+    return yield* judged(
+      glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model, nilMatchesAny),
+    );
   },
 
-  *readHistory(glue, { history, initial, model }) {
-    return glue.readHistory(yield* utf8Of(history, 'history'), initial, model);
+  *readHistory(glue, { history, initial, model, nilMatchesAny }) {
+    return glue.readHistory(yield* utf8Of(history, 'history'), initial, model, nilMatchesAny);
   },
 
   *judge(glue, { recording, level, budget }) {

@@ -27,7 +27,7 @@ mod value;
 mod verdict;
 mod walk;
 
-pub use file::{FileFormat, HistoryFile, Location, ReadOptions};
+pub use file::{FileFormat, Hint, HistoryFile, Location, ReadOptions};
 pub use history::{Act, Counts, Expected, History, Model, Operation, Status};
 pub(crate) use level::require_checkers;
 pub use level::{Ladder, Level};

@@ -27,7 +27,7 @@ use serde::Serialize;
 pub use elections::{Candidacy, CastVote, Overwrite, VoteReason};
 pub use history::LogsHistory;
 pub use impossible::Impossibility;
-pub use parse::{ParseError, ParseProblem};
+pub use parse::{ParseError, ParseProblem, SkippedKind, SkippedText};
 pub use plan::Leadership;
 
 /// Most servers.
@@ -45,7 +45,10 @@ pub const DEFAULT_BUDGET: u64 = 100_000;
 
 /// The logs of a cluster, within the limits of this module.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Logs(Vec<ServerLog>);
+pub struct Logs {
+    servers: Vec<ServerLog>,
+    skipped: Vec<SkippedText>,
+}
 
 /// The log of one server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -68,6 +71,8 @@ pub struct ServerLog {
 pub struct LogsAnalysis {
     /// The logs as they were read, in the order of the ids.
     pub logs: Vec<ServerLog>,
+    /// The titles, headers and notes of the text, in its order.
+    pub skipped: Vec<SkippedText>,
     /// The votes that a candidate needs.
     pub majority: usize,
     /// For each server, what happens if it is the next candidate. Empty if the terms in a log decrease: no server starts
@@ -121,17 +126,22 @@ pub enum UndecidedReason {
 impl Logs {
     /// Reads one log per line, such as `S1: 1 1 2`. `docs/logs.md` lists the accepted forms.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
-        parse::parse(text).map(Self)
+        parse::parse(text)
     }
 
     /// The logs, in the order of the ids.
     pub fn servers(&self) -> &[ServerLog] {
-        &self.0
+        &self.servers
+    }
+
+    /// The titles, headers and notes of the text, in its order.
+    pub fn skipped(&self) -> &[SkippedText] {
+        &self.skipped
     }
 
     /// Analyzes the logs. The search for a history visits at most `budget` states.
     pub fn analyze(&self, budget: u64) -> LogsAnalysis {
-        let logs: Vec<&[u64]> = self.0.iter().map(|log| log.terms.as_slice()).collect();
+        let logs: Vec<&[u64]> = self.servers.iter().map(|log| log.terms.as_slice()).collect();
         let malformed = impossible::malformed(&logs);
         let safe_prefix = if malformed.is_some() { Vec::new() } else { elections::safe_prefix(&logs).to_vec() };
         let reachability = match malformed.or_else(|| impossible::unelectable_leader(&logs)) {
@@ -142,7 +152,8 @@ impl Logs {
             },
         };
         LogsAnalysis {
-            logs: self.0.clone(),
+            logs: self.servers.clone(),
+            skipped: self.skipped.clone(),
             majority: majority(logs.len()),
             elections: elections::candidacies(&logs).unwrap_or_default(),
             safe_prefix,

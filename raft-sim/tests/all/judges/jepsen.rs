@@ -2,7 +2,7 @@
 
 use raft_sim::SimError;
 use raft_sim::judge::{
-    Act, DEFAULT_BUDGET, FileFormat, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
+    Act, DEFAULT_BUDGET, FileFormat, Hint, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
 };
 
 const EDN: &str = include_str!("../../histories/jepsen.edn");
@@ -100,12 +100,15 @@ fn all_of_edn_is_read() {
 fn what_could_change_the_verdict_is_refused_by_name() {
     let write = echoed(":f :write :value 1");
     let table = [
-        (echoed(":f :write :k 1 :value 1"), "line 1: :k", "could change the verdict"),
+        (
+            echoed(":f :write :k 1 :value 1") + &echoed(":f :write :k 2 :value 1"),
+            "line 3: :k",
+            "could change the verdict",
+        ),
         (echoed(":f :cas :from 1 :to 2"), "line 1: :from", "could change the verdict"),
         (operation(":f :read", ":f :read :value nil :result 3"), "line 2: :result", "could change the verdict"),
         (echoed(":f :cas :value [1 2] :success false"), "line 2: :success", ":swapped false"),
         (echoed(":f :cas :value [1 2] :swapped :no"), "line 2: :swapped", "true or false"),
-        (echoed(":f :read"), "line 2: :value", "missing"),
         (echoed(":f :write :value 1 :value 2"), "line 1", "twice"),
         (echoed(":f :write :key [1 2] :value 1"), "line 1: :key", "as a key"),
         (echoed(":f :write :key 1 :value [2 3]"), "line 1: :value", "a list"),
@@ -116,17 +119,31 @@ fn what_could_change_the_verdict_is_refused_by_name() {
         (operation(":f :read", ":f :read :value [1 2]"), "line 2: :value", "a list"),
         (operation(":f :read :key 1", ":f :read :key 2 :value 1"), "line 2: :value", "another key"),
         (operation(":f :cas :value [1 2]", ":f :cas :value [1 3]"), "line 2: :value", "another value"),
-        (operation(":f :read", ":f :write").replace(":ok", ":fail"), "line 2: :f", "another function"),
+        (operation(":f :read", ":f :write"), "line 2: :f", "another function"),
         (write.clone() + &echoed(":f :write :value [1 2]"), "line 3: :value", "in all or in none"),
         (echoed(":f :write :value :a") + &echoed(":f :read :value \"a\""), "line 3: :value", "a keyword earlier"),
         (echoed(":f :read :value [1 2]") + &echoed(":f :read :value [\"1\" 2]"), "line 3: :value", "one type"),
-        (echoed(":f :write :value 1 :time 9") + &echoed(":f :read :value 1 :time 2"), "line 4: :time", "sort"),
+        (echoed(":f :read :value [[:r 9 nil] [:r 8 nil]]"), "line 1: :value", "transactions are not supported"),
+        (echoed(":value [[:append 1 1]]"), "line 1: :value", "transactions are not supported"),
+        (
+            echoed(":value [[:r 1 nil] [:r 2 nil] [:r 3 nil] [:r 4 nil]]"),
+            "line 1: :value",
+            "transactions are not supported",
+        ),
+        (echoed(":f :write :value [[:w 1 1] [:w 2 1] [:w 3 1] [:w 4 1]]"), "line 1: :value", "a transaction"),
+        (echoed(":f :add :value 1").replace(":process 0", ":process :bob"), "line 1: :f", "set or counter"),
+        (
+            write.clone() + &(write.clone() + &echoed(":f :incr")).replace(":process 0", ":process :bob"),
+            "line 5: :f",
+            "counter",
+        ),
+        (format!("about {TABLE}"), "line 2", "no log prefix"),
+        (format!("about {}", TABLE.replacen('\n', "\nnot linearizable\n", 1)), "line 3", "no log prefix"),
         (echoed(":f :txn :value [[:r 1 nil]]"), "line 1: :f", "transaction workload"),
         (echoed(":f :enqueue :value 1"), "line 1: :f", "supported are registers"),
         (echoed(":f :wirte :value 1"), "line 1: :f", "did you mean \"write\"?"),
-        ("{:process :nemesis :type :info :f :start}".into(), "line 1", "no client operations"),
-        (History::new("empty", Model::Kv).to_jsonl(), "line 1", "no client operations"),
-        (History::new("empty", Model::Kv).to_edn(), "line 1", "no client operations"),
+        (":nemesis :info :start nil".into(), "line 1", "no client operations"),
+        ("[]".into(), "line 1", "no client operations"),
         ("0,1 :invoke :write 1".into(), "line 1", "separated by"),
         ("0 :invoke :write x 1".into(), "line 1: :value", "one value"),
         (TABLE.replace("0\t:ok\t:write\t[\"y", "0\t:okay\t:write\t[\"y"), "line 5", "four columns"),
@@ -185,4 +202,70 @@ fn the_edn_of_the_first_release_is_read() {
     let file = parse(text).unwrap();
     assert_eq!((file.history().name.as_str(), file.history().operations.len()), ("old", 4));
     assert!(verdict(&file).holds() && file.warnings().is_empty());
+}
+
+/// Goal: what release 172bb09 rightly accepted holds, with a warning about what was assumed.
+#[test]
+fn what_the_first_release_accepted_is_read() {
+    let write = echoed(":f :write :value 1");
+    let nemesis = |name: &str, f: &str| echoed(f).replace(":process 0", &format!(":process {name}"));
+    let table = [
+        (History::new("empty", Model::Kv).to_jsonl(), 0, "no client operations"),
+        (History::new("empty", Model::Kv).to_edn(), 0, "no client operations"),
+        ("{:process :nemesis :type :info :f :start}".into(), 0, "no client operations"),
+        (write.clone() + &nemesis(":disk-nemesis", ":f :fill"), 1, "not clients: \"disk-nemesis\""),
+        (write.clone() + &nemesis(":file-nemesis", ":f :delete :value \"wal\""), 1, "not clients"),
+        (nemesis(":members", ":f :remove :value \"n1\"") + &write, 1, "not clients: \"members\""),
+        (write.clone() + "{:process :setup :note \"done\"}", 1, "not clients"),
+        (echoed(":f :read") + &write, 2, "missing :value was read as nil, first on line 2"),
+        (echoed(":f :write") + &echoed(":f :read :value nil :from \"n1\""), 2, "missing :value"),
+        (echoed(":f :write :value 1 :time 9") + &echoed(":f :read :value 1 :time 2"), 2, "on line 4"),
+        (echoed(":f :write :value 1 :path \"/a\"").repeat(2), 2, "unknown fields: \"path\""),
+        (operation(":f :write :value 1", ":f :crash").replace(":ok", ":info"), 1, "another :f"),
+        (operation(":f :delete :value [1 nil]", ":f :delete :value [1 7]"), 1, ""),
+        (echoed(":f :append :value \"a\"") + &operation(":f :append :value \"b\"", ":f :append :value \"ab\""), 2, ""),
+        (write.replace('{', "#Op{"), 1, ""),
+    ];
+    for (text, operations, warning) in table {
+        let file = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        assert!(verdict(&file).holds() && file.history().operations.len() == operations, "{text}");
+        assert!(file.warnings().join("\n").contains(warning), "{text}\n{:?}", file.warnings());
+        assert_eq!(History::parse(&text).as_ref(), Ok(file.history()));
+    }
+}
+
+#[test]
+fn a_report_at_the_end_of_a_log_may_repeat_events() {
+    let file = parse(&format!("{LOG}Not linearizable. The prefix was:\n0\t:invoke\t:read\t3\n")).unwrap();
+    assert_eq!(file.history(), parse(LOG).unwrap().history());
+    assert!(file.warnings()[0].contains("without a log prefix"));
+}
+
+/// Goal: bytes of another encoding neither stop the check nor make two values equal.
+#[test]
+fn stray_bytes_are_read() {
+    let read = |bytes: &[u8]| HistoryFile::parse_bytes(bytes, &ReadOptions::default()).unwrap();
+    let file = read(&[b"\xbf\xaa\xca\xbc\n", LOG.as_bytes()].concat());
+    assert!(verdict(&file).holds() && file.warnings()[0].ends_with("line 1"));
+    let stale = b"0 :invoke :write \"\xb0\xa1\"\n0 :ok :write nil\n0 :invoke :read nil\n0 :ok :read \"\xb0\xa2\"";
+    assert!(!verdict(&read(stale)).holds());
+}
+
+#[test]
+fn a_violation_suggests_the_option_that_explains_it() {
+    let hints = |text: &str| parse(text).map(|file| file.hints(&verdict(&file))).unwrap();
+    let (write, read) =
+        (|value| echoed(&format!(":f :write :value {value}")), |value| echoed(&format!(":f :read :value {value}")));
+    let zero = [Hint::Initial { value: Value::Integer(0) }];
+    assert_eq!(hints(&(read("0") + &write(1))), zero);
+    assert_eq!(hints(&(echoed(":f :cas :value [0 1]") + &write(0))), zero);
+    assert_eq!(hints(&(write(1) + &read("0"))), []);
+    assert_eq!(hints(NAMED), []);
+
+    let text = write(1) + &read("nil");
+    assert_eq!(hints(&text), [Hint::NilMatchesAny]);
+    let mut options = ReadOptions::default();
+    options.nil_matches_any = true;
+    let holds = |text: &str| verdict(&HistoryFile::parse(text, &options).unwrap()).holds();
+    assert_eq!([holds(&text), holds(NAMED)], [true, false]);
 }

@@ -65,6 +65,7 @@ fn verdicts_are_printed() {
     assert!(out.contains("\n  order of r: 1 2 0 3 4 5"), "{out}");
     let (_, out, _) = check("named-processes.edn");
     assert!(out.contains("lines 7 and 8, :index 25 and 26: client bob reads 1 from r"), "{out}");
+    assert!(check("starts-at-zero.edn").1.contains("pass --initial 0"));
     let (_, _, err) = check("bad.jsonl");
     assert!(err.contains("bad.jsonl: line 2: return: it returned at 4, before its call at 5"), "{err}");
     let (_, out, _) = check("split-brain.edn --json --level all");

@@ -2,6 +2,7 @@
 
 mod answers;
 mod parsing;
+mod pasted;
 mod program;
 mod sampled;
 

@@ -25,9 +25,7 @@ fn errors_name_the_line() {
     for (text, start) in [
         ("# nothing", "line 1: there is no log"),
         ("S1: 1\r\n\r\nS2: 1 x", "line 3: \"x\" is not a term"),
-        ("1\rhere are my logs", "line 2: \"here\" is not a term"),
-        ("[[1, 2], [1]]", "line 1: \"[1\" is not a term"),
-        ("S1: 1 S2: 1", "line 1: \"S2:\" is not a term"),
+        ("1\r1 x", "line 2: \"x\" is not a term"),
         ("S1: 1 -2", "line 1: \"-2\" is not a term"),
         ("S1: 0", "line 1: a term is from 1 to 999, not 0"),
         ("S1: 99999999999999999999", "line 1: a term is from 1 to 999"),

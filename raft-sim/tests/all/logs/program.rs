@@ -50,3 +50,16 @@ fn the_exit_code_tells_the_verdict() {
         assert!(stdout.contains(message) || stderr.contains(message), "{stdout}{stderr}");
     }
 }
+
+#[test]
+fn skipped_text_is_named() {
+    let text = "Logs:\nindex: 1 2\nS1: 1 1 (leader)\nS2: 1";
+    let (_, report, _) = raft_sim(&["logs", text], "");
+    for part in
+        ["title on line 1: Logs:", "header on line 2: index: 1 2", "note on line 3: (leader)", "majority: 2 of 2"]
+    {
+        assert!(report.contains(part), "{part} in {report}");
+    }
+    let report: serde_json::Value = serde_json::from_str(&raft_sim(&["logs", text, "--json"], "").1).unwrap();
+    assert_eq!(report["skipped"][0], serde_json::json!({ "line": 1, "kind": "title", "text": "Logs:" }));
+}

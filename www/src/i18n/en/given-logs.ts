@@ -1,11 +1,13 @@
-import type { Impossibility, LogsErrorDetails, UndecidedReason, VoteReason } from '../../workshop.js';
+import type { Impossibility, LogsErrorDetails, SkippedText, UndecidedReason, VoteReason } from '../../workshop.js';
 
 /** Strings of the analysis of given logs. Servers are passed by name. */
 export const givenLogs = {
-  hint: 'One server per line, with the term of each entry. Up to 7 servers and 16 entries each.',
+  hint: 'One server per line, with the term of each entry, or a pasted table, list or JSON. Up to 7 servers and 16 entries each.',
   field: 'Logs',
   analyze: 'Analyze',
   analyzing: 'Analyzing …',
+  asRead: (servers: number): string => `Read ${servers} ${servers === 1 ? 'server' : 'servers'}:`,
+  skipped: ({ line, kind, text }: SkippedText): string => `Skipped the ${kind} on line ${line}: ${text}`,
   whoCanWin: (majority: number): string => `Who can win the next election? It takes ${majority} votes.`,
   wins: (name: string, votes: number): string => `${name} can win, with ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
   loses: (name: string, votes: number): string => `${name} cannot win: ${votes} ${votes === 1 ? 'vote' : 'votes'}`,

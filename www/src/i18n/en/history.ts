@@ -102,6 +102,16 @@ export const history = {
     close: "Back to the run's history",
     initial: 'Initial value',
     initialHint: 'The value of every key before the first operation, such as 0, nil or "text"',
+    nilMatchesAny: 'nil matches any value',
+    nilHint:
+      'Read a successful read of nil as Knossos does: its result is unknown. Otherwise it says that the key is unset.',
+    tryInitial: (value: string): string =>
+      `No write explains the value ${value}. If every key starts as ${value}, enter it as the initial value.`,
+    tryNil:
+      'A read of nil counts as “the key is unset” here. For the reading of Knossos, tick “nil matches any value”.',
+    noOperations: 'it has no client operations',
+    /** The reader's own sentence, which is in English. */
+    warning: (text: string): string => text,
     warnings: (warnings: number): string => count(warnings, 'warning'),
     chartLabel: 'Client operations in the file. The arrow keys move between them, and plus and minus zoom.',
     hint: 'Point at an operation or use the arrow keys to see its lines in the file.',
@@ -116,6 +126,7 @@ export const history = {
     read: 'read',
     fail: 'failed ✕',
     unknown: 'outcome unknown ?',
+    unplaced: 'fits no legal order',
     point: 'takes effect',
     leader: 'new leader',
     election: 'election',

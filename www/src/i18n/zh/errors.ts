@@ -2,6 +2,7 @@ import type { Wanted, Wants } from '../../engine/arguments.js';
 import type { Failure } from '../../model/index.js';
 import { first, type Phrase } from '../phrases.js';
 import { DOCUMENTS } from './documents.js';
+import { HISTORY_ERRORS } from './history-files.js';
 import { TEXT_FORM } from './text-form.js';
 
 /**
@@ -127,6 +128,7 @@ const MESSAGES: readonly Phrase[] = [
     (line, what) => `第 ${line} 行：${first(MESSAGES, what ?? '') ?? first(DOCUMENTS, what ?? '') ?? what}`,
   ],
   ...TEXT_FORM,
+  ...HISTORY_ERRORS,
   [/^what must be true all the while was not$/, () => '要求始终成立的条件被违反'],
   [/^what the line waits for did not come true in time$/, () => '等待条件成立超时'],
   [/^the script is not over after line (\d+)$/, (line) => `第 ${line} 行之后脚本仍未结束`],

@@ -1,12 +1,14 @@
-import type { LogsErrorDetails, VoteReason } from '../../workshop.js';
+import type { LogsErrorDetails, SkippedKind, VoteReason } from '../../workshop.js';
 import type { PanelWords } from '../index.js';
 
 /** 对给定日志的分析。 */
 export const givenLogs: PanelWords['givenLogs'] = {
-  hint: '每行一个节点，依次写出各日志条目的任期。最多 7 个节点，每个节点最多 16 条。',
+  hint: '每行一个节点，依次写出各日志条目的任期，也可以粘贴表格、列表或 JSON。最多 7 个节点，每个节点最多 16 条。',
   field: '日志',
   analyze: '分析',
   analyzing: '正在分析……',
+  asRead: (servers) => `读到 ${servers} 个节点：`,
+  skipped: ({ line, kind, text }) => `已跳过第 ${line} 行的${SKIPPED[kind]}：${text}`,
   whoCanWin: (majority) => `谁能赢得下一次选举？当选需要 ${majority} 票。`,
   wins: (name, votes) => `${name} 可以当选：${votes} 票`,
   loses: (name, votes) => `${name} 无法当选：${votes} 票`,
@@ -36,6 +38,8 @@ export const givenLogs: PanelWords['givenLogs'] = {
   unreadable: (details) => `第 ${details.line} 行：${problem(details)}`,
 };
 
+const SKIPPED: Record<SkippedKind, string> = { title: '标题', header: '表头', note: '备注' };
+
 const REASONS: Record<VoteReason, string> = {
   ownVote: '投给自己',
   higherLastTerm: 'Candidate 最后一条日志的任期更大',
@@ -63,5 +67,15 @@ function problem(details: LogsErrorDetails): string {
       return `“${details.found}”不能作为节点名，请用不超过 ${details.limit} 个字母、数字或空格。`;
     case 'duplicateName':
       return `有两个节点都叫 ${details.name}。`;
+    case 'ambiguousLine':
+      return `无法判断“${details.found}”是不是节点。日志请写成“S1: [1 1 2]”或“S1: []”，其他内容请在行首加 #。`;
+    case 'missingEntry':
+      return `索引 ${details.index} 处为空，后面却还有条目。Raft 日志不能有空洞。`;
+    case 'wrongIndex':
+      return `索引必须从 1 开始连续编号，但第 ${details.index} 个是“${details.found}”。请从第一条日志写起。`;
+    case 'unknownColumn':
+      return `“${details.found}”这一列既不是索引也不是日志。请只保留节点名和各条目的任期。`;
+    case 'unevenRow':
+      return `这一行有 ${details.found} 格，节点却有 ${details.servers} 个。没有条目的位置请写 -。`;
   }
 }

@@ -1,6 +1,8 @@
 import { serverList } from '../en/actions.js';
 import type { PanelWords } from '../index.js';
 import { decimal, tenths } from '../numbers.js';
+import { first } from '../phrases.js';
+import { HISTORY_WARNINGS } from './history-files.js';
 
 const ms = (timeMs: number): string => `${tenths(timeMs)} 毫秒`;
 
@@ -86,6 +88,12 @@ export const history: PanelWords['history'] = {
     close: '返回本次运行的历史',
     initial: '初始值',
     initialHint: '第一个操作之前每个键的值，例如 0、nil 或 "text"',
+    nilMatchesAny: 'nil 匹配任意值',
+    nilHint: '与 Knossos 一致：读到 nil 视为结果未知。不勾选时，读到 nil 表示键未设置。',
+    tryInitial: (value) => `没有哪次写入能解释读到的 ${value}。如果每个键的初始值是 ${value}，请填入“初始值”。`,
+    tryNil: '这里把读到 nil 视为“键未设置”。如需与 Knossos 一致，请勾选“nil 匹配任意值”。',
+    noOperations: '其中没有客户端操作',
+    warning: (text) => first(HISTORY_WARNINGS, text) ?? `警告：${text}`,
     warnings: (warnings) => `${warnings} 条警告`,
     chartLabel: '文件中的客户端操作。方向键切换操作，加号和减号缩放。',
     hint: '悬停或用方向键选择操作，可查看它在文件中的行号。',
@@ -100,6 +108,7 @@ export const history: PanelWords['history'] = {
     read: '读',
     fail: '失败 ✕',
     unknown: '结果未知 ?',
+    unplaced: '无法排入合法顺序',
     point: '生效点',
     leader: 'Leader 当选',
     election: '选举',

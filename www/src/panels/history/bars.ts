@@ -119,7 +119,7 @@ interface Label {
 /** The label of the bar `items[at]`: inside it, or in the free space after it or, at the right edge, before it. */
 function labelOf(items: readonly (Bar | Clump)[], at: number, scene: Scene): Label {
   const { placed, x, width } = items[at] as Bar;
-  const text = brief(placed.op).replaceAll(' ', '');
+  const text = scene.imported?.label(placed.op) ?? brief(placed.op).replaceAll(' ', '');
   const [left, right] = [Math.max(0, x), Math.min(x + width, scene.width)];
   const mark = placed.op.outcome === 'ok' ? 0 : 12;
   const label = (from: number, room: number, side = '') => ({

@@ -3,6 +3,7 @@
 import { extent } from 'd3-array';
 import type { HistoryReport } from '../../model/index.js';
 import type { Lane } from './lanes.js';
+import { firstError } from './points.js';
 import type { HistoryState } from './state.js';
 import { follow, pan, type Span } from './window.js';
 
@@ -11,8 +12,6 @@ const DEFAULT_OPERATIONS = 12;
 const MIN_DEFAULT_MS = 100;
 /** The share of the window that is left free on each side. */
 const MARGIN = 0.08;
-/** The least context on each side of a violation in a file, in the file's time units. */
-const VIOLATION_MARGIN = 8;
 
 /** Whether a lane has more operations than the default window shows. */
 export const isCrowded = (lanes: readonly Lane[]): boolean => lanes.some(({ all }) => all.length > DEFAULT_OPERATIONS);
@@ -20,9 +19,10 @@ export const isCrowded = (lanes: readonly Lane[]): boolean => lanes.some(({ all 
 export function defaultSpan(
   { operations, endTimeMs, timeMs, imported, storySpan }: HistoryState,
   lanes: readonly Lane[],
+  width: number,
 ): Span {
   const crowd = lanes.reduce((most, { all }) => Math.max(most, all.length), 1) / DEFAULT_OPERATIONS;
-  if (imported) return { fromMs: 0, toMs: Math.max(1, endTimeMs / Math.max(1, crowd)) };
+  if (imported) return { fromMs: 0, toMs: Math.max(1, Math.min(endTimeMs, width / imported.legibleScale)) };
   const firstMs = operations[0]?.calledMs ?? 0;
   if (storySpan && crowd <= 1) {
     // The operations that are under way at the start belong to the picture.
@@ -36,12 +36,21 @@ export function defaultSpan(
   return { fromMs, toMs: fromMs + length };
 }
 
-/** The operations of the strongest violated level, with some context. `null` if no level is violated. */
-export function violationSpan({ operations, endTimeMs }: HistoryState, report: HistoryReport): Span | null {
-  const ids = report.levels.find(({ verdict }) => verdict === 'violated')?.operations ?? [];
-  const times = ids.flatMap((id) => [operations[id]?.calledMs, operations[id]?.returnedMs]);
-  const [fromMs, toMs] = extent(times, (time) => time);
-  if (fromMs === undefined) return null;
-  const margin = Math.max(VIOLATION_MARGIN, (toMs - fromMs) / 4);
-  return pan({ fromMs: fromMs - margin, toMs: toMs + margin }, 0, endTimeMs);
+/**
+ * The window around the violation in a file, at a scale that shows the labels. If not all of its operations fit, it is centred on
+ * the one that fits no legal order. `null` if no level is violated.
+ */
+export function violationSpan(state: HistoryState, report: HistoryReport, width: number): Span | null {
+  const { operations, endTimeMs, imported } = state;
+  const timesOf = (ids: readonly number[]) =>
+    extent(
+      ids.flatMap((id) => [operations[id]?.calledMs, operations[id]?.returnedMs]),
+      (time) => time,
+    );
+  const [fromMs, toMs] = timesOf(report.levels.find(({ verdict }) => verdict === 'violated')?.operations ?? []);
+  if (fromMs === undefined || !imported) return null;
+  const length = width / imported.legibleScale;
+  const [from = fromMs, to = toMs] = toMs - fromMs < length ? [] : timesOf([firstError(operations, report) ?? -1]);
+  const middle = (from + to) / 2;
+  return pan({ fromMs: middle - length / 2, toMs: middle + length / 2 }, 0, endTimeMs);
 }

@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { HistoryFile } from '../../model/history-file.js';
 import { dispatch } from '../../ui/view.js';
+import type { Judgement } from './state.js';
 
 /** The button that picks a history file. */
 export function filePicker(root: HTMLElement, t: PanelStrings): TemplateResult {
@@ -17,12 +18,20 @@ export function filePicker(root: HTMLElement, t: PanelStrings): TemplateResult {
     <input type="file" hidden aria-label=${words.open} @change=${onPick} />`;
 }
 
-/** Names the file that is shown, with its initial value, the reader's warnings and the way back to the run's history. */
-export function fileHeader(root: HTMLElement, file: HistoryFile, t: PanelStrings): TemplateResult {
+/** Names the file that is shown, with its options, the reader's warnings and the way back to the run's history. */
+export function fileHeader(
+  root: HTMLElement,
+  file: HistoryFile,
+  judgement: Judgement,
+  t: PanelStrings,
+): TemplateResult {
   const words = t.history.file;
   const { format, model, initial, warnings } = file.history;
   const onInitial = ({ target }: Event) =>
     dispatch(root, 'historyFile', { ...file, initial: (target as HTMLInputElement).value });
+  const onNil = ({ target }: Event) =>
+    dispatch(root, 'historyFile', { ...file, nilMatchesAny: (target as HTMLInputElement).checked });
+  const hints = (judgement.status === 'judged' && judgement.report.levels[0]?.hints) || [];
   const close = () => {
     root.querySelector<HTMLElement>('[data-do="open-history"]')?.focus();
     dispatch(root, 'historyFile', null);
@@ -33,11 +42,13 @@ export function fileHeader(root: HTMLElement, file: HistoryFile, t: PanelStrings
       <label title=${words.initialHint}>${words.initial}
         <input type="text" name="initial" size="8" autocomplete="off" spellcheck="false" placeholder=${initial === null ? 'nil' : JSON.stringify(initial)} .value=${file.initial} @change=${onInitial} />
       </label>
+      <label class="check" title=${words.nilHint} ?hidden=${format === 'history-jsonl'}><input type="checkbox" name="nilMatchesAny" .checked=${file.nilMatchesAny} @change=${onNil} /> ${words.nilMatchesAny}</label>
       <button type="button" class="small" data-do="close-history" @click=${close}>${words.close}</button>
+      ${hints.map((hint) => html`<p class="hint">${hint.option === 'initial' ? words.tryInitial(JSON.stringify(hint.value)) : words.tryNil}</p>`)}
       ${
         warnings.length === 0
           ? nothing
-          : html`<details><summary>${words.warnings(warnings.length)}</summary><ul lang="en">${warnings.map((warning) => html`<li>${warning}</li>`)}</ul></details>`
+          : html`<details><summary>${words.warnings(warnings.length)}</summary><ul>${warnings.map((warning) => html`<li>${words.warning(warning)}</li>`)}</ul></details>`
       }
     </div>`;
 }

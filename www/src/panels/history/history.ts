@@ -91,7 +91,7 @@ export class HistoryView extends WideView {
     const report = state.judgement.status === 'judged' ? state.judgement.report : null;
     const isNew = report !== this.#report;
     if (isNew) this.#setReport(report);
-    if (!this.#chosen) this.#span = defaultSpan(state, this.#lanes);
+    if (!this.#chosen) this.#span = defaultSpan(state, this.#lanes, this.#scene(state).width);
     const isWhole = state.storySpan && !this.#chosen && !isCrowded(this.#lanes);
     if (this.#following && !state.imported && !isWhole) this.#keepInView(state);
     this.#render(state);
@@ -225,7 +225,7 @@ export class HistoryView extends WideView {
     const scroller = this.root.querySelector('.lanes');
     return {
       sizes: this.#sizes,
-      labelsBeside: stale !== undefined,
+      labelsBeside: stale !== undefined || imported !== undefined,
       lanes: this.#lanes,
       ticks,
       span: this.#span,
@@ -304,7 +304,7 @@ export class HistoryView extends WideView {
 
   /** A file has no playhead to follow, so the window zooms to the operations of its violation. */
   #showViolation(state: HistoryState): void {
-    const span = this.#report && violationSpan(state, this.#report);
+    const span = this.#report && violationSpan(state, this.#report, this.#scene(state).width);
     if (!span) return;
     this.#span = span;
     this.#toFirstError();

@@ -2,6 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { chineseError } from '../../i18n/zh/errors.js';
+import { history as chinese } from '../../i18n/zh/history.js';
 import { detectKind } from '../../state/file-kind.js';
 import { Workshop } from '../../workshop.js';
 import { ImportedHistory, initialOption } from './imported.js';
@@ -50,3 +52,31 @@ test.each(['nil', '0', '-3', 'true', '"5"', '"a b"', ':a'])(
     expect(await verdict('99')).toBe('violated');
   },
 );
+
+test('the text form is told from a history', () => {
+  for (const text of ['# a post\nservers 3\nelect S1', '// a post\nwrite x = 1', '> A caption.'])
+    expect(detectKind('post.txt', text), text).toEqual({ is: 'textForm' });
+  expect(detectKind('post.raft', 'elcet S1')).toEqual({ is: 'textForm' });
+  expect(detectKind('console.txt', '> lein run test\n0 :invoke :read nil')).toEqual({ is: 'history' });
+});
+
+test('a violation names the option that explains it, and the option is taken', async () => {
+  const text = '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil';
+  expect((await workshop.check(text)).levels[0]?.hints).toEqual([{ option: 'nilMatchesAny' }]);
+  expect((await workshop.check(text, { nilMatchesAny: true })).levels[0]?.verdict).toBe('holds');
+  const [level] = (await workshop.check('0 :invoke :read nil\n0 :ok :read 0')).levels;
+  expect(level?.hints).toEqual([{ option: 'initial', value: 0 }]);
+});
+
+test('what the reader skips or refuses is said in Chinese too', async () => {
+  const { warnings } = await workshop.readHistory(`
+    {:process 0 :type :invoke :f :write :time 9 :shard 1} {:process 0 :type :ok :f :write :time 9}
+    {:process 1 :type :invoke :f :read :time 1} {:process 1 :type :ok :f :read :time 2}
+    {:process 1 :type :invoke :f :read} {:process 1 :type :info :f :crash}
+    {:process :disk-nemesis :type :invoke :f :fill}`);
+  expect(warnings.length).toBe(5);
+  for (const warning of warnings) expect(chinese.file.warning(warning)).toMatch(/\p{Script=Han}/u);
+  const refusal = (text: string) => workshop.readHistory(text).then(() => '', chineseError);
+  expect(await refusal('{:process 0 :type :invoke :value [[:append 1 1]]}')).toContain('第 1 行：不支持事务');
+  expect(await refusal('about 0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1')).toContain('第 2 行：这个事件没有日志前缀');
+});

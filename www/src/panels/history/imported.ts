@@ -1,6 +1,13 @@
-import { sort } from 'd3-array';
+import { quantile, sort } from 'd3-array';
 import type { HistoryReport, OperationView } from '../../model/index.js';
 import type { HistoryOptions, OperationLocation, ParsedHistory } from '../../workshop.js';
+import { brief, widthOf } from './labels.js';
+
+/** How many operations decide the scale. */
+const SAMPLE = 2_000;
+/** In pixels: the longest label that gets room, and the room for a bar's margins and its mark. */
+const MAX_LABEL = 80;
+const PADDING = 14;
 
 /**
  * A history from a file, in the form that the view draws: operations are numbered in order of invocation, and times start at 0.
@@ -12,6 +19,9 @@ export class ImportedHistory {
   /** Where each operation is in the file. */
   readonly locations: readonly OperationLocation[];
   readonly end: number;
+  /** The pixels per unit of time at which most bars have room for their labels. */
+  readonly legibleScale: number;
+  readonly #hasOneKey: boolean;
   readonly #start: number;
   readonly #numbers: ReadonlyMap<number, number>;
 
@@ -31,6 +41,18 @@ export class ImportedHistory {
       // An operation without a completion gets a short bar with an open end, so that it does not block its client's row.
       returnedMs: (returned ?? call + 1) - start,
     }));
+    this.#hasOneKey = sorted.every(({ key }) => key === sorted[0]?.key);
+    const scales = this.operations.slice(0, SAMPLE).map((op) => {
+      const duration = Math.max(1, (op.returnedMs ?? 0) - op.calledMs);
+      return (Math.min(widthOf(this.label(op)), MAX_LABEL) + PADDING) / duration;
+    });
+    this.legibleScale = quantile(scales, 0.75) ?? 1;
+  }
+
+  /** The text on an operation's bar. The only key of a history is left out. */
+  label(op: OperationView): string {
+    const text = brief(op).replace(/ ✓$/, '');
+    return (this.#hasOneKey ? text.slice(op.key.length).replace(/^:/, '') : text).replaceAll(' ', '');
   }
 
   /** Whether times are readings of a clock. Otherwise they count events. */

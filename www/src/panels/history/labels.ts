@@ -28,6 +28,9 @@ export function shorten(text: string, width: number): string {
   return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
 }
 
+/** The width of a label in pixels. */
+export const widthOf = (text: string): number => text.length * LETTER;
+
 /** Fewer letters than that say nothing. */
 const LEGIBLE = 4;
 /** Width of a letter of a label. */

@@ -15,6 +15,7 @@ export function legend(t: PanelStrings, isRun: boolean): TemplateResult {
       svg`<g class="op write unknown"><rect class="bar" x="1" y="2" width="9" height="11" rx="3"></rect><line class="tail" x1="10" x2="19" y1="7.5" y2="7.5"></line></g>`,
       words.unknown,
     ],
+    [bar('write ok unplaced'), words.unplaced],
     [svg`<g class="point" transform="translate(9 7.5)"><circle r="3.6"></circle></g>`, words.point],
   ];
   const events: [TemplateResult, string][] = [

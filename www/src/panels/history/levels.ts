@@ -51,7 +51,7 @@ export function levels(props: LevelsProps, t: PanelStrings): TemplateResult {
                 .sort((a, b) => a - b)
                 .map(
                   (id) =>
-                    html`<button type="button" class="small" data-show=${id} title=${conflicting.has(id) ? words.unplaced : nothing} @click=${() => onOperation(id)}>${conflicting.has(id) ? '✕ ' : ''}${label(id)}</button>`,
+                    html`<button type="button" class="small" data-show=${id} title=${conflicting.has(id) ? words.unplaced : nothing} @click=${() => onOperation(id)}>${conflicting.has(id) ? '! ' : ''}${label(id)}</button>`,
                 )}</div>
             </div>
           </li>`;

@@ -151,7 +151,7 @@ class HistoryPanel implements RunPanel, Resumable {
     const { root, t } = this.#context;
     const imported = this.#shown?.imported ?? new ImportedHistory(file.history);
     if (file !== this.#shown?.file) {
-      // The last result was for another initial value.
+      // The last result was for other options.
       this.#fileCheck.clear();
       this.#checkFile(file, imported);
     }
@@ -160,7 +160,7 @@ class HistoryPanel implements RunPanel, Resumable {
       ...{ operations: imported.operations, ticks: new Map(), markers: [], playing: false },
       ...{ timeMs: Number.POSITIVE_INFINITY, endTimeMs: imported.end, imported },
       judgement: this.#fileCheck.state,
-      header: fileHeader(root, file, t),
+      header: fileHeader(root, file, this.#fileCheck.state, t),
       tools: filePicker(root, t),
     });
   }
@@ -175,9 +175,10 @@ class HistoryPanel implements RunPanel, Resumable {
     this.#runCheck.start(endTimeMs, (hooks) => judge(recording, hooks));
   }
 
-  #checkFile({ text, initial }: HistoryFile, imported: ImportedHistory): void {
+  #checkFile({ text, initial, nilMatchesAny }: HistoryFile, imported: ImportedHistory): void {
+    const options = { ...initialOption(initial), nilMatchesAny };
     this.#fileCheck.start(imported.end, async (hooks) =>
-      imported.renumber(await runCheck((workshop) => workshop.check(text, { ...initialOption(initial), ...hooks }))),
+      imported.renumber(await runCheck((workshop) => workshop.check(text, { ...options, ...hooks }))),
     );
   }
 }

@@ -6,13 +6,14 @@ use std::sync::Arc;
 
 use super::super::history::{Act, check_length, invalid};
 use super::super::value::Value;
-use super::form::Form;
+use super::form::{Form, LARGE_SEQUENCE};
 use crate::base::error::SimError;
 use crate::base::suggest::did_you_mean;
 
 const FUNCTIONS: [&str; 7] = ["read", "write", "cas", "get", "put", "append", "delete"];
 const SUPPORTED: &str = "supported are registers (:read, :write, :cas) and key-value stores (:get, :put, :append, :cas, \
                          :delete) whose values are integers, strings, booleans or nil";
+const TRANSACTIONS: &str = "transactions are not supported (Elle checks them)";
 /// Jepsen's and Maelstrom's other workloads, by their `:f`.
 const UNSUPPORTED: [(&str, &[&str]); 10] = [
     ("transaction", &["txn"]),
@@ -31,10 +32,8 @@ const UNSUPPORTED: [(&str, &[&str]); 10] = [
 const DIAGNOSTIC_FIELDS: [&str; 5] = ["error", "exception", "node", "debug", "latency"];
 /// Fields in which other tools put the key, the values, or whether a cas succeeded. Skipping one could change the verdict.
 const KEY_FIELDS: [&str; 7] = ["k", "keys", "register", "object", "path", "variable", "var"];
-const VALUE_FIELDS: [&str; 14] = [
-    "v", "val", "values", "result", "output", "input", "return", "ret", "response", "from", "to", "old", "new",
-    "expected",
-];
+const VALUE_FIELDS: [&str; 8] = ["v", "val", "values", "result", "output", "return", "ret", "response"];
+const ARGUMENT_FIELDS: [&str; 6] = ["input", "from", "to", "old", "new", "expected"];
 const OUTCOME_FIELDS: [&str; 10] =
     ["result", "output", "ok", "ok?", "success", "success?", "succeeded", "applied", "applied?", "swapped?"];
 const MAX_OTHER_FIELDS: usize = 256;
@@ -92,6 +91,11 @@ impl<'a> Event<'a> {
 
     /// The `:f`, if it is supported. Synonyms have one name: `:get` is `:read` and `:put` is `:write`.
     pub(super) fn function(&self) -> Result<&'static str, SimError> {
+        let is_transaction =
+            |value: &Form<'_>| value.is_transaction() || (self.f.is_none() && *value == LARGE_SEQUENCE);
+        if self.value.as_ref().is_some_and(is_transaction) && self.f.as_ref().and_then(Form::name) != Some("txn") {
+            return Err(invalid(format!("{TRANSACTIONS}; {SUPPORTED}")).at(":value"));
+        }
         let name = required_name(self.f.as_ref(), ":f")?;
         match FUNCTIONS.into_iter().find(|known| *known == name) {
             Some("get") => Ok("read"),
@@ -154,18 +158,16 @@ impl<'a> Event<'a> {
         }
     }
 
-    /// For an event without a key: refuses it if the key seems to be in another field.
-    pub(super) fn refuse_key_elsewhere(&self) -> Result<(), SimError> {
-        self.refuse(&KEY_FIELDS, "put the key in :key, or write :value as [key value]")
+    /// The field in which an event without a key seems to have one, with its value.
+    pub(super) fn key_elsewhere(&self) -> Option<&(Cow<'a, str>, Form<'a>)> {
+        self.others.iter().find(|(name, _)| KEY_FIELDS.contains(&&**name))
     }
 
-    /// For an event that needs a value and has nil: refuses it if `:value` is missing or the value seems to be elsewhere.
-    pub(super) fn refuse_value_elsewhere(&self) -> Result<(), SimError> {
-        self.refuse(&VALUE_FIELDS, "put what is read or written in :value")?;
-        match self.value {
-            None => Err(invalid("this field is missing; write nil if that is the value").at(":value")),
-            Some(_) => Ok(()),
-        }
+    /// For an event that needs a value and has none: refuses it if the value seems to be elsewhere.
+    pub(super) fn refuse_value_elsewhere(&self, function: &str) -> Result<(), SimError> {
+        let remedy = "put what is read or written in :value";
+        self.refuse(&VALUE_FIELDS, remedy)?;
+        if function == "read" { Ok(()) } else { self.refuse(&ARGUMENT_FIELDS, remedy) }
     }
 
     fn refuse(&self, fields: &[&str], remedy: &str) -> Result<(), SimError> {
@@ -188,8 +190,7 @@ impl Atoms {
         Ok(match (function, value) {
             ("read", _) => Act::Read(self.value(value)?),
             ("write", _) => Act::Write(self.value(value)?),
-            ("delete", Form::Nil) => Act::Delete,
-            ("delete", _) => return Err(invalid("a delete has no value; put the key in :key, or write [key nil]")),
+            ("delete", _) => Act::Delete,
             ("append", _) => match self.value(value)? {
                 Value::Text(piece) => Act::Append(piece),
                 Value::Null => return Err(invalid("the text to append is needed here")),
@@ -258,6 +259,6 @@ pub(super) fn unsupported_value(kind: &str) -> SimError {
     invalid(format!("{kind} is not supported as a value; {SUPPORTED}"))
 }
 
-fn not_understood(field: &str, remedy: &str) -> SimError {
+pub(super) fn not_understood(field: &str, remedy: &str) -> SimError {
     invalid(format!("this field is not supported and could change the verdict; {remedy}")).at(format!(":{field}"))
 }

@@ -7,7 +7,7 @@ pub(super) const MAX_ITEMS: usize = 3;
 /// No supported value is nested deeper than `[key [expected new]]`.
 pub(super) const MAX_NESTING: usize = 2;
 /// Stands for a sequence beyond those bounds. Its items are not stored, so a huge one costs no memory.
-pub(super) const LARGE_SEQUENCE: Form<'static> = Form::Other("a long or deeply nested list");
+pub(super) const LARGE_SEQUENCE: Form<'static> = Form::Other("a transaction or another long or deeply nested list");
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Form<'a> {
@@ -32,6 +32,13 @@ impl Form<'_> {
             Self::String(name) => Some(name.strip_prefix(':').unwrap_or(name)),
             _ => None,
         }
+    }
+
+    /// Whether it is a list of Elle's micro-operations: `[[:r 1 nil] [:append 1 2]]`.
+    pub(super) fn is_transaction(&self) -> bool {
+        let Self::Sequence(items) = self else { return false };
+        let Some(Self::Sequence(first)) = items.first() else { return false };
+        matches!(first.first().and_then(Self::name), Some("r" | "w" | "append" | "read" | "write"))
     }
 
     /// Its type, for error messages.

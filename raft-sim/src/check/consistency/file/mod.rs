@@ -3,9 +3,11 @@
 mod edn;
 mod event;
 mod form;
+mod hint;
 mod json;
 mod pairing;
 mod text;
+mod warnings;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,8 +16,10 @@ use std::sync::Arc;
 
 use self::event::Atoms;
 use self::form::Form;
+pub use self::hint::Hint;
+use self::hint::reads_nil;
 use self::pairing::Pairing;
-use super::history::{Act, History, Model, Operation, Status, invalid};
+use super::history::{History, Model, Operation, Status, invalid};
 use super::jepsen::HEADER;
 use super::jsonl::{self, in_line};
 use super::level::{Hooks, Level};
@@ -67,6 +71,8 @@ pub struct ReadOptions {
     pub initial: Option<Value>,
     /// The model of the keys.
     pub model: Option<Model>,
+    /// A successful read of nil has an unknown result, as in Knossos. Otherwise it says that the key is unset.
+    pub nil_matches_any: bool,
 }
 
 /// Where an operation is in its file. Lines are counted from 1.
@@ -84,11 +90,37 @@ pub struct Location {
 }
 
 impl HistoryFile {
-    /// Reads a history in any [`FileFormat`], detected by content. A file without operations is an error, because any verdict
-    /// on it would mislead. Errors name the line and the field.
+    /// Reads a history in any [`FileFormat`], detected by content. Errors name the line and the field. A file without
+    /// operations gets a warning if it has a header or events in EDN, and is an error otherwise.
     pub fn parse(text: &str, options: &ReadOptions) -> Result<Self, SimError> {
-        let file = Self::read(text, None, options)?;
-        if file.history.operations.is_empty() { Err(no_operations()) } else { Ok(file) }
+        let mut file = Self::read(text, None, options)?;
+        if file.history.operations.is_empty() {
+            file.warnings.push("the file has no client operations, so every level holds".into());
+        }
+        if options.nil_matches_any {
+            for read in file.history.operations.iter_mut().filter(|operation| reads_nil(operation)) {
+                read.status = Status::Unknown;
+            }
+        }
+        Ok(file)
+    }
+
+    /// As [`Self::parse`], for UTF-8 with stray bytes of another encoding, as logs have them. Such bytes are read as Latin-1,
+    /// which keeps different values apart, and give a warning.
+    pub fn parse_bytes(bytes: &[u8], options: &ReadOptions) -> Result<Self, SimError> {
+        let valid = match str::from_utf8(bytes) {
+            Ok(text) => return Self::parse(text, options),
+            Err(error) => &bytes[..error.valid_up_to()],
+        };
+        let mut text = String::with_capacity(bytes.len());
+        for chunk in bytes.utf8_chunks() {
+            text.push_str(chunk.valid());
+            text.extend(chunk.invalid().iter().copied().map(char::from));
+        }
+        let mut file = Self::parse(&text, options)?;
+        let line = valid.split(|byte| *byte == b'\n').count();
+        file.warnings.push(format!("bytes that are not UTF-8 were read as Latin-1, the first on line {line}"));
+        Ok(file)
     }
 
     /// Reads a history that may be empty if it has a header.
@@ -210,7 +242,7 @@ impl FileFormat {
         match text::is_log(text) {
             Some(true) => Ok(Self::JepsenLog),
             Some(false) => Ok(Self::JepsenText),
-            None if start.starts_with(['[', '(']) => Ok(Self::Edn),
+            None if start.starts_with(['[', '(']) || (start.starts_with('#') && !start.starts_with("# ")) => Ok(Self::Edn),
             None => Err(invalid(
                 "no operations found; the formats are history-jsonl and Jepsen's history.edn, history.txt, JSON and log",
             )
@@ -222,7 +254,7 @@ impl FileFormat {
 impl ReadOptions {
     /// Options that override the initial value, the model, both or neither.
     pub const fn new(initial: Option<Value>, model: Option<Model>) -> Self {
-        Self { initial, model }
+        Self { initial, model, nil_matches_any: false }
     }
 
     /// Applies them to a history that has no operations yet.
@@ -278,10 +310,6 @@ fn edn_header(text: &str) -> Result<Option<History>, SimError> {
     let mut candidates = comments.filter_map(|(at, line)| Some((at, line.strip_prefix(HEADER)?)));
     let header = candidates.find(|(_, json)| json.starts_with("{\"") && json.contains("\"history\""));
     header.map(|(at, json)| jsonl::parse_header(json).map_err(|error| in_line(at, error))).transpose()
-}
-
-fn reads_nil(operation: &Operation) -> bool {
-    operation.status == Status::Ok && operation.act == Act::Read(Value::Null)
 }
 
 fn no_operations() -> SimError {

@@ -7,8 +7,9 @@ use std::sync::Arc;
 use super::super::history::{Act, History, Model, Operation, Status, check, check_count, invalid};
 use super::super::jsonl::in_line;
 use super::super::value::{MAX_INTEGER, Value};
-use super::event::{Atoms, Event, present, required_name, unsupported_value};
+use super::event::{Atoms, Event, not_understood, present, required_name, unsupported_value};
 use super::form::Form;
+use super::warnings::{Assumption, Warnings};
 use super::{FileFormat, HistoryFile, Location, ReadOptions};
 use crate::base::error::SimError;
 
@@ -16,8 +17,6 @@ use crate::base::error::SimError;
 const DEFAULT_KEY: &str = "r";
 /// Named clients are numbered from here on until the highest numbered client is known.
 const FIRST_NAMED: u64 = 1 << 63;
-/// A warning names at most this many skipped fields.
-const MAX_SKIPPED_FIELDS: usize = 10;
 
 #[derive(Default)]
 pub(super) struct Pairing {
@@ -34,10 +33,13 @@ pub(super) struct Pairing {
     last_time: Option<u64>,
     /// The latest `:time` at which an operation that has completed was invoked.
     last_completed_invocation: Option<u64>,
-    /// The first line on which `:time` decreases, counted from 1.
-    time_decreases: Option<usize>,
-    skipped_fields: BTreeSet<String>,
-    warnings: Vec<String>,
+    /// The value of a field such as `:register` in the first operation. It is harmless while it stays the same.
+    key_elsewhere: Option<Value>,
+    /// The processes that have invoked a supported operation.
+    clients: BTreeSet<Process>,
+    /// The named processes that invoked something else, with the error that this is if they are clients.
+    outsiders: BTreeMap<Process, SimError>,
+    pub(super) warnings: Warnings,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,10 +66,6 @@ impl Pairing {
         result
     }
 
-    pub(super) fn warn(&mut self, warning: String) {
-        self.warnings.push(warning);
-    }
-
     /// Ends the file. Without a header or an option, the model is the simplest one that has all its operations.
     pub(super) fn finish(
         mut self,
@@ -75,7 +73,14 @@ impl Pairing {
         header: Option<History>,
         options: &ReadOptions,
     ) -> Result<HistoryFile, SimError> {
-        if header.is_none() && self.operations.is_empty() {
+        // Beside numbered clients, a process with a name injects faults. Among named ones it may be a client too.
+        let has_numbered = self.clients.iter().any(|process| matches!(process, Process::Number(_)));
+        if let Some((_, error)) =
+            self.outsiders.iter().find(|(process, _)| !has_numbered || self.clients.contains(process))
+        {
+            return Err(error.clone());
+        }
+        if header.is_none() && self.operations.is_empty() && (format != FileFormat::Edn || self.clock == 0) {
             return Err(super::no_operations());
         }
         let mut history = header.unwrap_or_else(|| History::new("", self.model()));
@@ -93,18 +98,12 @@ impl Pairing {
                 operation.client.checked_sub(FIRST_NAMED).map_or(operation.client, |named| first + named);
         }
         let names = self.named_clients.into_iter().map(|(name, client)| (first + (client - FIRST_NAMED), name));
-        if let Some(line) = self.time_decreases {
-            self.warnings.push(format!(":time decreases on line {line}; the order of the lines is used, not :time"));
-        }
-        if !self.skipped_fields.is_empty() {
-            self.warnings.push(format!("skipped unknown fields: {}", Vec::from_iter(self.skipped_fields).join(", ")));
-        }
         history.operations = self.operations;
         Ok(HistoryFile {
             history,
             format,
             locations: self.locations,
-            warnings: self.warnings,
+            warnings: self.warnings.into_sentences(),
             client_names: names.collect(),
         })
     }
@@ -120,6 +119,9 @@ impl Pairing {
             return Ok(());
         }
         let process = Process::of(event.process.as_ref()).map_err(|error| error.at(":process"))?;
+        if self.skips_as_nemesis(event, &process) {
+            return Ok(());
+        }
         let status = match required_name(event.kind.as_ref(), ":type")? {
             "invoke" => None,
             "ok" => Some(Status::Ok),
@@ -128,22 +130,44 @@ impl Pairing {
             "info" => Some(Status::Unknown),
             _ => return Err(invalid(":invoke, :ok, :fail or :info is needed here").at(":type")),
         };
-        // A nemesis under another name logs faults without invoking anything.
-        let is_note = status == Some(Status::Unknown) && matches!(process, Process::Name(_));
-        if is_note && !self.pending.contains_key(&process) && event.function().is_err() {
-            return Ok(());
-        }
         if let Some(time) = counter(event.time.as_ref())
             && self.last_time.replace(time).is_some_and(|last| last > time)
         {
-            self.time_decreases.get_or_insert(event.line + 1);
+            self.warnings.assume(Assumption::TimeDecreases, event.line);
         }
-        for (name, _) in event.others.iter().take(MAX_SKIPPED_FIELDS - self.skipped_fields.len()) {
-            self.skipped_fields.insert(Value::from(&**name).to_string());
-        }
+        self.warnings.skip_fields(event.others.iter().map(|(name, _)| &**name));
         match status {
             None => self.invoke(event, process),
             Some(status) => self.complete(event, &process, status),
+        }
+    }
+
+    /// Whether an event is one of a nemesis under another name. [`Self::finish`] refuses it if its process is a client after all.
+    fn skips_as_nemesis(&mut self, event: &Event<'_>, process: &Process) -> bool {
+        let Process::Name(name) = process else { return false };
+        let kind = event.kind.as_ref().and_then(Form::name);
+        if !name.contains("nemesis") {
+            match event.function() {
+                _ if self.pending.contains_key(process) => return false,
+                Ok(_) if kind != Some("info") || self.clients.contains(process) => return false,
+                Err(error) if kind != Some("info") => {
+                    self.outsiders.entry(process.clone()).or_insert_with(|| in_line(event.line, error));
+                }
+                _ => {}
+            }
+        }
+        if kind != Some("info") {
+            self.warnings.skip_process(name);
+        }
+        true
+    }
+
+    /// Refuses an event without a key if a field such as `:register` tells several keys apart.
+    fn check_key_elsewhere(&mut self, event: &Event<'_>) -> Result<(), SimError> {
+        let Some((name, form)) = event.key_elsewhere() else { return Ok(()) };
+        match Atoms::default().value(form) {
+            Ok(key) if *self.key_elsewhere.get_or_insert_with(|| key.clone()) == key => Ok(()),
+            _ => Err(not_understood(name, "put the key in :key, or write :value as [key value]")),
         }
     }
 
@@ -158,10 +182,13 @@ impl Pairing {
         }
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
         if key.is_none() {
-            event.refuse_key_elsewhere()?;
+            self.check_key_elsewhere(event)?;
+        }
+        if function == "delete" && key.is_none() && value != Form::Nil {
+            return Err(invalid("a delete has no value; put the key in :key, or write [key nil]").at(":value"));
         }
         if value == Form::Nil && !matches!(function, "read" | "delete") {
-            event.refuse_value_elsewhere()?;
+            accept_nil(event, function, &mut self.warnings)?;
         }
         let act = self.atoms.act(function, &value).map_err(|error| error.at(":value"))?;
         if *self.is_keyed.get_or_insert(key.is_some()) != key.is_some() {
@@ -180,6 +207,7 @@ impl Pairing {
             Process::Name(name) => *self.named_clients.entry(name).or_insert(next_named),
         };
         let (at, time) = (self.operations.len(), counter(event.time.as_ref()));
+        self.clients.insert(process.clone());
         self.pending.insert(process, Pending { at, function, time, not_before: self.last_completed_invocation });
         let (id, call, status) = (at as u64, self.clock, Status::Unknown);
         self.operations.push(Operation { id, client, key, act, call, returned: None, status });
@@ -188,8 +216,9 @@ impl Pairing {
     }
 
     fn complete(&mut self, event: &Event<'_>, process: &Process, status: Status) -> Result<(), SimError> {
-        let function = event.function()?;
+        let function = event.function();
         let Some(pending) = self.pending.remove(process) else {
+            function?;
             return Err(
                 invalid(format!("process {process} completes an operation that it has not invoked")).at(":process")
             );
@@ -200,17 +229,19 @@ impl Pairing {
         let differs = |what: &str, path: &str| {
             Err(invalid(format!("the invocation on line {} has another {what}", location.line)).at(path))
         };
+        if status != Status::Ok {
+            if function != Ok(pending.function) {
+                self.warnings.assume(Assumption::OtherFunction, event.line);
+            }
+            return Ok(());
+        }
+        let function = function?;
         if function != pending.function {
             return differs("function", ":f");
         }
-        if status != Status::Ok {
-            return Ok(());
-        }
         // Jepsen's threads take the time shortly before they log, so a small decrease is normal. This one is not.
         if counter(event.time.as_ref()).is_some_and(|time| Some(time) < pending.not_before) {
-            let message =
-                "this operation ended before one that precedes it in the file began; sort the events by :time";
-            return Err(invalid(message).at(":time"));
+            self.warnings.assume(Assumption::TimeContradicts, event.line);
         }
         self.last_completed_invocation = self.last_completed_invocation.max(pending.time);
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
@@ -222,12 +253,14 @@ impl Pairing {
             _ => {}
         }
         if value == Form::Nil && function == "read" {
-            event.refuse_value_elsewhere()?;
+            accept_nil(event, function, &mut self.warnings)?;
         }
         // A completion need not repeat the arguments.
         if value != Form::Nil || function == "read" {
             match self.atoms.act(function, &value).map_err(|error| error.at(":value"))? {
                 read @ Act::Read(_) => operation.act = read,
+                // Some stores answer an append with the whole text.
+                Act::Append(all) if matches!(&operation.act, Act::Append(piece) if all.ends_with(&**piece)) => {}
                 other if other != operation.act => return differs("value", ":value"),
                 _ => {}
             }
@@ -270,6 +303,14 @@ impl fmt::Display for Process {
             Self::Name(name) => Value::Text(name.clone()).fmt(f),
         }
     }
+}
+
+/// Takes a value that is needed and not given for nil, unless it seems to be in another field.
+fn accept_nil(event: &Event<'_>, function: &str, warnings: &mut Warnings) -> Result<(), SimError> {
+    if event.value.is_none() {
+        warnings.assume(Assumption::MissingValue, event.line);
+    }
+    event.refuse_value_elsewhere(function)
 }
 
 /// An `:index` or a `:time`. Jepsen writes -1 for one that it does not know.

@@ -6,6 +6,7 @@ use super::edn::first_form;
 use super::event::Event;
 use super::form::Form;
 use super::pairing::Pairing;
+use super::warnings::Assumption;
 use crate::base::error::SimError;
 
 const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
@@ -45,25 +46,31 @@ pub(super) fn read_table(text: &str, pairing: &mut Pairing) -> Result<(), SimErr
     Ok(())
 }
 
-/// Reads the events in a log and skips its other lines.
+/// Reads the events in a log and skips its other lines. The report at the end of a log can repeat events without the prefix;
+/// anywhere else, such an event may belong to the history.
 pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
-    let (mut has_events, mut first_bare) = (false, None);
+    let (mut prefixed, mut bare, mut first_bare, mut is_in_report) = (0_usize, 0, None, false);
+    let mixed = |line| {
+        let message = "this event has no log prefix, unlike those before it; give a prefix to all events or to none";
+        Err(in_line(line, invalid(message)))
+    };
     for (line, content) in text.lines().enumerate() {
-        match Columns::of(content) {
-            Some(columns) if columns.has_prefix => {
-                has_events = true;
+        match (Columns::of(content), first_bare) {
+            (Some(columns), Some(first)) if columns.has_prefix => return mixed(first),
+            (Some(columns), None) if columns.has_prefix => {
+                (prefixed, is_in_report) = (prefixed + 1, false);
                 columns.add_to(pairing, line)?;
             }
-            // The report at the end of a log can repeat events, without the prefix.
-            Some(_) => first_bare = first_bare.or(Some(line + 1)),
-            None if has_events && content.contains("jepsen.core") && content.contains("Running test") => {
+            (Some(_), _) if !is_in_report || bare == prefixed => return mixed(first_bare.unwrap_or(line)),
+            (Some(_), _) => (bare, first_bare) = (bare + 1, first_bare.or(Some(line))),
+            (None, _) if prefixed > 0 && content.contains("jepsen.core") && content.contains("Running test") => {
                 return Err(in_line(line, invalid("a second test begins here: split the log and check each part")));
             }
-            None => {}
+            (None, _) => is_in_report |= content.contains("jepsen.") || content.contains("linearizable"),
         }
     }
     if let Some(line) = first_bare {
-        pairing.warn(format!("events without a log prefix were skipped, the first on line {line}"));
+        pairing.warnings.assume(Assumption::RepeatedEvents, line);
     }
     Ok(())
 }

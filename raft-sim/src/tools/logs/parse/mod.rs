@@ -1,0 +1,188 @@
+//! Reads logs as people type and paste them.
+//!
+//! The text is cut into pieces (`text`, `nested`), a table's header is taken off (`table`), each piece is split into a label
+//! and terms (`row`), and the rows together decide which of them are servers (`select`).
+
+mod label;
+mod nested;
+mod row;
+mod select;
+mod table;
+mod text;
+
+use serde::Serialize;
+use thiserror::Error;
+
+use self::row::Row;
+use super::{Logs, MAX_NAME_CHARS, MAX_SERVERS, MAX_TEXT_BYTES, ServerLog, id};
+
+/// Most characters of the input that an error repeats.
+const MAX_QUOTED_CHARS: usize = 24;
+/// Most characters of a skipped text that are kept.
+const MAX_SKIPPED_CHARS: usize = 60;
+
+/// A part of the text that is not a log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[non_exhaustive]
+pub struct SkippedText {
+    /// The line, from 1.
+    pub line: usize,
+    /// What it was taken for.
+    pub kind: SkippedKind,
+    /// The text; a long one is cut.
+    pub text: String,
+}
+
+/// What a skipped text was taken for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum SkippedKind {
+    /// Text above the logs.
+    Title,
+    /// The indexes or the column names of a table.
+    Header,
+    /// A remark beside or below the logs, or a variable such as `commitIndex = 1`.
+    Note,
+}
+
+/// Why a text is not a set of logs.
+#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize)]
+#[error("line {line}: {problem}")]
+#[non_exhaustive]
+pub struct ParseError {
+    /// The line, from 1.
+    pub line: usize,
+    /// What is wrong there.
+    #[serde(flatten)]
+    pub problem: ParseProblem,
+}
+
+/// What is wrong with a line.
+#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize)]
+#[cfg_attr(feature = "ts", derive(tsify::Tsify))]
+#[serde(tag = "reason", rename_all = "camelCase")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum ParseProblem {
+    #[error("there is no log; write one per line, such as \"S1: 1 1 2\"")]
+    NoLogs,
+    #[error("the text is longer than {limit} bytes")]
+    TextTooLong { limit: usize },
+    #[error("there are more than {limit} servers")]
+    TooManyServers { limit: usize },
+    #[error("the log has more than {limit} entries")]
+    TooManyEntries { limit: usize },
+    #[error("{found:?} is not a term; write one log per line, such as \"S1: 1 1 2\"")]
+    NotATerm { found: String },
+    #[error("a term is from 1 to {limit}, not {found}; separate terms with spaces or commas")]
+    TermOutOfRange { found: String, limit: u64 },
+    #[error("{found:?} is not a server name; use up to {limit} letters, digits and spaces")]
+    InvalidName { found: String, limit: usize },
+    #[error("there are two servers named {name}")]
+    DuplicateName { name: String },
+    #[error(
+        "{found:?} may or may not be a server; write a log as \"S1: [1 1 2]\" or \"S1: []\", and put # before anything else"
+    )]
+    AmbiguousLine { found: String },
+    #[error("index {index} is empty, but a later one is not; a Raft log has no gaps")]
+    MissingEntry { index: usize },
+    #[error(
+        "the indexes must count from 1, but {found:?} stands for index {index}; give each log from its first entry"
+    )]
+    WrongIndex { found: String, index: usize },
+    #[error("the column {found:?} is neither an index nor a log; keep only the servers' names and their terms")]
+    UnknownColumn { found: String },
+    #[error("this row has {found} cells for {servers} servers; write - where a server has no entry")]
+    UnevenRow { found: usize, servers: usize },
+}
+
+/// A part of the text that holds at most one log.
+struct Piece {
+    /// The line on which it begins, from 1.
+    line: usize,
+    text: String,
+}
+
+impl SkippedKind {
+    /// Its name in reports.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Title => "title",
+            Self::Header => "header",
+            Self::Note => "note",
+        }
+    }
+
+    fn of(self, line: usize, text: &str) -> SkippedText {
+        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let cut = text.char_indices().nth(MAX_SKIPPED_CHARS).map(|(end, _)| format!("{}…", &text[..end]));
+        SkippedText { line, kind: self, text: cut.unwrap_or(text) }
+    }
+}
+
+impl ParseProblem {
+    const fn on(self, line: usize) -> ParseError {
+        ParseError { line, problem: self }
+    }
+}
+
+pub(super) fn parse(text: &str) -> Result<Logs, ParseError> {
+    if text.len() > MAX_TEXT_BYTES {
+        let line = text::normalize(&text[..text.floor_char_boundary(MAX_TEXT_BYTES)]).split('\n').count();
+        return Err(ParseProblem::TextTooLong { limit: MAX_TEXT_BYTES }.on(line));
+    }
+    let mut skipped = Vec::new();
+    let lines = table::without_header(text::lines(text), &mut skipped)?;
+    let pieces = nested::pieces(lines, &mut skipped)?;
+    let rows = select::servers(pieces.iter().map(Row::of).collect(), &mut skipped)?;
+    let mut logs: Vec<ServerLog> = Vec::new();
+    for row in rows {
+        logs.push(read_log(&row, &logs).map_err(|problem| problem.on(row.line))?);
+        skipped.extend(row.notes.iter().map(|note| SkippedKind::Note.of(row.line, note)));
+    }
+    if logs.is_empty() {
+        return Err(ParseProblem::NoLogs.on(1));
+    }
+    // S1 to Sn keep their numbers in whatever order they are listed.
+    if (0..logs.len()).all(|at| logs.iter().any(|log| label::number_in(&log.name) == Some(id(at)))) {
+        for log in &mut logs {
+            log.server = label::number_in(&log.name).unwrap_or(log.server);
+        }
+        logs.sort_by_key(|log| log.server);
+    }
+    skipped.sort_by_key(|text| text.line);
+    Ok(Logs { servers: logs, skipped })
+}
+
+fn read_log(row: &Row<'_>, earlier: &[ServerLog]) -> Result<ServerLog, ParseProblem> {
+    let server = id(earlier.len());
+    let name = row.label.map_or_else(|| Ok(format!("S{server}")), read_name)?;
+    let terms = row.terms.clone()?;
+    if earlier.len() == MAX_SERVERS {
+        return Err(ParseProblem::TooManyServers { limit: MAX_SERVERS });
+    }
+    if earlier.iter().any(|log| log.name.eq_ignore_ascii_case(&name)) {
+        return Err(ParseProblem::DuplicateName { name });
+    }
+    Ok(ServerLog { server, name, terms })
+}
+
+fn read_name(name: &str) -> Result<String, ParseProblem> {
+    if !label::is_valid_name(name) {
+        return Err(ParseProblem::InvalidName { found: quote(name), limit: MAX_NAME_CHARS });
+    }
+    // A bare number would read like a term in the results.
+    let digits = name.trim_matches(['(', ')']);
+    Ok(if is_number(digits) { format!("S{digits}") } else { name.to_owned() })
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn quote(text: &str) -> String {
+    text.trim().replace('\t', " ").chars().take(MAX_QUOTED_CHARS).collect()
+}
