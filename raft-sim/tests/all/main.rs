@@ -30,6 +30,7 @@ mod parsers;
 mod premises;
 mod program;
 mod release;
+mod released_commands;
 mod requests;
 mod rules;
 mod scenarios;

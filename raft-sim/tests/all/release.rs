@@ -1,22 +1,44 @@
-//! Runs of version 1 keep the hashes that release 172bb09 gave them. Never regenerate these.
+//! What the releases 172bb09 and 4b4f5f8 stored opens with the hashes that they gave it. Never regenerate these.
 
+use raft_sim::export::Trace;
 use raft_sim::{Recording, Scenario, Time, Timeline};
 use serde_json::Value;
 
-/// Goal: stored recordings replay to their hashes, and stay version 1 when they are continued and saved again.
+fn fixture(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/../www/fixtures/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// Goal: stored recordings replay to their hashes, and keep their version when they are continued and saved again.
 #[test]
 fn stored_recordings_replay_and_can_be_continued() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/fixtures/172bb09/runs.jsonl");
-    for line in std::fs::read_to_string(path).unwrap().lines() {
-        let stored: Value = serde_json::from_str(line).unwrap();
-        let open = |json: &str| Timeline::replay(&Recording::parse(json).unwrap()).unwrap();
-        let mut run = open(stored["recording"].as_str().unwrap());
-        assert_eq!(format!("{:016x}", run.world().trace_hash()), stored["traceHash"], "{}", stored["name"]);
+    for (release, version) in [("172bb09", 1), ("4b4f5f8", 2)] {
+        for line in fixture(&format!("{release}/runs.jsonl")).lines() {
+            let stored: Value = serde_json::from_str(line).unwrap();
+            let open = |json: &str| Timeline::replay(&Recording::parse(json).unwrap()).unwrap();
+            let mut run = open(stored["recording"].as_str().unwrap());
+            assert_eq!(
+                format!("{:016x}", run.world().trace_hash()),
+                stored["traceHash"],
+                "{release} {}",
+                stored["name"]
+            );
 
-        run.advance_to(run.world().now().after(Time::of_ticks(300)), usize::MAX);
-        let reopened = open(&serde_json::to_string(&run.record()).unwrap());
-        assert_eq!((reopened.scenario().version, reopened.world().trace_hash()), (1, run.world().trace_hash()));
+            run.advance_to(run.world().now().after(Time::of_ticks(300)), usize::MAX);
+            let reopened = open(&serde_json::to_string(&run.record()).unwrap());
+            assert_eq!(
+                (reopened.scenario().version, reopened.world().trace_hash()),
+                (version, run.world().trace_hash())
+            );
+        }
     }
+}
+
+#[test]
+fn a_stored_trace_replays_event_by_event() {
+    let json = fixture("4b4f5f8/trace.json");
+    let trace = Trace::parse(&json).unwrap();
+    let report = trace.replay().unwrap();
+    assert!(report.divergence.is_none() && report.events > 0, "{:?}", report.divergence);
 }
 
 /// Goal: a run that meets every difference between the versions keeps its trace hash, and the state hash that traces end with.
