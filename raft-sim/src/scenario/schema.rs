@@ -89,6 +89,10 @@ fn allow_server_names(schema: &mut Value) {
 fn allow_shorthands(schema: &mut Value) {
     allow_server_names(schema);
     schema["properties"]["$schema"] = json!({ "description": "For editors; ignored.", "type": "string" });
+    schema["$defs"]["ScriptStep"]["properties"]["name"] = json!({
+        "description": "A name for other files, such as a lesson, to refer to. It has no effect on the run.",
+        "type": "string",
+    });
     schema["$defs"]["Text"]["type"] = json!(["object", "string"]);
     let rules = schema["$defs"]["RuleName"]["enum"].as_array_mut().expect("the names of the rules");
     rules.extend(RuleName::ALL.iter().map(|rule| rule.name()).filter(|name| name.contains('-')).map(Value::from));

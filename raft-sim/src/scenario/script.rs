@@ -103,6 +103,8 @@ impl FromJson for ScriptStep {
             meanwhile_off: object.optional("meanwhileOff")?,
             caption: object.optional("caption")?,
         };
+        // A lesson refers to a step by its name, which has no effect on the run.
+        object.optional::<String>("name")?;
         object.finish()?;
         Ok(line)
     }
