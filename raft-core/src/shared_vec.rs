@@ -198,13 +198,19 @@ impl<T: Clone> SharedVec<T> {
 }
 
 /// The chunk for writing; copied first when another sequence shares it.
+#[inline]
 fn unshare<T: Clone>(chunk: &mut Chunk<T>) -> &mut Vec<T> {
     if Arc::strong_count(chunk) > 1 {
-        let mut copy = Vec::with_capacity((chunk.len() + 1).next_power_of_two().min(CHUNK));
-        copy.extend_from_slice(chunk);
-        *chunk = Arc::new(copy);
+        *chunk = copy_with_room(chunk);
     }
     Arc::make_mut(chunk)
+}
+
+#[cold]
+fn copy_with_room<T: Clone>(items: &[T]) -> Chunk<T> {
+    let mut copy = Vec::with_capacity((items.len() + 1).next_power_of_two().min(CHUNK));
+    copy.extend_from_slice(items);
+    Arc::new(copy)
 }
 
 impl<T: Clone> Default for SharedVec<T> {
