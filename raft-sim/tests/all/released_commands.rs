@@ -36,9 +36,9 @@ fn run_and_list() {
         &[
             ("raft-sim run scenarios/figure-8.json --transcript", 0, "as expected"),
             ("raft-sim run raft-sim/tests/version-1.json", 1, "bbdf1b65b56fffcf"),
-            ("raft-sim run figure-8 --transcript", 0, "S5 becomes leader"),
+            ("raft-sim run figure-8 --transcript", 0, "it leads term 5"),
             ("raft-sim run figure-8 --without-rule", 0, "I4"),
-            ("raft-sim run lease-and-clock --variant beyond", 0, "as expected"),
+            ("raft-sim run lease-and-clock --variant beyond", 0, "I29"),
             ("raft-sim run figure-8 --detail", 0, "AppendEntries"),
             ("raft-sim run split-brain --metrics", 0, "elections"),
             ("raft-sim list", 0, "figure-8"),
@@ -132,7 +132,6 @@ fn sweep_and_shrink() {
 }
 
 #[test]
-#[ignore = "full tier"]
 fn long_commands() {
     assert_session(
         "released-long",
