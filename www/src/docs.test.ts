@@ -8,8 +8,9 @@ import { manualPages } from '../../scripts/docs/pages.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../scripts/docs/source.mjs';
 import { at } from '../../scripts/lib/paths.mjs';
 import { optionsIn } from './element/fences.js';
-import { openCluster, type Source } from './state/source.js';
+import type { Source } from './state/source.js';
 import { runProgram } from './testing/examples.js';
+import { openCluster } from './testing/open-cluster.js';
 import { parseJsonc } from './util/json.js';
 import { Workshop } from './workshop.js';
 

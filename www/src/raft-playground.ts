@@ -36,7 +36,7 @@ export interface RaftMoment {
  * JavaScript or WebAssembly. A child `<script type="application/json">` or `<script type="text/raft">` is its scenario.
  *
  * @attr scenario - Name of a built-in scenario, such as `figure-8`.
- * @attr src - URL of a scenario or a recording, or a link (`#v1:…`).
+ * @attr src - URL of a scenario, a recording or a recorded run, or a link (`#v1:…`).
  * @attr variant - Name of a variant of the scenario, such as `seven` of `two-f-plus-one`.
  * @attr rule - `on` or `off`: the initial state of the rule that the scenario is about. The Sandbox's switch updates it.
  * @attr servers - Number of servers of a free cluster. Default: 5.
@@ -218,7 +218,7 @@ export class RaftPlayground extends Base {
   }
 
   /**
-   * Replaces the cluster by a scenario, a recording or a link (`#v1:…`), given as text or as the parsed object.
+   * Replaces the cluster by a scenario, a recording, a recorded run or a link (`#v1:…`), as text or as the parsed object.
    * Resolves to whether that run is shown. It never rejects: the `error` event has the reason.
    */
   load(source: string | object): Promise<boolean> {

@@ -8,8 +8,9 @@ import type { LessonRun, Step } from '../model/lesson.js';
 import { lessonFor } from '../state/lessons.js';
 import { moveTo } from '../state/pacing.js';
 import { scenarioNames } from '../state/scenarios.js';
-import { openCluster, type Source } from '../state/source.js';
+import type { Source } from '../state/source.js';
 import { pacedRun } from '../state/story.js';
+import { openCluster } from '../testing/open-cluster.js';
 import { Workshop } from '../workshop.js';
 import { checkLesson } from './check.js';
 

@@ -189,13 +189,13 @@ function placesIn(json: unknown): string[][][] {
 
 /** Reads every step as the stage, the inspector, the events, the causes and the diagram do, in both languages. */
 function showAll(run: RecordedRun): void {
-  const [summary, losses] = [new RunSummary(run as never), new Losses()];
+  const [summary, losses] = [new RunSummary(run), new Losses()];
   do {
     const frame = run.frame();
     const { facts, violations } = summary.at(frame.header.step, false);
     if (!facts || frame.servers.some((server) => Object.values(server).some(Number.isNaN))) throw new Error('NaN');
     losses.recent(run, frame);
-    readData(run as never, violations, []);
+    readData(run, violations, []);
     for (const t of [en, zh]) {
       for (const { id } of frame.servers) t.hindrances(run.inspect(id));
       for (const message of run.messages()) t.messageLine(message);
@@ -206,5 +206,5 @@ function showAll(run: RecordedRun): void {
     for (const t of [en, zh]) t.happened(event).includes('S1');
     diagram.add(event);
   }
-  for (const { event } of run.violations()) chainOf(run as never, event, run.markers(), run.violations());
+  for (const { event } of run.violations()) chainOf(run, event, run.markers(), run.violations());
 }

@@ -2,7 +2,7 @@ import { parseJsonc } from '../util/json.js';
 
 const TRACE_FORMAT = 'raft-playground-trace';
 
-export type FileKind = 'recording' | 'scenario' | 'trace' | 'history';
+export type FileKind = 'recording' | 'recordedRun' | 'scenario' | 'trace' | 'history';
 
 /** What a file contains, or why it cannot be opened. */
 export type Detected = { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' } | { is: 'notJson'; why: string };
@@ -10,6 +10,7 @@ export type Detected = { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' } |
 /** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
 const HEAD = 64 << 10;
 const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
+const RUN_FORMAT = /"format"\s*:\s*"raft-playground-run"/;
 const JSON_START = /^\s*(\/[/*]|(\[\s*)?\{\s*["/])/;
 /** A field of Jepsen's JSON, or the header or an operation of `history-jsonl`. */
 const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
@@ -17,11 +18,15 @@ const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
 const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|isolate|crash|rule|wait)\s)/im;
 const NOT_TEXT_FORM = /^\s*([[{(]|\/\*)|:invoke/m;
 
+/** Whether a text is meant as a recorded run, even if it is too damaged to be parsed. */
+export const isRecordedRun = (text: string): boolean => /^\s*\{/.test(text) && RUN_FORMAT.test(text);
+
 /** Detects the kind of a file by its content. Any other text than JSON and the text form is left to the history reader. */
 export function detectKind(name: string, text: string): Detected {
   if (text.trim() === '') return { is: 'emptyFile' };
   const head = text.slice(0, HEAD);
   if (TRACE_START.test(head)) return { is: 'trace' };
+  if (isRecordedRun(text)) return { is: 'recordedRun' };
   if ((/\.raft$/i.test(name) || TEXT_FORM.test(head)) && !NOT_TEXT_FORM.test(head)) return { is: 'textForm' };
   const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));
   if (!isJson || JSON_HISTORY.test(head)) return { is: 'history' };

@@ -6,7 +6,7 @@ import { errorText, part } from './failure.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
-/** The largest trace or history that is opened, in bytes. */
+/** The largest trace, history or recorded run that is opened, in bytes. */
 export const MAX_FILE = MAX_JSON;
 /** The largest scenario or recording that the engine accepts, in bytes. */
 const MAX_RUN = 16 << 20;
@@ -22,7 +22,7 @@ interface OpenedRun {
   isProblem: boolean;
 }
 
-/** Opens a recording, a scenario as JSON or in the text form, a trace or a client history. Errors have a message for the user. */
+/** Opens a recording, a recorded run, a scenario (JSON or text form), a trace or a history. Errors have a message for the user. */
 export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun | HistoryFile> {
   const words = t.share;
   const { name, size } = file;
@@ -31,7 +31,7 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
     throw new Error(words.unreadable(name));
   });
   const kind = detectKind(name, text);
-  if (kind.is !== 'trace' && kind.is !== 'history' && size > MAX_RUN)
+  if (kind.is !== 'trace' && kind.is !== 'history' && kind.is !== 'recordedRun' && size > MAX_RUN)
     throw new Error(words.tooLarge(name, size, MAX_RUN));
   if (kind.is === 'notJson') throw new Error(words.notJson(name, kind.why));
   if (kind.is === 'foreign' || kind.is === 'emptyFile') throw new Error(words[kind.is](name));

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../engine/link.js';
 import { Cluster } from '../engine.js';
+import { openCluster } from '../testing/open-cluster.js';
 import { LONG_LINK } from './addresses.js';
 import { linkToRun, recordingIn } from './link-text.js';
 import { scenarioNames } from './scenarios.js';
-import { openCluster } from './source.js';
 
 /** The address of a site, and what is selected. */
 const AROUND = 'https://raft-playground.example/playground/'.length + '&select=S1'.length;

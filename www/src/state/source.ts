@@ -1,14 +1,15 @@
 import stripJsonComments from 'strip-json-comments';
 import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
-import type { Run } from '../model/run.js';
+import { can, type Run } from '../model/run.js';
 import { parseJsonc } from '../util/json.js';
 import { part } from './failure.js';
+import { isRecordedRun } from './file-kind.js';
 import { rememberLesson } from './lessons.js';
 
 /** Where a cluster comes from; the first of these that is given counts. */
 export interface Source {
-  /** JSON of a scenario or a recording, the text form, or a link (`#v1:…`). */
+  /** JSON of a scenario, a recording or a recorded run, the text form, or a link (`#v1:…`). */
   text?: string | undefined;
   /** A scenario written in place, in the text form or as JSON. One that has only options leaves the choice to the rest. */
   script?: string | undefined;
@@ -44,17 +45,14 @@ const LINK = /^#(?:v\d+:|.*$)/;
 const SNIFFED = 20_000;
 const UNTITLED = 'Raft';
 
-const fromTextForm = new WeakSet<Cluster>();
+const fromTextForm = new WeakSet<Run>();
 
 /** Whether the run's scenario was compiled from the text form. */
 export const isFromTextForm = (cluster: Cluster): boolean => fromTextForm.has(cluster);
 
 export async function openSource(source: Source): Promise<Run> {
-  return openCluster(source);
-}
-
-export async function openCluster(source: Source): Promise<Cluster> {
   const cluster = await openRun(source);
+  if (!can(cluster, 'cluster')) return cluster;
   try {
     await findLesson(cluster);
   } catch (error) {
@@ -81,7 +79,7 @@ export async function findLesson(cluster: Cluster): Promise<void> {
   if (lesson) rememberLesson(cluster, lesson);
 }
 
-async function openRun(source: Source): Promise<Cluster> {
+async function openRun(source: Source): Promise<Run> {
   if (source.text !== undefined) return openText(source.text, source);
   if (source.script !== undefined) return openInPlace(source.script, source);
   if (source.file) return openText(await source.file.text(), source);
@@ -113,13 +111,19 @@ async function openLink(link: string, source: Source): Promise<Cluster> {
   return openRecording(await recordingIn(link), source);
 }
 
-async function openText(text: string, source: Source): Promise<Cluster> {
+async function openText(text: string, source: Source): Promise<Run> {
   if (LINK.test(text)) return openLink(text, source);
+  if (isRecordedRun(text)) return openRecorded(text, source);
   if (SAVED.test(text)) return openRecording(text, source);
   if (!isTextForm(text)) return isScenario(parse(text)) ? openScenario(text, source) : openRecording(text, source);
   const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
   fromTextForm.add(cluster);
   return cluster;
+}
+
+async function openRecorded(text: string, { rule }: Source): Promise<Run> {
+  const { openRecordedRun } = await part(import('./recorded-source.js'));
+  return openRecordedRun(text, switched(rule));
 }
 
 function isScenario(parsed: unknown): parsed is object {
@@ -131,7 +135,7 @@ function isTextForm(text: string): boolean {
   return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFFED)).trim());
 }
 
-async function openInPlace(script: string, source: Source): Promise<Cluster> {
+async function openInPlace(script: string, source: Source): Promise<Run> {
   const text = script.trim();
   if (text === '' || (isTextForm(text) && !LINK.test(text))) return openTextForm(script, source);
   const parsed = LINK.test(text) ? null : parse(text);
@@ -140,14 +144,14 @@ async function openInPlace(script: string, source: Source): Promise<Cluster> {
 }
 
 /** What the page or the user asks for wins over the lines of the text. */
-async function openTextForm(text: string, source: Source): Promise<Cluster> {
+async function openTextForm(text: string, source: Source): Promise<Run> {
   const { parse: parseText, scenarioOf } = await part(import('../text-form/index.js'));
   const { settings, statements } = parseText(text);
   const { scenario = source.scenario, servers = source.servers } = settings;
   const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
   const isNamed = scenario !== undefined || source.src !== undefined;
   if (isNamed && statements.length === 0)
-    return openCluster({ ...source, script: undefined, scenario, seed, rule, variant });
+    return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
   const isOn = switched(rule);
   const asked = { servers, seed, rule: isOn === undefined ? undefined : isOn ? 'on' : 'off' };
   // Cast, not checked: the engine refuses what is no number.

@@ -35,7 +35,7 @@ export function runAhead(run: Run, { show, compare, loop, start, end }: FigureOp
   const recorded = recordedEnd(run);
   const last = end === null ? recorded : resolveMoment(run, end, moments);
   const first = start === null ? { step: 0, timeMs: 0 } : resolveMoment(run, start, moments);
-  if (end === null && !run.experiment.script?.length && !(loop && recorded.step > 0)) {
+  if (end === null && moments.length === 0 && !run.experiment.script?.length && !(loop && recorded.step > 0)) {
     moveTo(paced, start === null ? shown : first);
     return null;
   }

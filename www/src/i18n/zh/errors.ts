@@ -53,6 +53,7 @@ export const CODES: Record<string, string> = {
   invalidScenario: '场景无效',
   unsupportedVersion: '不支持该版本',
   invalidRecordedRun: '回放文件无效',
+  ruleIsRecorded: '回放文件的规则不能切换',
   invalidHistory: '客户端历史无效',
   invalidLink: '链路或网络分区无效',
   needsJudges: '此操作需要一致性检查器，当前引擎未包含该模块',
@@ -78,6 +79,7 @@ const REASONS: Record<string, (numbers: Record<string, number>) => string> = {
 /** Codes whose messages add no information. */
 const WHOLE = new Set([
   'tooManyBranches',
+  'ruleIsRecorded',
   'needsJudges',
   'badLink',
   'unsupportedLink',

@@ -1,0 +1,10 @@
+import type { Cluster } from '../engine.js';
+import { can } from '../model/run.js';
+import { openSource, type Source } from '../state/source.js';
+
+/** Opens a source that the engine runs. */
+export async function openCluster(source: Source): Promise<Cluster> {
+  const run = await openSource(source);
+  if (!can(run, 'cluster')) throw new Error('this source is a recorded run');
+  return run;
+}
