@@ -54,8 +54,10 @@ class BaselineState implements RunState {
   }
 
   inspect(server: ServerRef): ServerView {
-    const found = this.view().servers[serverId(server) - 1];
-    if (!found) throw new RaftError('unknownServer', `there is no server ${serverId(server)}`);
+    const { servers } = this.view();
+    const found = servers[serverId(server) - 1];
+    if (!found)
+      throw new RaftError('unknownServer', `there is no server ${serverId(server)}; they are 1 to ${servers.length}`);
     const { id, status, isPrimary, epoch, state } = found;
     return { ...NO_RAFT_STATE, id, status, state, role: isPrimary ? 'leader' : 'follower', currentTerm: epoch ?? 0 };
   }
