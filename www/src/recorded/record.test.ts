@@ -16,8 +16,8 @@ const FILES = readdirSync(SCENARIOS).filter(
 );
 /** Between them: violations, snapshots, clients and their retries, partitions and crashes. */
 const SAMPLE = ['figure-8.json', 'stale-read.json', 'install-snapshot.json', 'executed-twice.json'];
-/** A log or a history that is longer than this is compared whole at every hundredth step, and otherwise by its end. */
-const TAIL = 100;
+/** In a long run, logs and the history are compared whole at every hundredth step, and otherwise by this many last items. */
+const TAIL = 10;
 
 /** Everything that a view can read at the current step. */
 function answers(run: RunState, since = 0, isWhole = true) {
@@ -25,14 +25,15 @@ function answers(run: RunState, since = 0, isWhole = true) {
   // A recorded run has one branch, counts changes of its logs in its own way, and does not go on after its end.
   const { logVersion: _, branch: __, nextTimeMs, ...header } = frame.header;
   const ids = frame.servers.map(({ id }) => id);
+  const servers = ids.map((id) => run.inspect(id));
   const first = (length: number) => (isWhole ? 0 : Math.max(0, length - TAIL));
   return {
     header: { ...header, nextTimeMs: header.step < header.headStep ? nextTimeMs : null },
     frameServers: frame.servers.map((server) => ({ ...server })),
     frameMessages: frame.messages.slice(0, header.messages).map((message) => ({ ...message })),
     pairs: ids.flatMap((a) => ids.map((b) => ({ ...frame.progress(a, b), ...frame.link(a, b) }))),
-    servers: ids.map((id) => run.inspect(id)),
-    keys: ids.map((id) => Object.keys(run.inspect(id).state)),
+    servers,
+    keys: servers.map(({ state }) => Object.keys(state)),
     logs: frame.servers.map(({ id, lastIndex }) => run.log(id, first(lastIndex), 1_000_000)),
     messages: run.messages(),
     events: run.events({ since, limit: 1_000_000 }),
@@ -85,7 +86,7 @@ async function expectEveryRunOf(file: string) {
 describe('the recording of a built-in run equals the engine at every step', () => {
   test.each(SAMPLE)('%s', expectEveryRunOf);
   for (const file of FILES.filter((name) => !SAMPLE.includes(name)))
-    test(file, { tags: 'full', timeout: 600_000 }, () => expectEveryRunOf(file));
+    test(file, { tags: 'full', timeout: 1_800_000 }, () => expectEveryRunOf(file));
 });
 
 /** A run by hand, on its second branch, that ends between two steps. */

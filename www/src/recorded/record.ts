@@ -17,7 +17,7 @@ export interface RecordOptions {
 const STAGE_EVENTS: readonly EventView['kind'][] = ['lost', 'asked', 'snapshotBegun', 'voteCounted'];
 const TIMERS = [null, 'election', 'heartbeat'] as const;
 /** A log is read backwards in batches of this many entries. */
-const BATCH = 64;
+const BATCH = 8;
 
 /** Returns the recorded steps of a run's current branch as the text of a recorded run. Leaves the run where it was. */
 export function record(run: Run, { allEvents = can(run, 'events'), moments = [] }: RecordOptions = {}): string {

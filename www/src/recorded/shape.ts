@@ -65,10 +65,14 @@ export function fields<S extends Record<string, Shape<unknown, never>>>(
       }
       return target;
     },
-    diff: (before, given) =>
-      patchOf(
-        all.map(([key, field]) => [key, given[key] === undefined ? undefined : field.diff(before?.[key], given[key])]),
-      ),
+    diff(before, given) {
+      let patch: Record<string, unknown> | undefined;
+      for (const [key, field] of all) {
+        const part = given[key] === undefined ? undefined : field.diff(before?.[key], given[key]);
+        if (part !== undefined) patch = { ...patch, [key]: part };
+      }
+      return patch;
+    },
   };
   return shape as never;
 }
