@@ -1,17 +1,18 @@
-//! The deterministic world around the nodes of a Raft cluster: network, disks, clocks, clients, and a judge.
+//! A deterministic simulation of a Raft cluster: network, disks, clocks, clients and checkers.
 //!
-//! A run is a function of a configuration, a seed and the actions done to it. [`World`] is one moment of a run and knows how
-//! the next one follows; [`Timeline`] visits any moment of a run and keeps every branch; [`Scenario`] is a run as data.
+//! A run is a function of a configuration, a seed and the actions applied to it. [`World`] is the state of a run at one
+//! step and computes the next one. [`Timeline`] seeks to any step and keeps every branch. [`Scenario`] is a run as
+//! data.
 //!
 //! ```
 //! use raft_sim::{Action, ClusterConfig, Condition, Timeline};
 //!
 //! let mut timeline = Timeline::of_cluster(ClusterConfig::of(3, 42))?;
-//! let is_led = Condition::Leader { server: None, term: None };
-//! assert!(timeline.run_until(&is_led, 10_000));
+//! let has_leader = Condition::Leader { server: None, term: None };
+//! assert!(timeline.run_until(&has_leader, 10_000));
 //! let leader = timeline.world().leader().expect("the condition holds").id();
 //! timeline.act(&Action::Crash { server: leader.0, lose_unsynced: true })?;
-//! timeline.run_until(&is_led, 10_000);
+//! timeline.run_until(&has_leader, 10_000);
 //! timeline.seek(0)?;                                        // any moment can be visited again
 //! assert!(timeline.world().leader().is_none());
 //! # Ok::<(), raft_sim::SimError>(())
@@ -19,6 +20,8 @@
 //!
 //! The source has one-way layers, and each imports only those before it: `base`, `model`, `parts`, `check`, `scenario`, `world`,
 //! `timeline`, `tools`, `cli`. Code in the crate imports by layer path; the re-exports here are the public API.
+//!
+//! Some items have a second name, under which they were first released. The re-exports of each module list them.
 #![forbid(unsafe_code)]
 
 mod base;
@@ -37,7 +40,7 @@ pub use base::limits;
 pub use base::packing::Packed;
 pub use base::suggest::closest_name;
 pub use base::time::Time;
-pub use check::consistency as judge;
+pub use check::consistency;
 pub use check::invariants::{Fact, Invariant, Violation};
 pub use check::metrics::{Amount, MetricName, MetricsReport, Series, Total};
 pub use model::action::{ActOutcome, Action, KindName, Membership, MessagePattern, MessageSelector, Pick, ReadName};
@@ -46,35 +49,49 @@ pub use model::command::command_text;
 pub use model::config::{ClusterConfig, DiskConfig, NetworkConfig, OptionsConfig};
 pub use model::design::Design;
 pub use model::event::{
-    Deed, Envelope, Event, EventId, EventKind, Level, Loss, MessageId, OperationId, Outcome, Refusal,
+    Deed as AppliedAction, Envelope, Event, EventId, EventKind, Level, Loss, MessageId, OperationId, Outcome, Refusal,
 };
 pub use model::rules::{RuleName, RuleSet, WorldRule};
-pub use model::values as told;
+pub use model::values;
 pub use parts::client::{ClientTally, Operation, OperationKind};
 pub use parts::network::{Flap, InFlight, Link};
 pub use parts::server::{Server, Status};
 pub use scenario::condition::{Condition, OutcomeName, RoleName, StatusName};
-pub use scenario::expected_violation::Breaks;
+pub use scenario::expected_violation::Breaks as ExpectedViolation;
 pub use scenario::script::{ScriptStep, Text};
 pub use scenario::{Run, Scenario, Variant};
-pub use timeline::reading::Reading;
+pub use timeline::reading::Reading as IncrementalParser;
 pub use timeline::{Branch, BranchId, Recording, Replay, Timeline};
-pub use tools::explorer::{Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening, Verdict};
-pub use tools::scenario_runner::Lab;
+pub use tools::explorer::{
+    Bounds, Counterexample, Explorer, ExplorerConfig, ExplorerProgress, Opening as SetupStep, Verdict,
+};
+pub use tools::scenario_runner::Lab as ScenarioRunner;
 pub use tools::{chaos, export, logs, shrink, sweep};
-pub use world::baseline as contrast;
-pub use world::baseline::ContrastWorld;
+pub use world::baseline;
+pub use world::baseline::BaselineWorld;
 pub use world::metrics::Metrics;
 pub use world::raft::{FoundViolation, World};
 pub use world::script_runner::{Cursor, Expected};
-pub use world::simulation::{Course, Landmark};
+pub use world::simulation::{Course as Simulation, Landmark as Marker};
+
+// The names under which these items were first released. They keep working.
+#[doc(no_inline)]
+pub use self::{
+    AppliedAction as Deed, BaselineWorld as ContrastWorld, ExpectedViolation as Breaks, IncrementalParser as Reading,
+    Marker as Landmark, ScenarioRunner as Lab, SetupStep as Opening, Simulation as Course, baseline as contrast,
+    consistency as judge, health as conduct, values as told,
+};
 
 /// The health monitor: checks behaviour that users expect but safety does not guarantee.
 ///
 /// Some rules of Raft protect no data but keep the cluster available or efficient. The monitor watches the events of a
 /// run and reports violated health properties. Each property holds under its stated assumptions, not under arbitrary
 /// faults.
-pub mod conduct {
-    pub use crate::check::health::Habit;
-    pub use crate::world::raft::health_monitor::{Conduct, Lapse};
+pub mod health {
+    pub use crate::check::health::Habit as HealthProperty;
+    pub use crate::world::raft::health_monitor::{Conduct as HealthMonitor, Lapse as HealthViolation};
+
+    // The names under which these items were first released. They keep working.
+    #[doc(no_inline)]
+    pub use self::{HealthMonitor as Conduct, HealthProperty as Habit, HealthViolation as Lapse};
 }

@@ -15,16 +15,16 @@ pub(crate) struct ActOutcome {
     branch: usize,
     /// Whether that branch is new.
     forked: bool,
-    /// The event of the action; what follows comes after it.
+    /// The action's own event. Its effects come after it.
     first_event: u32,
-    /// The message that it was about or that it made.
+    /// The message that it affected or created.
     #[serde(skip_serializing_if = "Option::is_none")]
     message: Option<u32>,
     /// The log index of a proposed command or configuration.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional, type = "number")]
     index: Option<u64>,
-    /// The operation of a client: its place in the history.
+    /// The client operation: its position in the history.
     #[serde(skip_serializing_if = "Option::is_none")]
     operation: Option<u32>,
 }

@@ -1,12 +1,13 @@
 //! raft-sim for JavaScript: coarse classes, typed boundary structs, one error shape.
 //!
-//! Three modules are built from it, so that a page loads only what it needs at once. Feature `engine`: [`Simulation`], a live
-//! cluster. Feature `workshop`: what takes long or is seldom needed, for a worker, such as exports, judges of histories, sweeps
-//! and the explorer. Feature `debug`: the engine with a few exports for stepping through `raft-core` in a debugger.
+//! Three modules are built from it, so that a page loads only what it needs at once. Feature `engine`: [`Simulation`],
+//! a live cluster. Feature `workshop`: long-running and rarely used tools for a worker, such as exports, consistency
+//! checkers, sweeps and the explorer. Feature `debug`: the engine with a few exports for stepping through `raft-core`
+//! in a debugger.
 //!
-//! JavaScript pulls: nothing here calls back into it. What is drawn every frame leaves as one flat array of numbers
-//! ([`Simulation::frame`]); everything else as plain objects. Arguments are taken as they come, since wasm turns whatever it
-//! gets into a number: the TypeScript that calls this checks them before.
+//! JavaScript polls: nothing here calls back into it. The data for each frame is returned as one flat array of numbers
+//! ([`Simulation::frame`]), and everything else as plain objects. Numeric arguments cannot be checked here, because
+//! wasm coerces any value to a number, so the TypeScript caller checks them first.
 
 mod act;
 mod boundary;
@@ -30,13 +31,13 @@ pub use workshop::{
     replay_trace, scenario_runs,
 };
 
-/// Stops the module where it stands, as a bug would; for tests of what a page does then.
+/// Panics, as a bug would. For tests of how a page handles that.
 #[wasm_bindgen(js_name = panicForTest)]
 pub fn panic_for_test() {
     panic!("a panic was asked for");
 }
 
-/// Reports panics to the console with their place, since a trap alone says nothing.
+/// Logs panics to the console with their location, because a wasm trap carries no message.
 #[wasm_bindgen(start)]
 pub fn start() {
     std::panic::set_hook(Box::new(|info| web_sys::console::error_1(&format!("raft-playground: {info}").into())));

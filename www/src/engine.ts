@@ -28,6 +28,7 @@ export type {
   EventData,
   EventKind,
   EventView,
+  Happening as EventPayload,
   Happening,
   Marker,
   MessageView,

@@ -283,7 +283,7 @@ export function renderFences(root: ParentNode = document): void {
   replaceFences(root);
 }
 
-/** Two versions on one page: the first one stays. */
+/** If a page loads two versions, the first one defines the element. */
 if (globalThis.customElements && !customElements.get('raft-playground')) {
   customElements.define('raft-playground', RaftPlayground);
   followProse(document);

@@ -275,6 +275,35 @@ test('the server says nothing more of a task that was cancelled, and goes on wit
   expect(said).toEqual(['opened', 'progress 1', 'done 2']);
 });
 
+test('standard names do what the released names do', async () => {
+  const hashes = [];
+  for (const [source, method] of [
+    [{ checkers: true }, 'reconnect'],
+    [{ judges: true }, 'mend'],
+  ] as const) {
+    using cluster = await Cluster.create({ servers: 3, seed: 1 }, source);
+    cluster.cut(1, 2);
+    cluster[method](1, 2, { oneWay: true });
+    expect([cluster.frame().cut(1, 2), cluster.frame().cut(2, 1)]).toEqual([false, true]);
+    expect(cluster.runUntil({ type: 'history', level: 'linearizable' }).held).toBe(true);
+    expect(await workshop.checkRun(cluster, 'sequential')).toEqual(await workshop.judge(cluster, 'sequential'));
+    hashes.push(cluster.traceHash());
+  }
+  expect(hashes[0]).toBe(hashes[1]);
+
+  const trial = async (rates: object) => {
+    const results: unknown[] = [];
+    await workshop.sweep(
+      { seeds: 1, style: 'calm', ...rates },
+      { onProgress: (news) => results.push(...news.results) },
+    );
+    return results;
+  };
+  const standard = await trial({ faultRates: { crash: 60 } });
+  expect(standard).toMatchObject([{ dials: { crash: 60 } }]);
+  expect(standard).toEqual(await trial({ dials: { crash: 60 } }));
+});
+
 test('a listener that throws ends its task with that error', async () => {
   const bug = new Error('of the page');
   const onProgress = () => {

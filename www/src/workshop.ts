@@ -22,8 +22,8 @@ import type {
 } from './generated/workshop-glue.js';
 import { type Connection, connect } from './worker/connection.js';
 import type {
+  CheckProgress,
   Exploration,
-  JudgeProgress,
   PlayProgress,
   Reply,
   SweepProgress,
@@ -75,8 +75,9 @@ export type {
   VoteReason,
 } from './generated/workshop-glue.js';
 export type {
+  CheckProgress,
+  CheckProgress as JudgeProgress,
   Exploration,
-  JudgeProgress,
   PlayProgress,
   SweepProgress,
   SweepResult,
@@ -93,7 +94,7 @@ export interface Hooks<Progress = never> {
 }
 
 /** The consistency level to check, and the search budget. */
-export interface JudgeOptions {
+export interface CheckOptions {
   /** One level. Default: all of them. */
   level?: Level;
   /** The maximum search steps per level. Default: 10,000,000, which takes some seconds. */
@@ -126,7 +127,9 @@ export interface SweepConfig {
   /** Rules that are switched off. */
   without?: RuleName[];
   /** Fixed fault rates, instead of those that each seed draws. */
-  dials?: Dials;
+  faultRates?: FaultRates;
+  /** Another name for `faultRates`. */
+  dials?: FaultRates;
   /** Coverage-guided fault injection: a seed reaches more situations, and takes several times as long. */
   guided?: boolean;
   /** A trial goes on after a violation until harm follows. It reports its worst problem, with a `diagnosis`. */
@@ -134,20 +137,30 @@ export interface SweepConfig {
 }
 
 /** A fault whose rate can be set. */
-export type DialKind = Exclude<FaultKind, 'reorder'>;
+export type RatedFaultKind = Exclude<FaultKind, 'reorder'>;
 
 /**
  * Fault rates. An omitted rate is drawn from the seed, and 0 disables the fault. `drop` and `duplicate` are per 1,000
  * messages (0 to 1,000); the others are per simulated minute (0 to 6,000).
  */
-export type Dials = Partial<Record<DialKind, number>>;
+export type FaultRates = Partial<Record<RatedFaultKind, number>>;
+
+/** Another name for {@link CheckOptions}. */
+export type JudgeOptions = CheckOptions;
+/** Another name for {@link FaultRates}. */
+export type Dials = FaultRates;
+/** Another name for {@link RatedFaultKind}. */
+export type DialKind = RatedFaultKind;
 
 /** A failed trial: a `SweepResult`, plus the rules that were off. */
 export interface FailedTrial {
   style: Style;
   seed: number;
   without?: RuleName[];
-  dials?: Dials;
+  /** The sweep's fixed fault rates, if it had any. */
+  faultRates?: FaultRates;
+  /** Another name for `faultRates`, which a `SweepResult` uses. */
+  dials?: FaultRates;
   guided?: boolean;
   /** If present, the trial is repeated with `diagnose`, and the result has a diagnosis too. */
   diagnosis?: Diagnosis;
@@ -197,7 +210,7 @@ export class Workshop {
    */
   async check(
     history: string | Blob,
-    options: Level | (JudgeOptions & HistoryOptions & Hooks<JudgeProgress>) = {},
+    options: Level | (CheckOptions & HistoryOptions & Hooks<CheckProgress>) = {},
   ): Promise<HistoryReport> {
     const [rest, hooks] = split(options);
     return this.#run('check', shapes.checkingHistory(history, rest), hooks);
@@ -210,12 +223,17 @@ export class Workshop {
   }
 
   /** Checks the client history of a run of any design, up to its current position. */
-  async judge(
+  async checkRun(
     recording: Recorded,
-    options: Level | (JudgeOptions & Hooks<JudgeProgress>) = {},
+    options: Level | (CheckOptions & Hooks<CheckProgress>) = {},
   ): Promise<HistoryReport> {
     const [rest, hooks] = split(options);
-    return this.#run('judge', { recording: saved(recording), ...shapes.judging(rest) }, hooks);
+    return this.#run('judge', { recording: saved(recording), ...shapes.checkOptions(rest) }, hooks);
+  }
+
+  /** Another name for {@link checkRun}. */
+  judge(recording: Recorded, options: Level | (CheckOptions & Hooks<CheckProgress>) = {}): Promise<HistoryReport> {
+    return this.checkRun(recording, options);
   }
 
   /**
@@ -260,19 +278,31 @@ export class Workshop {
       style = ['swarm'],
       without = [],
       dials = '{}',
+      faultRates = dials,
       guided = false,
       diagnose = false,
     } = shapes.sweep(config, 'config');
-    return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, dials, guided, diagnose }, hooks);
+    return this.#run(
+      'sweep',
+      { seeds: seeds ?? [0, 0], styles: style, without, dials: faultRates, guided, diagnose },
+      hooks,
+    );
   }
 
   /** Removes from a failed trial every action that the failure does not need. */
   async shrink(trial: FailedTrial, options: { maxRuns?: number } & Hooks<ShrinkProgress> = {}): Promise<ShrunkFailure> {
     const [rest, hooks] = split(options);
-    const { style = 'swarm', seed = 0, without = [], dials = '{}', guided = false } = shapes.failedTrial(trial);
+    const {
+      style = 'swarm',
+      seed = 0,
+      without = [],
+      dials = '{}',
+      faultRates = dials,
+      guided = false,
+    } = shapes.failedTrial(trial);
     const { maxRuns = DEFAULT_RUNS } = shapes.shrinking(rest, 'options');
     const diagnose = trial.diagnosis !== undefined;
-    return this.#run('shrink', { style, seed, without, dials, guided, diagnose, maxRuns }, hooks);
+    return this.#run('shrink', { style, seed, without, dials: faultRates, guided, diagnose, maxRuns }, hooks);
   }
 
   /**

@@ -39,7 +39,7 @@ pub enum ErrorCode {
     InvalidHistory,
     /// A server is in two groups of a partition, or a link joins a server to itself.
     InvalidLink,
-    /// A client history must be checked, but this build has no consistency checkers (feature `judges`).
+    /// A client history must be checked, but this build has no consistency checkers (feature `checkers`).
     NeedsJudges,
     /// The cluster's design does not support this; the message says what it lacks.
     UnsupportedByDesign,

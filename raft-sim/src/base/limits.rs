@@ -5,7 +5,7 @@ use super::time::Time;
 
 /// Most servers in a cluster: code `tooManyServers`.
 pub const MAX_SERVERS: usize = 25;
-/// Most messages in flight; what is sent beyond it is dropped, with an event that says so.
+/// Most messages in flight. Further messages are dropped, and an event reports each.
 pub const MAX_MESSAGES: usize = 20_000;
 /// Most steps in one script: code `invalidScenario`.
 pub const MAX_SCRIPT_STEPS: usize = 10_000;
@@ -23,11 +23,11 @@ pub const MAX_BRANCHES: usize = 1_000;
 pub const MAX_CONDITION_DEPTH: usize = 16;
 /// Largest seed: the largest integer that JavaScript holds exactly. Code `outOfRange`.
 pub const MAX_SEED: u64 = (1 << 53) - 1;
-/// Most trials of one sweep; more are for several shards: code `outOfRange`.
+/// Most trials of one sweep; split a larger one into shards: code `outOfRange`.
 pub const MAX_SWEEP_TRIALS: u64 = 100_000_000;
 /// Highest configurable rate of one kind of fault, per simulated minute: code `outOfRange`.
 pub const MAX_FAULTS_PER_MINUTE: u32 = 6_000;
-/// Most violations that are kept; the first ones are what matters.
+/// Most violations that are kept. Later ones are dropped.
 pub const MAX_VIOLATIONS: usize = 200;
 /// Most requests per second of the built-in load: code `outOfRange`.
 pub const MAX_LOAD_PER_SECOND: f64 = 100_000.0;
@@ -41,7 +41,7 @@ pub const MAX_LOAD_WEIGHT: u32 = 1_000_000;
 pub const MAX_CLIENT_RETRIES: u32 = 1_000;
 /// Slowest and fastest clock, in thousandths of real time: code `outOfRange`.
 pub const CLOCK_RATE_PERMILLE: core::ops::RangeInclusive<u32> = 1..=100_000;
-/// Longest history of clients in bytes: code `tooLarge`.
+/// Longest client history in bytes: code `tooLarge`.
 pub const MAX_HISTORY_BYTES: usize = 64 << 20;
 /// Most operations in a history: code `tooLarge`.
 pub const MAX_HISTORY_OPERATIONS: usize = 1_000_000;

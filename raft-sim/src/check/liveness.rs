@@ -42,7 +42,7 @@ impl Liveness {
         }
     }
 
-    /// Why it comes true, or where it is restricted.
+    /// Why it holds, and its limits.
     pub const fn why(self) -> &'static str {
         match self {
             Self::OneLeader => {

@@ -151,7 +151,7 @@ impl LoadConfig {
         Self { requests_per_second, ..Self::default() }
     }
 
-    /// A closed loop of so many clients.
+    /// A closed loop with this many clients.
     pub fn closed(clients: u32, operations: OperationMix) -> Self {
         Self { clients, operations, ..Self::default() }
     }

@@ -118,7 +118,7 @@ impl fmt::Display for Change<'_> {
     }
 }
 
-/// What a command says, without the session that it was sent in: `x=1`, `x += 1`, `x: 1 → 2`, `delete x`.
+/// The text of a command, without its session: `x=1`, `x += 1`, `x: 1 → 2`, `delete x`.
 pub fn command_text(bytes: &[u8]) -> String {
     let parsed = Command::parse(bytes).map(|command| command.change.to_string());
     parsed.unwrap_or_else(|| String::from_utf8_lossy(bytes).into_owned())

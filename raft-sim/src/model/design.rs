@@ -16,7 +16,7 @@ const COPY_EVERY: Time = Time(50_000);
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Design {
-    /// By Raft.
+    /// Raft.
     #[default]
     Raft,
     /// A primary, S1, answers a write when every server has it.

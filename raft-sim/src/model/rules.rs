@@ -17,8 +17,8 @@ pub enum WorldRule {
     CopyOnWrite,
     /// Writes that wait for the disk share one sync (dissertation §10.2). Without it each has its own, one after the other.
     GroupCommit,
-    /// A command that a client repeats is carried out once, because the state machine remembers the client's last one
-    /// (dissertation §6.3). Without it every copy in the log is carried out.
+    /// A retried command is applied once, because the state machine remembers each client's last command (dissertation
+    /// §6.3). Without this rule every copy in the log is applied.
     ClientSessions,
     /// A server answers a session read only once it has applied what the client has seen elsewhere. Without it the client
     /// may see an older state than before.
@@ -75,7 +75,7 @@ macro_rules! rule_names {
             /// All of them, those of Raft first.
             pub const ALL: &'static [Self] = &[$(Self::$rule,)* $(Self::$world,)*];
 
-            /// The rule of Raft, or else that of the world.
+            /// The Raft rule, or else the world rule.
             pub const fn rule(self) -> Result<Rule, WorldRule> {
                 match self {
                     $(Self::$rule => Ok(Rule::$rule),)*
@@ -128,7 +128,7 @@ impl RuleName {
         camel_case(self.name())
     }
 
-    /// The name in words joined by hyphens: `no-op`.
+    /// The name in kebab case: `no-op`.
     pub const fn name(self) -> &'static str {
         match self.rule() {
             Ok(rule) => rule.name(),
@@ -156,7 +156,7 @@ impl RuleName {
 /// Which rules of both kinds are on. All, by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RuleSet {
-    /// The safeguards of Raft.
+    /// The rules of Raft.
     pub raft: Rules,
     // One bit for each rule of the world that is off.
     world_off: u8,

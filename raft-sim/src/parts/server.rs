@@ -191,7 +191,7 @@ impl Server {
         self.disk.latency()
     }
 
-    /// Whether its disk says that writes are durable when they are not.
+    /// Whether its disk reports writes as durable when they are not.
     pub const fn disk_lies(&self) -> bool {
         self.disk.is_lying()
     }

@@ -17,7 +17,7 @@ pub enum Breaks {
     Invariant(Invariant),
     /// A liveness property, checked when the script ends: `L1` to `L5`.
     Liveness(Liveness),
-    /// A health property, checked by the monitor in [`crate::conduct`]: `C1` to `C9`.
+    /// A health property, checked by the monitor in [`crate::health`]: `C1` to `C9`.
     Habit(Habit),
     /// A consistency level of the client history: `linearizable`, `sequential`, `monotonic-reads` and so on.
     Level(Level),
@@ -26,7 +26,7 @@ pub enum Breaks {
 }
 
 impl Breaks {
-    /// Everything that can be named.
+    /// Every property that can be named.
     pub fn all() -> impl Iterator<Item = Self> {
         let invariants = Invariant::ALL.iter().copied().map(Self::Invariant);
         // Leader stability is checked while other servers rejoin, not at the end of a script.
@@ -37,7 +37,7 @@ impl Breaks {
         invariants.chain(liveness).chain(health).chain(levels).chain([Self::Expectation])
     }
 
-    /// What has this name.
+    /// The property with this name.
     pub fn parse(name: &str) -> Result<Self, SimError> {
         Self::all().find(|known| known.id() == name).ok_or_else(|| Self::unknown(name))
     }

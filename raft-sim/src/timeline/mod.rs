@@ -1,4 +1,4 @@
-//! Any moment of a run, and every branch of it.
+//! Seeking and branching in a run.
 //!
 //! A run is stored as its actions, its event stream and a few checkpoints. Seeking replays from the nearest earlier
 //! checkpoint. An action in the past creates a new branch and leaves the old one unchanged.
@@ -86,7 +86,7 @@ struct Intervention {
 }
 
 impl Timeline {
-    /// A run of a scenario with all rules as it says.
+    /// Starts a run of a scenario, with the rules that the scenario sets.
     pub fn new(scenario: Scenario) -> Result<Self, SimError> {
         Self::begin(scenario)
     }
@@ -98,7 +98,7 @@ impl Timeline {
 }
 
 impl<W: Course> Timeline<W> {
-    /// A run of a scenario in the world that its servers' design asks for.
+    /// Starts a run of a scenario in the simulation that its design requires.
     pub fn begin(scenario: Scenario) -> Result<Self, SimError> {
         scenario.validate()?;
         let scenario = Arc::new(scenario);
@@ -127,7 +127,7 @@ impl<W: Course> Timeline<W> {
         })
     }
 
-    /// What is run.
+    /// The scenario of the run.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -163,7 +163,7 @@ impl<W: Course> Timeline<W> {
         self.branch().events.range(from.0 as usize..end)
     }
 
-    /// An event of the branch, even one that is still to come.
+    /// An event of the branch, even one after the current step.
     pub fn event(&self, id: EventId) -> Option<Event<W::Kind>> {
         self.branch().events.get(id)
     }
@@ -184,7 +184,7 @@ impl<W: Course> Timeline<W> {
 
     /// The branch's markers from an event on, each with the highest term started by then. Commits are numerous and
     /// included only if `commits` is set.
-    pub fn landmarks(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
+    pub fn markers(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
         let branch = self.branch();
         let events = branch.events.pick(branch.landmarks.since(since, commits));
         events.map(|(id, event)| (id, branch.landmarks.term_at(id), event))
@@ -235,7 +235,7 @@ impl<W: Course> Timeline<W> {
         max_steps
     }
 
-    /// Executes steps until the condition holds, at most `max_steps`. Whether it holds.
+    /// Executes steps until the condition holds, at most `max_steps`. Returns whether it holds.
     pub fn run_until(&mut self, condition: &Condition, max_steps: usize) -> bool {
         for _ in 0..max_steps {
             if self.world.holds(condition) {
@@ -248,7 +248,7 @@ impl<W: Course> Timeline<W> {
         self.world.holds(condition)
     }
 
-    /// Executes steps until the script is over, at most `max_steps`. Whether it is.
+    /// Executes steps until the script is over, at most `max_steps`. Returns whether it is over.
     pub fn run_script(&mut self, max_steps: usize) -> bool {
         for _ in 0..max_steps {
             if self.world.script().is_over() || !self.step() {
@@ -268,7 +268,7 @@ impl<W: Course> Timeline<W> {
 
     /// Replays the current branch from its start to the current moment, and calls `visit` with the world and the events
     /// of every step.
-    pub fn retrace(&self, mut visit: impl FnMut(&W, &[Event<W::Kind>])) {
+    pub fn for_each_step(&self, mut visit: impl FnMut(&W, &[Event<W::Kind>])) {
         let branch = self.branch();
         let mut world = branch.checkpoints.before(0).clone();
         let mut events = Vec::new();
@@ -327,7 +327,7 @@ impl<W: Course> Timeline<W> {
         branch.events.last_step_at(time).unwrap_or(branch.head_step)
     }
 
-    /// Carries out an action now. In the past, or when the branch is not at its end, it opens a new branch.
+    /// Applies an action now. At a past step, this starts a new branch.
     pub fn act(&mut self, action: &Action) -> Result<ActOutcome, SimError> {
         self.world.check(action)?;
         if self.world.steps() < self.branch().head_step {

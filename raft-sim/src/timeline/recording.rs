@@ -16,7 +16,7 @@ use crate::world::simulation::Course;
 /// The version of recordings that this build writes and reads.
 const VERSION: u32 = 1;
 
-/// A run with all its branches, as data. `A`, `S`: how its actions and its scenario are held.
+/// A run with all its branches, as data. `A` and `S` are the types of its actions and its scenario.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Recording<A = RecordedAction, S = Scenario> {
@@ -41,7 +41,7 @@ pub(super) struct RecordedBranch<A = RecordedAction> {
     pub(super) actions: Vec<A>,
 }
 
-/// An action from outside, with the number of steps before it and its time.
+/// An external action, with its time and the number of steps before it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RecordedAction {
@@ -67,7 +67,7 @@ impl<W: Course> Timeline<W> {
         self.record_as(RawValue::NULL, |_| Vec::<&RawValue>::new())
     }
 
-    /// What is run, as JSON text.
+    /// The scenario of the run.
     pub fn written_scenario(&self) -> &RawValue {
         self.written.get_or_init(|| written(&*self.scenario))
     }
@@ -121,7 +121,7 @@ impl Recording {
         check_version(self.version, VERSION, "recordings")
     }
 
-    /// What was run.
+    /// The scenario of the run.
     pub const fn scenario(&self) -> &Scenario {
         &self.scenario
     }

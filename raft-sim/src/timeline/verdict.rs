@@ -7,24 +7,24 @@ use crate::world::simulation::Course;
 impl Scenario {
     /// The ways in which a run deviated from its scenario, as text. Empty if it went as expected.
     ///
-    /// Every expectation must hold. With the experiment's rule on, no invariant may be violated, and the property in
+    /// Every expectation must hold. With the scenario's rule on, no invariant may be violated, and the property in
     /// `breaks` must hold. With the rule off, that property must be violated. A scenario with `breaks` but no rule
     /// leaves Raft's fault model, and must violate the property.
     pub fn problems(&self, world: &impl Course) -> Vec<String> {
-        let mut problems = self.problems_but_contradictions(world);
+        let mut problems = self.problems_without_violations(world);
         if !self.is_rule_off(world) {
             problems.extend(world.contradictions());
         }
         problems
     }
 
-    /// Whether this run is without the rule that the experiment is about, so that invariants may be violated.
+    /// Whether the rule that the scenario demonstrates is off, so that invariants may be violated.
     pub fn is_rule_off(&self, world: &impl Course) -> bool {
         self.rule.map_or(self.breaks.is_some(), |rule| !world.rules().has(rule))
     }
 
-    /// The same without the invariant violations, for callers that have them as data.
-    pub fn problems_but_contradictions(&self, world: &impl Course) -> Vec<String> {
+    /// The problems without the invariant violations, for callers that have those as data.
+    pub fn problems_without_violations(&self, world: &impl Course) -> Vec<String> {
         let mut problems = Vec::new();
         let script = world.script();
         if !script.is_over() {

@@ -16,9 +16,9 @@ use crate::world::script_runner::Cursor;
 
 /// A run of a scenario, on Raft or on another design.
 pub enum Lab {
-    /// Servers that follow Raft.
+    /// Servers that run Raft.
     Raft(Box<Timeline>),
-    /// Servers that follow another design.
+    /// Servers that run a baseline design.
     Contrast(Box<Timeline<ContrastWorld>>),
 }
 
@@ -51,7 +51,7 @@ impl Lab {
         of_either!(self, timeline => _ = timeline.advance_to(time, max_steps));
     }
 
-    /// Carries out an action now.
+    /// Applies an action now.
     pub fn act(&mut self, action: &Action) -> Result<ActOutcome, SimError> {
         of_either!(self, timeline => timeline.act(action))
     }

@@ -24,7 +24,7 @@ pub struct Cursor {
     results: Vec<Expected>,
 }
 
-/// How an expectation turned out.
+/// The result of an expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expected {
     /// The line of the script, from 0.
@@ -70,7 +70,7 @@ impl Cursor {
         &self.results
     }
 
-    /// What a line expects, given the rules that are on.
+    /// The condition that a line expects under the current rules.
     pub fn expected<'a>(&self, line: &'a ScriptStep, rules: RuleSet) -> Option<&'a Condition> {
         if self.is_off(rules) { line.expect_off.as_ref() } else { line.expect.as_ref() }
     }

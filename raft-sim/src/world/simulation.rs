@@ -12,7 +12,7 @@ use crate::scenario::expected_violation::Breaks;
 use crate::world::script_runner::Cursor;
 
 /// A deterministic simulation that advances in numbered steps, so that any moment of a run can be revisited.
-/// [`World`](crate::World) simulates Raft, and [`ContrastWorld`](crate::ContrastWorld) the baseline designs.
+/// [`World`](crate::World) simulates Raft, and [`BaselineWorld`](crate::BaselineWorld) the baseline designs.
 pub trait Course: Clone {
     /// The type of its event kinds.
     type Kind: Packed;
@@ -20,7 +20,7 @@ pub trait Course: Clone {
     /// The start of a scenario. The error says what this world cannot do.
     fn begin(scenario: &Scenario) -> Result<Self, SimError>;
 
-    /// The present moment.
+    /// The current simulated time.
     fn now(&self) -> Time;
 
     /// Number of steps so far.
@@ -39,16 +39,16 @@ pub trait Course: Clone {
     /// Whether an action is possible now.
     fn check(&self, action: &Action) -> Result<(), SimError>;
 
-    /// Carries out an action as a step of its own, at `time` if that is later than now. A refused action changes nothing.
+    /// Applies an action as a separate step, at `time` if that is later than now. A refused action changes nothing.
     fn act(&mut self, action: &Action, time: Time, out: &mut Vec<Event<Self::Kind>>) -> Result<ActOutcome, SimError>;
 
-    /// Carries out an action that [`Course::check`] allows within the current step, and runs the checkers.
+    /// Applies an action that [`Self::check`] allows within the current step, and runs the checkers.
     fn carry_out(&mut self, action: &Action);
 
     /// The violations that its checkers have found so far, as text.
     fn contradictions(&self) -> Vec<String>;
 
-    /// Whether the violation that an experiment expects has occurred. Evaluated when the script is over.
+    /// Whether the violation that a scenario expects has occurred. Evaluated when the script is over.
     fn is_broken(&self, breaks: Breaks) -> bool;
 
     /// Whether a condition is true now.
@@ -63,7 +63,7 @@ pub trait Course: Clone {
     /// The script, for the script runner.
     fn script_mut(&mut self) -> &mut Cursor;
 
-    /// Notes that an expectation was decided: its number and whether it held.
+    /// Records the result of an expectation: its number and whether it held.
     fn note_expected(&mut self, number: u32, held: bool);
 
     /// The timeline marker for an event, if a user may want to jump to it.

@@ -11,7 +11,7 @@ use crate::operation::history;
 
 #[wasm_bindgen]
 impl Simulation {
-    /// The present moment as a flat array; `frameLayout` names its numbers.
+    /// The current state as a flat array; `frameLayout` names its numbers.
     pub fn frame(&self) -> Vec<f64> {
         frame::encode(&self.timeline)
     }
@@ -22,13 +22,13 @@ impl Simulation {
         to_js(&frame::FrameLayout::default())
     }
 
-    /// A stretch of a server's log; of a crashed server's disk.
+    /// A range of a server's log. For a crashed server it comes from the disk.
     #[wasm_bindgen(unchecked_return_type = "LogWindow")]
     pub fn log(&self, server: u32, first_index: u32, count: u32) -> JsResult<JsValue> {
         to_js(&views::log(self.server(server)?, first_index, count))
     }
 
-    /// Everything about one server.
+    /// The state of one server.
     #[wasm_bindgen(unchecked_return_type = "ServerRecord")]
     pub fn inspect(&self, server: u32) -> JsResult<JsValue> {
         to_js(&views::server(self.timeline.world(), self.server(server)?))
@@ -46,7 +46,7 @@ impl Simulation {
         to_js(&views::messages(self.timeline.world(), payloads))
     }
 
-    /// At most `limit` events from one on, up to the present moment.
+    /// At most `limit` events from an id on, up to the current step.
     #[wasm_bindgen(unchecked_return_type = "EventRecord[]")]
     pub fn events(&self, first_id: u32, limit: u32) -> JsResult<JsValue> {
         let events = self.timeline.events(EventId(first_id), limit as usize);
@@ -54,8 +54,9 @@ impl Simulation {
         to_js(&events)
     }
 
-    /// Of the events from `since` to before `until`, the latest `limit` that fit: at this `server`, about this `message`, about one
-    /// between the servers `a` and `b`, of one of the `kinds` (with spaces between them). What is 0 or empty is not asked for.
+    /// The latest `limit` matching events from `since` to before `until`. They can be filtered by `server`, by
+    /// `message`, by messages between the servers `a` and `b`, and by `kinds` (separated by spaces). A filter that is 0
+    /// or empty matches everything.
     #[wasm_bindgen(js_name = lastEvents, unchecked_return_type = "EventRecord[]")]
     #[allow(clippy::too_many_arguments, reason = "numbers cross the boundary as they are; the wrapper names them")]
     pub fn last_events(
@@ -98,55 +99,54 @@ impl Simulation {
         to_js(&views)
     }
 
-    /// What the checker found, up to the present moment.
+    /// The violations that the checker has found up to the current step.
     #[wasm_bindgen(unchecked_return_type = "ViolationRecord[]")]
     pub fn violations(&self) -> JsResult<JsValue> {
         to_js(&views::violations(self.timeline.world()))
     }
 
-    /// What a reader may want to jump to, on the whole branch from an event on, at most `limit`; commitments only if they are
-    /// wanted.
+    /// At most `limit` timeline markers of the whole branch, from an event on. Commits are included only on request.
     #[wasm_bindgen(unchecked_return_type = "MarkerRecord[]")]
     pub fn markers(&self, since: u32, commits: bool, limit: u32) -> JsResult<JsValue> {
         to_js(&views::markers(&self.timeline, EventId(since), commits, limit as usize))
     }
 
-    /// The event that decided the highest committed entry, up to the present moment.
+    /// The event that first committed the highest committed entry, up to the current step.
     #[wasm_bindgen(js_name = lastDecision)]
     pub fn last_decision(&self) -> Option<u32> {
         self.timeline.last_decision().map(|event| event.0)
     }
 
-    /// When anybody committed on the whole branch, in milliseconds: the first time in each window of this length.
+    /// The time of the first commit in each window of this length, in milliseconds, over the whole branch.
     #[wasm_bindgen(js_name = commitTimes)]
     pub fn commit_times(&self, window_ms: f64) -> JsResult<Vec<f64>> {
         Ok(self.timeline.commit_times(time(window_ms)?).map(Time::ms).collect())
     }
 
-    /// The expectations of the scenario, as far as they are decided.
+    /// The expectations of the scenario, with their results so far.
     #[wasm_bindgen(unchecked_return_type = "ExpectationView[]")]
     pub fn expectations(&self) -> JsResult<JsValue> {
         to_js(&views::expectations(self.timeline.world()))
     }
 
-    /// All runs of the experiment: with its variants, with and without its rule.
+    /// The runs of the scenario and its variants, each with and without its rule.
     #[wasm_bindgen(unchecked_return_type = "Run[]")]
     pub fn runs(&self) -> JsResult<JsValue> {
         to_js(&self.timeline.scenario().runs().collect::<Vec<_>>())
     }
 
-    /// What did not go as the scenario says, up to the present moment, for a person to read; without the violations.
+    /// Describes how the run has deviated from its scenario up to the current step, apart from violations.
     pub fn problems(&self) -> Vec<String> {
         self.timeline.scenario().problems_but_contradictions(self.timeline.world())
     }
 
-    /// Whether violations are among the problems: not where the rule is off that the experiment is about.
+    /// Whether violations count as problems. They do not if the rule that the scenario demonstrates is off.
     #[wasm_bindgen(js_name = mayNotBreak)]
     pub fn may_not_break(&self) -> bool {
         !self.timeline.scenario().is_rule_off(self.timeline.world())
     }
 
-    /// What is run, as the JSON text of a `Scenario`.
+    /// The scenario of the run, as JSON text.
     #[wasm_bindgen(js_name = writtenScenario)]
     pub fn written_scenario(&self) -> String {
         self.timeline.written_scenario().get().into()
@@ -158,25 +158,25 @@ impl Simulation {
         self.timeline.world().script().position() as u32
     }
 
-    /// How many lines of the script were carried out: fewer than are done if it went wrong.
+    /// How many lines of the script were executed. After a line fails, the rest are done but not executed.
     #[wasm_bindgen(js_name = linesCarriedOut)]
     pub fn lines_carried_out(&self) -> u32 {
         self.timeline.world().script().carried_out() as u32
     }
 
-    /// What clients asked for, from operation `first_id` on, at most `limit` of them, in the order of their calls.
+    /// At most `limit` client operations from `first_id` on, in the order of their calls.
     #[wasm_bindgen(unchecked_return_type = "OperationView[]")]
     pub fn history(&self, first_id: u32, limit: u32) -> JsResult<JsValue> {
         to_js(&history(self.timeline.world().operations(), first_id, limit))
     }
 
-    /// What was measured up to the present position, in windows of this length.
+    /// The metrics up to the current step, in windows of this length.
     #[wasm_bindgen(unchecked_return_type = "MetricsReport")]
     pub fn metrics(&self, window_ms: f64) -> JsResult<JsValue> {
         to_js(&Metrics::of(&self.timeline, time(window_ms)?))
     }
 
-    /// The names of what a reader sees, in the words of the paper and in those of etcd.
+    /// The names of messages, roles and variables in the Raft paper and in etcd.
     #[wasm_bindgen(unchecked_return_type = "Vocabularies")]
     pub fn vocabularies() -> JsResult<JsValue> {
         to_js(&vocabulary::Vocabularies::default())
@@ -188,7 +188,7 @@ impl Simulation {
         to_js(&views::rules(self.timeline.world()))
     }
 
-    /// A hash of everything that can still make a difference, as 16 hex digits; equal on every machine.
+    /// A hash of all state that can affect the future, as 16 hex digits; equal on every machine.
     #[wasm_bindgen(js_name = stateHash)]
     pub fn state_hash(&self) -> String {
         format!("{:016x}", self.timeline.world().state_hash())

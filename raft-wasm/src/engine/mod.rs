@@ -1,4 +1,4 @@
-//! The engine: a live cluster under the reader's hand.
+//! The engine: a live cluster that the user controls.
 
 #[cfg(feature = "debug")]
 mod debug;
@@ -43,7 +43,7 @@ impl Simulation {
         Ok(Self { timeline: Timeline::new(scenario).map_err(thrown)? })
     }
 
-    /// The run with all its branches, as JSON text; [`Replaying`] runs it again.
+    /// The run with all its branches, as JSON text; [`Replaying`] replays it.
     pub fn save(&self) -> JsResult<String> {
         json_text(&self.timeline.document())
     }
@@ -53,7 +53,7 @@ impl Simulation {
         json_text(&self.timeline.outline())
     }
 
-    /// At most `limit` actions of a branch from one on, as the JSON text of a list. An unknown branch has none.
+    /// At most `limit` actions of a branch from a position on, as a JSON list. An unknown branch has none.
     pub fn actions(&self, branch: usize, since: usize, limit: usize) -> JsResult<String> {
         let all = self.timeline.branches().get(branch).into_iter().flat_map(raft_sim::Branch::written_actions);
         json_text(&all.skip(since).take(limit).collect::<Vec<_>>())
@@ -63,7 +63,7 @@ impl Simulation {
 /// Time.
 #[wasm_bindgen]
 impl Simulation {
-    /// Executes the next step; on a recorded stretch the recorded one. `false`: nothing is left to happen.
+    /// Executes the next step, or replays it if it is already recorded. Returns `false` if nothing is scheduled.
     pub fn step(&mut self) -> bool {
         self.timeline.step()
     }
@@ -87,18 +87,18 @@ impl Simulation {
         to_js(&views::RunOutcome { held, steps: self.timeline.world().steps() - before })
     }
 
-    /// Executes steps until the script is over, at most `max_steps`. Whether it is.
+    /// Executes steps until the script is over, at most `max_steps`. Returns whether it is over.
     #[wasm_bindgen(js_name = runScript)]
     pub fn run_script(&mut self, max_steps: u32) -> bool {
         self.timeline.run_script(max_steps as usize)
     }
 
-    /// Looks at the moment after `step` steps of the current branch.
+    /// Goes to the state after `step` steps of the current branch.
     pub fn seek(&mut self, step: u32) -> JsResult<()> {
         self.timeline.seek(step).map_err(thrown)
     }
 
-    /// Looks at a time of the current branch.
+    /// Goes to a time on the current branch.
     #[wasm_bindgen(js_name = seekTime)]
     pub fn seek_time(&mut self, time_ms: f64) -> JsResult<()> {
         self.timeline.seek_time(time(time_ms)?).map_err(thrown)
@@ -120,13 +120,13 @@ impl Simulation {
 /// Acting.
 #[wasm_bindgen]
 impl Simulation {
-    /// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
+    /// Applies an action now. At a past step, this starts a new branch and keeps the old one.
     #[wasm_bindgen(unchecked_return_type = "ActOutcome")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> JsResult<JsValue> {
         act::apply(&mut self.timeline, action, refusal_details)
     }
 
-    /// Opens a branch at the present moment; returns its number.
+    /// Starts a branch at the current step and returns its id.
     pub fn fork(&mut self) -> JsResult<u32> {
         Ok(self.timeline.fork().map_err(thrown)?.0 as u32)
     }
@@ -137,7 +137,7 @@ impl Simulation {
         to_js(&views::branches(&self.timeline))
     }
 
-    /// Looks at another branch: at its end, or after `step` steps.
+    /// Goes to another branch: to its end, or to `step`.
     #[wasm_bindgen(js_name = switchBranch)]
     pub fn switch_branch(&mut self, id: u32, step: Option<u32>) -> JsResult<()> {
         self.timeline.switch_branch(BranchId(id as usize), step).map_err(thrown)

@@ -8,7 +8,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use super::Simulation;
 use crate::boundary::{JsResult, thrown};
 
-/// What [`Simulation::save`] returned, or a scenario, read and run a slice at a time: a page has other things to do meanwhile.
+/// A recording from [`Simulation::save`], or a scenario, that is parsed and replayed in batches, so that the page stays
+/// responsive.
 #[wasm_bindgen]
 pub struct Replaying {
     stage: Stage,
@@ -25,24 +26,25 @@ enum Stage {
 
 #[wasm_bindgen]
 impl Replaying {
-    /// One that waits for the JSON text of a recording, or of a scenario.
+    /// Starts an empty replay, which expects the JSON text of a recording or a scenario.
     pub fn create(is_scenario: bool) -> Self {
         Self { stage: Stage::Arriving { text: String::new(), is_scenario } }
     }
 
-    /// Takes the next part of the text, until it is first asked to advance.
+    /// Appends the next chunk of the text. Call it only before the first `advance`.
     pub fn append(&mut self, part: &str) {
         if let Stage::Arriving { text, .. } = &mut self.stage {
             text.push_str(part);
         }
     }
 
-    /// Reads about so many lines or actions, or executes at most so many steps. Whether nothing is left to do.
+    /// Parses about this many lines or actions, or executes at most this many steps. Returns whether the replay is
+    /// complete.
     pub fn advance(&mut self, steps: u32) -> JsResult<bool> {
         self.stage.advance(steps as usize).map_err(thrown)
     }
 
-    /// The run at the moment at which it was kept; that of a scenario at its start.
+    /// Returns the run at the step at which it was saved. A scenario is at its start.
     pub fn finish(self) -> JsResult<Simulation> {
         Ok(Simulation { timeline: self.stage.finish().map_err(thrown)? })
     }

@@ -8,7 +8,7 @@ use super::views::as_record;
 
 type Names = Vec<(&'static str, &'static str)>;
 
-/// Both vocabularies.
+/// The names that the Raft paper uses and those that etcd uses.
 #[derive(Serialize, Tsify)]
 pub(crate) struct Vocabularies {
     paper: VocabularyView,
@@ -27,7 +27,7 @@ pub(crate) struct VocabularyView {
     #[serde(serialize_with = "as_record")]
     #[tsify(type = "Record<'probe' | 'replicate' | 'snapshot', string>")]
     progress: Names,
-    /// What a server keeps, by the paper's names.
+    /// The state variables of a server, keyed by the paper's names.
     #[serde(serialize_with = "as_record")]
     #[tsify(type = "Record<string, string>")]
     state: Names,

@@ -12,7 +12,7 @@ use crate::act;
 use crate::boundary::{JsResult, json_text, thrown, time, to_js};
 use crate::operation::history;
 
-/// Servers of another design and their timeline; like `Simulation`, as far as they have the same.
+/// A cluster of a baseline design and its timeline. It has the methods of `Simulation` that apply to it.
 #[wasm_bindgen]
 pub struct ContrastSimulation {
     timeline: Timeline<ContrastWorld>,
@@ -27,7 +27,7 @@ impl ContrastSimulation {
         Ok(Self { timeline })
     }
 
-    /// What [`ContrastSimulation::save`] returned.
+    /// Opens a recording from [`ContrastSimulation::save`].
     pub fn load(json: &str) -> JsResult<Self> {
         let timeline = Recording::parse(json).and_then(|recording| Timeline::repeat(&recording)).map_err(thrown)?;
         Ok(Self { timeline })
@@ -38,7 +38,7 @@ impl ContrastSimulation {
         json_text(&self.timeline.document())
     }
 
-    /// Executes the next step; on a recorded stretch the recorded one. `false`: nothing is left to happen.
+    /// Executes the next step, or replays it if it is already recorded. Returns `false` if nothing is scheduled.
     pub fn step(&mut self) -> bool {
         self.timeline.step()
     }
@@ -49,12 +49,12 @@ impl ContrastSimulation {
         Ok(self.timeline.advance_to(time(time_ms)?, max_steps as usize) as u32)
     }
 
-    /// Looks at the moment after `step` steps of the current branch.
+    /// Goes to the state after `step` steps of the current branch.
     pub fn seek(&mut self, step: u32) -> JsResult<()> {
         self.timeline.seek(step).map_err(thrown)
     }
 
-    /// Looks at a time of the current branch.
+    /// Goes to a time on the current branch.
     #[wasm_bindgen(js_name = seekTime)]
     pub fn seek_time(&mut self, time_ms: f64) -> JsResult<()> {
         self.timeline.seek_time(time(time_ms)?).map_err(thrown)
@@ -72,25 +72,25 @@ impl ContrastSimulation {
         Ok(self.timeline.step_at(time(time_ms)?))
     }
 
-    /// Carries out an action now. In the past it opens a new branch and leaves the old one untouched.
+    /// Applies an action now. At a past step, this starts a new branch and keeps the old one.
     #[wasm_bindgen(unchecked_return_type = "ActOutcome")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> JsResult<JsValue> {
         act::apply(&mut self.timeline, action, |_, _| None)
     }
 
-    /// Looks at another branch: at its end, or after `step` steps.
+    /// Goes to another branch: to its end, or to `step`.
     #[wasm_bindgen(js_name = switchBranch)]
     pub fn switch_branch(&mut self, id: u32, step: Option<u32>) -> JsResult<()> {
         self.timeline.switch_branch(BranchId(id as usize), step).map_err(thrown)
     }
 
-    /// The present moment.
+    /// The current state.
     #[wasm_bindgen(unchecked_return_type = "ContrastView")]
     pub fn view(&self) -> JsResult<JsValue> {
         to_js(&view(&self.timeline))
     }
 
-    /// At most `limit` events from one on, up to the present moment.
+    /// At most `limit` events from an id on, up to the current step.
     #[wasm_bindgen(unchecked_return_type = "ContrastEventView[]")]
     pub fn events(&self, first_id: u32, limit: u32) -> JsResult<JsValue> {
         let events = self.timeline.events(EventId(first_id), limit as usize);
@@ -98,25 +98,25 @@ impl ContrastSimulation {
         to_js(&events)
     }
 
-    /// At most `limit` operations of clients from one on, in the order of their calls, as they are at the present moment.
+    /// At most `limit` client operations from an id on, in the order of their calls, as of the current step.
     #[wasm_bindgen(unchecked_return_type = "OperationView[]")]
     pub fn history(&self, first_id: u32, limit: u32) -> JsResult<JsValue> {
         to_js(&history(self.timeline.world().operations(), first_id, limit))
     }
 
-    /// What the run has cost so far and what it gave, in windows of this length. The run is repeated for that.
+    /// The metrics of the run so far, in windows of this length. Computing them replays the run.
     #[wasm_bindgen(unchecked_return_type = "MetricsReport")]
     pub fn metrics(&self, window_ms: f64) -> JsResult<JsValue> {
         to_js(&Metrics::of_other_design(&self.timeline, time(window_ms)?))
     }
 
-    /// What is run.
+    /// The scenario of the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> JsResult<JsValue> {
         to_js(self.timeline.scenario())
     }
 
-    /// A hash of everything that can still make a difference, as 16 hex digits; equal on every machine.
+    /// A hash of all state that can affect the future, as 16 hex digits; equal on every machine.
     #[wasm_bindgen(js_name = stateHash)]
     pub fn state_hash(&self) -> String {
         format!("{:016x}", self.timeline.world().state_hash())
@@ -129,12 +129,12 @@ impl ContrastSimulation {
     }
 }
 
-/// Servers of another design at one moment.
+/// The state of a baseline cluster at one step.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ContrastView {
     time_ms: f64,
-    /// Moment of the next step; `null` when nothing is left to happen.
+    /// The time of the next step; `null` if nothing is scheduled.
     #[tsify(type = "number | null")]
     next_ms: Option<f64>,
     /// The latest time of this branch that was shown.
@@ -146,7 +146,7 @@ pub(crate) struct ContrastView {
     servers: Vec<ContrastServerView>,
     /// In flight, oldest first.
     messages: Vec<ContrastMessageView>,
-    /// Links over which nothing goes, each as sender and receiver.
+    /// The links that are cut, each as sender and receiver.
     #[tsify(type = "[from: number, to: number][]")]
     cut: Vec<(f64, f64)>,
     /// How many operations clients have called.
@@ -165,15 +165,15 @@ pub(crate) struct ContrastServerView {
     #[tsify(type = "'up' | 'crashed' | 'paused'")]
     status: &'static str,
     is_primary: bool,
-    /// Under which primary it lives, by number; `null` where there is no primary.
+    /// The epoch of the primary that it follows; `null` in a design without a primary.
     #[tsify(type = "number | null")]
     epoch: Option<f64>,
-    /// Its own copies.
+    /// Its keys and values.
     #[tsify(type = "Record<string, string>")]
     state: BTreeMap<String, String>,
 }
 
-/// A message between servers of another design.
+/// A message between servers of a baseline design.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ContrastMessageView {
@@ -189,7 +189,7 @@ pub(crate) struct ContrastMessageView {
     arrives_ms: Option<f64>,
 }
 
-/// Something that happened.
+/// An event of a baseline design.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ContrastEventView {
@@ -203,7 +203,7 @@ pub(crate) struct ContrastEventView {
     server: Option<f64>,
     /// In English.
     sentence: String,
-    /// What it is about, if that matters to a reader; for sentences in other languages.
+    /// The data of an event that is shown to users, from which its text is formatted.
     #[tsify(type = "ContrastFact | null")]
     fact: Option<ContrastFact>,
 }

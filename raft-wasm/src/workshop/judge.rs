@@ -38,15 +38,15 @@ pub(crate) struct HistoryReport {
     levels: Vec<LevelReport>,
 }
 
-/// Whether a history can be explained at a level of consistency.
+/// Whether a history satisfies a consistency level.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct LevelReport {
     level: Level,
-    /// It can, it cannot, or the budget was used up first.
+    /// Whether the level holds, is violated, or the search budget ran out first.
     #[tsify(type = "'holds' | 'violated' | 'exhausted'")]
     verdict: &'static str,
-    /// About which key, if it is about one.
+    /// The key, if the verdict concerns only one.
     #[serde(skip_serializing_if = "Option::is_none")]
     key: Option<String>,
     /// The numbers of the operations that contradict each other, or of which none can come next.
@@ -68,10 +68,10 @@ struct LevelReport {
 /// An order of operations that explains what clients saw.
 #[derive(Serialize, Tsify)]
 struct OrderReport {
-    /// Of which key; without one, of all.
+    /// The key. Absent if the order covers all keys.
     #[serde(skip_serializing_if = "Option::is_none")]
     key: Option<String>,
-    /// The numbers of the operations.
+    /// The ids of the operations.
     operations: Vec<u64>,
 }
 
@@ -138,7 +138,7 @@ struct ParsedOperation {
     location: OperationLocation,
 }
 
-/// Reads a history file without checking it. The arguments are those of `Judging.ofHistory`.
+/// Reads a history file without checking it. The arguments are those of `ofHistory`.
 #[wasm_bindgen(js_name = readHistory, unchecked_return_type = "ParsedHistory")]
 pub fn read_history(
     text: &[u8],
@@ -230,8 +230,8 @@ impl Judging {
         Self::begin(Source::File(parse(text, initial, model, nil_matches_any)?), level.as_deref(), budget)
     }
 
-    /// What clients saw in a recording up to the moment that it shows, whatever design its servers follow. An operation has the
-    /// number of its place in the history.
+    /// Checks the client history of a recording of any design, up to its current step. An operation's id is its
+    /// position in the history.
     #[wasm_bindgen(js_name = ofRecording)]
     pub fn of_recording(json: &str, level: Option<String>, budget: Option<f64>) -> JsResult<Self> {
         let recording = Recording::parse(json).map_err(thrown)?;

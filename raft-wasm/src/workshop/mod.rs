@@ -1,7 +1,7 @@
-//! The workshop: what takes long or is seldom needed.
+//! The workshop: long-running and rarely used tools.
 //!
-//! A class whose name ends in *-ing* is work under way. Its `advance` does a little of it, so that whoever calls it can tell how
-//! far it is, or stop; `free` gives it up.
+//! A class whose name ends in *-ing* is a task in progress. Its `advance` does one batch of work, so that the caller
+//! can report progress or stop; `free` cancels it.
 
 mod contrast;
 mod explorer;

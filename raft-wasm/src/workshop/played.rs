@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::boundary::{JsResult, thrown, to_js};
 
-/// Any scenario on its way to the end of its script, whatever design its servers follow.
+/// A scenario of any design that is being run to the end of its script.
 #[wasm_bindgen]
 pub struct Playing {
     lab: Lab,
@@ -20,7 +20,7 @@ impl Playing {
         Ok(Self { lab: Scenario::parse(json).and_then(Lab::new).map_err(thrown)? })
     }
 
-    /// Executes at most `steps` steps. `false`: the script is over, or nothing is left to happen.
+    /// Executes at most `steps` steps. Returns `false` if the script is over or nothing is scheduled.
     pub fn advance(&mut self, steps: u32) -> bool {
         let before = self.lab.steps();
         !self.lab.run_script(steps as usize) && self.lab.steps() > before
@@ -31,7 +31,7 @@ impl Playing {
         self.lab.steps()
     }
 
-    /// How it went.
+    /// The result of the run.
     #[wasm_bindgen(unchecked_return_type = "PlayedScenario")]
     pub fn report(&self) -> JsResult<JsValue> {
         let lab = &self.lab;
@@ -48,7 +48,7 @@ impl Playing {
     }
 }
 
-/// All runs of an experiment, whatever design its servers follow: with its variants, with and without its rule.
+/// The runs of a scenario of any design and of its variants, each with and without its rule.
 #[wasm_bindgen(js_name = scenarioRuns, unchecked_return_type = "Run[]")]
 pub fn scenario_runs(json: &str) -> JsResult<JsValue> {
     to_js(&Scenario::parse(json).map_err(thrown)?.runs().collect::<Vec<_>>())
@@ -63,14 +63,14 @@ pub(crate) struct PlayedScenario {
     time_ms: f64,
     /// Whether every line of the script was done.
     is_over: bool,
-    /// What did not go as the scenario says; empty if all went well.
+    /// How the run deviated from its scenario; empty if it did not.
     problems: Vec<String>,
     expectations: Vec<ExpectationOutcome>,
     trace_hash: String,
     state_hash: String,
 }
 
-/// How an expectation of a scenario turned out.
+/// The result of an expectation of a scenario.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ExpectationOutcome {
@@ -78,7 +78,7 @@ pub(crate) struct ExpectationOutcome {
     line: usize,
     held: bool,
     step: u32,
-    /// What stood in the way, if not the condition itself.
+    /// Why the script step failed, if not because of the condition.
     #[tsify(type = "string | null")]
     problem: Option<String>,
 }

@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use super::{rules, style};
 use crate::boundary::{JsResult, thrown, to_js};
 
-/// A sweep under way.
+/// A sweep in progress.
 #[wasm_bindgen]
 pub struct Sweeping {
     sweep: Sweep,
@@ -16,8 +16,8 @@ pub struct Sweeping {
 
 #[wasm_bindgen]
 impl Sweeping {
-    /// Prepares the seeds from `first` on, before `end`, each in every one of the styles, with some rules switched off,
-    /// some faults at rates that are said, as JSON text, and led by coverage if `guided`.
+    /// Prepares the seeds from `first` to before `end`, each in every given style. Rules can be switched off, fault
+    /// rates are given as JSON text, and `guided` enables coverage guidance.
     #[allow(clippy::needless_pass_by_value, reason = "lists come from JavaScript by value")]
     pub fn create(
         first: f64,
@@ -40,7 +40,7 @@ impl Sweeping {
         Ok(Self { sweep: Sweep::new(config).map_err(thrown)? })
     }
 
-    /// Carries out the next trials, at most `count`.
+    /// Runs the next trials, at most `count`.
     #[wasm_bindgen(unchecked_return_type = "SweepResult[]")]
     pub fn advance(&mut self, count: u32) -> JsResult<JsValue> {
         let results: Vec<SweepResult> = self.sweep.advance(count.into());

@@ -11,7 +11,7 @@ import { describeEvent, RaftEvent } from './values.js';
 
 export interface SteppedInto {
   event: RaftEvent;
-  /** Of the debug engine after the step. It equals the cluster's at `event.step`. */
+  /** The state hash of the debug engine after the step. It equals the cluster's at `event.step`. */
   stateHash: string;
 }
 

@@ -15,7 +15,7 @@ export abstract class Acting {
     return this.act({ type: 'deliver', message: messageSelector(message) });
   }
 
-  /** Loses a message. */
+  /** Drops a message. */
   drop(message: MessageRef): ActOutcome {
     return this.act({ type: 'drop', message: messageSelector(message) });
   }
@@ -75,13 +75,18 @@ export abstract class Acting {
   }
 
   /** Reconnects a link in both directions, or with `oneWay` only a → b. */
-  mend(a: ServerRef, b: ServerRef, options: { oneWay?: boolean } = {}): ActOutcome {
+  reconnect(a: ServerRef, b: ServerRef, options: { oneWay?: boolean } = {}): ActOutcome {
     return this.act({
       type: 'mend',
       a: serverId(a),
       b: serverId(b),
       ...is.object({ oneWay: is.boolean })(options, 'options'),
     });
+  }
+
+  /** Another name for {@link reconnect}. */
+  mend(a: ServerRef, b: ServerRef, options: { oneWay?: boolean } = {}): ActOutcome {
+    return this.reconnect(a, b, options);
   }
 
   /**

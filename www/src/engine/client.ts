@@ -3,7 +3,7 @@ import * as is from './arguments.js';
 import type { ActOutcome } from './outcome.js';
 import * as shapes from './shapes.js';
 
-/** Whoever carries out what a client asks for. */
+/** The object that executes a client's requests. */
 interface Acts {
   act(action: Action): ActOutcome;
 }

@@ -112,7 +112,7 @@ export class ContrastCluster {
     this.#change(() => this.#simulation.seekTime(timeMs));
   }
 
-  /** Carries out an action now. In the past it opens a branch. */
+  /** Applies an action now. At a past step, this starts a new branch. */
   act(action: Action): void {
     this.#change(() => {
       this.#simulation.act(action);

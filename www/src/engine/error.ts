@@ -16,10 +16,10 @@ export class RaftError extends Error {
   }
 }
 
-/** One call that changed a cluster, as kept for the report of a panic. */
+/** A call that changed a cluster, recorded for panic reports. */
 export type RecordedCall = [method: string, ...args: unknown[]];
 
-/** What `RaftError.details` holds when `code` is `panic`: enough to make the same panic happen again. */
+/** `RaftError.details` when `code` is `panic`: enough to reproduce the panic. */
 export interface PanicDetails {
   seed: number | null;
   /** How the cluster was made, then every call that changed it, oldest first. */

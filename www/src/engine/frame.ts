@@ -120,7 +120,7 @@ class Reader<N extends readonly string[]> {
     this.offsets = Object.fromEntries(this.#fields) as Fields<N>;
   }
 
-  /** Fills a record that was filled from the same place of `before`: most of it stays as it is from frame to frame. */
+  /** Updates a record that was decoded from the same position of `before`. Most fields do not change between frames. */
   read(data: Float64Array, before: Float64Array, base: number, into: Fields<N>): void {
     for (const [name, offset] of this.#fields) {
       const value = data[base + offset] as number;

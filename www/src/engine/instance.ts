@@ -12,6 +12,8 @@ export interface EngineSource extends WasmSource {
    * Uses the larger engine that includes the consistency checkers, for `history` conditions. Scenarios and recordings
    * that need it select it automatically.
    */
+  checkers?: boolean;
+  /** Another name for `checkers`. */
   judges?: boolean;
   /** The wasm of that engine, if it is not beside the script. */
   workshop?: WasmSource['wasm'];
@@ -19,7 +21,7 @@ export interface EngineSource extends WasmSource {
   eager?: boolean;
 }
 
-/** Makes a simulation with the classes of a module, whichever it is. */
+/** Creates a simulation from the classes of either wasm module. */
 type Make = (glue: Glue) => Simulation | Promise<Simulation>;
 
 /** What the two cursors of a simulation share. */
@@ -36,7 +38,7 @@ interface Engine {
   readonly vocabularies: Vocabularies;
 }
 
-/** One instance of the compiled engine with one simulation in it. Keeps what is needed to tell how it died, if it does. */
+/** An instance of the compiled engine with one simulation. It records its calls, so that a panic can be reproduced. */
 export class Instance {
   readonly #engine: Engine;
   readonly #isSecond: boolean;
@@ -68,10 +70,10 @@ export class Instance {
     }
   }
 
-  /** Makes a simulation in a fresh instance: in one with judges if it needs them. */
+  /** Creates a simulation in a new instance, of the module with the consistency checkers if it needs them. */
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
     if (typeof source !== 'object' || source === null) refuse('source', { type: 'object' }, source);
-    if (!source.judges) {
+    if (!(source.checkers ?? source.judges)) {
       const glue = instantiate(createGlue, await engineModule(source));
       try {
         return await Instance.#of(glue, made, make);
@@ -83,7 +85,7 @@ export class Instance {
     return Instance.#of(instantiate(createWorkshop, await workshopModule({ wasm: source.workshop })), made, make);
   }
 
-  /** The seed that makes this run; `null` only when the engine died before it could say. */
+  /** The seed of this run; `null` only if the engine panicked before reporting it. */
   get seed(): number | null {
     return this.scenario.cluster.seed ?? null;
   }
@@ -93,7 +95,7 @@ export class Instance {
     return new Instance(this.#engine, true);
   }
 
-  /** What is drawn every frame. */
+  /** The data that is drawn in every frame. */
   read(simulation: Simulation): Frame {
     if (this.#stale) this.#frame.decode(simulation.frame());
     this.#stale = false;
@@ -112,7 +114,7 @@ export class Instance {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Runs every step due up to a moment, at most `max`. */
+  /** Executes every step that is due up to a time, at most `max`. */
   advanceTo(timeMs: number, max: number): number {
     const steps = this.#change(['advanceTo', timeMs, max], (simulation) => simulation.advanceTo(timeMs, max));
     this.#engine.calls.advanced(steps, max);
@@ -134,7 +136,7 @@ export class Instance {
     }
   }
 
-  /** Its memory goes as a whole. To free a long run piece by piece before that would only take time. */
+  /** Drops the whole instance with its memory, which is faster than freeing a long run object by object. */
   dispose(): void {
     // This tells the glue not to do that later, either.
     (this.#engine.simulation as { __destroy_into_raw?(): void } | undefined)?.__destroy_into_raw?.();

@@ -2,7 +2,7 @@
 
 import { RaftError } from './error.js';
 
-/** Where a compiled module comes from when the default, a file beside this one, cannot be fetched. */
+/** The source of a compiled module, for cases where the default file beside this script cannot be fetched. */
 export interface WasmSource {
   /** The URL of the `.wasm` file, its bytes, or the compiled module. */
   wasm?: string | URL | BufferSource | WebAssembly.Module | undefined;
@@ -23,7 +23,7 @@ type Locate = () => Promise<PackageFile>;
 
 const shared = new Map<Locate, Promise<WebAssembly.Module>>();
 
-/** The compiled module. The default one is compiled once and shared by everybody in the page. */
+/** The compiled module. The default one is compiled once and shared by the whole page. */
 export function wasmModule({ wasm }: WasmSource, locateDefault: Locate): Promise<WebAssembly.Module> {
   if (wasm === undefined) {
     let module = shared.get(locateDefault);
@@ -73,7 +73,7 @@ export async function compile(source: URL | BufferSource): Promise<WebAssembly.M
   }
 }
 
-/** Code of the engine that is on its way: if it does not come, that is a failed download like that of the engine itself. */
+/** Awaits a lazily imported part of the engine. A failure is reported like a failed download of the engine itself. */
 export function arriving<T>(code: Promise<T>): Promise<T> {
   return code.catch((cause: unknown) => {
     throw loadFailure(cause, null);

@@ -14,7 +14,7 @@ export async function engineModule(source: WasmSource): Promise<WebAssembly.Modu
   return module;
 }
 
-/** The workshop, in which there is also an engine that judges histories. */
+/** The workshop module. It also contains an engine with the consistency checkers. */
 export const workshopModule = (source: WasmSource) => wasmModule(source, workshopFile);
 
 let isEngineLoaded = false;

@@ -1,30 +1,30 @@
 import type { Action, Simulation } from '../generated/glue.js';
 import type { Instance } from './instance.js';
 
-/** A recording as JSON: its text, or a file with that text. */
+/** A recording as JSON: a string, or a `Blob` with that text. */
 export type Packed = string | Blob;
 
 export const sizeOf = (packed: Packed): number => (typeof packed === 'string' ? packed.length : packed.size);
 
-/** Something that was done by hand, the number of steps before it, and when. */
+/** An action of the user, with its time and the number of steps before it. */
 export interface RecordedAction {
   step: number;
   timeMs: number;
   do: Action;
 }
 
-/** What a recording says of its branches, as far as it can be revised. */
+/** The parts of a recording's branches that can be revised. */
 export interface Outline {
   branches: { name: string; parent?: number }[];
   current: number;
 }
 
-/** So many actions are written together. A run with fewer, the lines of its script included, is short. */
+/** The number of actions in one chunk. A run with fewer, counting the lines of its script, is short. */
 export const PIECE = 1_000;
 
 /**
- * The recording of a long run, in pieces that are written once: neither its scenario nor what was done on a branch ever changes. A
- * browser hands a file of such pieces to a worker or to its database without copying them.
+ * The recording of a long run, in chunks that are each serialized once: its scenario and a branch's past actions never
+ * change. A browser passes a `Blob` of such chunks to a worker or to IndexedDB without copying them.
  */
 export class Transcript {
   readonly #instance: Instance;

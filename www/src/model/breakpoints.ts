@@ -1,25 +1,25 @@
 import type { Condition, EventView, MessageKind } from './index.js';
 
-/** This number, or this one and any above it. */
+/** An exact number, or a minimum. */
 export type Bound = number | { atLeast: number };
 
-/** What a breakpoint stops at: all that is named must be true. */
+/** The condition of a breakpoint. Every field that is given must match. */
 export interface BreakWhen {
   /** Kind of the event, such as `becomeLeader`. */
   kind?: string;
-  /** Where it happens; for a message that is sent, the sender, for one that arrives, the receiver. */
+  /** The server of the event: the sender when a message is sent, and the receiver when it arrives. */
   server?: number;
-  /** The term that the event names, or else the one in which its server is. */
+  /** The term in the event, or else the current term of its server. */
   term?: Bound;
-  /** The index that the event names. */
+  /** The log index in the event. */
   index?: Bound;
   /** Kind of the message that the event is about. */
   message?: MessageKind;
-  /** Which invariant is broken, such as `I4`. */
+  /** The violated invariant, such as `I4`. */
   invariant?: string;
-  /** What must be true of the cluster right after the event. On its own it stops when this has become true. */
+  /** A condition on the cluster right after the event. If it is the only field, the run stops when it becomes true. */
   while?: Condition;
-  /** So many hits are counted before the first that stops. */
+  /** The number of hits to skip before stopping. */
   skip?: number;
 }
 
@@ -29,23 +29,23 @@ export interface ListedBreakpoint {
   when: BreakWhen;
   enabled: boolean;
   hits: number;
-  /** The run stands at it. */
+  /** Whether the run is stopped at it. */
   here: boolean;
   /** Set from the console. It carries code, so it is not stored with the session. */
   scripted?: true;
 }
 
-/** Where and at what a run has stopped. */
+/** Where a run has stopped, and at which breakpoints. */
 export interface Hit {
   ids: readonly number[];
-  /** The event that did it, if it was one. */
+  /** The event that triggered it, if any. */
   event: EventView | null;
   branch: number;
   step: number;
   timeMs: number;
 }
 
-/** What a user can ask of breakpoints. */
+/** A command of the breakpoints panel. */
 export type BreakpointCommand =
   | { do: 'add'; when: BreakWhen }
   | { do: 'remove'; id: number }

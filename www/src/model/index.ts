@@ -1,6 +1,6 @@
 import type { Happening, Marker, Scenario } from '../engine.js';
 
-/** What the views are given. Types only: no view touches the engine itself. */
+/** The types that views receive. No view calls the engine itself. */
 export type {
   Action,
   BranchView,
@@ -29,7 +29,7 @@ export type {
   ServerView,
   ViolationView,
 } from '../engine.js';
-/** What is seen of servers that follow another design than Raft. */
+/** The state of servers that run a baseline design. */
 export type {
   ContrastEventView as ContrastEvent,
   ContrastMessageView as ContrastMessage,
@@ -59,25 +59,25 @@ export type {
 /** A text of a scenario, in English and perhaps in other languages. */
 export type Words = Scenario['title'];
 
-/** The event of a marker, as a sentence is made from it. */
+/** The event of a marker, in the form from which its text is formatted. */
 export function happeningOf({ event: kind, data, server }: Marker): Happening {
   return { kind, data, server } as Happening;
 }
 
-/** What went wrong, as far as it takes to say it in the user's language. */
+/** An error, with the data needed to format it in the user's language. */
 export interface Failure {
   code: string;
   message: string;
   details?: unknown;
 }
 
-/** What the user has picked out. */
+/** What the user has selected. */
 export type Selection =
   | { kind: 'server'; id: number }
   | { kind: 'message'; id: number }
   | { kind: 'link'; a: number; b: number };
 
-/** Numbers of a frame that mean something, as in `engine/frame.ts`. */
+/** The enumerated values of a frame, as in `engine/frame.ts`. */
 export const ROLE_NAMES = ['follower', 'preCandidate', 'candidate', 'leader'] as const;
 export const STATUS_NAMES = ['up', 'crashed', 'paused'] as const;
 export const KIND_NAMES = [
@@ -103,12 +103,15 @@ export function appearance(server: { status: number; role: number }): Appearance
   return ROLE_NAMES[server.role] ?? 'follower';
 }
 
-/** Terms are painted in eight tints, always together with their number. */
+/** Terms are drawn in eight tints, always together with their number. */
 export function termTint(term: number): string {
   return `term-${term % 8}`;
 }
 
-/** How many servers a set of a frame has. Bits beyond 31 do not survive JavaScript's bit operators, hence the division; there are at most 25 servers. */
+/**
+ * The number of servers in a bit set of a frame. Bits beyond 31 do not survive JavaScript's bit operators, hence the
+ * division; there are at most 25 servers.
+ */
 export function countBits(bits: number): number {
   let count = 0;
   for (let rest = bits; rest > 0; rest = Math.floor(rest / 2)) count += rest % 2;

@@ -12,7 +12,7 @@ import {
 import { INVARIANTS } from '../model/invariants.js';
 import type { Run } from '../model/run.js';
 
-/** Most breakpoints of a playground. */
+/** The maximum number of breakpoints in a playground. */
 export const MAX_BREAKPOINTS = 50;
 /** More than any step brings. */
 const MAX_EVENTS = 100_000;
@@ -31,15 +31,17 @@ interface Breakpoint {
   when: BreakWhen;
   enabled: boolean;
   hits: number;
-  /** Without events to look at, it stops when its condition has become true: whether it was before. */
+  /**
+   * The previous value of its condition. A breakpoint without an event filter stops when the condition becomes true.
+   */
   was: boolean;
 }
 
 /**
- * Where a run is to stop that plays or takes several steps at once.
+ * The breakpoints, which stop a run that is playing or taking several steps at once.
  *
- * A breakpoint names what must be true of one event and, if it likes, of the state right after it. They outlive the cluster:
- * starting over begins to count anew.
+ * A breakpoint has a condition on one event, and optionally one on the state right after it. Breakpoints outlive the
+ * cluster, but their hit counts restart with each new run.
  */
 export class Breakpoints {
   readonly #all: Breakpoint[] = [];
@@ -54,7 +56,7 @@ export class Breakpoints {
   readonly #counted = new WeakMap<Run, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
   #untold: Hit | null = null;
 
-  /** Adds one that is enabled and returns its number. `hits` are those that it has had before. */
+  /** Adds an enabled breakpoint and returns its id. `hits` is its initial hit count. */
   add(when: BreakWhen, hits = 0, hooks?: BreakpointHooks): number {
     const checked = check(when, hooks);
     this.#needRoom();
@@ -68,12 +70,12 @@ export class Breakpoints {
     this.#removed.splice(0, this.#removed.length - MAX_BREAKPOINTS);
   }
 
-  /** The number of the one that was deleted last. `null`: there is none to be taken back. */
+  /** The id of the breakpoint that was removed last, or `null` if there is none to restore. */
   get lastRemoved(): number | null {
     return this.#removed.at(-1)?.id ?? null;
   }
 
-  /** Takes the latest deletion back: the breakpoint is in its place again, as it was. */
+  /** Undoes the latest removal: the breakpoint returns to its position, unchanged. */
   restore(): void {
     const last = this.#removed.at(-1);
     if (!last) return;
@@ -87,7 +89,7 @@ export class Breakpoints {
     this.#find(id).enabled = is.boolean(on, 'on');
   }
 
-  /** Counts the hits of this cluster from now on: where it left off, or from 0. */
+  /** Switches to this cluster's hit counts, which continue where they stopped, or start at 0. */
   meet(cluster: Run): void {
     if (cluster === this.#cluster) return;
     const all = [...this.#all, ...this.#removed];
@@ -105,7 +107,7 @@ export class Breakpoints {
     this.#latest = null;
   }
 
-  /** Does what the panel asks for. */
+  /** Executes a command of the panel. */
   handle(command: BreakpointCommand): void {
     switch (command.do) {
       case 'add':
@@ -126,7 +128,9 @@ export class Breakpoints {
     }
   }
 
-  /** All, in the order in which they were added; `here` are those at which the cluster stands. */
+  /**
+   * Lists all breakpoints in the order in which they were added. `here` marks those at which the cluster is stopped.
+   */
   list(cluster: Run): ListedBreakpoint[] {
     const { branch, step } = cluster.frame().header;
     const latest = cluster === this.#cluster ? this.#latest : null;
@@ -141,25 +145,28 @@ export class Breakpoints {
     }));
   }
 
-  /** What was hit last, on this cluster. */
+  /** The latest hit on this cluster. */
   latest(cluster: Cluster): Hit | null {
     return cluster === this.#cluster ? this.#latest : null;
   }
 
-  /** What has been hit since this was last asked. */
+  /** Returns the hit since the last call, if any. */
   take(): Hit | null {
     const hit = this.#untold;
     this.#untold = null;
     return hit;
   }
 
-  /** Only this one counts until the next hit or the next call. `null`: all that are enabled. `false`: there is none. */
+  /**
+   * Makes only this breakpoint active until the next hit or the next call; `null` selects all enabled ones. Returns
+   * `false` if there is no such breakpoint.
+   */
   aim(id: number | null): boolean {
     this.#only = id;
     return this.#armed().length > 0;
   }
 
-  /** Like `Cluster.step`, and counts what it hits. */
+  /** Like `Cluster.step`, but counts hits. */
   step(cluster: Cluster): boolean {
     this.#only = null;
     const armed = this.#arm(cluster);

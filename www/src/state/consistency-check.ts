@@ -1,5 +1,5 @@
 import type { Packed } from '../engine/transcript.js';
-import type { HistoryReport, Hooks, JudgeProgress, Workshop } from '../workshop.js';
+import type { CheckProgress, HistoryReport, Hooks, Workshop } from '../workshop.js';
 import { part } from './failure.js';
 
 /**
@@ -17,6 +17,6 @@ export async function runCheck(check: (workshop: Workshop) => Promise<HistoryRep
 }
 
 /** Checks the client history of a recording. */
-export function judge(recording: Packed, hooks: Hooks<JudgeProgress>): Promise<HistoryReport> {
-  return runCheck((workshop) => workshop.judge(recording, hooks));
+export function judge(recording: Packed, hooks: Hooks<CheckProgress>): Promise<HistoryReport> {
+  return runCheck((workshop) => workshop.checkRun(recording, hooks));
 }

@@ -20,9 +20,9 @@ import type {
 
 /** The arguments, progress and result of each task. Documents are passed as text or as a Blob. */
 export interface Tasks {
-  check: { args: HistoryInput & Depth; progress: JudgeProgress; result: HistoryReport };
+  check: { args: HistoryInput & Depth; progress: CheckProgress; result: HistoryReport };
   readHistory: { args: HistoryInput; progress: never; result: ParsedHistory };
-  judge: { args: { recording: string | Blob } & Depth; progress: JudgeProgress; result: HistoryReport };
+  judge: { args: { recording: string | Blob } & Depth; progress: CheckProgress; result: HistoryReport };
   export: { args: { recording: string | Blob; format: string }; progress: never; result: Blob };
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };
@@ -77,7 +77,7 @@ interface Depth {
   budget: number | undefined;
 }
 
-export interface JudgeProgress {
+export interface CheckProgress {
   /** Levels that are decided. */
   decided: number;
 }
@@ -119,13 +119,15 @@ export interface Exploration extends ExplorerProgress {
   counterexample: CounterexampleView | null;
 }
 
-/** From the page. `open` comes first and once. */
+/** A message from the page. `open` is sent first, and only once. */
 export type Request =
   | { type: 'open'; module: WebAssembly.Module }
   | { [T in TaskName]: { type: 'start'; id: number; task: T; args: Tasks[T]['args'] } }[TaskName]
   | { type: 'cancel'; id: number };
 
-/** To the page. Of each task comes any number of `progress`, then `done` or `failed`; nothing after a `cancel`. */
+/**
+ * A message to the page. A task sends any number of `progress`, then `done` or `failed`, and nothing after a `cancel`.
+ */
 export type Reply =
   | { type: 'opened' }
   | { type: 'progress'; id: number; progress: unknown }

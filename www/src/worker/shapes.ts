@@ -36,12 +36,12 @@ const search = { level, budget: is.integer(0) };
 const depth = is.object(search);
 
 /** The options of a consistency check; a level alone is enough. */
-export function judging(value: unknown): { level: Level | undefined; budget: number | undefined } {
+export function checkOptions(value: unknown): { level: Level | undefined; budget: number | undefined } {
   const { level: only, budget } = depth(typeof value === 'string' ? { level: value } : value, 'options');
   return { level: only, budget };
 }
 
-/** What the keys of a history can be. */
+/** The data models of a history's keys. */
 export const MODELS = ['cas-register', 'kv-append', 'kv'] as const;
 
 /** A value of a key, as JSON. */
@@ -84,22 +84,26 @@ const styles: is.Check<Style[]> = (value, path) => {
 };
 
 export const sweep = is.object(
-  { seeds, style: styles, without, dials: document, guided: is.boolean, diagnose: is.boolean },
+  { seeds, style: styles, without, faultRates: document, dials: document, guided: is.boolean, diagnose: is.boolean },
   'seeds',
 );
-const failure = is.object({ style, seed, without, dials: document, guided: is.boolean }, 'style', 'seed');
+const failure = is.object(
+  { style, seed, without, faultRates: document, dials: document, guided: is.boolean },
+  'style',
+  'seed',
+);
 
-/** Which trial it was; what else the result of a trial says does not count. */
+/** The fields that identify a trial. The other fields of its result are ignored. */
 export function failedTrial(value: unknown) {
-  const { style, seed, without, dials, guided } = Object(value);
-  return failure({ style, seed, without, dials, guided }, 'trial');
+  const { style, seed, without, faultRates, dials, guided } = Object(value);
+  return failure({ style, seed, without, faultRates, dials, guided }, 'trial');
 }
 
 export const shrinking = is.object({ maxRuns: is.integer(0, 1_000_000) });
 
 /**
- * A document as JSON text. `JSON.stringify` alone would turn NaN into `null`, which counts as absent, and leave out what it does
- * not know.
+ * A document as JSON text. `JSON.stringify` alone would turn NaN into `null`, which counts as absent, and omit values
+ * that it cannot serialize.
  */
 export function document(value: unknown, path: string): string {
   return typeof value === 'string' ? text(value, path) : text(JSON.stringify(plain(value, path, 0)), path);

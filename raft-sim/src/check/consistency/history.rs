@@ -17,11 +17,11 @@ use crate::base::suggest::did_you_mean;
 /// client's order is only that one operation returned before it called the next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
-    /// What it is called in reports.
+    /// Its name in reports.
     pub name: String,
-    /// What the keys are.
+    /// The data type of the keys.
     pub model: Model,
-    /// What every key holds at first.
+    /// The initial value of every key.
     pub initial: Value,
     /// The verdict that the author of the file expects.
     pub expected: Option<Expected>,
@@ -34,9 +34,9 @@ pub struct History {
 pub enum Model {
     /// A register: read, write, cas. Several keys are several registers.
     CasRegister,
-    /// A text: get, put, append. Nothing counts as the empty text.
+    /// A string: get, put, append. An unset key counts as the empty string.
     KvAppend,
-    /// A key of a store: get, put, append, cas, delete. A key that was deleted, or never set, reads as nothing.
+    /// A key of a store: get, put, append, cas, delete. A key that was deleted, or never set, reads as null.
     Kv,
 }
 
@@ -49,20 +49,20 @@ pub enum Expected {
     Illegal,
 }
 
-/// One call of a client.
+/// One operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Its number; no other operation of the history has it.
+    /// Its id, unique in the history.
     pub id: u64,
-    /// Who asked.
+    /// The client that invoked it.
     pub client: u64,
-    /// About which key.
+    /// The key.
     pub key: Arc<str>,
-    /// What was asked, and what came back.
+    /// The request and its result.
     pub act: Act,
-    /// When it was asked, on any clock that all clients share. Equal times tell no order.
+    /// The time of the invocation, on any clock that all clients share. Equal times imply no order.
     pub call: u64,
-    /// When it returned: not before its call. There if the status is [`Status::Ok`].
+    /// The time of the completion, not before the invocation. Required if the status is [`Status::Ok`].
     pub returned: Option<u64>,
     /// How it ended.
     pub status: Status,
@@ -71,22 +71,22 @@ pub struct Operation {
 /// A request with its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// The value of the key: `read` or `get`. The answer means nothing unless the operation is ok.
+    /// Reads the key: `read` or `get`. The result is valid only if the operation succeeded.
     Read(Value),
-    /// To set the key: `write` or `put`.
+    /// Sets the key: `write` or `put`.
     Write(Value),
-    /// To set the key to the new value if it holds the expected one.
+    /// Sets the key to the new value if it holds the expected one.
     Cas {
-        /// What it must hold.
+        /// The expected value.
         expected: Value,
-        /// What it then holds.
+        /// The new value.
         new: Value,
-        /// Whether it was set: `false` is the answer of a store that found another value.
+        /// Whether the key was set. `false` means that the store found another value.
         swapped: bool,
     },
-    /// To add to the end of the text.
+    /// Appends to the string.
     Append(Arc<str>),
-    /// To remove the key.
+    /// Removes the key.
     Delete,
 }
 
@@ -95,9 +95,9 @@ pub enum Act {
 pub enum Status {
     /// It took effect between its call and its return.
     Ok,
-    /// It took no effect and never will.
+    /// It did not take effect and never will.
     Fail,
-    /// Nobody knows: it takes effect at any time after its call, or never.
+    /// The outcome is unknown: it takes effect at any time after its call, or never.
     Unknown,
 }
 
@@ -165,7 +165,7 @@ impl Model {
 }
 
 impl Act {
-    /// The name of the operation in files: a register is read and written, a key is got and put.
+    /// The name of the operation in files: `read` and `write` for a register, `get` and `put` for a key.
     pub fn name(&self, model: Model) -> &'static str {
         match (self, model) {
             (Self::Read(_), Model::CasRegister) => "read",
@@ -185,8 +185,8 @@ impl Act {
 }
 
 impl Operation {
-    /// The operation in words, with its number, like `3 (client 1 writes 5 to r)`.
-    pub fn words(&self) -> String {
+    /// Describes the operation, with its id: `3 (client 1 writes 5 to r)`.
+    pub fn description(&self) -> String {
         format!("{} ({})", self.id, self.describe(&self.client.to_string()))
     }
 
@@ -212,7 +212,7 @@ impl Operation {
 }
 
 impl History {
-    /// An empty history whose keys hold nothing.
+    /// An empty history in which every key is unset.
     pub fn new(name: impl Into<String>, model: Model) -> Self {
         Self { name: name.into(), model, initial: Value::Null, expected: None, operations: Vec::new() }
     }
@@ -222,12 +222,13 @@ impl History {
         Self::read(text, None)
     }
 
-    /// Reads JSON lines: a header, then one operation a line. Errors name the line and the path in it.
+    /// Reads JSON lines: a header, then one operation per line. Errors name the line and the path in it.
     pub fn from_jsonl(text: &str) -> Result<Self, SimError> {
         Self::read(text, Some(FileFormat::Jsonl))
     }
 
-    /// Reads the history of a Jepsen test: one map a line, or a vector of them. The clock is the place in the file.
+    /// Reads the history of a Jepsen test: one map per line, or a vector of maps. An event's time is its position in
+    /// the file.
     pub fn from_edn(text: &str) -> Result<Self, SimError> {
         Self::read(text, Some(FileFormat::Edn))
     }
@@ -250,7 +251,7 @@ impl History {
         jsonl::write(self)
     }
 
-    /// The history as Jepsen writes one: a map a line for each call and return. Times become places in the file.
+    /// The history in Jepsen's format: one map per line for each call and return. Times become positions in the file.
     pub fn to_edn(&self) -> String {
         jepsen::write(self)
     }

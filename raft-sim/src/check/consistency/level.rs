@@ -75,17 +75,17 @@ impl Level {
     }
 
     /// Checks a history at this level in at most `budget` search steps.
-    pub fn judge(self, history: &History, budget: u64) -> Verdict {
-        self.judge_after(&[], history, budget)
+    pub fn check(self, history: &History, budget: u64) -> Verdict {
+        self.check_after(&[], history, budget)
     }
 
-    /// As [`Self::judge`], but without a search if a stronger level in `decided` holds and implies this one.
-    pub fn judge_after(self, decided: &[(Self, Verdict)], history: &History, budget: u64) -> Verdict {
-        let label = |operation: &Operation| format!("operation {}", operation.words());
-        self.check_after(decided, history, budget, Hooks { label: &label, progress: &|_| {} })
+    /// As [`Self::check`], but without a search if a stronger level in `decided` holds and implies this one.
+    pub fn check_after(self, decided: &[(Self, Verdict)], history: &History, budget: u64) -> Verdict {
+        let label = |operation: &Operation| format!("operation {}", operation.description());
+        self.check_with_hooks(decided, history, budget, Hooks { label: &label, progress: &|_| {} })
     }
 
-    pub(super) fn check_after(
+    pub(super) fn check_with_hooks(
         self,
         decided: &[(Self, Verdict)],
         history: &History,
@@ -133,12 +133,12 @@ pub(crate) fn require_checkers() -> Result<(), SimError> {
     Err(SimError::new(ErrorCode::NeedsJudges, "histories are not judged here: this build leaves their judges out"))
 }
 
-/// One history at every level.
+/// The verdicts of one history at every level.
 pub struct Ladder;
 
 impl Ladder {
-    /// The verdict of each level, from strong to weak, with at most `budget` steps for each. What holds at one of the first two
-    /// levels holds at all that follow, which then are not looked at again.
+    /// The verdict of each level, from strong to weak, with at most `budget` steps for each. If one of the first two
+    /// levels holds, it implies all later ones, which are not checked.
     pub fn of(history: &History, budget: u64) -> Vec<(Level, Verdict)> {
         let mut verdicts = Vec::new();
         while let Some(next) = Self::next(history, budget, &verdicts) {
@@ -150,6 +150,6 @@ impl Ladder {
     /// The verdict of the first level that is not in `decided`, for callers that do other work between levels.
     pub fn next(history: &History, budget: u64, decided: &[(Level, Verdict)]) -> Option<(Level, Verdict)> {
         let level = *Level::ALL.get(decided.len())?;
-        Some((level, level.judge_after(decided, history, budget)))
+        Some((level, level.check_after(decided, history, budget)))
     }
 }

@@ -30,10 +30,14 @@ mod walk;
 pub use file::{FileFormat, Hint, HistoryFile, Location, ReadOptions};
 pub use history::{Act, Counts, Expected, History, Model, Operation, Status};
 pub(crate) use level::require_checkers;
-pub use level::{Ladder, Level};
+pub use level::{Ladder as LevelVerdicts, Level};
 pub use simulated::clients_of;
 pub use value::Value;
 pub use verdict::{Conflict, Order, Verdict};
+
+// The name under which this item was first released. It keeps working.
+#[doc(no_inline)]
+pub use self::LevelVerdicts as Ladder;
 
 /// The default number of search steps after which a checker gives up. They take a few seconds.
 pub const DEFAULT_BUDGET: u64 = 10_000_000;
@@ -43,6 +47,6 @@ impl History {
     /// (Herlihy and Wing 1990). One whose outcome is unknown does so at any moment after its call, or never; one that failed
     /// never does. At most `budget` steps are spent on it; a step places one operation in an order.
     pub fn linearizable(&self, budget: u64) -> Verdict {
-        Level::Linearizable.judge(self, budget)
+        Level::Linearizable.check(self, budget)
     }
 }

@@ -9,15 +9,15 @@ use crate::model::event::Outcome;
 use crate::parts::client::{self, OperationKind};
 
 impl History {
-    /// What the clients of a run saw, from their operations in the order of their calls. An operation has the number of its
-    /// place there; clients are numbered as [`clients_of`] lists them.
+    /// Builds the client history of a run from its operations, given in the order of their calls. An operation's id is
+    /// its position in that list; clients are numbered as [`clients_of`] lists them.
     ///
-    /// Times are microseconds. What happened at the same time is a microsecond apart, in the order in which it happened: who
-    /// calls as soon as another one was answered calls after that.
+    /// Times are in microseconds. Simultaneous events are placed a microsecond apart, in the order in which they
+    /// happened, so a call that follows a reply at the same simulated time is ordered after it.
     ///
-    /// Reads of every mode are in it, also local ones, which promise nothing. A `sync` is no operation of a key and is left
-    /// out. A write that was sent again is one operation, from its first call to its last return. What has not ended is
-    /// unknown.
+    /// The history includes reads of every mode, even local ones, which guarantee nothing. A `sync` has no key and is
+    /// omitted. A retried write is one operation, from its first call to its last return. A pending operation has an
+    /// unknown outcome.
     pub fn of<'a>(name: impl Into<String>, operations: impl IntoIterator<Item = &'a client::Operation>) -> Self {
         let (mut clients, mut moments) = (BTreeMap::new(), Vec::new());
         let mut history = Self::new(name, Model::Kv);

@@ -8,22 +8,23 @@ use serde::{Serialize, Serializer};
 /// Largest whole number that JavaScript holds exactly.
 pub(super) const MAX_INTEGER: i64 = (1 << 53) - 1;
 
-/// A value of a register or of a key. There are no fractions: two of them that look alike need not be equal.
+/// A value of a register or of a key. Floating-point numbers are not supported, because two that print alike may
+/// differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
-    /// Nothing is there: `null` in JSON, `nil` in EDN.
+    /// No value: `null` in JSON, `nil` in EDN.
     #[default]
     Null,
     /// True or false.
     Bool(bool),
     /// A whole number of at most 53 bits.
     Integer(i64),
-    /// A text.
+    /// A string.
     Text(Arc<str>),
 }
 
 impl Value {
-    /// The text, if it is one; nothing counts as the empty text.
+    /// The string, if the value is one. `Null` counts as the empty string.
     pub fn text(&self) -> Option<&str> {
         match self {
             Self::Null => Some(""),

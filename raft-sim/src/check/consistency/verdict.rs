@@ -17,7 +17,7 @@ pub enum Verdict {
     },
     /// It does not.
     Violated(Box<Conflict>),
-    /// The budget was used up before there was an answer.
+    /// The search budget ran out before there was a verdict.
     Exhausted {
         /// Steps that were spent.
         steps: u64,
@@ -29,9 +29,9 @@ pub enum Verdict {
 /// An order of operations that explains what clients saw.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Order {
-    /// Of which key; `None`: of all keys.
+    /// The key, or `None` if the order covers all keys.
     pub key: Option<Arc<str>>,
-    /// The numbers of the operations. Those whose outcome is unknown stand in it if they took effect.
+    /// The ids of the operations. One with an unknown outcome is included if it took effect.
     pub operations: Vec<u64>,
 }
 
@@ -40,9 +40,9 @@ pub struct Order {
 pub struct Conflict {
     /// The key; `None` if the violation involves several.
     pub key: Option<Arc<str>>,
-    /// The numbers of the operations that contradict each other, or of which none can come next.
+    /// The ids of the operations that contradict each other, or of which none can come next.
     pub operations: Vec<u64>,
-    /// The longest legal order that was found, as numbers of operations. Empty if none was looked for.
+    /// The longest legal order that was found, as operation ids. Empty if there was no search.
     pub prefix: Vec<u64>,
     /// The explanation.
     pub words: String,

@@ -28,7 +28,7 @@ pub use message::{KindName, MessagePattern, MessageSelector, Pick};
 pub enum Action {
     /// Delivers a message now, held or not.
     Deliver { message: MessageSelector },
-    /// Loses a message.
+    /// Drops a message.
     Drop { message: MessageSelector },
     /// Sends a second copy of a message, which arrives at the same time.
     Duplicate { message: MessageSelector },

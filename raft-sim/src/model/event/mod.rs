@@ -26,18 +26,18 @@ pub struct MessageId(pub u32);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct OperationId(pub u32);
 
-/// One thing that happened. Its id is its place in the stream. Kept small: a run has many.
+/// An event. Its id is its position in the stream. The type is kept small, because a run has many.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Event<K = EventKind> {
-    /// When.
+    /// The simulated time.
     pub time: Time,
-    /// In which step of the run.
+    /// The step of the run.
     pub step: u32,
     // The cause, or `NO_CAUSE`.
     cause: u32,
     // The server's number, or 0: there are at most 25 of them.
     server: u8,
-    /// What.
+    /// The kind of event, with its data.
     pub kind: K,
 }
 
@@ -68,7 +68,7 @@ impl<K> Event<K> {
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum EventKind {
-    /// Something inside a node.
+    /// An event inside a node.
     Node(raft_core::Event),
     /// A message left its sender.
     Sent(Envelope),
@@ -78,7 +78,7 @@ pub enum EventKind {
     Lost(Envelope, Loss),
     /// A second copy of a message is on its way.
     Duplicated(Envelope),
-    /// Writes began to be made durable; the number of the last of them.
+    /// A sync started. The value is the number of the last write that it covers.
     WriteStarted(u64),
     /// Everything up to this write is durable.
     WriteDurable(u64),
@@ -106,7 +106,7 @@ pub enum EventKind {
     Restored(LogIndex),
     /// A client's request reached a server.
     Asked(OperationId),
-    /// A client turns to another server with its request.
+    /// A client redirects its request to another server.
     Redirected(OperationId, NodeId),
     /// A client sends its request again.
     Resent(OperationId),
@@ -114,9 +114,9 @@ pub enum EventKind {
     Torn(LogIndex),
     /// A power loss lost this many writes that the disk had reported as durable.
     Forgotten(u32),
-    /// The flapping link to a server does not work any more.
+    /// The flapping link to a server went down.
     LinkBroke(NodeId),
-    /// The flapping link to a server works again.
+    /// The flapping link to a server came up.
     LinkRecovered(NodeId),
 }
 
@@ -133,24 +133,24 @@ pub struct Envelope {
     pub to: NodeId,
     /// The term it carries.
     pub term: Term,
-    /// The index it speaks of: the last log index, the index before the entries, or the one that matches.
+    /// The index that it refers to: the last log index, `prevLogIndex` or `matchIndex`.
     pub index: LogIndex,
     /// Number of entries.
     pub entries: u32,
-    /// For replies, whether they say yes.
+    /// For a reply, whether it reports success.
     pub success: Option<bool>,
 }
 
 /// Why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Loss {
-    /// By chance.
+    /// Random loss.
     Chance,
     /// The link is cut.
     Cut,
     /// The receiver is crashed.
     Crashed,
-    /// By hand.
+    /// An action dropped it.
     Dropped,
     /// Too many messages were in flight.
     Full,
@@ -159,11 +159,11 @@ pub enum Loss {
 /// How a client's operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It was carried out.
+    /// It took effect.
     Ok,
-    /// It was not carried out and never will be.
+    /// It did not take effect and never will.
     Fail,
-    /// It may or may not have been carried out, or may be yet.
+    /// It may have taken effect, or may still do so.
     Unknown,
 }
 

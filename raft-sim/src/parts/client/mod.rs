@@ -28,18 +28,18 @@ pub(crate) use workload::Workload;
 /// A client operation, from call to return.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who asked.
+    /// The client that invoked it.
     pub client: Arc<str>,
-    /// About which key; empty for [`OperationKind::Sync`].
+    /// The key; empty for [`OperationKind::Sync`].
     pub key: Arc<str>,
-    /// What it asked for.
+    /// The request and its result.
     pub kind: OperationKind,
-    /// The number of a write among the client's own, from 1. A retry has the same (dissertation §6.3). 0 for what writes
-    /// nothing.
+    /// The serial number of a write among the client's writes, from 1. A retry keeps it (dissertation §6.3). 0 for
+    /// other operations.
     pub serial: u64,
     /// The number of its client's session.
     pub session: u32,
-    /// When it was asked.
+    /// The time of the call.
     pub called_at: Time,
     /// The call event. Event ids order things that happen at the same time.
     pub called: EventId,
@@ -47,11 +47,11 @@ pub struct Operation {
     pub returned: Option<(Time, Outcome)>,
     /// The return event, once it has ended.
     pub ended: EventId,
-    /// The server that took it.
+    /// The server that accepted it.
     pub server: Option<NodeId>,
 }
 
-/// What a client asks for, and what it is told.
+/// A client's request and its result.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OperationKind {
     /// Reads the key.
@@ -77,7 +77,7 @@ pub enum OperationKind {
         expected: Option<Arc<str>>,
         /// The new value.
         value: Arc<str>,
-        /// Whether it had that value and was set, once the client was told.
+        /// Whether the key had that value and was set. `None` until the client has the reply.
         matched: Option<bool>,
     },
     /// Unsets the key.
@@ -104,7 +104,7 @@ impl OperationKind {
         !matches!(self, Self::Get { .. } | Self::Sync)
     }
 
-    /// What was to be written.
+    /// The value to write.
     pub fn value(&self) -> Option<&str> {
         match self {
             Self::Put { value } | Self::Append { value } | Self::Cas { value, .. } => Some(value),

@@ -39,7 +39,7 @@ impl Addressed for Message {
 pub struct InFlight<M = Message> {
     /// Its number.
     pub id: MessageId,
-    /// What it says.
+    /// The message.
     pub message: M,
     /// When it was sent.
     pub sent_at: Time,
@@ -47,7 +47,7 @@ pub struct InFlight<M = Message> {
     pub arrives_at: Option<Time>,
     /// It is queued at a paused server and is delivered when the server resumes.
     pub is_at_door: bool,
-    /// The event of its sending.
+    /// The event that reports its sending.
     pub sent_event: EventId,
     /// It was randomly chosen to be lost on arrival.
     pub is_doomed: bool,
@@ -58,19 +58,19 @@ pub struct InFlight<M = Message> {
 pub struct Link {
     /// Whether messages that arrive over it are lost.
     pub is_cut: bool,
-    /// Shortest and longest travel time, when it is not that of the network.
+    /// Shortest and longest latency, if they override the network's.
     pub latency: Option<(Time, Time)>,
-    /// Loss out of a thousand, when it is not that of the network.
+    /// Messages out of a thousand that are lost, if this overrides the network's rate.
     pub loss_permille: Option<u32>,
-    /// Messages out of a thousand that arrive twice, when it is not that of the network.
+    /// Messages out of a thousand that arrive twice, if this overrides the network's rate.
     pub duplicate_permille: Option<u32>,
-    /// How it breaks and recovers by itself, if it does.
+    /// Its up and down periods, if it flaps.
     pub flap: Option<Flap>,
-    /// While it is held: the messages that would have arrived, in the order in which they would.
+    /// While it is held: the messages that would have arrived, in order of arrival.
     pub held: Option<Vec<MessageId>>,
 }
 
-/// A link that breaks and recovers again and again.
+/// A link that alternates between up and down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Flap {
     /// How long it works.

@@ -6,9 +6,9 @@ use crate::model::rules::RuleName;
 /// An injected bug: a disabled rule, or a defect in the code around the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bug {
-    /// A safeguard is missing.
+    /// A rule is switched off.
     Rule(RuleName),
-    /// The program around a node is wrong.
+    /// The code around a node has a bug.
     #[doc(hidden)]
     Sabotage(Sabotage),
 }
@@ -19,7 +19,7 @@ impl Bug {
         RuleName::ALL.iter().map(|&rule| Self::Rule(rule)).chain(Sabotage::ALL.iter().map(|&bug| Self::Sabotage(bug)))
     }
 
-    /// The name in words joined by hyphens; of a rule, its name after `no:`.
+    /// The name in kebab case. For a disabled rule it is `no:` and the rule's name.
     pub fn name(self) -> String {
         match self {
             Self::Rule(rule) => format!("no:{}", rule.name()),
@@ -47,7 +47,7 @@ impl Bug {
     }
 }
 
-/// The style and the seed of a schedule: all styles take turns.
+/// The style and the seed of a numbered schedule. The styles alternate in round-robin order.
 pub const fn schedule_of(schedule: u64) -> (Style, u64) {
     let styles = Style::ALL.len() as u64;
     (Style::ALL[(schedule % styles) as usize], schedule / styles)

@@ -19,13 +19,13 @@ use crate::world::raft::health_monitor::{Conduct, Lapse};
 pub enum Drill {
     /// All servers start at the same moment, on a network that is equally fast everywhere.
     ColdStart,
-    /// One follower loses touch with the leader, or with everybody, and comes back.
+    /// One follower is disconnected from the leader, or from all servers, and then reconnected.
     LostFollower,
-    /// The leader loses touch with the majority.
+    /// The leader is partitioned from the majority.
     CutOffLeader,
-    /// A leader that is cut off takes many commands, while the others go on without it; then it comes back.
+    /// A partitioned leader accepts many commands while the others continue without it. The partition then heals.
     Divergence,
-    /// A leader crashes after it replicated an entry and before anybody knows that it is committed.
+    /// A leader crashes after it has replicated an entry, before any server knows that the entry is committed.
     Handover,
     /// A follower stops answering while a client writes a lot.
     SlowFollower,

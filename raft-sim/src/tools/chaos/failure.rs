@@ -128,7 +128,7 @@ impl Failure {
         self.diagnosis.as_ref()
     }
 
-    /// Number of actions in the phase of faults; healing, if that comes after it, is not counted.
+    /// Number of actions in the fault phase. The healing after it is not counted.
     pub const fn len(&self) -> usize {
         self.actions.len()
     }

@@ -21,11 +21,11 @@ pub enum Fault {
     Isolate,
     /// All links work again.
     Heal,
-    /// One link breaks.
+    /// One link is cut.
     Cut,
-    /// One direction of a link breaks.
+    /// One direction of a link is cut.
     CutOneWay,
-    /// One link works again.
+    /// One link is reconnected.
     Mend,
     /// A clock changes its rate.
     ClockRate,
@@ -49,13 +49,13 @@ pub enum Fault {
     Hold,
     /// A held message is released. If none is held, the newest message overtakes all others.
     Release,
-    /// A message is late.
+    /// A message is delayed.
     Delay,
-    /// A message comes again, late.
+    /// A duplicate of a message arrives late.
     LateDuplicate,
     /// A server takes a snapshot.
     Snapshot,
-    /// A server that is no member becomes a learner.
+    /// A non-member is added as a learner.
     Learn,
     /// A learner becomes a voter.
     Promote,
@@ -63,7 +63,7 @@ pub enum Fault {
     Demote,
     /// A member leaves.
     Remove,
-    /// Any members come and go at once, through joint consensus.
+    /// Several members are added and removed at once, through joint consensus.
     Replace,
     /// A leader changes the membership and loses all its links at once.
     CutOffChange,
@@ -75,7 +75,7 @@ pub enum Fault {
     ReadSomewhere,
     /// Power is lost in the middle of a write.
     Tear,
-    /// A disk begins to say that writes are durable when they are not.
+    /// A disk starts to report writes as durable when they are not.
     Lie,
     /// A lying disk makes its reported writes durable.
     Truth,
@@ -91,7 +91,7 @@ pub enum Fault {
     SlowApply,
     /// A link starts or stops duplicating messages.
     Doubling,
-    /// A leader takes many commands at once.
+    /// A leader receives many commands at once.
     Burst,
     /// Every server loses power, and all start again at once.
     Blackout,

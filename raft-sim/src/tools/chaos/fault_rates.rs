@@ -39,7 +39,7 @@ impl Dials {
     }
 
     /// The highest rate of a kind. `None` if it has no rate, because it results from other faults and from chance.
-    pub const fn most(kind: FaultKind) -> Option<u32> {
+    pub const fn max_rate(kind: FaultKind) -> Option<u32> {
         match kind {
             FaultKind::Reorder => None,
             FaultKind::Drop | FaultKind::Duplicate => Some(1_000),
@@ -58,7 +58,7 @@ impl Dials {
     }
 
     /// Sets a rate from text: `crash=60` or `crash=off`.
-    pub fn turn(&mut self, text: &str) -> Result<(), SimError> {
+    pub fn set_from_str(&mut self, text: &str) -> Result<(), SimError> {
         let (name, rate) = text.split_once('=').unwrap_or((text, ""));
         let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::most(*kind).is_some());
         let kind = kind.ok_or_else(|| {
@@ -174,7 +174,7 @@ const fn faults_and_repairs(kind: FaultKind) -> (&'static [Fault], &'static [Fau
 impl Chaos {
     /// The same chaos with explicit rates for some kinds of fault.
     #[must_use]
-    pub fn with_dials(mut self, dials: &Dials) -> Self {
+    pub fn with_fault_rates(mut self, dials: &Dials) -> Self {
         dials.prepare(&mut self.mix, &mut self.cluster);
         let seed = self.cluster.seed.unwrap_or_default();
         self.rated = dials.0.iter().filter_map(|(&kind, &rate)| RatedFault::new(kind, rate, seed)).collect();

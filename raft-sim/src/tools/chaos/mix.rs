@@ -13,18 +13,18 @@ pub(super) const CONCERN: u64 = 16;
 /// Clock rates from a third of normal to three times normal.
 pub(super) const CLOCK_RATES: [u32; 7] = [333, 700, 950, 1_000, 1_050, 1_400, 3_000];
 
-/// What one seed does to its cluster.
+/// The faults that one seed injects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultMix {
     /// Shortest and longest time between two faults, in milliseconds.
     pub gap_ms: (u64, u64),
     /// How often each fault is chosen, relative to the others; 0 or absent: never.
     pub weights: Vec<(Fault, u32)>,
-    /// How often a victim is a leader, out of a thousand.
+    /// How often the target is a leader, out of a thousand.
     pub leader_permille: u32,
     /// How often a crash keeps its pending writes, out of a thousand.
     pub gentle_crash_permille: u32,
-    /// Longest delay of a message that is made late, in milliseconds.
+    /// Longest delay of a delayed message, in milliseconds.
     pub late_ms: u64,
     /// Time that the faults last, in milliseconds.
     pub span_ms: u64,

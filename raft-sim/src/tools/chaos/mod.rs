@@ -30,17 +30,16 @@ mod trial;
 mod unhealthy;
 
 pub use crate::check::liveness::Liveness;
-#[doc(hidden)]
-pub use crate::world::raft::Sabotage;
+pub use crate::world::raft::Sabotage as InjectedBug;
 use assumptions::spare_liars;
 pub use campaign::{Bug, schedule_of};
 pub use coverage::Coverage;
 pub use diagnosis::{Diagnosis, Severity, Symptom};
-pub use directed_tests::Drill;
+pub use directed_tests::Drill as DirectedTest;
 pub(crate) use failure::Case;
 pub use failure::Failure;
 pub use fault::Fault;
-pub use fault_rates::Dials;
+pub use fault_rates::Dials as FaultRates;
 use fault_rates::RatedFault;
 use inject::leads;
 pub use mix::FaultMix;
@@ -49,9 +48,9 @@ pub use recovery::{Absence, RecoveryFaults, UnreachableServer};
 pub use stress::{Stress, StressFailure};
 pub use style::Style;
 pub use tally::FaultKind;
-pub use targeted_faults::Trap;
+pub use targeted_faults::Trap as FaultTrigger;
 pub use trial::Trial;
-pub use unhealthy::Unhealthy;
+pub use unhealthy::Unhealthy as TrialError;
 
 use crate::base::limits::MAX_CLOCK_JUMP_MS;
 use crate::base::random::Stream;
@@ -62,6 +61,12 @@ use crate::model::config::ClusterConfig;
 use crate::model::rules::{RuleName, WorldRule};
 use crate::parts::server::Status;
 use crate::world::raft::World;
+
+// The names under which these items were first released. They keep working.
+#[doc(no_inline)]
+pub use self::{
+    DirectedTest as Drill, FaultRates as Dials, FaultTrigger as Trap, InjectedBug as Sabotage, TrialError as Unhealthy,
+};
 
 /// A fault generator.
 #[derive(Clone, Debug)]
@@ -113,12 +118,12 @@ impl Chaos {
         self
     }
 
-    /// The cluster that it is made for.
+    /// The configuration of the cluster that it targets.
     pub const fn cluster(&self) -> &ClusterConfig {
         &self.cluster
     }
 
-    /// What the seed drew.
+    /// The fault mix drawn from the seed.
     pub const fn mix(&self) -> &FaultMix {
         &self.mix
     }
@@ -156,7 +161,7 @@ impl Chaos {
 
     /// The actions of the next fault: one, a few that belong together, or none if the fault does not apply to this
     /// world. The world may refuse some, which is harmless.
-    pub fn strike(&mut self, world: &World) -> Vec<Action> {
+    pub fn next_fault(&mut self, world: &World) -> Vec<Action> {
         if let Some(seen) = self.seen.take() {
             return self.next_guided(seen, world);
         }

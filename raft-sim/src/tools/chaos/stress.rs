@@ -22,7 +22,7 @@ use crate::scenario::Scenario;
 use crate::scenario::script::{ScriptStep, Text};
 use crate::world::raft::World;
 
-/// A lasting fault, and the progress that is demanded under it.
+/// A lasting fault, and the progress that is required under it.
 ///
 /// ```
 /// use raft_sim::chaos::Stress;
@@ -46,7 +46,7 @@ pub enum Stress {
     TransferDuringChange,
 }
 
-/// A campaign that failed.
+/// A failed stress test.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct StressFailure {
@@ -61,7 +61,7 @@ impl Stress {
     pub const ALL: &'static [Self] =
         &[Self::SlowElection, Self::HangingDisk, Self::Compaction, Self::SlowSnapshot, Self::TransferDuringChange];
 
-    /// The name in words joined by hyphens: `hanging-disk`.
+    /// The name in kebab case: `hanging-disk`.
     pub const fn name(self) -> &'static str {
         match self {
             Self::SlowElection => "slow-election",
@@ -72,12 +72,12 @@ impl Stress {
         }
     }
 
-    /// Runs the campaign that `seed` draws.
+    /// Runs the stress test that `seed` draws.
     pub fn run(self, seed: u64) -> Result<(), StressFailure> {
         self.run_changed(seed, |_| {})
     }
 
-    /// The same with the servers of version 1 scenarios, which every campaign catches stalling.
+    /// The same with the servers of version 1 scenarios, which stall in every stress test.
     pub fn run_version_1(self, seed: u64) -> Result<(), StressFailure> {
         self.run_changed(seed, |scenario| scenario.version = 1)
     }

@@ -13,11 +13,11 @@ use crate::model::config::ClusterConfig;
 pub enum Style {
     /// Anything: each fault is in the mix of about half the seeds.
     Swarm,
-    /// Leaders crash right after they appended, few replicas are reached, and others take over (§5.4.2, figure 8).
+    /// Leaders crash right after an append that reached few followers, and other servers take over (§5.4.2, figure 8).
     LeaderCrashes,
-    /// Servers lose power and come back at once, disks are slow, and many campaign at the same time.
+    /// Servers lose power and restart at once, disks are slow, and many elections start at the same time.
     PowerLoss,
-    /// Old messages come again, late.
+    /// Duplicates of old messages arrive late.
     LateMessages,
     /// Answers are late or lost, so that leaders send snapshots to servers that are not behind (§7).
     LateSnapshots,
@@ -49,7 +49,7 @@ impl Style {
         Self::Full,
     ];
 
-    /// The name in words joined by hyphens: `leader-crashes`.
+    /// The name in kebab case: `leader-crashes`.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Swarm => "swarm",

@@ -10,28 +10,28 @@ use crate::model::action::Action;
 use crate::model::event::{Event, EventKind, Loss, MessageId};
 use crate::world::raft::World;
 
-/// The kinds of fault that a run can suffer.
+/// The kinds of fault that can occur in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub enum FaultKind {
-    /// A message is lost, by chance or by hand.
+    /// A message is lost, at random or by an action.
     Drop,
-    /// A message comes twice.
+    /// A message is duplicated.
     Duplicate,
     /// A message overtakes another one on the same link.
     Reorder,
-    /// A message is made late, or a link slow.
+    /// A message is delayed, or a link becomes slow.
     Delay,
-    /// One direction of a link breaks.
+    /// One direction of a link is cut.
     OneWayCut,
-    /// Servers are separated.
+    /// Servers are partitioned.
     Partition,
-    /// A server stops.
+    /// A server crashes.
     Crash,
     /// A crash loses pending writes, or tears one.
     LostWrite,
-    /// A disk says that a write is durable when it is not.
+    /// A disk reports a write as durable when it is not.
     LostFsync,
     /// A server is paused.
     Pause,
@@ -41,7 +41,7 @@ pub enum FaultKind {
     ClockRate,
     /// The membership changes.
     Membership,
-    /// Leadership is handed over.
+    /// Leadership is transferred.
     Transfer,
 }
 

@@ -16,29 +16,29 @@ pub(super) const TRIGGER_TIMEOUT: Time = Time(150_000);
 /// The trigger of a targeted fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Trap {
-    /// A leader has committed an entry, and nobody else knows.
+    /// A leader has committed an entry, and no other server knows it yet.
     Committed,
     /// A leader has an entry that a minority of the others has.
     Appended,
     /// A leader has won and not committed anything yet.
     Elected,
-    /// A vote is on its way.
+    /// A vote is in flight.
     Voted,
     /// A leader has changed the membership, and the change is not committed.
     Reconfigured,
-    /// A snapshot, or the answer to one, is on its way.
+    /// A snapshot, or the reply to one, is in flight.
     Snapshotting,
     /// A read waits at a server.
     Reading,
-    /// Leadership is being handed over.
+    /// A leadership transfer is in progress.
     Transferring,
     /// Two servers consider themselves leader.
     TwoLeaders,
-    /// An acknowledgement is on its way whose term is over, or a message waits that was held.
+    /// An acknowledgement from an earlier term is in flight, or a message is held.
     Stale,
-    /// An acknowledgement is on its way that tells a leader of something to commit.
+    /// An acknowledgement that lets the leader commit is in flight.
     Acknowledged,
-    /// A message waits that was held, and its term is over.
+    /// A message from an earlier term is held.
     Revived,
 }
 

@@ -14,7 +14,7 @@ use crate::scenario::Scenario;
 use crate::scenario::script::{ScriptStep, Text};
 use crate::world::raft::World;
 
-/// A cluster under trial.
+/// A chaos trial: one cluster under random faults, followed by recovery.
 pub struct Trial {
     run: RecordedRun,
     chaos: Chaos,
@@ -59,15 +59,14 @@ impl Trial {
     }
 
     /// The trial for this chaos, with a bug injected into the code around the nodes.
-    #[doc(hidden)]
-    pub fn sabotaged(chaos: Chaos, sabotage: Sabotage) -> Self {
+    pub fn with_injected_bug(chaos: Chaos, sabotage: Sabotage) -> Self {
         let mut trial = Self::of(chaos, &[]);
         trial.run.inject_bug(sabotage);
         trial.sabotage = Some(sabotage);
         trial
     }
 
-    /// The cluster as it stands.
+    /// The current state of the cluster.
     pub const fn world(&self) -> &World {
         self.run.world()
     }
@@ -84,7 +83,7 @@ impl Trial {
     }
 
     /// Number of faults caused by actions rather than by chance.
-    pub const fn harms(&self) -> u32 {
+    pub const fn injected_faults(&self) -> u32 {
         self.run.tally().harms
     }
 
@@ -104,7 +103,7 @@ impl Trial {
     }
 
     /// How often a leader stayed stable while other servers were unreachable.
-    pub const fn stays(&self) -> u32 {
+    pub const fn stable_leader_checks(&self) -> u32 {
         self.run.tally().stays
     }
 
@@ -118,7 +117,7 @@ impl Trial {
         self.run.tally().elections
     }
 
-    /// The trial so far as a scenario: every action a line.
+    /// The trial so far as a scenario, with one script step per action.
     pub fn scenario(&self) -> Scenario {
         let line = |(time, action): &(Time, Action)| ScriptStep {
             at_ms: Some(*time),
@@ -149,8 +148,8 @@ impl Trial {
         case.run(&mut self.run, &mut self.chaos)
     }
 
-    /// The phase of faults. Ends at the first violation.
-    pub fn endure(&mut self) -> Result<(), Unhealthy> {
+    /// Runs the fault phase. It ends at the first violation.
+    pub fn run_faults(&mut self) -> Result<(), Unhealthy> {
         let end = Time::of_ticks(self.chaos.mix().span_ms);
         self.run.endure(&mut self.chaos, end)
     }

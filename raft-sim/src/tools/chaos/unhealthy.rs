@@ -8,14 +8,14 @@ use crate::check::liveness::Liveness;
 use crate::scenario::condition::Condition;
 use crate::world::raft::health_monitor::Lapse;
 
-/// Why a cluster did not pass.
+/// Why a trial failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unhealthy {
     /// An invariant was violated.
     Violation(Violation),
-    /// Nobody led in time after everything was healed.
+    /// No leader was elected in time after everything was healed.
     NoLeader,
-    /// The logs were not equal in time.
+    /// The logs did not converge in time.
     Diverged,
     /// A new write was not acknowledged in time.
     NoProgress,
@@ -33,9 +33,9 @@ pub enum Unhealthy {
         /// The command.
         command: String,
     },
-    /// More than one member leads.
+    /// More than one member is leader.
     ManyLeaders,
-    /// A change of the membership has not ended in time.
+    /// A membership change did not complete in time.
     Unsettled,
     /// A client was not answered in time.
     Unresolved,
@@ -48,20 +48,21 @@ pub enum Unhealthy {
         /// The conflict, as text.
         words: String,
     },
-    /// A leader that a majority followed did not stay.
+    /// A leader that a majority followed lost its leadership.
     Deposed {
         /// The leader.
         leader: u64,
         /// Its term.
         term: u64,
     },
-    /// The checker's shadows disagree with the world, or the run does not end.
+    /// The checker's copies of the servers' state differ from the servers, or the run does not end.
     Confused(String),
 }
 
 impl Unhealthy {
     /// The id of the failed property: an invariant (`I5`), a liveness property (`L1`), a health property (`C4`), a
-    /// consistency level (`linearizable`), or `audit` if the checker's shadows disagree with the world.
+    /// consistency level (`linearizable`), or `audit` if the checker's copies of the servers' state differ from the
+    /// servers.
     pub const fn property(&self) -> &'static str {
         match self {
             Self::Violation(violation) => violation.invariant.id(),

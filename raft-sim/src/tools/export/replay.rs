@@ -59,7 +59,7 @@ pub struct Divergence {
     pub event: u32,
     /// What the trace says.
     pub expected: String,
-    /// What happens.
+    /// What the replay produced.
     pub got: String,
 }
 

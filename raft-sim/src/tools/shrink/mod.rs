@@ -61,7 +61,7 @@ const SEEDS: usize = 6;
 type Actions = Vec<(Time, Action)>;
 
 impl Shrinker {
-    /// Begins with a failure.
+    /// Starts from a failure.
     pub fn new(failure: Failure) -> Self {
         let (property, chunk) = (failure.problem().property(), failure.len());
         Self { best: failure, property, pass: Pass::Actions, position: 0, chunk, has_gained: false, attempts: 0 }
@@ -72,12 +72,12 @@ impl Shrinker {
         &self.best
     }
 
-    /// How many runs it took.
+    /// The number of runs tried.
     pub const fn attempts(&self) -> u64 {
         self.attempts
     }
 
-    /// Whether nothing more can be left out.
+    /// Whether nothing more can be removed.
     pub fn is_over(&self) -> bool {
         self.pass == Pass::Over
     }

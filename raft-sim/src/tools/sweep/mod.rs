@@ -45,7 +45,7 @@ pub struct SweepConfig {
     pub dials: Dials,
     /// The shard to run.
     pub shard: Shard,
-    /// How many runs may be tried to shrink a failure; 0: none is shrunk.
+    /// How many runs may be tried to shrink a failure. 0 disables shrinking.
     pub shrink_runs: u64,
     /// Whether every trial leaves some servers unreachable for a long time after the faults.
     pub outsiders: bool,
@@ -130,7 +130,7 @@ pub struct SweepResult {
     pub problem: Option<String>,
     /// Number of servers, spares included.
     pub servers: u64,
-    /// Number of actions that were done to the cluster.
+    /// Number of actions that were applied to the cluster.
     pub actions: u64,
     /// Number of faults caused by actions rather than by chance.
     pub harms: u32,
@@ -184,7 +184,7 @@ pub enum TrialOutcome {
 }
 
 impl SweepResult {
-    /// Carries out one trial of a sweep.
+    /// Runs one trial of a sweep.
     pub fn of(style: Style, seed: u64, config: &SweepConfig) -> Self {
         Self::run(style, seed, config, false).0
     }
@@ -258,7 +258,7 @@ impl std::fmt::Display for SweepResult {
     }
 }
 
-/// A sweep under way. To stop it, drop it.
+/// A sweep in progress. Drop it to cancel it.
 #[derive(Clone, Debug)]
 pub struct Sweep {
     config: SweepConfig,
@@ -323,7 +323,7 @@ impl Sweep {
         (self.config.styles[(number % styles) as usize], self.config.seeds.start + number / styles)
     }
 
-    /// Carries out the next trials, at most `count`.
+    /// Runs the next trials, at most `count`.
     pub fn advance(&mut self, count: u64) -> Vec<SweepResult> {
         self.take(usize::try_from(count).unwrap_or(usize::MAX)).collect()
     }

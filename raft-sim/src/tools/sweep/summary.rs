@@ -19,7 +19,7 @@ pub struct SweepSummary {
     pub violations: u64,
     /// Trials in which a liveness property failed.
     pub liveness_failures: u64,
-    /// Those in which nobody led in time after all was healed.
+    /// Trials in which no leader was elected in time after everything was healed.
     pub leaderless: u64,
     /// Trials in which a leader stayed stable while some servers were unreachable.
     pub stayed: u64,

@@ -61,7 +61,7 @@ pub struct ContrastEnvelope {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// What it is about, in words: `x = 1`.
+    /// A description of its contents: `x = 1`.
     pub about: Box<str>,
 }
 
@@ -80,7 +80,7 @@ pub enum MessageName {
     Mirror,
 }
 
-/// A message between two servers of another design.
+/// A message between two servers of a baseline design.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ContrastMessage {
     /// The sender.
@@ -118,7 +118,7 @@ impl ContrastMessage {
         }
     }
 
-    /// What it is about, in words.
+    /// A description of its contents.
     pub fn about(&self) -> String {
         match &self.body {
             Body::Store { key, copy: Versioned { value: Some(value), .. }, .. } => format!("{key} = {value}"),

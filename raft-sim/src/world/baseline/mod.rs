@@ -7,14 +7,14 @@
 //! - `async_primary`: the primary replies at once and replicates later. A failover loses acknowledged writes.
 //! - `quorum`: no primary; a write goes to W of N servers, and a read asks R of N.
 //!
-//! They run in their own [`ContrastWorld`]. Raft's [`World`](crate::World) and its checker are built around terms,
+//! They run in their own [`BaselineWorld`]. Raft's [`World`](crate::World) and its checker are built around terms,
 //! logs, disks, snapshots and membership, none of which exist here. Making these optional would add a branch to every
 //! function on the fast path, for three designs of a hundred lines each.
 //!
 //! Everything that is independent of the design is shared: the network and its links, the random streams, the actions,
 //! the clients with their loads, redirects and retries, the scripts, the consistency checkers, the metrics, and the
-//! [`Timeline`](crate::Timeline). A timeline needs only the [`Course`](crate::Course) trait, so seeking, branches,
-//! recordings and links work as they do for Raft.
+//! [`Timeline`](crate::Timeline). A timeline needs only the [`Simulation`](crate::Simulation) trait, so seeking,
+//! branches, recordings and links work as they do for Raft.
 
 mod act;
 mod async_primary;
@@ -56,6 +56,13 @@ pub use node::{Happening, Refusal, Reign, Version};
 use tally::Freshness;
 pub use tally::{Tally, missed_writes};
 
+// Standard names for the items that were first released under the names on the left. Both work.
+#[doc(inline)]
+pub use self::{
+    ContrastEnvelope as BaselineEnvelope, ContrastKind as BaselineEventKind, ContrastMessage as BaselineMessage,
+    ContrastServer as BaselineServer, ContrastWorld as BaselineWorld, Happening as NodeEvent, Reign as Epoch,
+};
+
 /// A cluster of a baseline design and its environment at one moment.
 ///
 /// Disks write at once and lose nothing, and clocks are exact, because these designs fail for other reasons.
@@ -87,7 +94,7 @@ pub struct ContrastWorld {
     out: Vec<Event<ContrastKind>>,
 }
 
-/// One server of another design.
+/// One server of a baseline design.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ContrastServer {
     id: NodeId,
@@ -114,7 +121,7 @@ enum Next {
 }
 
 impl ContrastWorld {
-    /// The start of a scenario. Refused if its servers follow Raft.
+    /// The start of a scenario. Fails if its design is Raft.
     pub fn new(scenario: &Scenario) -> Result<Self, SimError> {
         let config = Arc::new(scenario.cluster.clone());
         config.validate()?;
@@ -254,12 +261,12 @@ impl ContrastWorld {
 
 /// Accessors.
 impl ContrastWorld {
-    /// What the run started from.
+    /// The initial configuration.
     pub const fn config(&self) -> &Arc<ClusterConfig> {
         &self.config
     }
 
-    /// The present moment.
+    /// The current simulated time.
     pub const fn now(&self) -> Time {
         self.now
     }
@@ -300,7 +307,7 @@ impl ContrastWorld {
         self.clients.operations()
     }
 
-    /// What clients saw up to now.
+    /// The client history so far.
     pub fn history(&self) -> History {
         History::of("run", self.operations().iter())
     }
@@ -370,18 +377,18 @@ impl ContrastServer {
         self.node.values().into_iter()
     }
 
-    /// The value that it has of a key.
+    /// Its value of a key.
     pub fn value(&self, key: &str) -> Option<Arc<str>> {
         self.node.values().remove(key)
     }
 
     /// The epoch and primary that it knows of; `None` in a design without a primary.
-    pub const fn reign(&self) -> Option<Reign> {
+    pub const fn epoch(&self) -> Option<Reign> {
         self.node.reign()
     }
 
     /// Whether it is not crashed and considers itself primary.
     pub fn is_primary(&self) -> bool {
-        !self.is_crashed && self.reign().is_some_and(|reign| reign.primary == self.id)
+        !self.is_crashed && self.epoch().is_some_and(|epoch| epoch.primary == self.id)
     }
 }

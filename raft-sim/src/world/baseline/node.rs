@@ -77,7 +77,7 @@ pub(super) struct Versioned {
 pub struct Version {
     /// Larger than that of every version that the writer had seen.
     pub counter: u64,
-    /// The server that gave the number.
+    /// The server that assigned the counter.
     pub writer: NodeId,
 }
 
@@ -86,7 +86,7 @@ pub struct Version {
 pub struct Reign {
     /// The number of the promotion, from 1.
     pub epoch: u64,
-    /// Who was promoted.
+    /// The server that was promoted.
     pub primary: NodeId,
 }
 
@@ -117,11 +117,11 @@ pub(super) struct Effects {
 /// Why a client's request is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Refusal {
-    /// It is a backup, and the primary answers.
+    /// The server is a backup; only the primary serves requests.
     Backup,
-    /// It does not take writes, which only the fixed primary does.
+    /// The server is not the fixed primary, which alone accepts writes.
     NotPrimary,
-    /// No running server takes it.
+    /// No running server accepts the request.
     Nobody,
     /// The server is crashed.
     Crashed,

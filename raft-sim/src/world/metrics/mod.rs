@@ -95,7 +95,7 @@ impl Metrics {
     /// The usual length of a window.
     pub const WINDOW: Time = Time(100_000);
 
-    /// Measures in windows of this length, at least a microsecond; longer ones, once there would be more than
+    /// Measures in windows of this length, at least a microsecond. The windows grow when there would be more than
     /// [`MAX_METRIC_POINTS`].
     pub fn new(window: Time) -> Self {
         Self {

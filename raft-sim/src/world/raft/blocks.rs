@@ -18,7 +18,7 @@ impl World {
         Some(values::commit(block).with("missing", Value::Servers(missing)))
     }
 
-    /// What the transfer of leadership under way at a server waits for; `None` without one.
+    /// What the leadership transfer at a server waits for; `None` if none is in progress.
     pub fn transfer_blocked(&self, server: NodeId) -> Option<Values> {
         Some(values::transfer(self.node(server)?.transfer_block()?))
     }

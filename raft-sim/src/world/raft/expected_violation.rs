@@ -10,7 +10,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::expected_violation::Breaks;
 
 impl Breaks {
-    /// Whether it is broken in a world whose script is over.
+    /// Whether the property is violated in a world whose script is over.
     pub fn is_broken(self, world: &World) -> bool {
         match self {
             Self::Invariant(invariant) => world.violations().iter().any(|found| found.violation.invariant == invariant),

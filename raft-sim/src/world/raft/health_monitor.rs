@@ -20,11 +20,11 @@ const FREE_STEPS: usize = 2;
 /// A violation of a health property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lapse {
-    /// Which one.
+    /// The violated property.
     pub habit: Habit,
-    /// When.
+    /// The simulated time.
     pub time: Time,
-    /// What was seen.
+    /// What the monitor observed.
     pub fact: String,
 }
 
@@ -92,7 +92,7 @@ impl Conduct {
     }
 
     /// The violations so far.
-    pub fn lapses(&self) -> &[Lapse] {
+    pub fn violations(&self) -> &[Lapse] {
         &self.lapses
     }
 

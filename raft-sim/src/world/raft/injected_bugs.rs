@@ -23,7 +23,7 @@ macro_rules! sabotages {
             /// All of them.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// The name in words joined by hyphens.
+            /// The name in kebab case.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
@@ -32,17 +32,17 @@ macro_rules! sabotages {
 }
 
 sabotages! {
-    /// The node is told that a write is durable when it was only begun.
+    /// The node is told that a write is durable when it has only started.
     EarlyDurable = "early-durable";
-    /// The same, but only for terms and votes: messages leave before them.
+    /// The same, but only for terms and votes: messages are sent before these are durable.
     EarlyVote = "early-vote";
     /// A restarted server has forgotten its vote, not its term.
     ForgottenVote = "forgotten-vote";
-    /// Entries that were truncated are back after a restart, behind what replaced them.
+    /// Truncated entries reappear after a restart, behind the entries that replaced them.
     ForgottenTruncation = "forgotten-truncation";
-    /// A client is told that its write happened when something is applied at its index, whatever that is.
+    /// A client's write is acknowledged when any entry is applied at its index, even another one.
     AnswerByIndex = "answer-by-index";
-    /// A client is told that its write happened as soon as the leader has it.
+    /// A client's write is acknowledged as soon as the leader has appended it.
     AnswerAtAppend = "answer-at-append";
     /// The last entry of several that are applied at once is left out.
     SkippedEntry = "skipped-entry";
@@ -60,9 +60,9 @@ sabotages! {
     LeaseKept = "lease-kept";
     /// Clocks differ by more than the leases allow for.
     ExcessDrift = "excess-drift";
-    /// An acknowledgement of an older term counts as one of the present term.
+    /// An acknowledgement from an earlier term is taken for one from the current term.
     RevivedAck = "revived-ack";
-    /// The AppendEntries of a deposed leader count as those of the present term.
+    /// The AppendEntries of a deposed leader are taken for those of the current term.
     RevivedLeader = "revived-leader";
     /// A pre-vote counts as a vote.
     PreVoteCounts = "pre-vote-counts";

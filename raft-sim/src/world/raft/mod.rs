@@ -1,4 +1,4 @@
-//! A cluster and its world at one moment, and how the next moment follows.
+//! The simulation of a Raft cluster.
 //!
 //! The world moves in numbered steps: a delivery, a timer, a disk, a client, a line of the script, or an action from
 //! outside. A step is a function of the world alone, so a run is a function of its configuration and the actions.
@@ -46,7 +46,7 @@ use crate::world::script_runner::{self, Cursor};
 use health_monitor::{Conduct, Lapse};
 pub use injected_bugs::Sabotage;
 
-/// A cluster and its world at one moment.
+/// The state of a simulated Raft cluster at one step: its servers, network, disks, clocks and clients.
 #[derive(Clone)]
 pub struct World {
     config: Arc<ClusterConfig>,
@@ -95,7 +95,7 @@ pub struct FoundViolation {
     pub event: EventId,
     /// The step in which it was found.
     pub step: u32,
-    /// When.
+    /// The simulated time.
     pub time: Time,
 }
 
@@ -177,7 +177,7 @@ impl World {
         Ok(world)
     }
 
-    /// Executes the next step and appends what happened to `out`. `false`: nothing is left to happen.
+    /// Executes the next step and appends what happened to `out`. Returns `false` if nothing is scheduled.
     pub fn step(&mut self, out: &mut Vec<Event>) -> bool {
         self.step_until(Time(u64::MAX), out)
     }
@@ -342,7 +342,7 @@ impl World {
 
 /// Accessors.
 impl World {
-    /// What the run started from.
+    /// The initial configuration.
     pub const fn config(&self) -> &Arc<ClusterConfig> {
         &self.config
     }
@@ -357,7 +357,7 @@ impl World {
         self.rules
     }
 
-    /// The present moment.
+    /// The current simulated time.
     pub const fn now(&self) -> Time {
         self.now
     }
@@ -423,7 +423,7 @@ impl World {
         self.clients.operations()
     }
 
-    /// What clients saw up to now.
+    /// The client history so far.
     pub fn history(&self) -> History {
         History::of("run", self.operations().iter())
     }
@@ -449,8 +449,8 @@ impl World {
     }
 
     /// The first violation of each health property. They are checked only if the scenario refers to one.
-    pub fn lapses(&self) -> &[Lapse] {
-        self.conduct.as_ref().map_or(&[], |conduct| conduct.lapses())
+    pub fn health_violations(&self) -> &[Lapse] {
+        self.conduct.as_ref().map_or(&[], |conduct| conduct.violations())
     }
 
     /// What was measured up to the last step, if the scenario has a condition on a metric.
@@ -463,7 +463,7 @@ impl World {
         &self.script
     }
 
-    /// The highest-term leader that runs.
+    /// The running leader with the highest term.
     pub fn leader(&self) -> Option<&Node> {
         self.nodes().filter(|node| node.role().is_leader()).max_by_key(|node| node.current_term())
     }
@@ -474,7 +474,7 @@ impl World {
         self.leader().or_else(|| self.furthest()).map(|node| &**node.configuration())
     }
 
-    /// How many clients wait for an answer of a server to a read.
+    /// The number of clients that wait for a server to answer a read.
     pub fn waiting_reads(&self, server: NodeId) -> usize {
         let waiting = self.clients.pending().iter();
         waiting.filter(|pending| pending.server == Some(server) && pending.wait == Wait::Node).count()
@@ -530,7 +530,7 @@ impl World {
         hasher.finish()
     }
 
-    /// Compares the checker's shadows with the servers. Expensive; for tests.
+    /// Compares the checker's copies of the servers' state with the servers. Expensive; for tests.
     pub fn audit(&self) -> Result<(), String> {
         self.checker.audit(&self.servers)
     }

@@ -21,7 +21,7 @@ pub(crate) struct MessageRecord {
     #[tsify(type = "number | null")]
     arrives_ms: Option<f64>,
     held: bool,
-    /// As of the event of its sending.
+    /// The same data as in the event that reports its sending.
     #[tsify(type = "unknown")]
     data: Values,
     sent_event: u32,
@@ -29,7 +29,7 @@ pub(crate) struct MessageRecord {
     rpc: RpcView,
 }
 
-/// One thing that happened.
+/// An event.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct EventRecord {
@@ -47,7 +47,7 @@ pub(crate) struct EventRecord {
     term: Option<f64>,
     #[tsify(type = "number | null")]
     index: Option<f64>,
-    /// The values of the sentence that says it.
+    /// The data of the event, from which its text is formatted.
     #[tsify(type = "unknown")]
     data: Value,
     #[tsify(type = "string | null")]
@@ -56,7 +56,7 @@ pub(crate) struct EventRecord {
     level: &'static str,
 }
 
-/// A contradiction that the checker found.
+/// An invariant violation that the checker found.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ViolationRecord {
@@ -73,7 +73,7 @@ pub(crate) struct ViolationRecord {
     facts: [Values; 2],
 }
 
-/// Something that a reader may want to jump to.
+/// A timeline marker: an event that a user may want to jump to.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct MarkerRecord {

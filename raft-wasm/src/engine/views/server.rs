@@ -68,7 +68,7 @@ pub(crate) struct ServerRecord {
     /// What the oldest read waits for.
     #[tsify(type = "unknown")]
     read_block: Option<Values>,
-    /// What the transfer of leadership under way waits for.
+    /// What the leadership transfer in progress waits for.
     #[tsify(type = "unknown")]
     transfer_block: Option<Values>,
     /// Clients that wait for an answer to a read.
@@ -86,7 +86,7 @@ pub(crate) struct ServerRecord {
     progress: Vec<ProgressView>,
 }
 
-/// The snapshot that stands for the beginning of a log.
+/// The snapshot that replaces the start of a log.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct SnapshotView {
@@ -114,11 +114,11 @@ pub(crate) struct DiskView {
     max_latency_ms: f64,
     /// Writes that it has not finished.
     waiting: usize,
-    /// Whether it says that writes are durable when they are not.
+    /// Whether it reports writes as durable when they are not.
     lies: bool,
 }
 
-/// Who belongs to the cluster, by a server's log.
+/// The members of the cluster according to a server's log.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ConfigurationView {
@@ -141,10 +141,10 @@ pub(crate) struct ProgressView {
     #[tsify(type = "'probe' | 'replicate' | 'snapshot'")]
     state: &'static str,
     inflight: usize,
-    /// How much of a snapshot the follower has, while one is on its way.
+    /// How much of a snapshot the follower has received, during a transfer.
     #[tsify(type = "{ sent: number; total: number } | null")]
     snapshot: Option<SentView>,
-    /// How a learner catches up; `null` for voters.
+    /// A learner's catch-up progress; `null` for voters.
     #[tsify(type = "CatchUpView | null")]
     catch_up: Option<CatchUpView>,
 }
@@ -156,15 +156,15 @@ struct SentView {
     total: usize,
 }
 
-/// How a learner catches up, in rounds.
+/// A learner's catch-up progress, in rounds (dissertation §4.2.1).
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct CatchUpView {
-    /// What the leader's log held when the present round began.
+    /// The leader's last index when the current round began.
     target: f64,
-    /// How long the present round has taken.
+    /// How long the current round has taken.
     round_ms: f64,
-    /// Rounds that are over.
+    /// The number of completed rounds.
     rounds: u32,
     /// Whether it may become a voter.
     caught_up: bool,

@@ -2,7 +2,7 @@ import type { HistoryReport } from '../../model/index.js';
 import type { RunWith } from '../../model/run.js';
 import { judge } from '../../state/consistency-check.js';
 import { failureOf } from '../../state/failure.js';
-import type { Hooks, JudgeProgress } from '../../workshop.js';
+import type { CheckProgress, Hooks } from '../../workshop.js';
 import type { Judgement } from './state.js';
 
 /** A consistency check that runs in the worker, and its latest result. */
@@ -18,7 +18,7 @@ export class Check {
   }
 
   /** Replaces the running check, if any. `untilMs` is the end of the history that is checked. */
-  start(untilMs: number, run: (hooks: Hooks<JudgeProgress>) => Promise<HistoryReport>): void {
+  start(untilMs: number, run: (hooks: Hooks<CheckProgress>) => Promise<HistoryReport>): void {
     this.cancel();
     this.#previous = this.state.status === 'judged' ? this.state : { status: 'none' };
     this.#abort = new AbortController();

@@ -184,13 +184,13 @@ impl HistoryFile {
         self.client_names.get(&client).map_or_else(|| client.to_string(), ToString::to_string)
     }
 
-    /// An operation in words: `client p1 reads 1 from r`.
+    /// Describes an operation: `client p1 reads 1 from r`.
     pub fn describe(&self, operation: &Operation) -> String {
         operation.describe(&self.client_name(operation.client))
     }
 
-    /// As [`Level::judge_after`], but a violation names operations by their line and `:index`. After each key, `progress` is
-    /// called with the number of operations on that key.
+    /// As [`Level::check_after`], but a violation names operations by their line and `:index`. After each key,
+    /// `progress` is called with the number of operations on that key.
     pub fn check(&self, level: Level, decided: &[(Level, Verdict)], budget: u64, progress: &dyn Fn(usize)) -> Verdict {
         let lines_are_unique = self.locations.windows(2).all(|pair| pair[0].line != pair[1].line);
         let label = |operation: &Operation| {
@@ -202,7 +202,7 @@ impl HistoryFile {
             };
             format!("{place} ({})", self.describe(operation))
         };
-        let mut verdict = level.check_after(decided, &self.history, budget, Hooks { label: &label, progress });
+        let mut verdict = level.check_with_hooks(decided, &self.history, budget, Hooks { label: &label, progress });
         if let Verdict::Violated(conflict) = &mut verdict
             && level == Level::Linearizable
             && self.format != FileFormat::Jsonl

@@ -1,7 +1,7 @@
 //! Reads logs as people type and paste them.
 //!
-//! The text is cut into pieces (`text`, `nested`), a table's header is taken off (`table`), each piece is split into a label
-//! and terms (`row`), and the rows together decide which of them are servers (`select`).
+//! The text is cut into pieces (`text`, `nested`), a table's header is removed (`table`), each piece is split into a
+//! label and terms (`row`), and the rows together decide which of them are servers (`select`).
 
 mod label;
 mod nested;
@@ -28,13 +28,13 @@ const MAX_SKIPPED_CHARS: usize = 60;
 pub struct SkippedText {
     /// The line, from 1.
     pub line: usize,
-    /// What it was taken for.
+    /// How it was classified.
     pub kind: SkippedKind,
     /// The text; a long one is cut.
     pub text: String,
 }
 
-/// What a skipped text was taken for.
+/// How a skipped text was classified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
