@@ -73,7 +73,10 @@ test('the references are complete', { tags: 'quick' }, async () => {
   const { $defs } = JSON.parse(readFileSync(at('schemas/scenario.schema.json'), 'utf8'));
   const types = [...$defs.Action.oneOf, ...$defs.Condition.oneOf].map(({ properties }) => properties.type.const);
   const { prototype } = engine.Cluster;
-  const methods = [prototype, Object.getPrototypeOf(prototype)].flatMap(Object.getOwnPropertyNames);
+  const internal = ['abilities', 'at'];
+  const methods = [prototype, Object.getPrototypeOf(prototype)]
+    .flatMap(Object.getOwnPropertyNames)
+    .filter((name) => !internal.includes(name));
   const tags = readFileSync(at('www/src/raft-playground.ts'), 'utf8').matchAll(
     /@(?:attr|event|csspart) (?:\{.*?\} )?(\S+) -/g,
   );

@@ -228,8 +228,9 @@ export class Cluster extends Acting {
    * @internal
    */
   at(step: number, branch = this.frame().header.branch): ClusterState {
+    const [to, id] = [is.count()(step, 'step'), is.count()(branch, 'branch')];
     this.#reader ??= new Cluster(this.#instance.secondCursor());
-    this.#reader.#instance.change('at', [step, branch], (s) => s.switchBranch(branch, step));
+    this.#reader.#instance.change('at', [to, id], (s) => s.switchBranch(id, to));
     return this.#reader;
   }
 

@@ -32,11 +32,8 @@ export type {
 /** The state of servers that run a baseline design. */
 export type {
   ContrastEventView as ContrastEvent,
-  ContrastMessageView as ContrastMessage,
   ContrastServerView as ContrastServer,
-  ContrastView,
   Design,
-  LoadConfig,
 } from '../generated/workshop-glue.js';
 export type {
   Bounds,

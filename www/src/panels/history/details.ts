@@ -26,7 +26,7 @@ export interface DetailsProps {
 
 interface Handlers {
   seekTime(timeMs: number): void;
-  explain: ((operation: OperationView) => void) | undefined;
+  explain(operation: OperationView): void;
 }
 
 /** An operation in words, and the cluster at the moment that is pointed at. */
@@ -61,7 +61,7 @@ export function details(props: DetailsProps, t: PanelStrings, { seekTime, explai
       <div class="buttons">
         <button type="button" class="small" data-do="to-call" @click=${() => seekTime(calledMs)}>${words.goToCall}</button>
         ${returnedMs === null ? nothing : html`<button type="button" class="small" data-do="to-return" @click=${() => seekTime(returnedMs)}>${words.goToReturn}</button>`}
-        ${explain ? html`<button type="button" class="small" data-do="why" @click=${() => explain(op)}>${t.why}</button>` : nothing}
+        <button type="button" class="small" data-do="why" @click=${() => explain(op)}>${t.why}</button>
       </div>
     </div>`;
 }

@@ -173,8 +173,9 @@ export class HistoryView extends WideView {
     return box ? sizesFor(this.#lanes, box.clientHeight - AXIS_HEIGHT - VERDICT_HEIGHT) : FULL_SIZES;
   }
 
+  /** A figure states the result below its chart. */
   get #isBeside(): boolean {
-    return this.#report !== null && this.width >= BESIDE_FROM;
+    return !this.#state?.stale && this.#report !== null && this.width >= BESIDE_FROM;
   }
 
   /** The chart. `undefined`: there are no operations; `null`: nothing has been drawn yet. */
@@ -208,14 +209,14 @@ export class HistoryView extends WideView {
           </svg>
         </div>
       </div>
-      ${state.stale ? nothing : details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: this.#past.eventOf && ((op) => this.#explain(op)) })}
+      ${state.stale ? nothing : details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: (op) => this.#explain(op) })}
     `;
   }
 
   /** Explains the outcome of an operation, seeking to it first if it is after the playhead. */
   #explain(op: OperationView): void {
-    if (this.#past.eventOf?.(op) === null) this.emit('seekTime', op.returnedMs ?? op.calledMs);
-    const event = this.#past.eventOf?.(op) ?? null;
+    if (this.#past.eventOf(op) === null) this.emit('seekTime', op.returnedMs ?? op.calledMs);
+    const event = this.#past.eventOf(op);
     if (event !== null) this.emit('explain', event);
   }
 

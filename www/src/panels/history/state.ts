@@ -47,9 +47,6 @@ export interface Outlook {
 export interface Past {
   /** The state machines at a time. */
   recall(timeMs: number): Recalled | null;
-  /**
-   * The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. Only Raft has
-   * causes of events.
-   */
-  eventOf?(operation: OperationView): number | null;
+  /** The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. */
+  eventOf(operation: OperationView): number | null;
 }
