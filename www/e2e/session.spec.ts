@@ -523,7 +523,8 @@ test('a session that 172bb09 stored opens with its runs, branches and draft', { 
   const fixture = new URL('../fixtures/172bb09/session.json', import.meta.url);
   const { session, traceHashes } = JSON.parse(readFileSync(fixture, 'utf8'));
   const traceHash = () => element.evaluate((node: Element) => node.cluster?.traceHash());
-  await open('#sandbox');
+  // An address of that release names no layout, so the session chooses the tab.
+  await open('#servers=5');
   await reloadWith(session);
   expect(await traceHash()).toBe(traceHashes[1]);
   // The author's tab was open, with a recorded crash of S2 as its draft.
