@@ -6,6 +6,8 @@ use raft_core::{CompactError, MembershipError, NodeId, ProposeError, ReadError, 
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
+use crate::names::code;
+
 pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 /// Why a call was refused. The node has not changed.
@@ -28,11 +30,14 @@ impl Error {
     }
 
     pub(crate) fn invalid(message: impl Display) -> Self {
-        Self::new("invalidArgument", &message)
+        Self::new(code::INVALID_ARGUMENT, &message)
     }
 
     fn not_leader(leader: Option<NodeId>, message: &dyn Display) -> Self {
-        Self { details: Some(LeaderHint { leader: leader.map(|id| id.0 as f64) }), ..Self::new("notLeader", message) }
+        Self {
+            details: Some(LeaderHint { leader: leader.map(|id| id.0 as f64) }),
+            ..Self::new(code::NOT_LEADER, message)
+        }
     }
 }
 
@@ -45,8 +50,8 @@ impl From<Error> for JsValue {
 impl From<SetupError> for Error {
     fn from(error: SetupError) -> Self {
         let code = match error {
-            SetupError::Options(_) => "invalidArgument",
-            SetupError::Persisted(_) => "invalidStorage",
+            SetupError::Options(_) => code::INVALID_ARGUMENT,
+            SetupError::Persisted(_) => code::INVALID_STORAGE,
         };
         Self::new(code, &error)
     }
@@ -56,9 +61,9 @@ impl From<ProposeError> for Error {
     fn from(error: ProposeError) -> Self {
         let code = match error {
             ProposeError::NotLeader { leader_hint } => return Self::not_leader(leader_hint, &error),
-            ProposeError::TooLarge { .. } => "tooLarge",
-            ProposeError::TransferInProgress { .. } => "transferInProgress",
-            ProposeError::Busy { .. } => "overloaded",
+            ProposeError::TooLarge { .. } => code::TOO_LARGE,
+            ProposeError::TransferInProgress { .. } => code::TRANSFER_IN_PROGRESS,
+            ProposeError::Busy { .. } => code::OVERLOADED,
         };
         Self::new(code, &error)
     }
@@ -67,9 +72,9 @@ impl From<ProposeError> for Error {
 impl From<ReadError> for Error {
     fn from(error: ReadError) -> Self {
         let code = match error {
-            ReadError::NoLeader => "noLeader",
-            ReadError::NothingOwn { .. } => "nothingCommitted",
-            ReadError::Busy { .. } => "overloaded",
+            ReadError::NoLeader => code::NO_LEADER,
+            ReadError::NothingOwn { .. } => code::NOTHING_COMMITTED,
+            ReadError::Busy { .. } => code::OVERLOADED,
         };
         Self::new(code, &error)
     }
@@ -78,10 +83,10 @@ impl From<ReadError> for Error {
 impl From<CompactError> for Error {
     fn from(error: CompactError) -> Self {
         let code = match error {
-            CompactError::NotApplied { .. } => "notApplied",
-            CompactError::AlreadyCompacted { .. } => "alreadyCompacted",
-            CompactError::NoConfiguration { .. } => "noVoters",
-            CompactError::TooLarge { .. } => "tooLarge",
+            CompactError::NotApplied { .. } => code::NOT_APPLIED,
+            CompactError::AlreadyCompacted { .. } => code::ALREADY_COMPACTED,
+            CompactError::NoConfiguration { .. } => code::NO_VOTERS,
+            CompactError::TooLarge { .. } => code::TOO_LARGE,
         };
         Self::new(code, &error)
     }
@@ -91,14 +96,14 @@ impl From<MembershipError> for Error {
     fn from(error: MembershipError) -> Self {
         let code = match error {
             MembershipError::NotLeader { leader_hint } => return Self::not_leader(leader_hint, &error),
-            MembershipError::TransferInProgress { .. } => "transferInProgress",
-            MembershipError::ChangePending { .. } => "changePending",
-            MembershipError::NothingCommitted { .. } => "nothingCommitted",
-            MembershipError::NotCaughtUp { .. } => "notCaughtUp",
-            MembershipError::NothingToChange => "nothingToChange",
-            MembershipError::NotAMember { .. } => "notAMember",
-            MembershipError::NoVoters => "noVoters",
-            MembershipError::TooManyMembers { .. } => "tooManyMembers",
+            MembershipError::TransferInProgress { .. } => code::TRANSFER_IN_PROGRESS,
+            MembershipError::ChangePending { .. } => code::CHANGE_PENDING,
+            MembershipError::NothingCommitted { .. } => code::NOTHING_COMMITTED,
+            MembershipError::NotCaughtUp { .. } => code::NOT_CAUGHT_UP,
+            MembershipError::NothingToChange => code::NOTHING_TO_CHANGE,
+            MembershipError::NotAMember { .. } => code::NOT_A_MEMBER,
+            MembershipError::NoVoters => code::NO_VOTERS,
+            MembershipError::TooManyMembers { .. } => code::TOO_MANY_MEMBERS,
         };
         Self::new(code, &error)
     }
@@ -108,9 +113,9 @@ impl From<TransferError> for Error {
     fn from(error: TransferError) -> Self {
         let code = match error {
             TransferError::NotLeader { leader_hint } => return Self::not_leader(leader_hint, &error),
-            TransferError::AlreadyLeader { .. } => "alreadyLeader",
-            TransferError::NotAVoter { .. } => "notAVoter",
-            TransferError::TransferInProgress { .. } => "transferInProgress",
+            TransferError::AlreadyLeader { .. } => code::ALREADY_LEADER,
+            TransferError::NotAVoter { .. } => code::NOT_A_VOTER,
+            TransferError::TransferInProgress { .. } => code::TRANSFER_IN_PROGRESS,
         };
         Self::new(code, &error)
     }

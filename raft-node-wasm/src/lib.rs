@@ -7,6 +7,7 @@ mod error;
 mod fields;
 mod log;
 mod message;
+mod names;
 mod output;
 mod setup;
 mod storage;

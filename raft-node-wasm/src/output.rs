@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::log::{JsConfiguration, JsEntry, JsSnapshot, JsWrite};
 use crate::message::JsMessage;
+use crate::names::event_type;
 
 #[derive(Serialize)]
 pub(crate) struct JsReady {
@@ -56,37 +57,7 @@ struct JsEvent {
 
 impl From<&Event> for JsEvent {
     fn from(event: &Event) -> Self {
-        let name = match event {
-            Event::ElectionTimeout => "electionTimeout",
-            Event::ElectionTimeoutDrawn { .. } => "electionTimeoutDrawn",
-            Event::BecameFollower { .. } => "becameFollower",
-            Event::BecamePreCandidate { .. } => "becamePreCandidate",
-            Event::BecameCandidate { .. } => "becameCandidate",
-            Event::BecameLeader { .. } => "becameLeader",
-            Event::VoteGranted { .. } => "voteGranted",
-            Event::VoteDenied { .. } => "voteDenied",
-            Event::VoteCounted { .. } => "voteCounted",
-            Event::EntriesAppended { .. } => "entriesAppended",
-            Event::EntriesTruncated { .. } => "entriesTruncated",
-            Event::AppendAccepted { .. } => "appendAccepted",
-            Event::AppendRejected { .. } => "appendRejected",
-            Event::NextIndexMovedBack { .. } => "nextIndexMovedBack",
-            Event::ProgressChanged { .. } => "progressChanged",
-            Event::CommitAdvanced { .. } => "commitAdvanced",
-            Event::CommitBlocked(_) => "commitBlocked",
-            Event::LogCompacted { .. } => "logCompacted",
-            Event::SnapshotReceived { .. } => "snapshotReceived",
-            Event::SnapshotInstalled { .. } => "snapshotInstalled",
-            Event::ConfigurationChanged { .. } => "configurationChanged",
-            Event::CaughtUp { .. } => "caughtUp",
-            Event::TransferStarted { .. } => "transferStarted",
-            Event::TransferRequested { .. } => "transferRequested",
-            Event::TransferAborted { .. } => "transferAborted",
-            Event::ReadWaiting(_) => "readWaiting",
-            Event::ReadsConfirmed { .. } => "readsConfirmed",
-            Event::MessageIgnored { .. } => "messageIgnored",
-        };
-        Self { r#type: name, text: event.to_string() }
+        Self { r#type: event_type(event), text: event.to_string() }
     }
 }
 

@@ -5,6 +5,7 @@ use raft_core::{Configuration, Log, Persisted, Write, WriteNumber};
 use crate::error::{Error, Result};
 use crate::fields::Fields;
 use crate::log::parse_write;
+use crate::names::code;
 
 /// The state after `writes`, oldest first.
 pub(crate) fn replay(configuration: Configuration, writes: &[Fields]) -> Result<Persisted> {
@@ -14,7 +15,7 @@ pub(crate) fn replay(configuration: Configuration, writes: &[Fields]) -> Result<
         let write = parse_write(write)?;
         if let Err(reason) = apply(&mut persisted, &write, previous) {
             let message = format_args!("options.writes[{position}] {reason}: a write is missing or out of order");
-            return Err(Error::new("invalidStorage", &message));
+            return Err(Error::new(code::INVALID_STORAGE, &message));
         }
         previous = write.number;
     }

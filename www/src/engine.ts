@@ -1,5 +1,6 @@
 // Headless clusters, for a page, a worker or Node.
 
+export type { EventData, Fact, ReadBlock, Refusal } from './catalog/types.js';
 export { MAX_SERVERS } from './engine/arguments.js';
 export { Client, type Consistency } from './engine/client.js';
 export {
@@ -11,7 +12,6 @@ export {
 } from './engine/cluster.js';
 export { type PanicDetails, RaftError, type RecordedCall } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
-export type { Fact } from './engine/facts.js';
 export {
   Frame,
   type FrameHeader,
@@ -24,24 +24,21 @@ export {
   STATUS,
   TIMER,
 } from './engine/frame.js';
+export type { EngineSource } from './engine/instance.js';
+export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
+export type { ActOutcome } from './engine/outcome.js';
+export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
+export { MESSAGE_KINDS } from './engine/shapes.js';
 export type {
-  EventData,
   EventKind,
   EventView,
   Happening as EventPayload,
   Happening,
   Marker,
   MessageView,
-  ReadBlock,
-  Refusal,
   ServerView,
   ViolationView,
-} from './engine/happenings.js';
-export type { EngineSource } from './engine/instance.js';
-export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
-export type { ActOutcome } from './engine/outcome.js';
-export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
-export { MESSAGE_KINDS } from './engine/shapes.js';
+} from './engine/views.js';
 export type {
   Action,
   BranchView,

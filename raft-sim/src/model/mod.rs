@@ -6,5 +6,7 @@ pub(crate) mod command;
 pub(crate) mod config;
 pub(crate) mod design;
 pub(crate) mod event;
+pub(crate) mod facts;
 pub(crate) mod rules;
 pub mod values;
+pub(crate) mod wording;

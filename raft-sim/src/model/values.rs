@@ -3,7 +3,7 @@
 //! Nearly all values are numbers, and there are about two hundred fields. Their names and forms are therefore in static
 //! tables, and code only lists the numbers.
 
-use raft_core::{MessageKind, NodeId, ProgressState, Role};
+use raft_core::{LogIndex, MessageKind, NodeId, ProgressState, Role, Term, Ticks};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use crate::base::time::Time;
@@ -90,6 +90,12 @@ impl Values {
         self
     }
 
+    /// Adds the values of `more`.
+    pub(crate) fn followed_by(mut self, more: Self) -> Self {
+        self.0.extend(more.0);
+        self
+    }
+
     /// The value of a name.
     pub fn get(&self, name: &str) -> Option<&Value> {
         self.0.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
@@ -112,6 +118,63 @@ impl Form {
             Self::Time => Value::Time(Time(number)),
             Self::Text => Value::None,
         }
+    }
+}
+
+/// A type that a field of a table can have.
+pub(crate) trait Field {
+    const FORM: Form;
+    fn number(&self) -> u64;
+
+    /// The value as text, if it is not a number.
+    fn into_text(self) -> Option<Box<str>>
+    where
+        Self: Sized,
+    {
+        None
+    }
+}
+
+/// Implements [`Field`] for types that are stored as a number.
+macro_rules! fields {
+    ($($type:ty: $form:ident, $it:ident => $number:expr;)*) => {
+        $(impl Field for $type {
+            const FORM: Form = Form::$form;
+            fn number(&self) -> u64 {
+                let $it = self;
+                $number
+            }
+        })*
+    };
+}
+pub(crate) use fields;
+
+fields! {
+    u64: Number, it => *it;
+    u32: Number, it => u64::from(*it);
+    usize: Number, it => *it as u64;
+    NodeId: Number, it => it.0;
+    Term: Number, it => it.0;
+    LogIndex: Number, it => it.0;
+    Ticks: Number, it => it.0;
+    Time: Time, it => it.0;
+    bool: Flag, it => u64::from(*it);
+    Option<bool>: OptionalFlag, it => optional(it.map(u64::from));
+    Option<NodeId>: Optional, it => optional(it.map(|id| id.0));
+    Option<Term>: Optional, it => optional(it.map(|term| term.0));
+    MessageKind: Kind, it => *it as u64;
+    ProgressState: State, it => state(*it);
+}
+
+impl Field for Box<str> {
+    const FORM: Form = Form::Text;
+
+    fn number(&self) -> u64 {
+        0
+    }
+
+    fn into_text(self) -> Option<Self> {
+        Some(self)
     }
 }
 

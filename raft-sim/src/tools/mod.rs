@@ -8,3 +8,5 @@ mod released_names;
 pub(crate) mod scenario_runner;
 pub mod shrink;
 pub mod sweep;
+#[cfg(test)]
+mod typescript;

@@ -165,7 +165,7 @@ fn a_spare_joins_and_votes() {
     assert!(timeline.world().servers()[3].node().unwrap().log().last_index().0 == 0);
     assert!(holds(&timeline, r#"{"type":"converged"}"#), "a spare is no member");
     timeline.act(&change(Membership::AddVoter { add_voter: 4 })).unwrap();
-    assert!(has_event(&timeline, "refused", "S4 has caught up to 0"));
+    assert!(has_event(&timeline, "refused", "S4 has only 0"));
     let outcome = timeline.act(&change(Membership::AddLearner { add_learner: 4 })).unwrap();
     assert_eq!(outcome.index, Some(2));
     wait(&mut timeline, 500);
@@ -195,7 +195,7 @@ fn a_spare_takes_no_snapshot() {
 fn leadership_is_handed_over() {
     let (mut timeline, leader) = led(ClusterConfig { spares: 1, ..ClusterConfig::of(3, 8) });
     timeline.act(&Action::TransferLeadership { server: None, target: 4 }).unwrap();
-    assert!(has_event(&timeline, "refused", "S4 is no voter"));
+    assert!(has_event(&timeline, "refused", "S4 is not a voter"));
     let target = leader % 3 + 1;
     timeline.act(&Action::TransferLeadership { server: None, target }).unwrap();
     wait(&mut timeline, 200);
@@ -225,7 +225,7 @@ fn reads_are_answered() {
         timeline.act(&Action::Crash { server, lose_unsynced: true }).unwrap();
     }
     timeline.act(&read(None, ReadName::ReadIndex)).unwrap();
-    assert!(has_event(&timeline, "refused", "no running server leads"));
+    assert!(has_event(&timeline, "refused", "no running leader"));
     let last = timeline.world().operations().iter().last().unwrap().clone();
     assert_eq!(last.returned.map(|(_, outcome)| outcome), Some(Outcome::Fail));
 }
@@ -245,7 +245,7 @@ fn a_local_read_may_be_stale() {
     timeline.act(&action).unwrap();
     wait(&mut timeline, 200);
     assert!(!holds(&timeline, r#"{"type":"read","client":"r","value":"1"}"#), "nobody answered the careful read");
-    assert!(has_event(&timeline, "refused", "no longer leads"));
+    assert!(has_event(&timeline, "refused", "lost leadership"));
     timeline.act(&read(Some(old), ReadName::Local)).unwrap();
     assert!(holds(&timeline, r#"{"type":"read","client":"r","value":"1"}"#), "although it is 2 by now");
 }

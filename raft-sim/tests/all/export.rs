@@ -381,7 +381,7 @@ fn mermaid_can_leave_out_heartbeats() {
 
     // Of the delivered messages, each remaining heartbeat has its rejection and each acknowledgement has its entries.
     let count = |text| short.lines().filter(|line| line.contains(text) && line.contains(">>")).count();
-    assert!((1..=count(" refused")).contains(&count(" heartbeat ")));
+    assert!((1..=count(" rejected")).contains(&count(" heartbeat ")));
     assert!((1..=count(" with ")).contains(&count(" accepted up to ")));
 }
 

@@ -89,7 +89,7 @@ fn a_torn_write_leaves_some_of_its_entries() {
         assert_eq!(torn.is_some(), entries < 3);
         if let Some((id, event)) = torn {
             assert!(timeline.explain(id).unwrap().len() > 1, "it follows from the crash");
-            assert!(event.sentence(timeline.world()).contains(&format!("up to {last}")));
+            assert!(event.sentence(timeline.world()).contains(&format!("up to index {last}")));
         }
         act(&mut timeline, r#"{ "type": "setDiskLatency", "server": 2, "ms": 0 }"#);
         act(&mut timeline, r#"{ "type": "restart", "server": 2 }"#);
@@ -276,7 +276,7 @@ fn a_flapping_link_breaks_and_recovers() {
         assert!(count(&timeline, lost) > 0);
         let (id, _) = timeline.events(EventId(0), usize::MAX).find(|(_, e)| e.name() == "linkBroke").unwrap();
         let first = timeline.event(timeline.explain(id).unwrap()[0]).unwrap();
-        assert!(first.sentence(timeline.world()).contains("again and again"));
+        assert!(first.sentence(timeline.world()).contains("flap: up for"));
         act(&mut timeline, end);
         let changes = |timeline: &Timeline| {
             count(timeline, |kind| matches!(kind, EventKind::LinkBroke(_) | EventKind::LinkRecovered(_)))

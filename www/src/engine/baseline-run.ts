@@ -4,9 +4,9 @@ import type { Ability, RunState, RunWith } from '../model/run.js';
 import type { ContrastCluster, ContrastState } from './contrast.js';
 import { RaftError } from './error.js';
 import { encodeFrame, FRAME_LAYOUT, Frame, MEMBER, MESSAGE_KIND, ROLE, STATUS } from './frame.js';
-import type { Marker, ServerView } from './happenings.js';
 import type { ActOutcome } from './outcome.js';
 import { type ServerRef, serverId } from './references.js';
+import type { Marker, ServerView } from './views.js';
 
 export type QuorumDesign = Extract<Design, { type: 'quorum' }>;
 

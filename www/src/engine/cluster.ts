@@ -14,13 +14,11 @@ import type {
   Simulation,
   Vocabularies,
 } from '../generated/glue.js';
-import { SENTENCES } from '../i18n/en/events.js';
 import type { Ability, RunState } from '../model/run.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { ExportFormat } from './export.js';
 import type { Frame } from './frame.js';
-import type { EventView, Marker, MessageView, ServerView, ViolationView } from './happenings.js';
 import { type EngineSource, Instance } from './instance.js';
 import { decodeLink, encodeLink } from './link.js';
 import { arriving } from './module.js';
@@ -31,6 +29,8 @@ import * as shapes from './shapes.js';
 import { textOf } from './streams.js';
 import { tellEvent, tellMarker, tellMessage, tellServer, tellViolation } from './telling.js';
 import { type Outline, type Packed, type RecordedAction, Transcript } from './transcript.js';
+import type { EventView, Marker, MessageView, ServerView, ViolationView } from './views.js';
+import { EVENT_KINDS } from './views.js';
 
 const MAX_STEPS = 10_000_000;
 const DEFAULT_STEPS = 1_000_000;
@@ -536,7 +536,7 @@ const eventQuery = is.object({
   message: is.count(1),
   a: shapes.server,
   b: shapes.server,
-  kinds: is.list(is.oneOf(...Object.keys(SENTENCES)), 100),
+  kinds: is.list(is.oneOf(...EVENT_KINDS), 100),
 });
 
 function maxSteps(limit: { maxSteps?: number }): number {

@@ -1,9 +1,10 @@
 // Why an action did not have its effect. This is derived from the events that the action produced, so nothing more is
 // recorded and the trace hash does not depend on it.
 
+import type { IgnoreReason, LossReason, Refusal } from '../catalog/types.js';
 import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
-import { REFUSED } from '../i18n/en/events.js';
-import type { EventKind, EventView, IgnoreReason, LossReason, Refusal } from './happenings.js';
+import { englishRefusal } from '../i18n/en/events.js';
+import type { EventKind, EventView } from './views.js';
 
 /** The result of an action. If it has none of `refused`, `lost`, `ignored` and `waiting`, the action took effect. */
 export interface ActOutcome extends Applied {
@@ -34,8 +35,7 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
 
   const refused = (server: number | null, reason: Refusal): ActOutcome => {
     const leaderHint = server === null ? null : simulation.inspect(server).leader;
-    const text = (REFUSED[reason.type] as (reason: Refusal) => string)(reason);
-    return { ...applied, refused: { reason, leaderHint, text } };
+    return { ...applied, refused: { reason, leaderHint, text: englishRefusal(reason) } };
   };
 
   switch (action.type) {

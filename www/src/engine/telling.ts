@@ -1,22 +1,9 @@
+import type { Fact, MessageData, ReadBlock, TransferBlock } from '../catalog/types.js';
 import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
-import { englishBlock, englishEvent, englishMessage, englishViolation } from '../i18n/en/events.js';
-import { englishFact } from '../i18n/en/facts.js';
-import type { Fact } from './facts.js';
-import type {
-  CommitBlock,
-  EventView,
-  Happening,
-  Marker,
-  MessageData,
-  MessageView,
-  ReadBlock,
-  ServerView,
-  TransferBlock,
-  ViolationView,
-} from './happenings.js';
+import { englishBlock, englishEvent, englishFact, englishMessage, englishViolation } from '../i18n/en/events.js';
+import type { CommitBlock, EventView, Happening, Marker, MessageView, ServerView, ViolationView } from './views.js';
 
-// What the engine hands out has no sentences; they are added here, in English. The shapes of the data are those of happenings.ts:
-// a test holds them against every kind of event that real runs have.
+// The engine reports only data. These functions add the English sentences.
 
 export const tellEvent = (record: EventRecord): EventView =>
   Object.assign(record, { text: englishEvent(record as unknown as Happening) }) as EventView;

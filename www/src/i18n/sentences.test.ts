@@ -1,16 +1,16 @@
-// Sentences are built from data in both languages. None is missing, and each has the same numbers as the native program's text.
+// Sentences are built from data in both languages. The English is that of the command line, and the Chinese has the same
+// numbers. The type checker sees to it that no Chinese sentence is missing.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
-import { Cluster, type EventView, type Fact, type ServerView } from '../engine.js';
-import { SENTENCES as EN_ACTIONS } from './en/actions.js';
-import { SENTENCES as EN_EVENTS, REFUSED as EN_REFUSED, englishEvent } from './en/events.js';
-import { FACTS as EN_FACTS, englishFact } from './en/facts.js';
-import { SENTENCES as ZH_ACTIONS } from './zh/actions.js';
-import { CONDITIONS, chineseCondition } from './zh/conditions.js';
-import { chineseBlock, chineseEvent, chineseMessage, SENTENCES as ZH_EVENTS } from './zh/events.js';
-import { chineseFact, FACTS as ZH_FACTS } from './zh/facts.js';
-import { REFUSED as ZH_REFUSED } from './zh/refusals.js';
+import { expect, test } from 'vitest';
+import { ENGLISH } from '../catalog/english.js';
+import { type Action, Cluster, type EventView, type Fact, type Refusal, type ServerView } from '../engine.js';
+import { englishAction, englishEvent, englishFact, englishRefusal } from './en/events.js';
+import { chineseAction } from './zh/actions.js';
+import { chineseCondition } from './zh/conditions.js';
+import { chineseBlock, chineseEvent, chineseMessage } from './zh/events.js';
+import { chineseFact } from './zh/facts.js';
+import { chineseRefusal } from './zh/refusals.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 /** Designs that are not Raft have an engine of their own. */
@@ -24,12 +24,6 @@ const HOLE = /undefined|null|NaN|\[object/;
 
 /** Every number of a text, sorted: those of servers, terms, indexes, ticks and bytes alike. */
 const numbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
-/** The native program prints times with three decimals and rates in thousandths. */
-const inPageUnits = (text: string) =>
-  text
-    .replace(/(\d+\.\d{3}) ms/g, (_, ms) => `${Number(ms)} ms`)
-    .replace(/(\d+) ‰/g, (_, permille) => `${permille / 10}%`);
-const source = (path: string) => readFileSync(new URL(`raft-sim/src/${path}`, ROOT), 'utf8');
 
 /** What is wrong with the Chinese of an English sentence. */
 function wrong(english: string, chinese: string): string[] {
@@ -94,97 +88,78 @@ test('every claim of every scenario is said in Chinese with the same numbers', a
   expect([...new Set(problems)]).toEqual([]);
 }, 120_000);
 
-test.each(FILES)('%s has the same events with the same numbers on the page and in the native program', async (file) => {
+/** The page's sentences that differ from those of an export, which Rust formats. */
+async function differencesFromRust(cluster: Cluster): Promise<string[]> {
+  // This format has the sentence of every event.
+  const { events } = JSON.parse(await cluster.export('trace-json')) as { events: { text: string }[] };
+  const page = cluster.events({ limit: cluster.frame().header.events });
+  expect(page).toHaveLength(events.length);
+  return [...new Set(page.flatMap(({ text }, i) => (text === events[i]?.text ? [] : `${text} ≠ ${events[i]?.text}`)))];
+}
+
+test.each(FILES)('%s has the same sentences on the page and in the native program', async (file) => {
   using cluster = await Cluster.fromScenario(readFileSync(new URL(`scenarios/${file}`, ROOT), 'utf8'));
   cluster.runScript({ maxSteps: 2_000 });
-  // The native program makes its own sentences of the same events; this format has every one of them.
-  const log = (await cluster.export('shiviz')).trimEnd();
-  const lines = log
-    .replace(/^\(\?<host>.*\n*/, '')
-    .split('\n')
-    .filter((line) => !line.startsWith('# '));
-  const native = lines.filter((_, i) => i % 2 === 1).map((line) => line.replace(/^[\d.]+ ms /, ''));
-  const { events } = cluster.frame().header;
-  const page = cluster.events({ limit: events }).map(({ text }) => text);
-  expect(page).toHaveLength(native.length);
-  const differing = native.flatMap((line, i) => {
-    const ours: string[] = numbers(page[i] ?? '');
-    // The format cuts long lines, possibly within a number.
-    const isSame = line.endsWith('…')
-      ? numbers(inPageUnits(line.replace(/[\d.]* ?m?…$/, ''))).every((number) => ours.includes(number))
-      : numbers(inPageUnits(line)).join() === ours.join();
-    return isSame ? [] : [`${page[i]} ≠ ${line}`];
-  });
-  expect([...new Set(differing)]).toEqual([]);
+  expect(await differencesFromRust(cluster)).toEqual([]);
 });
 
-describe('tables', () => {
-  const keys = (...tables: object[]) => tables.map((table) => Object.keys(table).sort());
+const ACTIONS: [Action, string][] = [
+  [{ type: 'hold', message: {} }, 'hold the oldest message'],
+  [{ type: 'delay', message: { from: 1, pick: 'newest' }, ms: 0.125 }, 'delay the newest message from S1 by 0.125 ms'],
+  [{ type: 'changeMembership', addLearner: 4 }, 'add S4 as a learner'],
+  [{ type: 'changeMembership', server: 1, demote: 3 }, 'demote S3 to learner, at S1'],
+  [
+    { type: 'changeMembership', voters: [1, 2], learners: [3] },
+    'change the configuration to voters S1 S2 and learners S3',
+  ],
+  [{ type: 'propose', server: 1, command: '{who}|"?' }, 'propose "{who}|\\"?" at S1'],
+  [{ type: 'clientCas', client: 'a', key: 'x', value: 'v' }, 'client a sets x to v if it is not set'],
+  [{ type: 'clientRead', client: 'b', key: 'x', mode: 'local', server: 2 }, 'client b reads x at S2 from local state'],
+  [{ type: 'setLoss', a: 1, b: 2, oneWay: true, permille: 125 }, 'drop 12.5% of the messages from S1 to S2'],
+  [{ type: 'setLatency', minMs: 0, maxMs: 20 }, 'set the latency on all links to 0 ms – 20 ms'],
+  [
+    { type: 'jumpClock', server: 2, ms: -30 },
+    'set the clock of S2 back by 30 ms, which stops its timers for that long',
+  ],
+  [{ type: 'setRule', rule: 'preVote', on: false }, 'turn off the rule pre-vote'],
+  [{ type: 'partition', groups: [[1, 2], [3]] }, 'partition: S1 S2 | S3 (earlier cuts remain)'],
+  [{ type: 'crash', server: 3, loseUnsynced: false }, 'crash S3 after its pending writes finish'],
+];
 
-  test('have every kind of event that the engine names', () => {
-    const name = /pub const fn name\(&self\)[\s\S]*?\n {4}\}\n/.exec(source('model/event/classify.rs'))?.[0] ?? '';
-    const kinds = [...name.matchAll(/=> "(\w+)"/g)].map(([, kind]) => kind).sort();
-    expect(kinds.length).toBeGreaterThan(50);
-    for (const table of keys(EN_EVENTS, ZH_EVENTS)) expect(table).toEqual(kinds);
-  });
-
-  test('have every reason for which something is refused', () => {
-    const kinds = [...source('model/event/refusal.rs').matchAll(/^ {4}\("(\w+)", &\[/gm)]
-      .map(([, kind]) => kind)
-      .sort();
-    expect(kinds.length).toBeGreaterThan(20);
-    for (const table of keys(EN_REFUSED, ZH_REFUSED)) expect(table).toEqual(kinds);
-  });
-
-  test('have every condition', () => {
-    const conditions = /pub enum Condition \{[\s\S]*?\n\}\n/.exec(source('scenario/condition/mod.rs'))?.[0] ?? '';
-    const kinds = [...conditions.matchAll(/^ {4}([A-Z]\w+)/gm)].map(([, kind = '']) => camel(kind)).sort();
-    expect(kinds.length).toBeGreaterThan(25);
-    expect(Object.keys(CONDITIONS).sort()).toEqual(kinds);
-  });
-
-  test('have every action', () => {
-    const actions = /pub enum Action \{[\s\S]*?\n\}\n/.exec(source('model/action/mod.rs'))?.[0] ?? '';
-    const kinds = [...actions.matchAll(/^ {4}([A-Z]\w+)/gm)].map(([, kind = '']) => camel(kind)).sort();
-    expect(kinds.length).toBeGreaterThan(30);
-    for (const table of keys(EN_ACTIONS, ZH_ACTIONS)) expect(table).toEqual(kinds);
-  });
-
-  test('have every fact of the checker, with the numbers of the native program', () => {
-    const found = [
-      ...source('check/invariants/facts.rs').matchAll(/^ {4}\w+ \{([^}]*)\} = "(\w+)",\n {8}"([^"]*)";$/gm),
-    ];
-    expect(found.length).toBeGreaterThan(90);
-    expect(found.map(([, , kind]) => kind).sort()).toEqual(Object.keys(EN_FACTS).sort());
-    expect(Object.keys(ZH_FACTS).sort()).toEqual(Object.keys(EN_FACTS).sort());
-    const problems = found.flatMap(([, fields = '', type, template = '']) => {
-      const values = fields.split(',').flatMap((field, i) => {
-        const [name = '', kind = ''] = field.split(':').map((part) => part.trim());
-        return name === '' ? [] : [[name, SAMPLES[kind] ?? [i + 3, String(i + 3)]] as const];
-      });
-      const fact = { type, ...Object.fromEntries(values.map(([name, [value]]) => [name, value])) } as Fact;
-      const native = values.reduce(
-        (text, [name, [, said]]) => text.replace(RegExp(`\\{${name}(:\\?)?\\}`), said),
-        template,
-      );
-      return [...wrong(inPageUnits(native), chineseFact(fact)), ...wrong(englishFact(fact), chineseFact(fact))];
-    });
-    expect(problems).toEqual([]);
-  });
+test.each(ACTIONS)('%j has one English sentence, and a Chinese one with the same numbers', async (action, english) => {
+  expect(englishAction(action)).toBe(english);
+  expect(wrong(english, chineseAction(action))).toEqual([]);
+  using cluster = await Cluster.create({ servers: 3, spares: 1, seed: 1 });
+  cluster.act({ type: 'timeout', server: 1 });
+  cluster.advanceTo(100);
+  cluster.act({ type: 'heartbeat', server: 1 });
+  cluster.act(action);
+  expect(await differencesFromRust(cluster)).toEqual([]);
 });
 
-const camel = (name: string) => `${name[0]?.toLowerCase()}${name.slice(1)}`;
+/** Data of a kind with a value for whatever field is read. Each field has a number of its own. */
+function sample<T>(type: string): T {
+  const fields: Record<string | symbol, unknown> = { type, servers: [14, 15], role: 'preCandidate' };
+  Object.assign(fields, { client: 'a', message: 'AppendEntries', state: 'replicate' });
+  if (!type.startsWith('majority')) fields.voters = [16, 17];
+  return new Proxy(fields, { get: (known, name) => (known[name] ??= 100 + Object.keys(known).length) }) as T;
+}
 
-/** Values of the types of facts that are no mere numbers, and how they are said. */
-const SAMPLES: Record<string, [value: unknown, said: string]> = {
-  Servers: [[4, 15], 'S4, S15'],
-  Vote: [7, 'S7'],
-  OptionalRole: ['preCandidate', 'pre-candidate'],
-  Kind: ['AppendEntries', 'AppendEntries'],
-  State: ['replicate', 'replicate'],
-  Time: [12.5, '12.500 ms'],
-  'Box<str>': ['a', 'a'],
-};
+test('every fact and every refusal has the same numbers in both languages', () => {
+  const facts = Object.keys(ENGLISH.Fact).map(sample<Fact>);
+  expect(facts.flatMap((fact) => wrong(englishFact(fact), chineseFact(fact)))).toEqual([]);
+  const refusals = Object.keys(ENGLISH.Refusal).map(sample<Refusal>);
+  expect(refusals.flatMap((reason) => wrong(englishRefusal(reason), chineseRefusal(reason)))).toEqual([]);
+});
+
+test.each([
+  { kind: 'becomeLeader', data: {} },
+  { kind: 'becomeLeader', data: { term: {} } },
+  { kind: 'constructor', data: {} },
+  { kind: 'refused', data: { reason: { type: 'tired' } } },
+])('%j has no sentence', (event) => {
+  expect(() => englishEvent({ ...event, server: 1 } as never)).toThrow(TypeError);
+});
 
 test('what is said of a moment before an operation or a violation is no guess', () => {
   const asked = { operation: 0, client: null } as const;

@@ -1,5 +1,6 @@
 // The plain data that a RaftNode takes and returns. All of it survives `structuredClone`.
 
+import type { NodeEventType } from '../catalog/names.js';
 import type { WasmSource } from '../engine/load.js';
 
 /** A non-negative integer that identifies one node for the life of the cluster. */
@@ -165,35 +166,7 @@ export type ReadResult = { id: number; ok: true; readIndex: number } | { id: num
 
 /** Something that happened in the node, with one line of text for a log. */
 export interface NodeEvent {
-  type:
-    | 'electionTimeout'
-    | 'electionTimeoutDrawn'
-    | 'becameFollower'
-    | 'becamePreCandidate'
-    | 'becameCandidate'
-    | 'becameLeader'
-    | 'voteGranted'
-    | 'voteDenied'
-    | 'voteCounted'
-    | 'entriesAppended'
-    | 'entriesTruncated'
-    | 'appendAccepted'
-    | 'appendRejected'
-    | 'nextIndexMovedBack'
-    | 'progressChanged'
-    | 'commitAdvanced'
-    | 'commitBlocked'
-    | 'logCompacted'
-    | 'snapshotReceived'
-    | 'snapshotInstalled'
-    | 'configurationChanged'
-    | 'caughtUp'
-    | 'transferStarted'
-    | 'transferRequested'
-    | 'transferAborted'
-    | 'readWaiting'
-    | 'readsConfirmed'
-    | 'messageIgnored';
+  type: NodeEventType;
   text: string;
 }
 

@@ -3,9 +3,9 @@
 import * as is from '../engine/arguments.js';
 import { RaftError } from '../engine/error.js';
 import { MEMBER } from '../engine/frame.js';
-import type { EventKind } from '../engine/happenings.js';
 import { tellViolation } from '../engine/telling.js';
-import { englishBlock, SENTENCES } from '../i18n/en/events.js';
+import { EVENT_KINDS, type EventKind } from '../engine/views.js';
+import { englishBlock } from '../i18n/en/events.js';
 import {
   KIND_NAMES,
   type MessageView,
@@ -144,8 +144,7 @@ export function shapesFor(size: number, voters: number) {
   const block = <K extends keyof typeof englishBlock>(name: K) =>
     nullable((json, path) => {
       const found = having<NonNullable<ServerView[`${K}Block`]>>({ type: text }, { target: server })(json, path);
-      if (worded(() => englishBlock[name](1, found as never), path).endsWith('undefined'))
-        is.refuse(`${path}.type`, { type: 'fitting' }, found.type);
+      worded(() => englishBlock[name](1, found as never), path);
       return found;
     });
   type Progress = ServerView['progress'][number];
@@ -278,7 +277,7 @@ export function shapesFor(size: number, voters: number) {
     }),
     event: fields({
       id: nullable(whole),
-      kind: value(is.oneOf(...(Object.keys(SENTENCES) as EventKind[]))),
+      kind: value(is.oneOf(...EVENT_KINDS)),
       server: nullable(server),
       cause: nullable(whole),
       message: nullable(whole),

@@ -81,7 +81,6 @@ export class Steps {
     if (given.cause !== null) is.integer(0, id - 1)(given.cause, `${path}.cause`);
     this.shapes.eventData[given.kind]?.(given.data, `${path}.data`);
     const event = worded(() => tellEvent({ ...given, id, step: this.all.length, timeMs: to.timeMs }), `${path}.data`);
-    if (typeof event.text !== 'string') is.refuse(`${path}.data`, { type: 'fitting' }, given.data);
     this.events.push(event);
     to.events = id + 1;
     if (event.kind === 'lost') to.losses++;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, LogIndex, Node, NodeId, Term};
 
-use super::facts::{Servers, fact};
 use super::messages::Claim;
 use super::{Change, Checker, Invariant, Link, history, holds, position};
+use crate::model::facts::{Servers, fact};
 use crate::parts::server::{Server, Status};
 
 impl Checker {

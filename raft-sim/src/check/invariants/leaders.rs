@@ -2,8 +2,8 @@
 
 use raft_core::{LogIndex, Node, NodeId, Progress, ProgressState};
 
-use super::facts::{State, fact};
 use super::{Checker, Invariant, holds, position};
+use crate::model::facts::{State, fact};
 use crate::parts::server::Server;
 
 impl Checker {

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, LogIndex, Node, NodeId, Term};
 
-use super::facts::{Servers, fact};
 use super::messages::Claim;
 use super::shadow::overlap;
 use super::{Change, Checker, Invariant, position};
+use crate::model::facts::{Servers, fact};
 
 impl Checker {
     pub(super) fn check_append_only(&mut self, id: NodeId, change: &Change, first: LogIndex) {

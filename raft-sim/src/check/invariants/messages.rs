@@ -2,8 +2,8 @@
 
 use raft_core::{AppendOutcome, LogIndex, Message, MessageKind, Node, NodeId, Role, Rpc, SnapshotOutcome, Term};
 
-use super::facts::{Kind, Vote, fact};
 use super::{Checker, Invariant, position};
+use crate::model::facts::{Kind, Vote, fact};
 use crate::parts::server::Server;
 
 /// A leader's message that a server is about to process.

@@ -6,7 +6,6 @@
 mod catalog;
 mod chain;
 mod commits;
-mod facts;
 mod history;
 mod leaders;
 mod logs;
@@ -21,12 +20,13 @@ mod tests;
 
 use raft_core::{Log, LogIndex, Message, Node, NodeId, Term};
 
+pub use crate::model::facts::Fact;
+pub(crate) use crate::model::facts::fact;
 use crate::model::values::{Value, Values};
+use crate::model::wording::{events, render};
 use crate::parts::server::Server;
 pub use catalog::Invariant;
 use chain::{Chain, Link};
-pub use facts::Fact;
-pub(crate) use facts::fact;
 use history::History;
 pub(crate) use leaders::is_consistent;
 use messages::Received;
@@ -52,10 +52,7 @@ impl Violation {
     /// The invariant and the facts as data.
     pub fn values(&self) -> Values {
         let facts = Value::List(self.facts.iter().map(Fact::values).collect());
-        Values::default()
-            .with("invariant", Value::Name(self.invariant.id()))
-            .with("name", Value::Name(self.invariant.name()))
-            .with("facts", facts)
+        events::violated::known(Value::Name(self.invariant.id()), Value::Name(self.invariant.name()), facts)
     }
 }
 
@@ -286,6 +283,14 @@ impl Checker {
     }
 }
 
+/// The fact that says what is committed at an index.
+fn committed_there(index: LogIndex, committed: Option<Link>) -> Fact {
+    match committed {
+        None => fact::NeverCommitted { index }.into(),
+        Some(link) => fact::CommittedHasTerm { index, term: link.term }.into(),
+    }
+}
+
 fn holds(log: &Log, index: LogIndex, term: Term) -> bool {
     index <= log.last_included_index() || log.term_at(index) == Some(term)
 }
@@ -296,7 +301,6 @@ fn position(id: NodeId) -> usize {
 
 impl std::fmt::Display for Violation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let [first, second] = &*self.facts;
-        write!(f, "{} ({}) does not hold: {first}; {second}", self.invariant.name(), self.invariant.id())
+        f.write_str(&render("{>violation}", &self.values()))
     }
 }

@@ -2,10 +2,11 @@
 
 use raft_core::{LogIndex, Node, NodeId, Term};
 
-use super::facts::{committed_there, fact};
+use super::committed_there;
 use super::{Checker, Invariant, position};
 use crate::base::time::Time;
 use crate::model::event::OperationId;
+use crate::model::facts::fact;
 
 /// A read in progress.
 #[derive(Clone, Copy, Debug)]

@@ -2,8 +2,8 @@
 
 use raft_core::{Event, Node, NodeId, Role, Term, Timer};
 
-use super::facts::{OptionalRole, Vote, fact};
 use super::{Checker, Invariant, position};
+use crate::model::facts::{OptionalRole, Vote, fact};
 
 impl Checker {
     /// Records a node's event.

@@ -5,8 +5,9 @@ use std::sync::Arc;
 use raft_core::{LogIndex, Node, NodeId};
 
 use super::chain::Configurations;
-use super::facts::{Servers, committed_there, fact};
+use super::committed_there;
 use super::{Chain, Checker, Invariant, Link, position};
+use crate::model::facts::{Servers, fact};
 use crate::parts::server::Server;
 use crate::parts::state_machine::Machine;
 

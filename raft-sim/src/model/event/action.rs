@@ -6,6 +6,7 @@ use std::hash::{Hash, Hasher};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::model::action::Action;
+use crate::model::wording::frozen;
 
 /// An action of the user or the script. It is packed as the action's JSON.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,10 +31,10 @@ impl fmt::Display for Deed {
     }
 }
 
-/// Only the text is hashed, so that stored traces keep their hashes.
+/// Only the frozen sentence is hashed, so that stored traces keep their hashes.
 impl Hash for Deed {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.to_string().hash(state);
+        frozen::action(&self.0).hash(state);
     }
 }
 

@@ -182,15 +182,12 @@ impl Tracks<'_> {
             | EventKind::LinkRecovered(_)
             | EventKind::Restored(_)
             | EventKind::SnapshotBegun(_) => self.instant(event.time, "p", "server", &text(), (server, ROLE)),
-            EventKind::Node(NodeEvent::CommitAdvanced { to, .. }) => {
-                self.instant(event.time, "t", "commit", &format!("commits up to {to}"), (server, ROLE))
+            EventKind::Node(NodeEvent::CommitAdvanced { .. }) => {
+                self.instant(event.time, "t", "commit", &text(), (server, ROLE))
             }
             EventKind::Violated(_) => self.instant(event.time, "g", "violation", &text(), (USER, ROLE)),
             EventKind::Acted(_) => self.instant(event.time, "g", "action", &text(), (USER, ROLE)),
-            EventKind::Expected(_, held) => {
-                let name = if *held { "as expected" } else { "not as expected" };
-                self.instant(event.time, "p", "expectation", name, (USER, ROLE))
-            }
+            EventKind::Expected(..) => self.instant(event.time, "p", "expectation", &text(), (USER, ROLE)),
             EventKind::Refused(_) => self.instant(event.time, "t", "refused", &text(), (server, ROLE)),
             EventKind::Node(_)
             | EventKind::Asked(_)

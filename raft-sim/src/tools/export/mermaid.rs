@@ -138,7 +138,7 @@ fn line(world: &World, participants: &Participants, event: &Event, all_servers: 
             }
             NodeEvent::CommitAdvanced { to, .. } => server_note(&format!("commits up to {to}")),
             NodeEvent::EntriesTruncated { first, last, .. } => {
-                server_note(&format!("removes entries {first} to {last}"))
+                server_note(&format!("truncates entries {first} to {last}"))
             }
             _ => None,
         },

@@ -5,6 +5,7 @@ use serde_json::{Map, Value, json};
 
 use crate::base::time::Time;
 use crate::model::event::{Envelope, Event, EventId, EventKind, Loss, Outcome};
+use crate::model::wording::frozen;
 use crate::parts::client::{Operation, OperationKind};
 use crate::world::raft::{FoundViolation, World};
 
@@ -66,8 +67,8 @@ fn data(kind: &EventKind) -> Value {
         | EventKind::Restored(index) => {
             json!({ "index": index.0 })
         }
-        EventKind::Acted(action) => json!({ "words": action.to_string() }),
-        EventKind::Refused(refusal) => json!({ "words": refusal.to_string() }),
+        EventKind::Acted(action) => json!({ "words": frozen::action(action.action()) }),
+        EventKind::Refused(refusal) => json!({ "words": refusal.frozen_text() }),
         EventKind::Crashed(lost_writes) | EventKind::Forgotten(lost_writes) => json!({ "lostWrites": lost_writes }),
         EventKind::LinkBroke(to) | EventKind::LinkRecovered(to) => json!({ "to": to.0 }),
         EventKind::Restarted => Value::Null,

@@ -5,6 +5,7 @@ use raft_core::NodeId;
 use super::{ContrastKind, ContrastServer, ContrastWorld};
 use crate::base::error::{ErrorCode, SimError};
 use crate::model::action::{ActOutcome, Action};
+use crate::model::wording::frozen;
 use crate::parts::client::manual::{self, check_length};
 use crate::parts::client::requests;
 use crate::parts::server::Status;
@@ -60,7 +61,11 @@ impl ContrastWorld {
     /// Carries out an action that [`ContrastWorld::check_action`] allows.
     pub(super) fn carry_out_action(&mut self, action: &Action) -> ActOutcome {
         let server = action.server().map(NodeId);
-        let event = self.event(server, self.trigger, ContrastKind::Acted(action.to_string().into()));
+        // The trace hash covers the frozen sentence, and the event keeps the one that users read.
+        let event = self.event(server, self.trigger, ContrastKind::Acted(frozen::action(action).into()));
+        if let Some(acted) = self.out.last_mut() {
+            acted.kind = ContrastKind::Acted(action.to_string().into());
+        }
         self.trigger = Some(event);
         let now = self.now;
         let mut outcome = ActOutcome { event, ..ActOutcome::default() };

@@ -4,8 +4,10 @@ use std::fmt;
 
 use super::node::{Happening, Refusal, Version};
 use super::{ContrastEnvelope, ContrastKind, ContrastWorld};
-use crate::model::event::{Event, Level, Loss};
-use crate::world::text::{called, heard, redirected, resent, returned};
+use crate::model::event::{Event, Level, OperationId};
+use crate::model::values::Values;
+use crate::model::wording::{self, events::event as data, render};
+use crate::world::text::values::{asked, lost, returned};
 
 impl ContrastKind {
     /// How important the event is to a user.
@@ -46,51 +48,38 @@ impl ContrastKind {
 }
 
 impl ContrastWorld {
-    /// One sentence about an event.
+    /// One sentence about an event. The kinds that Raft has too use the sentences of the catalog.
     pub fn sentence(&self, event: &Event<ContrastKind>) -> String {
         let name = event.server().map_or_else(String::new, |server| format!("S{server}"));
-        let operation = |id: crate::model::event::OperationId| self.operations().get(id.0 as usize);
-        match &event.kind {
-            ContrastKind::Happened(happening) => format!("{name} {happening}"),
-            ContrastKind::Sent(envelope) => format!("{name} sends {envelope}"),
-            ContrastKind::Delivered(envelope) => format!("{name} gets {envelope}"),
-            ContrastKind::Duplicated(envelope) => format!("{envelope} is on its way twice"),
+        let operations = self.operations();
+        let values = match &event.kind {
+            ContrastKind::Happened(happening) => return format!("{name} {happening}"),
+            ContrastKind::Sent(envelope) => return format!("{name} sends {envelope}"),
+            ContrastKind::Delivered(envelope) => return format!("{name} receives {envelope}"),
+            ContrastKind::Duplicated(envelope) => return format!("the network duplicates {envelope}"),
             ContrastKind::Lost(envelope, loss) => {
-                let why = match loss {
-                    Loss::Chance => "it is lost",
-                    Loss::Cut => "the link is cut",
-                    Loss::Crashed => "the receiver is down",
-                    Loss::Dropped => "it was dropped by hand",
-                    Loss::Full => "too many messages are in flight",
-                };
-                format!("{envelope} does not arrive: {why}")
+                return format!("{envelope} does not arrive: {}", render("{reason:LossReason}", &lost(*loss)));
             }
-            ContrastKind::Acted(words) => words.to_string(),
-            ContrastKind::Crashed => format!("{name} is down"),
-            ContrastKind::Restarted => format!("{name} starts from its disk"),
-            ContrastKind::Called(id) => operation(*id).map_or_else(String::new, called),
-            ContrastKind::Returned(id, outcome) => {
-                operation(*id).map_or_else(String::new, |operation| returned(operation, *outcome))
-            }
-            ContrastKind::StaleRead(read, write) => match (operation(*read), operation(*write)) {
-                (Some(read), Some(write)) => {
-                    let what = called(write);
-                    format!("client {} has read something old: \"{what}\" was answered before it asked", read.client)
-                }
-                _ => String::new(),
-            },
-            ContrastKind::Refused(why) if name.is_empty() => format!("nobody takes it: {why}"),
-            ContrastKind::Refused(why) => format!("{name} refuses: {why}"),
-            ContrastKind::Expected(_, true) => "as expected".into(),
-            ContrastKind::Expected(_, false) => "not as expected".into(),
-            ContrastKind::Asked(id) => operation(*id).map_or_else(String::new, |operation| heard(&name, operation)),
-            ContrastKind::Redirected(id, server) => {
-                operation(*id).map_or_else(String::new, |operation| redirected(operation, *server))
-            }
-            ContrastKind::Resent(id) => operation(*id).map_or_else(String::new, resent),
-            ContrastKind::LinkBroke(to) => format!("the link from {name} to S{to} breaks"),
-            ContrastKind::LinkRecovered(to) => format!("the link from {name} to S{to} works again"),
-        }
+            ContrastKind::Acted(words) => return words.to_string(),
+            ContrastKind::StaleRead(read, write) => return self.stale_read(*read, *write),
+            ContrastKind::Refused(why) if name.is_empty() => return format!("the request is refused: {why}"),
+            ContrastKind::Refused(why) => return format!("{name} refuses: {why}"),
+            ContrastKind::Crashed => data::crashed(0),
+            ContrastKind::Restarted => Values::default(),
+            ContrastKind::Called(id) | ContrastKind::Asked(id) | ContrastKind::Resent(id) => asked(operations, *id),
+            ContrastKind::Returned(id, outcome) => returned(operations, *id, *outcome),
+            ContrastKind::Redirected(id, to) => asked(operations, *id).followed_by(data::redirected(*to)),
+            ContrastKind::Expected(number, held) => data::expected(*number, *held),
+            ContrastKind::LinkBroke(to) => data::linkBroke(*to),
+            ContrastKind::LinkRecovered(to) => data::linkRecovered(*to),
+        };
+        wording::event(event.kind.name(), event.server(), &values)
+    }
+
+    fn stale_read(&self, read: OperationId, write: OperationId) -> String {
+        let Some(read) = self.operations().get(read.0 as usize) else { return String::new() };
+        let write = wording::event("called", None, &asked(self.operations(), write));
+        format!("Stale read: a newer write ({write}) had completed before the read of client {} began", read.client)
     }
 }
 
@@ -112,25 +101,25 @@ impl fmt::Display for Happening {
         match self {
             Self::Keeps { key, value, version } => {
                 match value {
-                    Some(value) => write!(f, "keeps {key} = {value}")?,
+                    Some(value) => write!(f, "stores {key} = {value}")?,
                     None => write!(f, "deletes {key}")?,
                 }
-                version.map_or(Ok(()), |version| write!(f, ", version {version}"))
+                version.map_or(Ok(()), |version| write!(f, " (version {version})"))
             }
             Self::Conflict { key, kept, lost } => {
-                let why = "neither had seen the other, so the last writer wins";
-                write!(f, "finds versions {kept} and {lost} of {key}: {why} and {lost} is lost")
+                write!(f, "finds two concurrent versions of {key}. The last writer wins ({kept}), ")?;
+                write!(f, "and the other write ({lost}) is lost")
             }
             Self::Mirrored { reign, round } => {
-                write!(f, "has what S{} had in round {round} of epoch {}", reign.primary, reign.epoch)
+                write!(f, "copies the state of S{} (epoch {}, round {round})", reign.primary, reign.epoch)
             }
-            Self::TookOver { reign } => write!(f, "takes over as primary of epoch {}", reign.epoch),
+            Self::TookOver { reign } => write!(f, "becomes primary in epoch {}", reign.epoch),
             Self::SteppedDown { reign, lost } => {
-                write!(f, "hears of S{}, primary of epoch {}, and steps down", reign.primary, reign.epoch)?;
+                write!(f, "steps down because S{} is primary in epoch {}", reign.primary, reign.epoch)?;
                 match lost {
                     0 => Ok(()),
-                    1 => f.write_str("; the value of one key is overwritten"),
-                    _ => write!(f, "; the values of {lost} keys are overwritten"),
+                    1 => f.write_str(". 1 key is overwritten"),
+                    _ => write!(f, ". {lost} keys are overwritten"),
                 }
             }
         }
@@ -153,10 +142,10 @@ impl Refusal {
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Backup => "it is a backup; the primary answers",
-            Self::NotPrimary => "only the primary, S1, takes writes",
-            Self::Nobody => "no running server takes it; try again later",
-            Self::Crashed => "it is crashed",
+            Self::Backup => "it is a backup, and only the primary serves clients",
+            Self::NotPrimary => "only the primary, S1, accepts writes",
+            Self::Nobody => "no running server can accept it; try again later",
+            Self::Crashed => "it is down",
             Self::Paused => "it is paused",
         })
     }

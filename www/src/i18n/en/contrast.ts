@@ -1,4 +1,4 @@
-import type { ContrastEventView, ContrastFact } from '../../generated/workshop-glue.js';
+import type { ContrastEventView } from '../../generated/workshop-glue.js';
 
 /** The strings of `<raft-contrast>`. */
 export const contrast = {
@@ -44,41 +44,7 @@ export const contrast = {
   traffic: 'Auto traffic',
   trafficHint: 'Repeats the run with five more clients that read and write continuously.',
   noEvents: 'No events yet.',
-  event: ({ fact, server, sentence }: ContrastEventView): string => (fact ? describe(fact, server) : sentence),
+  event: ({ sentence }: ContrastEventView): string => sentence,
 };
 
 export type ContrastWords = typeof contrast;
-
-const REFUSED: Record<Extract<ContrastFact, { type: 'refused' }>['why'], string> = {
-  backup: 'it is a backup, and only the primary serves clients',
-  notPrimary: 'only the primary, S1, accepts writes',
-  nobody: 'no running server can accept it',
-  crashed: 'the server has crashed',
-  paused: 'the server is paused',
-};
-
-function describe(fact: ContrastFact, server: ContrastEventView['server']): string {
-  const who = `S${server}`;
-  switch (fact.type) {
-    case 'keeps':
-      return fact.value === null ? `${who} deletes ${fact.key}` : `${who} stores ${fact.key} = ${fact.value}`;
-    case 'conflict':
-      return `${who} finds two concurrent versions of ${fact.key}. The last writer wins, and the other write is lost`;
-    case 'mirrored':
-      return `${who} copies the state of S${fact.primary} (epoch ${fact.epoch})`;
-    case 'tookOver':
-      return `${who} becomes primary in epoch ${fact.epoch}`;
-    case 'steppedDown': {
-      const lost = fact.lost === 0 ? '' : `. ${fact.lost === 1 ? '1 key is' : `${fact.lost} keys are`} overwritten`;
-      return `${who} steps down because S${fact.primary} is primary in epoch ${fact.epoch}${lost}`;
-    }
-    case 'staleRead':
-      return 'Stale read: a newer write had completed before this read began';
-    case 'refused':
-      return `${server === null ? 'Request refused' : `${who} refuses the request`}: ${REFUSED[fact.why]}`;
-    case 'crashed':
-      return `${who} crashes`;
-    case 'restarted':
-      return `${who} restarts from its disk`;
-  }
-}

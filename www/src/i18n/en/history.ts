@@ -1,7 +1,7 @@
 import type { HistoryReport, Level, OperationView } from '../../model/index.js';
 import type { OperationLocation } from '../../workshop.js';
+import { serverList } from '../notation.js';
 import { decimal, tenths } from '../numbers.js';
-import { serverList } from './actions.js';
 
 const ms = (timeMs: number): string => `${tenths(timeMs)} ms`;
 const count = (n: number, noun: string): string => `${decimal(n)} ${noun}${n === 1 ? '' : 's'}`;

@@ -1,5 +1,7 @@
 import type { Action, MessageSelector } from '../../engine.js';
-import { type ActionSentences, exactMs, percent, ruleInWords, serverList } from '../en/actions.js';
+import { exactMs, kebabCase, percent, serverList } from '../notation.js';
+
+type ActionSentences = { [K in Action['type']]: (action: Extract<Action, { type: K }>) => string };
 
 /** Describes an action in Chinese. */
 export function chineseAction(action: Action): string {
@@ -37,7 +39,7 @@ const READS = {
   session: '，保证会话一致性',
 };
 
-export const SENTENCES: ActionSentences = {
+const SENTENCES: ActionSentences = {
   deliver: ({ message }) => `投递${which(message)}`,
   drop: ({ message }) => `丢弃${which(message)}`,
   duplicate: ({ message }) => `复制${which(message)}`,
@@ -82,7 +84,7 @@ export const SENTENCES: ActionSentences = {
     `把 S${server} 的磁盘延迟设为 ${exactMs(ms)}${maxMs === undefined ? '' : ` – ${exactMs(maxMs)}`}`,
   setDiskLies: ({ server, on }) => `让 S${server} 的 fsync ${on ? '不可靠' : '恢复可靠'}`,
   setApplyLatency: ({ server, ms }) => `把 S${server} 应用每条日志的耗时设为 ${exactMs(ms)}`,
-  setRule: ({ rule, on }) => `${on ? '打开' : '关闭'}规则 ${ruleInWords(rule)}`,
+  setRule: ({ rule, on }) => `${on ? '打开' : '关闭'}规则 ${kebabCase(rule)}`,
   note: ({ text }) => text,
 };
 

@@ -12,7 +12,7 @@ const ROLES = { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 
 const STATUSES = { up: '正在运行', crashed: '已宕机', paused: '已暂停' };
 const OUTCOMES = { pending: '等待中', ok: '成功', fail: '失败', unknown: '结果未知' };
 
-export const CONDITIONS: Conditions = {
+const CONDITIONS: Conditions = {
   leader: ({ server, term }) => `${who(server)}是${ofTerm(term)} Leader`,
   role: ({ server, role }) => `S${server} 是 ${ROLES[role]}`,
   term: ({ server, term }) => `S${server} 处于任期 ${term}`,

@@ -1,22 +1,22 @@
 import type {
   AskedData,
-  CommitBlock,
   CommitReason,
   EventData,
-  EventKind,
   FollowerReason,
-  Happening,
   IgnoreReason,
   LossReason,
   MessageData,
   ReadBlock,
   TransferBlock,
   VoteDenial,
-} from '../../engine/happenings.js';
-import type { Say, Sentences } from '../en/events.js';
+} from '../../catalog/types.js';
+import type { CommitBlock, EventKind, Happening } from '../../engine/views.js';
 import { chineseAction, compareAndSet } from './actions.js';
 import { chineseFact, INVARIANTS } from './facts.js';
 import { chineseRefusal } from './refusals.js';
+
+/** Describes one kind of event. `who` is the server's name. */
+type Say<K extends EventKind> = (data: EventData[K], who: string, server: number | null) => string;
 
 /** Describes an event in Chinese. */
 export function chineseEvent({ kind, data, server }: Happening): string {
@@ -46,7 +46,7 @@ export const chineseBlock = {
 
 const vote = (preVote: boolean): string => (preVote ? '预投票' : '投票');
 
-export const SENTENCES: Sentences = {
+const SENTENCES: { [K in EventKind]: Say<K> } = {
   electionTimeout: (_, who) => `${who} 选举超时`,
   electionTimeoutDrawn: ({ ticks }, who) => `${who} 选定选举超时：${ticks} ms`,
   becomeFollower: ({ term, leader, reason }, who) =>
@@ -150,7 +150,7 @@ function follows(reason: FollowerReason): string {
     case 'leaderHeard':
       return '收到了 Leader 的消息';
     case 'noQuorum':
-      return '一个选举超时内未收到多数派的响应，主动退位';
+      return '一个选举超时内未收到多数派的响应（或 12 个选举超时内无法提交），主动退位';
     case 'votesDenied':
       return '多数派拒绝投票给它';
     case 'notAVoter':

@@ -1,6 +1,5 @@
-import type { Fact, Facts } from '../../engine/facts.js';
-import { exactMs } from '../en/actions.js';
-import type { FactSentences } from '../en/facts.js';
+import type { Fact, Facts } from '../../catalog/types.js';
+import { exactMs } from '../notation.js';
 
 /** Describes one of the two facts of a violation in Chinese. */
 export function chineseFact(fact: Fact): string {
@@ -52,7 +51,7 @@ const vote = (candidate: number | null): string => (candidate === null ? '未投
 const roleName = (role: Facts['isRole']['role']): string => (role === null ? '无角色的节点' : ROLES[role]);
 const ROLES = { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' };
 
-export const FACTS: FactSentences = {
+const FACTS: { [K in keyof Facts]: (fact: Facts[K]) => string } = {
   leadsTerm: (f) => `S${f.server} 是任期 ${f.term} 的 Leader`,
   ledTerm: (f) => `S${f.server} 是或曾是任期 ${f.term} 的 Leader`,
   createdEntries: (f) => `S${f.server} 在任期 ${f.term} 创建过条目`,

@@ -1,5 +1,5 @@
-import { serverList } from '../en/actions.js';
 import type { PanelWords } from '../index.js';
+import { serverList } from '../notation.js';
 import { decimal, tenths } from '../numbers.js';
 import { first } from '../phrases.js';
 import { HISTORY_WARNINGS } from './history-files.js';

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import barStrings from '../../../app/bar-strings.json';
 import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
+import { INVARIANTS, METRIC_UNITS } from '../../catalog/names.js';
 import { author as authorEn } from '../en/author.js';
 import { contrast as contrastEn } from '../en/contrast.js';
 import { en as common } from '../en/index.js';
@@ -110,19 +111,12 @@ describe('the interface', () => {
   });
 
   test('names every invariant of the checker', () => {
-    const source = readFileSync(new URL('raft-sim/src/check/invariants/catalog.rs', ROOT), 'utf8');
-    const invariants = [...source.matchAll(/= "(I\d+)", "([^"]+)"/g)];
-    expect(invariants.length).toBeGreaterThan(30);
-    for (const [, id = '', name = ''] of invariants) expect(zh.invariantName(id, name), id).toMatch(CHINESE);
+    for (const [id, name] of INVARIANTS) expect(zh.invariantName(id, name), id).toMatch(CHINESE);
     expect(zh.invariantName('I999', 'Something New')).toBe('Something New');
   });
 
   test('names every unit of what is measured', () => {
-    const source = readFileSync(new URL('raft-sim/src/check/metrics.rs', ROOT), 'utf8');
-    const list = /pub const fn unit\(self\)[\s\S]*?\n {4}\}/.exec(source)?.[0] ?? '';
-    const units = [...list.matchAll(/"([^"]+)"/g)].map(([, unit = '']) => unit);
-    expect(units.length).toBeGreaterThan(10);
-    for (const unit of units) expect(zh.metrics.unit(`${unit}/s`), unit).not.toMatch(/[a-z]/);
+    for (const unit of METRIC_UNITS) expect(zh.metrics.unit(`${unit}/s`), unit).not.toMatch(/[a-z]/);
     expect(zh.metrics.unit('things')).toBe('things');
   });
 

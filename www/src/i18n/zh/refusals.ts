@@ -1,17 +1,18 @@
-import type { Refusal, Refusals } from '../../engine/happenings.js';
+import type { Refusal, Refusals } from '../../catalog/types.js';
 
 /** Why a request was refused, in Chinese. */
 export function chineseRefusal(reason: Refusal): string {
   return (REFUSED[reason.type] as (numbers: unknown) => string)(reason);
 }
 
-export const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string } = {
+const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string } = {
   noLeader: () => '没有运行中的 Leader；请在选举结束后重试',
   crashed: () => '节点已宕机',
   paused: () => '节点已暂停',
   takingSnapshot: () => '节点正在生成快照，暂时阻塞',
   leadershipLost: () => '它已不是 Leader，状态可能已过期',
   leaderChanged: () => '读请求确认之前 Leader 已变更',
+  readExpired: () => '读请求在两个选举超时内没有进展；请换一个节点',
   notLeader: () => '该节点不是 Leader；请改发给它提示的 Leader，或换一个节点',
   commandTooLarge: ({ bytes, limit }) => `命令有 ${bytes} 字节，最多允许 ${limit}`,
   transferInProgress: ({ target }) => `正在把 Leader 转移给 S${target}；请在转移结束后重试`,

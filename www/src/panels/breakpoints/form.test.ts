@@ -1,16 +1,14 @@
 // The form says what a breakpoint stops at, and offers all that the engine knows.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { EVENT_KINDS } from '../../engine/views.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { EVENT_GROUPS } from '../../model/breakpoints.js';
-import { INVARIANTS } from '../../model/invariants.js';
 import { whenOf } from './form.js';
 
 const en = await withPanelWords(await loadStrings('en'));
 const zh = await withPanelWords(await loadStrings('zh'));
 
-const ROOT = new URL('../../../../', import.meta.url);
 const read = (fields: Record<string, string>) => whenOf((name) => fields[name] ?? '');
 
 test('empty fields say nothing', () => {
@@ -57,18 +55,10 @@ test.each([
 });
 
 test('every kind of event is offered once, and has its words', () => {
-  const source = readFileSync(new URL('raft-sim/src/model/event/classify.rs', ROOT), 'utf8');
-  const kinds = [...source.matchAll(/(?:EventKind|NodeEvent)::\w+.* => "(\w+)",/g)].map(([, kind = '']) => kind);
-  expect(kinds.length).toBeGreaterThan(50);
   const offered: string[] = Object.values(EVENT_GROUPS).flat();
-  expect(offered.toSorted()).toEqual(kinds.toSorted());
-  for (const kind of kinds) {
+  expect(offered.toSorted()).toEqual(EVENT_KINDS.toSorted());
+  for (const kind of EVENT_KINDS) {
     expect(en.breakpoints.kind(kind)).toMatch(/ /);
     expect(zh.breakpoints.kind(kind)).toMatch(/\p{Script=Han}/u);
   }
-});
-
-test('every invariant is offered under its name', () => {
-  const source = readFileSync(new URL('raft-sim/src/check/invariants/catalog.rs', ROOT), 'utf8');
-  expect(INVARIANTS).toEqual([...source.matchAll(/= "(I\d+)", "([^"]+)"/g)].map(([, id, name]) => [id, name]));
 });

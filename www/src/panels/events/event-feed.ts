@@ -1,4 +1,4 @@
-import { SENTENCES } from '../../i18n/en/events.js';
+import { EVENT_KINDS } from '../../engine/views.js';
 import { withoutRepeatedCalls } from '../../model/event-rows.js';
 import type { EventView } from '../../model/index.js';
 import type { Run } from '../../model/run.js';
@@ -32,7 +32,7 @@ const DETAILS: readonly Kind[] = [
 
 function kindsOf({ messages, details }: EventFilter): Kind[] {
   const hidden = [...(messages ? [] : MESSAGES), ...(details ? [] : DETAILS), ...(messages && details ? [] : ['sent'])];
-  return (Object.keys(SENTENCES) as Kind[]).filter((kind) => !hidden.includes(kind));
+  return EVENT_KINDS.filter((kind) => !hidden.includes(kind));
 }
 
 /** The latest events that pass a filter, however many heartbeats came after them. */

@@ -1,7 +1,7 @@
 // The chart of states at each depth, and the list of what can be looked for.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { INVARIANTS } from '../../model/invariants.js';
 import { bars, HEIGHT, labelEvery, peak } from './depths.js';
 import { SEARCHED } from './invariants.js';
 
@@ -37,8 +37,6 @@ test('the peak is the first of the highest', () => {
   expect(peak([])).toEqual({ depth: 0, count: 0 });
 });
 
-test('a search can look for every invariant of the checker that is judged there, by its name', () => {
-  const source = readFileSync(new URL('../../../../raft-sim/src/check/invariants/catalog.rs', import.meta.url), 'utf8');
-  const all = [...source.matchAll(/= "(I\d+)", "([^"]+)"/g)].map(([, id, name]) => [id, name]);
-  expect(SEARCHED).toEqual(all.filter(([id]) => id !== 'I28' && id !== 'I36'));
+test('a search can look for every invariant but the two that need clients or restart samples', () => {
+  expect(INVARIANTS.filter((invariant) => !SEARCHED.includes(invariant)).map(([id]) => id)).toEqual(['I28', 'I36']);
 });

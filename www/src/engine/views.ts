@@ -1,0 +1,46 @@
+// What the engine reports, with the English sentences that the page adds.
+
+import { ENGLISH } from '../catalog/english.js';
+import type { CommitReason, EventData, Fact, MessageData, ReadBlock, TransferBlock } from '../catalog/types.js';
+import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
+
+/** Why a leader does not commit its next entry, and which voters have not acknowledged it. */
+export type CommitBlock = CommitReason & { missing: number[] };
+
+/** The kind of an event: a stable identifier. */
+export type EventKind = keyof EventData;
+
+/** Every kind of event. */
+export const EVENT_KINDS = Object.keys(ENGLISH.EventData) as EventKind[];
+
+/** A kind of event with its data. */
+type Of<Name extends string> = { [K in EventKind]: { [N in Name]: K } & { data: EventData[K] } }[EventKind];
+
+/** The data from which the text of an event is formatted. */
+export type Happening = Of<'kind'> & { server: number | null };
+
+/** An event. `text` describes it in English, and `data` depends on `kind`. */
+export type EventView = Omit<EventRecord, 'kind' | 'data'> & Of<'kind'> & { text: string };
+
+/** A notable event, as the timeline shows it. `event` is its kind and `id` its id. */
+export type Marker = Omit<MarkerRecord, 'event' | 'data'> & Of<'event'> & { text: string };
+
+/** A message in flight. */
+export type MessageView = Omit<MessageRecord, 'data'> & { data: MessageData; summary: string };
+
+/** An invariant violation, as data and in English. */
+export type ViolationView = Omit<ViolationRecord, 'facts'> & {
+  contradiction: [Fact, Fact];
+  text: string;
+  facts: [string, string];
+};
+
+/** The state of one server, with the reasons why a commit, a read or a transfer is blocked. */
+export type ServerView = Omit<ServerRecord, 'commitBlock' | 'readBlock' | 'transferBlock'> & {
+  commitBlock: CommitBlock | null;
+  readBlock: ReadBlock | null;
+  transferBlock: TransferBlock | null;
+  commitBlocked: string | null;
+  readBlocked: string | null;
+  transferBlocked: string | null;
+};
