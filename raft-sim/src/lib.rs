@@ -38,6 +38,9 @@ pub use base::hash::PortableHasher;
 pub use base::jsonc::strip_jsonc;
 pub use base::limits;
 pub use base::packing::Packed;
+#[doc(hidden)]
+pub use base::reasons;
+pub use base::reasons::Reason;
 pub use base::suggest::closest_name;
 pub use base::time::Time;
 pub use check::consistency;
@@ -56,6 +59,8 @@ pub use model::values;
 pub use parts::client::{ClientTally, Operation, OperationKind};
 pub use parts::network::{Flap, InFlight, Link};
 pub use parts::server::{Server, Status};
+#[doc(hidden)]
+pub use scenario::arguments;
 pub use scenario::condition::{Condition, OutcomeName, RoleName, StatusName};
 pub use scenario::expected_violation::Breaks as ExpectedViolation;
 pub use scenario::script::{ScriptStep, Text};

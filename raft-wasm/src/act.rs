@@ -1,11 +1,11 @@
 //! Applies an action, in any world.
 
-use raft_sim::{Action, Course, ErrorCode, Timeline};
+use raft_sim::{Action, Course, ErrorCode, Timeline, arguments};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::JsValue;
 
-use crate::boundary::{JsResult, RefusalDetails, json_of, thrown, thrown_with, to_js};
+use crate::boundary::{JsResult, RefusalDetails, json_of, thrown_for_argument, thrown_with, to_js};
 
 /// The result of an action.
 #[derive(Serialize, Tsify)]
@@ -37,7 +37,7 @@ pub(crate) fn apply<W: Course>(
     action: &JsValue,
     explain: fn(&W, &Action) -> Option<RefusalDetails>,
 ) -> JsResult<JsValue> {
-    let action = Action::parse(&json_of(action)?).map_err(thrown)?;
+    let action = arguments::action(&json_of(action)?).map_err(thrown_for_argument)?;
     let before = timeline.current();
     let outcome = timeline.act(&action).map_err(|error| {
         let refusal = if error.code == ErrorCode::Refused { explain(timeline.world(), &action) } else { None };

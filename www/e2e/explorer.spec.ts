@@ -127,7 +127,9 @@ test('what a search cannot do is said at the field', async () => {
   await field('servers').fill('9');
   await start();
   await expect.poll(() => field('servers').getAttribute('aria-invalid')).toBe('true');
-  expect(await element.locator('.panel.explorer .problem').textContent()).toMatch(/^1 to 5 servers can be explored/);
+  expect(await element.locator('.panel.explorer .problem').textContent()).toMatch(
+    /^only 1 to 5 servers can be explored/,
+  );
   await field('servers').fill('3');
   // The field is folded away, and opens.
   await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();

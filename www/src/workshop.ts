@@ -1,6 +1,7 @@
-import { RaftError } from './engine/error.js';
+import { errorFrom, RaftError } from './engine/error.js';
 import type { ExportFormat } from './engine/export.js';
 import { type WasmSource, workshopModule } from './engine/module.js';
+import { engineError } from './engine/reasons.js';
 import type {
   Diagnosis,
   ExplorerConfig,
@@ -394,10 +395,7 @@ export class Workshop {
   #receive(reply: Reply): void {
     if (reply.type === 'opened') return;
     if (reply.type === 'done') this.#end(reply.id)?.resolve(reply.result);
-    if (reply.type === 'failed') {
-      const { code, message, details } = reply.error;
-      this.#end(reply.id)?.reject(new RaftError(code, message, details));
-    }
+    if (reply.type === 'failed') this.#end(reply.id)?.reject(errorFrom(reply.error));
     if (reply.type !== 'progress') return;
     try {
       this.#tasks.get(reply.id)?.onProgress?.(reply.progress);
@@ -421,9 +419,7 @@ export class Workshop {
 
   #break(reason: string): void {
     this.#disconnect();
-    const error = new RaftError('panic', `the workshop has stopped, which is a bug in raft-playground (${reason})`, {
-      trap: reason,
-    });
+    const error = engineError('workshopStopped', { trap: reason }, { trap: reason });
     for (const id of [...this.#tasks.keys()]) this.#end(id)?.reject(error);
   }
 
@@ -445,7 +441,7 @@ interface Task {
 }
 
 function disposed(): RaftError {
-  return new RaftError('disposed', 'this workshop has been disposed of');
+  return engineError('workshopDisposed', {});
 }
 
 function saved(recording: Recorded): string | Blob {

@@ -9,10 +9,11 @@ use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::jsonc::strip_jsonc;
 use crate::base::limits::MAX_TEXT_BYTES;
-use crate::base::suggest::{closest_name, did_you_mean};
+use crate::base::reasons;
+use crate::base::suggest::closest_name;
 use crate::base::time::Time;
 
 /// Largest integer that JavaScript holds exactly.
@@ -54,15 +55,14 @@ pub(crate) fn parse<T: FromJson>(json: &str, limit: usize) -> Result<T, SimError
 /// Refuses a document of more than `limit` bytes.
 pub(crate) fn check_size(json: &str, limit: usize) -> Result<(), SimError> {
     if json.len() > limit {
-        let message = format!("the document has {} bytes, at most {limit} are allowed", json.len());
-        return Err(SimError::new(ErrorCode::TooLarge, message));
+        return Err(reasons::document_too_large(json.len(), limit));
     }
     Ok(())
 }
 
 /// Reads JSON in which no object has two fields of one name.
 pub(crate) fn json_value(json: &str) -> Result<Value, SimError> {
-    let Strict(value) = serde_json::from_str(json).map_err(|error| invalid(format!("this is not JSON: {error}")))?;
+    let Strict(value) = serde_json::from_str(json).map_err(|error| syntax_error(&error))?;
     Ok(value)
 }
 
@@ -140,7 +140,7 @@ pub(crate) struct Object<'a> {
 
 impl<'a> Object<'a> {
     pub(crate) fn new(value: &'a Value) -> Result<Self, SimError> {
-        let fields = value.as_object().ok_or_else(|| wrong("an object", value))?;
+        let fields = value.as_object().ok_or_else(|| reasons::needs_object(shown(value)))?;
         Ok(Self { fields, known: Vec::new() })
     }
 
@@ -152,8 +152,8 @@ impl<'a> Object<'a> {
     /// The error for a missing field. If another field looks like a misspelling of it, that one is blamed.
     fn missing(&self, key: &str) -> SimError {
         match self.unknown().find(|field| closest_name(field, [key]).is_some()) {
-            Some(field) => invalid(format!("unknown field{}", did_you_mean(field, &[key]))).at(field),
-            None => invalid("this field is missing").at(key),
+            Some(field) => reasons::unknown_field().suggesting(field, &[key]).at(field),
+            None => reasons::missing_field().at(key),
         }
     }
 
@@ -186,14 +186,18 @@ impl<'a> Object<'a> {
 
     /// Refuses every field that was not asked for.
     pub(crate) fn finish(self) -> Result<(), SimError> {
+        self.refuse_unknown()
+    }
+
+    /// Refuses every field that has not been asked for so far.
+    pub(crate) fn refuse_unknown(&self) -> Result<(), SimError> {
         let Some(key) = self.unknown().next() else { return Ok(()) };
-        let message = format!("unknown field; known here: {}{}", self.known.join(", "), did_you_mean(key, &self.known));
-        Err(invalid(message).at(key))
+        Err(reasons::unknown_field_among(self.known.join(", ")).suggesting(key, &self.known).at(key))
     }
 }
 
 /// The value of a field with each `"S1"` replaced by 1. `None` if the field holds no servers, or none by name.
-fn with_server_numbers(key: &str, value: &Value) -> Option<Value> {
+pub(crate) fn with_server_numbers(key: &str, value: &Value) -> Option<Value> {
     fn number(value: &Value) -> Option<u64> {
         let digits = value.as_str()?.strip_prefix(['S', 's'])?;
         digits.parse().ok().filter(|_| !digits.starts_with('+'))
@@ -214,29 +218,21 @@ fn with_server_numbers(key: &str, value: &Value) -> Option<Value> {
 
 /// Reads one of a few names.
 pub(crate) fn one_of<T: Copy>(value: &Value, names: &[(&str, T)]) -> Result<T, SimError> {
-    let name = value.as_str().ok_or_else(|| wrong("a name", value))?;
+    let name = value.as_str().ok_or_else(|| reasons::needs_string(shown(value)))?;
     names.iter().find(|(known, _)| *known == name).map(|(_, value)| *value).ok_or_else(|| {
         let known: Vec<_> = names.iter().map(|(known, _)| *known).collect();
-        invalid(format!("{} is none of: {}{}", shown(value), known.join(", "), did_you_mean(name, &known)))
+        reasons::none_of(name, known.join(", ")).suggesting(name, &known)
     })
 }
 
-/// An error in a document.
-pub(crate) fn invalid(message: impl Into<String>) -> SimError {
-    SimError::new(ErrorCode::InvalidScenario, message)
-}
-
-/// An error for a number outside its range.
-pub(crate) fn out_of_range<T>(path: &str, message: impl Into<String>) -> Result<T, SimError> {
-    Err(SimError::new(ErrorCode::OutOfRange, message).at(path))
-}
-
-fn wrong(wanted: &str, value: &Value) -> SimError {
-    invalid(format!("{wanted} is needed here, not {}", shown(value)))
+/// The error for a text that is not JSON.
+pub(crate) fn syntax_error(error: &serde_json::Error) -> SimError {
+    let text = error.to_string();
+    reasons::not_json(text.rsplit_once(" at line ").map_or(&*text, |(cause, _)| cause), error.line(), error.column())
 }
 
 /// A value for an error message, truncated if it is long.
-fn shown(value: &Value) -> String {
+pub(crate) fn shown(value: &Value) -> String {
     const MOST: usize = 40;
     let text = value.to_string();
     if text.chars().count() <= MOST { text } else { text.chars().take(MOST).chain(['…']).collect() }
@@ -247,21 +243,21 @@ impl FromJson for u64 {
         value
             .as_u64()
             .filter(|number| *number <= MAX_INTEGER)
-            .ok_or_else(|| wrong(&format!("a whole number from 0 to {MAX_INTEGER}"), value))
+            .ok_or_else(|| reasons::needs_count(MAX_INTEGER, shown(value)))
     }
 }
 
 impl FromJson for i64 {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let number = value.as_i64().filter(|number| number.unsigned_abs() <= MAX_INTEGER);
-        number.ok_or_else(|| wrong("a whole number", value))
+        number.ok_or_else(|| reasons::needs_integer(shown(value)))
     }
 }
 
 impl FromJson for u32 {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let number = value.as_u64().and_then(|number| Self::try_from(number).ok());
-        number.ok_or_else(|| wrong(&format!("a whole number from 0 to {}", Self::MAX), value))
+        number.ok_or_else(|| reasons::needs_count(Self::MAX, shown(value)))
     }
 }
 
@@ -273,22 +269,21 @@ impl FromJson for usize {
 
 impl FromJson for f64 {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        value.as_f64().ok_or_else(|| wrong("a number", value))
+        value.as_f64().ok_or_else(|| reasons::needs_number(shown(value)))
     }
 }
 
 impl FromJson for bool {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        value.as_bool().ok_or_else(|| wrong("true or false", value))
+        value.as_bool().ok_or_else(|| reasons::needs_boolean(shown(value)))
     }
 }
 
 impl FromJson for String {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        let text = value.as_str().ok_or_else(|| wrong("a text", value))?;
+        let text = value.as_str().ok_or_else(|| reasons::needs_string(shown(value)))?;
         if text.len() > MAX_TEXT_BYTES {
-            let message = format!("the text has {} bytes, at most {MAX_TEXT_BYTES} are allowed", text.len());
-            return Err(SimError::new(ErrorCode::TooLarge, message));
+            return Err(reasons::text_too_large(text.len(), MAX_TEXT_BYTES));
         }
         Ok(text.into())
     }
@@ -296,9 +291,10 @@ impl FromJson for String {
 
 impl FromJson for Time {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        value.as_f64().and_then(Self::from_ms).ok_or_else(|| {
-            wrong(&format!("a number of milliseconds from 0 to {}", crate::base::limits::MAX_TIME_MS), value)
-        })
+        value
+            .as_f64()
+            .and_then(Self::from_ms)
+            .ok_or_else(|| reasons::needs_time(crate::base::limits::MAX_TIME_MS, shown(value)))
     }
 }
 
@@ -311,7 +307,7 @@ impl FromJson for Value {
 
 impl<T: FromJson> FromJson for Vec<T> {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        let items = value.as_array().ok_or_else(|| wrong("a list", value))?;
+        let items = value.as_array().ok_or_else(|| reasons::needs_list(shown(value)))?;
         let read = |(number, item)| T::from_json(item).map_err(|error| error.at(format!("[{number}]")));
         items.iter().enumerate().map(read).collect()
     }
@@ -330,7 +326,7 @@ impl<T: FromJson> FromJson for (T, T) {
                 T::from_json(first).map_err(|error| error.at("[0]"))?,
                 T::from_json(second).map_err(|error| error.at("[1]"))?,
             )),
-            _ => Err(wrong("a list of two", value)),
+            _ => Err(reasons::needs_pair(shown(value))),
         }
     }
 }

@@ -7,5 +7,6 @@ pub(crate) mod jsonc;
 pub mod limits;
 pub(crate) mod packing;
 pub(crate) mod random;
+pub mod reasons;
 pub(crate) mod suggest;
 pub(crate) mod time;

@@ -18,8 +18,3 @@ pub fn closest_name<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str
     });
     close.min_by_key(|(distance, _)| *distance).map(|(_, candidate)| candidate)
 }
-
-/// The end of an error message: `; did you mean "crash"?`, or nothing.
-pub(crate) fn did_you_mean(name: &str, candidates: &[&str]) -> String {
-    closest_name(name, candidates.iter().copied()).map_or_else(String::new, |near| format!("; did you mean {near:?}?"))
-}

@@ -3,9 +3,10 @@
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use crate::base::document::{FromJson, invalid, one_of};
+use crate::base::document::{FromJson, one_of, shown};
 use crate::base::error::SimError;
 use crate::base::limits::MAX_AMOUNT;
+use crate::base::reasons;
 use crate::base::time::Time;
 
 /// A number with three decimals. In JSON a number.
@@ -328,7 +329,7 @@ impl Serialize for Amount {
 impl FromJson for Amount {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let number = value.as_f64().filter(|number| (0.0..=MAX_AMOUNT).contains(number));
-        let number = number.ok_or_else(|| invalid(format!("a number from 0 to {MAX_AMOUNT} is needed here")))?;
+        let number = number.ok_or_else(|| reasons::needs_amount(MAX_AMOUNT, shown(value)))?;
         Ok(Self((number * 1_000.0).round() as u64))
     }
 }

@@ -3,9 +3,10 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::base::document::{FromJson, Object, out_of_range};
+use crate::base::document::{FromJson, Object};
 use crate::base::error::SimError;
 use crate::base::limits::{MAX_CLIENT_RETRIES, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, MAX_LOAD_PER_SECOND, MAX_LOAD_WEIGHT};
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::action::ReadName;
 
@@ -54,13 +55,13 @@ impl ClientsConfig {
     /// Checks every number against its range.
     pub(crate) fn validate(&self) -> Result<(), SimError> {
         if self.latency_ms.0 > self.latency_ms.1 {
-            return out_of_range("clients.latencyMs", "the shortest latency is longer than the longest");
+            return Err(reasons::reversed_latency().at("clients.latencyMs"));
         }
         if self.timeout_ms < Time::of_ticks(1) {
-            return out_of_range("clients.timeoutMs", "a client waits at least 1 ms");
+            return Err(reasons::client_timeout().at("clients.timeoutMs"));
         }
         if self.retries > MAX_CLIENT_RETRIES {
-            return out_of_range("clients.retries", format!("a client tries again at most {MAX_CLIENT_RETRIES} times"));
+            return Err(reasons::outside_range(0, MAX_CLIENT_RETRIES, self.retries).at("clients.retries"));
         }
         Ok(())
     }
@@ -174,29 +175,25 @@ impl LoadConfig {
     /// Checks every number against its range.
     pub(crate) fn validate(&self) -> Result<(), SimError> {
         if !(0.0..=MAX_LOAD_PER_SECOND).contains(&self.requests_per_second) {
-            let message = format!("a load is 0 to {MAX_LOAD_PER_SECOND} requests per second");
-            return out_of_range("load.requestsPerSecond", message);
+            return Err(reasons::load_rate(MAX_LOAD_PER_SECOND, self.requests_per_second).at("load.requestsPerSecond"));
         }
         if self.clients > MAX_LOAD_CLIENTS {
-            return out_of_range("load.clients", format!("a load has at most {MAX_LOAD_CLIENTS} clients"));
+            return Err(reasons::outside_range(0, MAX_LOAD_CLIENTS, self.clients).at("load.clients"));
         }
         if self.clients > 0 && self.requests_per_second > 0.0 {
-            return out_of_range(
-                "load.clients",
-                "a load is an open loop (requestsPerSecond) or a closed one (clients)",
-            );
+            return Err(reasons::load_loop().at("load.clients"));
         }
         if self.operations.weights().iter().any(|weight| *weight > MAX_LOAD_WEIGHT) {
-            return out_of_range("load.operations", format!("a weight is at most {MAX_LOAD_WEIGHT}"));
+            return Err(reasons::above_maximum(MAX_LOAD_WEIGHT).at("load.operations"));
         }
         if self.operations == OperationMix::NONE {
-            return out_of_range("load.operations", "at least one weight is above 0");
+            return Err(reasons::zero_weights().at("load.operations"));
         }
         if self.keys.is_some_and(|keys| !(1..=MAX_LOAD_KEYS).contains(&keys)) {
-            return out_of_range("load.keys", format!("a load has 1 to {MAX_LOAD_KEYS} keys"));
+            return Err(reasons::outside_range(1, MAX_LOAD_KEYS, self.keys.unwrap_or_default()).at("load.keys"));
         }
         if self.end_ms.is_some_and(|end| end < self.start_ms) {
-            return out_of_range("load.endMs", "the load ends before it starts");
+            return Err(reasons::load_ends_early().at("load.endMs"));
         }
         Ok(())
     }

@@ -5,9 +5,10 @@ use raft_core::{Options, Ticks};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::base::document::{self, FromJson, Object, invalid};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::document::{self, FromJson, Object, shown};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_SCENARIO_BYTES, MAX_SEED, MAX_SERVERS};
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::client_config::{ClientsConfig, LoadConfig};
 use crate::model::design::{Design, Unread};
@@ -206,39 +207,47 @@ impl ClusterConfig {
 
     /// Checks every number against its range.
     pub fn validate(&self) -> Result<(), SimError> {
-        let out_of_range = |path: &str, message: String| Err(SimError::new(ErrorCode::OutOfRange, message).at(path));
         if !(1..=MAX_SERVERS).contains(&self.servers) {
-            let message = format!("a cluster has 1 to {MAX_SERVERS} servers, not {}", self.servers);
-            return Err(SimError::new(ErrorCode::TooManyServers, message).at("servers"));
+            return Err(reasons::cluster_size(MAX_SERVERS, self.servers).at("servers"));
         }
         if self.total() > MAX_SERVERS {
-            let message = format!("{} servers and {} spares are more than {MAX_SERVERS}", self.servers, self.spares);
-            return Err(SimError::new(ErrorCode::TooManyServers, message).at("spares"));
+            return Err(reasons::too_many_spares(self.servers, self.spares, MAX_SERVERS).at("spares"));
         }
         if self.options.compact_every == Some(0) {
-            return out_of_range("options.compactEvery", "a snapshot is taken after at least one entry".into());
+            return Err(reasons::below_minimum(1).at("options.compactEvery"));
         }
         if self.seed.is_some_and(|seed| seed > MAX_SEED) {
-            return out_of_range("seed", format!("a seed is at most {MAX_SEED}"));
+            return Err(reasons::above_maximum(MAX_SEED).at("seed"));
         }
         if self.network.latency_ms.0 > self.network.latency_ms.1 {
-            return out_of_range("network.latencyMs", "the shortest latency is longer than the longest".into());
+            return Err(reasons::reversed_latency().at("network.latencyMs"));
         }
         if self.disk.range().0 > self.disk.range().1 {
-            return out_of_range("disk.maxLatencyMs", "the shortest latency is longer than the longest".into());
+            return Err(reasons::reversed_latency().at("disk.maxLatencyMs"));
         }
         for (path, permille) in [
             ("network.lossPermille", self.network.loss_permille),
             ("network.duplicatePermille", self.network.duplicate_permille),
         ] {
             if permille > 1_000 {
-                return out_of_range(path, format!("{permille} out of a thousand is more than all"));
+                return Err(reasons::outside_range(0, 1_000, permille).at(path));
             }
         }
         self.clients.validate()?;
         self.load.validate()?;
         self.design.validate(self.servers).map_err(|error| error.at("design"))?;
-        self.options().validate().or_else(|error| out_of_range("options", error.to_string()))
+        self.options().validate().map_err(|error| options_error(&error).at("options"))
+    }
+}
+
+fn options_error(error: &raft_core::OptionsError) -> SimError {
+    use raft_core::OptionsError as Error;
+    match error {
+        Error::NoHeartbeat => reasons::no_heartbeat(),
+        Error::ElectionTimeoutTooShort { min, heartbeat } => reasons::election_timeout_too_short(min.0, heartbeat.0),
+        Error::ElectionTimeoutRange { min, max } => reasons::election_timeout_range(min.0, max.0),
+        Error::DriftTooLarge { permille } => reasons::drift_too_large(permille),
+        Error::ZeroLimit => reasons::zero_limit(),
     }
 }
 
@@ -282,11 +291,11 @@ pub(crate) struct SwitchedRules(pub(crate) LiteMap<RuleName, bool>);
 
 impl FromJson for SwitchedRules {
     fn from_json(value: &Value) -> Result<Self, SimError> {
-        let switches = value.as_object().ok_or_else(|| invalid("an object of rule names is needed here"))?;
+        let switches = value.as_object().ok_or_else(|| reasons::needs_object(shown(value)))?;
         let mut rules = LiteMap::new();
         for (name, on) in switches {
             if rules.insert(RuleName::named(name)?, bool::from_json(on).map_err(|error| error.at(name))?).is_some() {
-                return Err(invalid("this rule is there twice, in two spellings").at(name));
+                return Err(reasons::duplicate_rule().at(name));
             }
         }
         Ok(Self(rules))

@@ -3,8 +3,9 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::base::document::{FromJson, Object, invalid};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::document::{FromJson, Object};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::base::time::Time;
 
 /// How often an asynchronous primary copies, unless a document says otherwise.
@@ -73,24 +74,18 @@ impl Design {
 
     /// Checks every number against its range.
     pub(crate) fn validate(&self, servers: usize) -> Result<(), SimError> {
-        let out_of_range = |path: &str, message: String| Err(SimError::new(ErrorCode::OutOfRange, message).at(path));
         match *self {
-            Self::AsyncPrimary { copy_ms: Time(0), .. } => {
-                out_of_range("copyMs", "a round of copying begins some time after the last one".into())
+            Self::AsyncPrimary { copy_ms: Time(0), .. } => Err(reasons::zero_copy_interval().at("copyMs")),
+            Self::AsyncPrimary { failover_ms: Some(timeout), copy_ms } if timeout <= copy_ms => {
+                Err(reasons::failover_too_soon(copy_ms).at("failoverMs"))
             }
-            Self::AsyncPrimary { failover_ms: Some(timeout), copy_ms } if timeout <= copy_ms => out_of_range(
-                "failoverMs",
-                format!("a backup must bear a silence of more than {copy_ms}, the time between two rounds of copying"),
-            ),
             Self::Raft | Self::WriteAll | Self::AsyncPrimary { .. } => Ok(()),
-            Self::Quorum { n, .. } if n > servers as u64 => {
-                out_of_range("n", format!("{servers} servers cannot keep {n} copies"))
-            }
-            Self::Quorum { n: 0, .. } => out_of_range("n", "at least one server keeps copies".into()),
+            Self::Quorum { n, .. } if n > servers as u64 => Err(reasons::too_many_copies(servers, n).at("n")),
+            Self::Quorum { n: 0, .. } => Err(reasons::below_minimum(1).at("n")),
             Self::Quorum { n, r, w, .. } => {
                 for (path, count) in [("r", r), ("w", w)] {
                     if !(1..=n).contains(&count) {
-                        return out_of_range(path, format!("a quorum has 1 to {n} of the {n} copies, not {count}"));
+                        return Err(reasons::quorum_size(n, count).at(path));
                     }
                 }
                 Ok(())
@@ -121,8 +116,7 @@ impl Design {
                 }
             }
             _ => {
-                let message = format!("there is no design {kind:?}; there are raft, writeAll, asyncPrimary, quorum");
-                return Err(invalid(message).at("type"));
+                return Err(reasons::no_such_design(kind, "raft, writeAll, asyncPrimary, quorum").at("type"));
             }
         };
         object.finish()?;

@@ -5,8 +5,9 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::base::document::FromJson;
-use crate::base::error::{ErrorCode, SimError};
-use crate::base::suggest::did_you_mean;
+use crate::base::error::SimError;
+use crate::base::reasons;
+use crate::base::suggest::closest_name;
 
 /// A rule of the software around the Raft node. Without it the protocol is unchanged, but the service is slower or
 /// weaker.
@@ -113,13 +114,10 @@ impl RuleName {
             let spell = |rule: &Self| if name.contains('-') { rule.name().to_owned() } else { rule.json_name() };
             let known: Vec<_> = Self::ALL.iter().map(spell).collect();
             let known: Vec<_> = known.iter().map(String::as_str).collect();
-            let (shown, hint) = (name.chars().take(60).collect::<String>(), did_you_mean(name, &known));
-            let message = if hint.is_empty() {
-                format!("{shown:?} is no rule; the rules are {}", known.join(", "))
-            } else {
-                format!("there is no rule {shown:?}{hint}")
-            };
-            SimError::new(ErrorCode::UnknownRule, message)
+            match closest_name(name, known.iter().copied()) {
+                Some(_) => reasons::no_such_rule(name).suggesting(name, &known),
+                None => reasons::no_such_rule_among(name, known.join(", ")),
+            }
         })
     }
 

@@ -2,7 +2,8 @@
 
 use super::Scenario;
 use super::condition::Condition;
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::check::metrics::MetricName;
 use crate::model::action::{Action, MessagePattern, MessageSelector, ReadName};
 use crate::model::config::ClusterConfig;
@@ -16,8 +17,7 @@ pub(super) fn check_scenario(scenario: &Scenario) -> Result<(), SimError> {
     }
     check_cluster(&scenario.cluster).map_err(|error| error.at("cluster"))?;
     if scenario.rule.is_some() || scenario.breaks.is_some() {
-        let message = "rules and what breaks without them are those of Raft";
-        return Err(SimError::new(ErrorCode::UnsupportedByDesign, message).at("rule"));
+        return Err(reasons::has_no_rules(design.name()).at("rule"));
     }
     for (number, line) in scenario.script.iter().enumerate() {
         let at = |error: SimError| error.at(format!("script[{number}]"));
@@ -40,22 +40,16 @@ fn check_cluster(config: &ClusterConfig) -> Result<(), SimError> {
         ("disk", config.disk == plain.disk),
         ("unchecked", config.unchecked == plain.unchecked),
     ];
-    let unsupported = |message| SimError::new(ErrorCode::UnsupportedByDesign, message);
     if let Some((name, _)) = fields.into_iter().find(|(_, is_plain)| !is_plain) {
-        let message = format!("the design {} has no such setting; it is one of Raft", config.design.name());
-        return Err(unsupported(message).at(name));
+        return Err(reasons::raft_only_setting(config.design.name()).at(name));
     }
     if !has_read(config.load.read_mode) {
-        let message = format!("the design {} cannot do this: {}", config.design.name(), NO_SUCH_READ);
-        return Err(unsupported(message).at("load.readMode"));
+        return Err(reasons::has_no_read_mode(config.design.name()).at("load.readMode"));
     }
     Ok(())
 }
 
 /// Why reads of some kinds are refused.
-const NO_SUCH_READ: &str =
-    "it knows no leases and no sessions; read in its own way (readIndex) or from a server's own copy (local)";
-
 /// Whether the baseline designs support this read mode.
 const fn has_read(mode: ReadName) -> bool {
     matches!(mode, ReadName::ReadIndex | ReadName::Local)
@@ -63,24 +57,22 @@ const fn has_read(mode: ReadName) -> bool {
 
 /// Checks that a design supports an action.
 pub(crate) fn check_action(design: &Design, action: &Action) -> Result<(), SimError> {
-    let why = match action {
+    let error: fn(&'static str) -> SimError = match action {
         Action::Deliver { message }
         | Action::Drop { message }
         | Action::Duplicate { message }
         | Action::Delay { message, .. }
         | Action::Hold { message }
         | Action::Release { message } => match message {
-            MessageSelector::Fits(MessagePattern { kind: Some(_), .. }) => {
-                "its messages have other kinds than those of Raft; name them by sender and receiver"
-            }
+            MessageSelector::Fits(MessagePattern { kind: Some(_), .. }) => reasons::has_no_raft_messages,
             _ => return Ok(()),
         },
         Action::Timeout { .. } | Action::Heartbeat { .. } => match design {
             Design::AsyncPrimary { .. } => return Ok(()),
-            Design::WriteAll => "its primary is fixed",
-            _ => "it has no primary",
+            Design::WriteAll => reasons::has_fixed_primary,
+            _ => reasons::has_no_primary,
         },
-        Action::ClientRead { mode, .. } if !has_read(*mode) => NO_SUCH_READ,
+        Action::ClientRead { mode, .. } if !has_read(*mode) => reasons::has_no_read_mode,
         Action::Cut { .. }
         | Action::Mend { .. }
         | Action::Partition { .. }
@@ -102,23 +94,23 @@ pub(crate) fn check_action(design: &Design, action: &Action) -> Result<(), SimEr
         | Action::SetLoss { .. }
         | Action::SetDuplication { .. }
         | Action::Note { .. } => return Ok(()),
-        Action::ClientSync { .. } => "it knows no sessions that could catch up",
-        Action::Propose { .. } => "it has no log",
-        Action::Snapshot { .. } => "it has no log to be replaced by a snapshot",
-        Action::ChangeMembership { .. } => "its servers are always the same",
-        Action::TransferLeadership { .. } => "nobody hands over; an operator promotes a backup (timeout)",
-        Action::SetClockRate { .. } | Action::JumpClock { .. } => "its clocks are exact",
-        Action::SetDiskLatency { .. } | Action::SetDiskLies { .. } | Action::Tear { .. } => "its disks write at once",
-        Action::SetRule { .. } => "rules are those of Raft",
-        Action::SetApplyLatency { .. } => "its servers keep a value at once",
+        Action::ClientSync { .. } => reasons::has_no_sessions,
+        Action::Propose { .. } | Action::Snapshot { .. } => reasons::has_no_log,
+        Action::ChangeMembership { .. } => reasons::has_fixed_members,
+        Action::TransferLeadership { .. } => reasons::has_no_transfer,
+        Action::SetClockRate { .. } | Action::JumpClock { .. } => reasons::has_exact_clocks,
+        Action::SetDiskLatency { .. }
+        | Action::SetDiskLies { .. }
+        | Action::Tear { .. }
+        | Action::SetApplyLatency { .. } => reasons::has_instant_storage,
+        Action::SetRule { .. } => reasons::has_no_rules,
     };
-    let message = format!("the design {} cannot do this: {why}", design.name());
-    Err(SimError::new(ErrorCode::UnsupportedByDesign, message))
+    Err(error(design.name()))
 }
 
 /// Checks that a design supports a condition.
 fn check_condition(design: &Design, condition: &Condition) -> Result<(), SimError> {
-    let why = match condition {
+    let error: fn(&'static str) -> SimError = match condition {
         Condition::State { .. }
         | Condition::Read { .. }
         | Condition::Status { .. }
@@ -130,12 +122,12 @@ fn check_condition(design: &Design, condition: &Condition) -> Result<(), SimErro
         | Condition::Converged
         | Condition::History { .. } => return Ok(()),
         Condition::Leader { .. } => match design {
-            Design::Quorum { .. } => "it has no primary",
+            Design::Quorum { .. } => reasons::has_no_primary,
             _ => return Ok(()),
         },
         Condition::Metric { name, .. } if MetricName::BASELINE.contains(name) => return Ok(()),
-        Condition::Metric { .. } => "this is measured of Raft alone",
-        Condition::Message { .. } => "its messages have other kinds than those of Raft",
+        Condition::Metric { .. } => reasons::has_no_metric,
+        Condition::Message { .. } => reasons::has_no_raft_messages,
         Condition::Not { condition } => {
             return check_condition(design, condition).map_err(|error| error.at("condition"));
         }
@@ -145,8 +137,7 @@ fn check_condition(design: &Design, condition: &Condition) -> Result<(), SimErro
                 check_condition(design, condition).map_err(|error| error.at(format!("conditions[{number}]")))
             });
         }
-        _ => "it has no terms, no log and no configuration, and the checker of Raft does not look at it",
+        _ => reasons::has_no_raft_state,
     };
-    let message = format!("this is never true of the design {}: {why}", design.name());
-    Err(SimError::new(ErrorCode::UnsupportedByDesign, message))
+    Err(error(design.name()))
 }

@@ -3,8 +3,9 @@
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use crate::base::document::{FromJson, invalid};
+use crate::base::document::FromJson;
 use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::check::consistency::{self, Level};
 use crate::check::health::Habit;
 use crate::check::invariants::Invariant;
@@ -44,8 +45,7 @@ impl Breaks {
 
     /// The error for an unknown name.
     pub(crate) fn unknown(name: &str) -> SimError {
-        let known = "I1 to I36 (invariants), L1 to L5 (liveness), C1 to C9 (habits), linearizable and the other levels of histories, expectation";
-        invalid(format!("{name:?} is no name of what can break here; there are {known}"))
+        reasons::no_such_property(name)
     }
 
     /// The name: `I4`.

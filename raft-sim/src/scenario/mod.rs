@@ -1,5 +1,6 @@
 //! A scenario as data: a cluster, a script of actions, and the expected results.
 
+pub mod arguments;
 pub(crate) mod condition;
 pub(crate) mod design_support;
 pub(crate) mod expected_violation;
@@ -12,8 +13,9 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::base::document::{self, FromJson, Object};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_SCENARIO_BYTES, MAX_SCRIPT_STEPS, MAX_TEXT_BYTES, MAX_VARIANTS};
+use crate::base::reasons;
 use crate::model::action::Action;
 use crate::model::config::ClusterConfig;
 use crate::model::rules::RuleName;
@@ -147,8 +149,7 @@ impl Scenario {
     pub fn variant(&self, id: &str) -> Result<Self, SimError> {
         let Some(at) = self.variants.iter().position(|variant| variant.id == id) else {
             let known: Vec<_> = self.variants.iter().map(|variant| variant.id.as_str()).collect();
-            let message = format!("{} has no variant {id:?}; it has: {}", self.id, known.join(", "));
-            return Err(SimError::new(ErrorCode::InvalidScenario, message).at("variants"));
+            return Err(reasons::no_such_variant(&self.id, id, known.join(", ")).at("variants"));
         };
         self.vary(&self.variants[at]).map_err(|error| error.at(format!("variants[{at}]")))
     }
@@ -209,13 +210,12 @@ impl Scenario {
 
     /// Checks everything that the types do not.
     pub fn validate(&self) -> Result<(), SimError> {
-        check_version(self.version, VERSION, "scenarios")?;
+        check_version(self.version, VERSION)?;
         if self.script.len() > MAX_SCRIPT_STEPS {
-            let message = format!("a script has at most {MAX_SCRIPT_STEPS} lines, not {}", self.script.len());
-            return Err(SimError::new(ErrorCode::InvalidScenario, message).at("script"));
+            return Err(reasons::script_too_long(MAX_SCRIPT_STEPS, self.script.len()).at("script"));
         }
         if self.id.len() > MAX_TEXT_BYTES {
-            return Err(SimError::new(ErrorCode::TooLarge, "the id is too long").at("id"));
+            return Err(reasons::text_too_large(self.id.len(), MAX_TEXT_BYTES).at("id"));
         }
         self.cluster.validate().map_err(|error| error.at("cluster"))?;
         design_support::check_scenario(self)?;
@@ -224,8 +224,7 @@ impl Scenario {
             self.validate_line(line, &network).map_err(|error| error.at(format!("script[{number}]")))?;
         }
         if self.variants.len() > MAX_VARIANTS {
-            let message = format!("a scenario has at most {MAX_VARIANTS} variants, not {}", self.variants.len());
-            return Err(SimError::new(ErrorCode::InvalidScenario, message).at("variants"));
+            return Err(reasons::too_many_variants(MAX_VARIANTS, self.variants.len()).at("variants"));
         }
         for (number, variant) in self.variants.iter().enumerate() {
             self.validate_variant(number, variant).map_err(|error| error.at(format!("variants[{number}]")))?;
@@ -237,12 +236,10 @@ impl Scenario {
         let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
         let id = &variant.id;
         if id.is_empty() || id.len() > MAX_TEXT_BYTES || !id.chars().all(is_plain) {
-            let message = "the id of a variant is made of lowercase letters, digits and hyphens";
-            return Err(SimError::new(ErrorCode::InvalidScenario, message).at("id"));
+            return Err(reasons::bad_variant_id().at("id"));
         }
         if self.variants[..number].iter().any(|other| other.id == *id) {
-            let message = format!("there are two variants {id:?}");
-            return Err(SimError::new(ErrorCode::InvalidScenario, message).at("id"));
+            return Err(reasons::duplicate_variant(id).at("id"));
         }
         self.vary(variant)?.validate()
     }
@@ -255,8 +252,7 @@ impl Scenario {
         let is_known = |server: u64| (1..=servers as u64).contains(&server);
         let named = line.action.iter().flat_map(Action::named_servers);
         if let Some((field, server)) = named.into_iter().find(|&(_, server)| !is_known(server)) {
-            let message = format!("there is no server {server}; they are 1 to {servers}");
-            return Err(SimError::new(ErrorCode::UnknownServer, message).at(field).at("do"));
+            return Err(reasons::no_such_server(server, servers).at(field).at("do"));
         }
         line.action.iter().try_for_each(|action| network.check_links(action)).map_err(|error| error.at("do"))
     }
@@ -266,7 +262,7 @@ impl FromJson for Scenario {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let mut object = Object::new(value)?;
         let version = object.required("version")?;
-        check_version(version, VERSION, "scenarios")?;
+        check_version(version, VERSION)?;
         let scenario = Self {
             version,
             id: object.required("id")?,
@@ -303,7 +299,7 @@ impl FromJson for Variant {
 
 /// A cluster with some fields changed, added, or removed where the patch says null.
 fn patched(cluster: &ClusterConfig, patch: &Value) -> Result<ClusterConfig, SimError> {
-    let mut value = serde_json::to_value(cluster).map_err(|error| document::invalid(error.to_string()))?;
+    let mut value = serde_json::to_value(cluster).map_err(|error| reasons::unreadable_json(error))?;
     // The patch may spell a rule differently: the cluster's entry gets that spelling, so that the patch replaces it.
     if let (Some(Value::Object(rules)), Some(Value::Object(changes))) = (value.get_mut("rules"), patch.get("rules")) {
         for name in changes.keys() {
@@ -336,11 +332,10 @@ fn merge(target: &mut Value, patch: &Value) {
 }
 
 /// Refuses documents of versions that this build does not know.
-pub(crate) fn check_version(version: u32, latest: u32, documents: &str) -> Result<(), SimError> {
+pub(crate) fn check_version(version: u32, latest: u32) -> Result<(), SimError> {
     if (1..=latest).contains(&version) {
         return Ok(());
     }
     let known = if latest == 1 { "1".into() } else { format!("1–{latest}") };
-    let message = format!("this build reads {documents} of version {known}, not {version}");
-    Err(SimError::new(ErrorCode::UnsupportedVersion, message).at("version"))
+    Err(reasons::unknown_version(known, version).at("version"))
 }

@@ -18,8 +18,9 @@ use std::sync::{Arc, OnceLock};
 
 use serde_json::value::RawValue;
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::MAX_BRANCHES;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::action::{ActOutcome, Action};
 use crate::model::config::ClusterConfig;
@@ -170,7 +171,7 @@ impl<W: Course> Timeline<W> {
 
     /// The chain of causes of an event, the first cause first and the event itself last.
     pub fn explain(&self, id: EventId) -> Result<Vec<EventId>, SimError> {
-        let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("this branch has no event {}", id.0));
+        let unknown = || reasons::no_such_event(id.0);
         let mut chain = vec![id];
         let mut event = self.event(id).ok_or_else(unknown)?;
         // Causes come before their effects, so this ends.
@@ -348,8 +349,7 @@ impl<W: Course> Timeline<W> {
     /// Forks a branch at the current moment and switches to it.
     pub fn fork(&mut self) -> Result<BranchId, SimError> {
         if self.branches.len() >= MAX_BRANCHES {
-            let message = format!("a run has at most {MAX_BRANCHES} branches");
-            return Err(SimError::new(ErrorCode::TooManyBranches, message));
+            return Err(reasons::too_many_branches(MAX_BRANCHES));
         }
         let id = BranchId(self.branches.len());
         let branch = self.branch().forked(self.owner(), &self.world, self.shown, format!("branch {}", id.0));
@@ -371,7 +371,7 @@ impl<W: Course> Timeline<W> {
 
     /// Switches to another branch, at its end or after `step` steps.
     pub fn switch_branch(&mut self, id: BranchId, step: Option<u32>) -> Result<(), SimError> {
-        let unknown = || SimError::new(ErrorCode::UnknownMoment, format!("there is no branch {}", id.0));
+        let unknown = || reasons::no_such_branch(id.0);
         let branch = self.branches.get(id.0).ok_or_else(unknown)?;
         let step = step.unwrap_or(branch.head_step);
         let end_time = branch.end_time;
@@ -428,8 +428,7 @@ impl<W: Course> Branch<W> {
     }
 
     fn lacks(&self, step: u32) -> SimError {
-        let message = format!("this branch has {} steps, there is no step {step}", self.head_step);
-        SimError::new(ErrorCode::UnknownMoment, message)
+        reasons::no_such_step(self.head_step, step)
     }
 
     fn own_interventions(&self) -> &[Intervention] {

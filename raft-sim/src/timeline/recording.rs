@@ -6,7 +6,8 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use super::{Branch, Intervention, Timeline};
 use crate::base::document::{FromJson, Object};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::action::Action;
 use crate::scenario::{Scenario, check_version};
@@ -118,7 +119,7 @@ impl<W: Course> Branch<W> {
 impl Recording {
     /// Refuses a recording that another version has written.
     pub(super) fn check_version(&self) -> Result<(), SimError> {
-        check_version(self.version, VERSION, "recordings")
+        check_version(self.version, VERSION)
     }
 
     /// The scenario of the run.
@@ -143,18 +144,19 @@ impl Recording {
     /// The scenario, the external actions with their steps and times, and the step count of a recording with a single
     /// branch.
     pub(crate) fn route(&self) -> Result<Route<'_>, SimError> {
-        let wrong = |message: &str, at: String| Err(SimError::new(ErrorCode::InvalidScenario, message).at(at));
         let [only] = self.branches.as_slice() else {
-            return wrong("exactly one branch is needed here", "branches".into());
+            return Err(reasons::needs_one_branch().at("branches"));
         };
         if only.parent.is_some() || only.fork_step != 0 {
-            return wrong("the only branch has left no other", "branches[0].parent".into());
+            return Err(reasons::needs_one_branch().at("branches[0].parent"));
         }
         if self.current != 0 {
-            return wrong("there is no other branch than 0", "current".into());
+            return Err(reasons::needs_one_branch().at("current"));
         }
         if let Some(at) = only.actions.windows(2).position(|pair| pair[0].step >= pair[1].step) {
-            return wrong("actions stand in the order of their steps", format!("branches[0].actions[{}].step", at + 1));
+            return Err(
+                reasons::actions_out_of_order(only.head_step).at(format!("branches[0].actions[{}].step", at + 1))
+            );
         }
         let actions = only.actions.iter().map(|recorded| (recorded.step, recorded.time_ms, &recorded.action));
         Ok(Route { scenario: &self.scenario, actions: actions.collect(), steps: only.head_step, end: only.end_ms })
@@ -196,7 +198,7 @@ const fn is_zero(value: &u32) -> bool {
 impl FromJson for Recording {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let mut object = Object::new(value)?;
-        check_version(object.required("version")?, VERSION, "recordings")?;
+        check_version(object.required("version")?, VERSION)?;
         let recording = Self {
             version: VERSION,
             scenario: object.required("scenario")?,

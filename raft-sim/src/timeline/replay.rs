@@ -2,8 +2,9 @@
 
 use super::recording::{RecordedBranch, Recording};
 use super::{BranchId, Timeline};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_BRANCHES, MAX_TRACE_STEPS};
+use crate::base::reasons;
 use crate::world::raft::World;
 use crate::world::simulation::Course;
 
@@ -36,14 +37,12 @@ impl<W: Course> Replay<W> {
     pub fn new(recording: Recording) -> Result<Self, SimError> {
         recording.check_version()?;
         if recording.branches.len() > MAX_BRANCHES {
-            let message = format!("a run has at most {MAX_BRANCHES} branches");
-            return Err(SimError::new(ErrorCode::TooManyBranches, message).at("branches"));
+            return Err(reasons::too_many_branches(MAX_BRANCHES).at("branches"));
         }
         let steps: u64 =
             recording.branches.iter().map(|branch| u64::from(branch.head_step.saturating_sub(branch.fork_step))).sum();
         if steps > MAX_TRACE_STEPS.into() {
-            let message = format!("a run of {steps} steps is too long, at most {MAX_TRACE_STEPS} are allowed");
-            return Err(SimError::new(ErrorCode::OutOfRange, message).at("branches"));
+            return Err(reasons::run_too_long(steps, MAX_TRACE_STEPS).at("branches"));
         }
         let timeline = Timeline::begin(recording.scenario.clone()).map_err(|error| error.at("scenario"))?;
         Ok(Self { recording, timeline, position: Position::default() })
@@ -93,8 +92,7 @@ impl<W: Course> Timeline<W> {
             let at = |error: SimError| error.at(format!("actions[{}]", position.actions));
             // An action is itself a step of the branch, and only the branch's steps were checked against the limit.
             if next.step < self.world.steps() || next.step >= recorded.head_step {
-                let message = format!("actions stand in the order of their steps, up to {}", recorded.head_step);
-                return Err(at(SimError::new(ErrorCode::InvalidScenario, message).at("step")));
+                return Err(at(reasons::actions_out_of_order(recorded.head_step).at("step")));
             }
             if !self.replay_steps(next.step, left).map_err(at)? || *left == 0 {
                 return Ok(false);
@@ -121,10 +119,7 @@ impl<W: Course> Timeline<W> {
                 self.shown = self.world.now();
                 self.fork().map(drop)
             }
-            _ => {
-                let message = "every branch but the first leaves one that comes before it";
-                Err(SimError::new(ErrorCode::InvalidScenario, message).at("parent"))
-            }
+            _ => Err(reasons::bad_parent().at("parent")),
         }
     }
 
@@ -136,9 +131,7 @@ impl<W: Course> Timeline<W> {
             }
             *left -= 1;
             if !self.step() {
-                let message =
-                    "the run ends before this step: the recording is of another run or another version of Raft";
-                return Err(SimError::new(ErrorCode::UnknownMoment, message));
+                return Err(reasons::run_ends_early());
             }
         }
         Ok(true)

@@ -1,5 +1,7 @@
 //! Whether a run went as its scenario says.
 
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::reasons;
 use crate::scenario::Scenario;
 use crate::scenario::expected_violation::Breaks;
 use crate::world::simulation::Course;
@@ -25,27 +27,33 @@ impl Scenario {
 
     /// The problems without the invariant violations, for callers that have those as data.
     pub fn problems_without_violations(&self, world: &impl Course) -> Vec<String> {
+        self.failures(world).iter().map(ToString::to_string).collect()
+    }
+
+    /// The same as errors, which have a [reason](SimError::reason). The path of a failed line is `line 3`.
+    pub fn failures(&self, world: &impl Course) -> Vec<SimError> {
         let mut problems = Vec::new();
         let script = world.script();
         if !script.is_over() {
-            problems.push(format!("the script is not over after line {}", script.position()));
+            problems.push(reasons::script_not_over(script.position()));
         }
         for result in script.results().iter().filter(|result| !result.held) {
             let line = script.lines().get(result.line);
             let expected = line.and_then(|line| script.claim(line, Some(result), world.rules()));
             let expected = expected.map_or_else(String::new, ToString::to_string);
-            problems.push(format!("line {}: {}", result.line + 1, result.problem.as_ref().unwrap_or(&expected)));
+            let error = SimError::new(ErrorCode::InvalidScenario, result.problem.clone().unwrap_or(expected));
+            problems.push(error.at(format!("line {}", result.line + 1)));
         }
         let is_off = self.is_rule_off(world);
         match self.breaks {
-            None if is_off => problems.push("the scenario does not say what breaks without the rule".into()),
+            None if is_off => problems.push(reasons::breaks_missing()),
             Some(breaks) if is_off && !world.is_broken(breaks) => {
-                problems.push(format!("{} is not broken without the rule", breaks.id()));
+                problems.push(reasons::not_violated(breaks.id()));
             }
             Some(breaks @ (Breaks::Liveness(_) | Breaks::Habit(_) | Breaks::Level(_)))
                 if !is_off && world.is_broken(breaks) =>
             {
-                problems.push(format!("{} is broken in spite of the rule", breaks.id()));
+                problems.push(reasons::still_violated(breaks.id()));
             }
             _ => {}
         }

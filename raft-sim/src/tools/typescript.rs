@@ -6,12 +6,10 @@ mod node;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use crate::check::consistency::Level;
 use crate::check::invariants::Invariant;
 use crate::check::metrics::MetricName;
 use crate::model::values::{Form, STATES};
 use crate::model::wording::{CATALOG, Row, Shape, Table};
-use crate::tools::chaos::Unhealthy;
 
 const COMMAND: &str = "UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib typescript";
 
@@ -127,28 +125,7 @@ fn names() -> String {
         json(node::ERROR_CODES),
         node::EVENT_TYPES.join("' | '")
     );
-    _ = writeln!(
-        out,
-        "\n/** An example of each message with which a chaos trial fails although no invariant is violated. */\n\
-         export const TRIAL_PROBLEMS: readonly string[] = {};",
-        json(&trial_problems().map(|problem| problem.to_string()))
-    );
     out
-}
-
-fn trial_problems() -> [Unhealthy; 10] {
-    [
-        Unhealthy::NoLeader,
-        Unhealthy::Diverged,
-        Unhealthy::NoProgress,
-        Unhealthy::Forgotten { server: 1, command: "x=1".into() },
-        Unhealthy::Undead { server: 1, command: "x=1".into() },
-        Unhealthy::ManyLeaders,
-        Unhealthy::Unsettled,
-        Unhealthy::Unresolved,
-        Unhealthy::Unexplained { level: Level::Linearizable, words: "a stale read".into() },
-        Unhealthy::Deposed { leader: 1, term: 2 },
-    ]
 }
 
 fn sections(text: &str) -> Vec<String> {

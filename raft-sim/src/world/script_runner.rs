@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::simulation::Course;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::rules::{RuleName, RuleSet};
 use crate::scenario::condition::Condition;
@@ -139,7 +140,7 @@ pub(crate) fn run(world: &mut impl Course) {
     let cursor = world.script();
     let Some(line) = cursor.line().cloned() else { return };
     if is_meanwhile_violated(world, &line) {
-        decide(world, false, Some("what must be true all the while was not".into()));
+        decide(world, false, Some(reasons::meanwhile_violated().message));
         return end(world);
     }
     if let Some(condition) = &line.when
@@ -148,7 +149,7 @@ pub(crate) fn run(world: &mut impl Course) {
         if world.now() < cursor.deadline(&line) {
             return update(world);
         }
-        decide(world, false, Some("what the line waits for did not come true in time".into()));
+        decide(world, false, Some(reasons::wait_timed_out().message));
         return end(world);
     }
     if let Some(action) = &line.action {

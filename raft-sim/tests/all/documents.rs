@@ -456,7 +456,7 @@ fn a_line_watches_while_it_waits() {
     assert!(results.len() == 1 && results[0].held && problems.is_empty(), "{problems:?}");
     let (results, problems) = run(1_000);
     assert!(results.len() == 1 && !results[0].held && results[0].line == 2);
-    assert_eq!(problems, ["line 3: what must be true all the while was not"]);
+    assert_eq!(problems, ["line 3: the condition in meanwhile became false"]);
 }
 
 /// Goal: a variant is the scenario with its changes and nothing else; the runs of an experiment are all of them, with and
@@ -524,14 +524,14 @@ fn a_verdict_misses_nothing() {
     assert_eq!(problems(&breaks("I5"), false), "");
     assert_eq!(problems(&|_| {}, true), "the scenario does not say what breaks without the rule");
     for name in ["I5", "L1", "C2", "expectation"] {
-        assert_eq!(problems(&breaks(name), true), format!("{name} is not broken without the rule"));
+        assert_eq!(problems(&breaks(name), true), format!("without the rule, {name} is not violated"));
     }
     let crash_all = |document: &mut Value| {
         document["breaks"] = json!("L1");
         let crash = |server| json!({ "do": { "type": "crash", "server": server } });
         document["script"] = json!([crash(1), crash(2), crash(3)]);
     };
-    assert_eq!(problems(&crash_all, false), "L1 is broken in spite of the rule");
+    assert_eq!(problems(&crash_all, false), "with the rule, L1 is still violated");
     assert_eq!(problems(&crash_all, true), "");
     let wrong = |document: &mut Value| document["script"][1]["expect"] = json!({ "type": "violation" });
     assert_eq!(problems(&wrong, false), "line 2: an invariant is violated");

@@ -90,9 +90,9 @@ fn bad_input_is_refused() {
     let out = out.to_str().unwrap();
     let table: &[(&[&str], &str)] = &[
         (&[], "--seeds"),
-        (&["--seeds", "9..3"], "seeds go up"),
+        (&["--seeds", "9..3"], "an ascending range"),
         (&["--seeds", "0..99999999999999999999"], "expected a range of seeds"),
-        (&["--seeds", "0..9007199254740993"], "seeds go up"),
+        (&["--seeds", "0..9007199254740993"], "an ascending range"),
         (&["--seeds", "0..9007199254740992"], "more shards"),
         (&["--seeds", "nine"], "expected a range of seeds"),
         (&["--seeds", "0..3", "--shard", "3/3"], "no shard"),

@@ -6,7 +6,7 @@ use raft_sim::{Event, EventId, Metrics, Time};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use super::{Simulation, frame, views, vocabulary};
-use crate::boundary::{JsResult, thrown, time, to_js};
+use crate::boundary::{EngineFailure, JsResult, thrown, time, to_js};
 use crate::operation::history;
 
 #[wasm_bindgen]
@@ -136,8 +136,10 @@ impl Simulation {
     }
 
     /// Describes how the run has deviated from its scenario up to the current step, apart from violations.
-    pub fn problems(&self) -> Vec<String> {
-        self.timeline.scenario().problems_but_contradictions(self.timeline.world())
+    #[wasm_bindgen(unchecked_return_type = "EngineFailure[]")]
+    pub fn problems(&self) -> JsResult<JsValue> {
+        let failures = self.timeline.scenario().failures(self.timeline.world());
+        to_js(&failures.iter().map(EngineFailure::of).collect::<Vec<_>>())
     }
 
     /// Whether violations count as problems. They do not if the rule that the scenario demonstrates is off.

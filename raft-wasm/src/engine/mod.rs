@@ -8,11 +8,11 @@ mod replaying;
 mod views;
 mod vocabulary;
 
-use raft_sim::{Action, BranchId, ClusterConfig, Condition, Scenario, Timeline, World, limits};
+use raft_sim::{Action, BranchId, Scenario, Timeline, World, arguments, limits};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::act;
-use crate::boundary::{JsResult, RefusalDetails, json_of, json_text, thrown, time, to_js};
+use crate::boundary::{JsResult, RefusalDetails, json_of, json_text, thrown, thrown_for_argument, time, to_js};
 
 #[cfg(feature = "debug")]
 pub use debug::{debug_memory, debug_node, debug_select, debug_step};
@@ -29,11 +29,23 @@ pub struct Simulation {
 impl Simulation {
     /// A cluster without a script. Draws a seed if none is given.
     pub fn create(#[wasm_bindgen(unchecked_param_type = "ClusterConfig")] config: &JsValue) -> JsResult<Self> {
-        let mut config = ClusterConfig::parse(&json_of(config)?).map_err(thrown)?;
+        let mut config = arguments::cluster(&json_of(config)?).map_err(thrown_for_argument)?;
         if config.seed.is_none() {
             config.seed = Some(draw_seed()?);
         }
         Ok(Self { timeline: Timeline::of_cluster(config).map_err(thrown)? })
+    }
+
+    /// Throws if an action is malformed.
+    #[wasm_bindgen(js_name = checkAction)]
+    pub fn check_action(action: &JsValue) -> JsResult<()> {
+        arguments::action(&json_of(action)?).map(drop).map_err(thrown_for_argument)
+    }
+
+    /// Throws if a condition is malformed.
+    #[wasm_bindgen(js_name = checkCondition)]
+    pub fn check_condition(condition: &JsValue) -> JsResult<()> {
+        arguments::condition(&json_of(condition)?).map(drop).map_err(thrown_for_argument)
     }
 
     /// A scenario, as JSON text.
@@ -81,7 +93,7 @@ impl Simulation {
         #[wasm_bindgen(unchecked_param_type = "Condition")] condition: &JsValue,
         max_steps: u32,
     ) -> JsResult<JsValue> {
-        let condition = Condition::parse(&json_of(condition)?).map_err(thrown)?;
+        let condition = arguments::condition(&json_of(condition)?).map_err(thrown_for_argument)?;
         let before = self.timeline.world().steps();
         let held = self.timeline.run_until(&condition, max_steps as usize);
         to_js(&views::RunOutcome { held, steps: self.timeline.world().steps() - before })

@@ -11,7 +11,7 @@ use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-use crate::boundary::{JsResult, thrown, to_js};
+use crate::boundary::{EngineFailure, JsResult, thrown, to_js};
 
 /// The result of checking a client history.
 #[derive(Serialize, Tsify)]
@@ -95,6 +95,7 @@ struct OperationLocation {
 
 /// The contents of a history file.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 struct ParsedHistory {
     name: String,
     #[tsify(type = "'history-jsonl' | 'edn' | 'jepsen-json' | 'jepsen-text' | 'jepsen-log'")]
@@ -105,6 +106,8 @@ struct ParsedHistory {
     initial: Value,
     /// What the reader skipped or assumed, one sentence each.
     warnings: Vec<String>,
+    /// The same as data, for other languages.
+    warning_reasons: Vec<EngineFailure>,
     /// In the order of the file.
     operations: Vec<ParsedOperation>,
 }
@@ -181,6 +184,7 @@ pub fn read_history(
         model: history.model.name(),
         initial: history.initial.clone(),
         warnings: file.warnings().to_vec(),
+        warning_reasons: file.warnings().iter().map(|warning| EngineFailure::of_message(warning)).collect(),
         operations: operations.collect(),
     })
 }

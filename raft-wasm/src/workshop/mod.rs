@@ -13,7 +13,8 @@ mod shrink;
 mod sweep;
 
 use raft_sim::chaos::Style;
-use raft_sim::{ErrorCode, RuleName, SimError};
+use raft_sim::reasons;
+use raft_sim::{RuleName, SimError};
 
 pub use contrast::ContrastSimulation;
 pub use explorer::Exploring;
@@ -28,8 +29,7 @@ pub use sweep::Sweeping;
 fn style(name: &str) -> Result<Style, SimError> {
     Style::named(name).ok_or_else(|| {
         let known: Vec<_> = Style::ALL.iter().map(|style| style.name()).collect();
-        let name: String = name.chars().take(40).collect();
-        SimError::new(ErrorCode::OutOfRange, format!("there is no style {name:?}; there are {}", known.join(", ")))
+        reasons::no_such_style(name, known.join(", "))
     })
 }
 

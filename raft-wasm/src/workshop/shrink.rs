@@ -1,8 +1,9 @@
 //! Shrinking: a failing seed becomes a scenario of the few actions that it needs.
 
 use raft_sim::chaos::{Chaos, Diagnosis, Dials, Trial};
+use raft_sim::reasons;
 use raft_sim::shrink::Shrinker;
-use raft_sim::{ErrorCode, Scenario, SimError, limits};
+use raft_sim::{Scenario, limits};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -67,17 +68,14 @@ impl Shrinking {
     ) -> JsResult<Self> {
         let style = style(style_name).map_err(|error| thrown(error.at("style")))?;
         if !(0.0..=limits::MAX_SEED as f64).contains(&seed) {
-            let message = format!("a seed is an integer from 0 to {}", limits::MAX_SEED);
-            return Err(thrown(SimError::new(ErrorCode::OutOfRange, message).at("seed")));
+            return Err(thrown(reasons::outside_range(0, limits::MAX_SEED, seed).at("seed")));
         }
         let rules = rules(&without).map_err(thrown)?;
         let dials = Dials::parse(dials).map_err(|error| thrown(error.at("dials")))?;
         let chaos = Chaos::new(style, seed as u64).with_dials(&dials).guided(guided);
         let trial = Trial::of(chaos, &rules);
         let mut trial = if diagnose { trial.diagnosed() } else { trial };
-        let failure = trial.failure().ok_or_else(|| {
-            thrown(SimError::new(ErrorCode::Refused, format!("nothing fails in {} seed {seed}", style.name())))
-        })?;
+        let failure = trial.failure().ok_or_else(|| thrown(reasons::trial_passes(style.name(), seed)))?;
         Ok(Self { actions_before: failure.len(), shrinker: Shrinker::new(failure) })
     }
 

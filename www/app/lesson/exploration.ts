@@ -1,4 +1,5 @@
 import type { ContrastCluster } from '../../src/engine/contrast.js';
+import { withoutPlace } from '../../src/engine/error.js';
 import type { Cluster } from '../../src/engine.js';
 import { decimal } from '../../src/i18n/numbers.js';
 import type { Failure, Scenario } from '../../src/model/index.js';
@@ -45,10 +46,9 @@ export class Exploration {
   }
 
   /** States why the engine has refused the values. */
-  showRefusal({ message }: Failure): void {
-    const [, heartbeatMs] = /twice the heartbeat interval \((\d+)/.exec(message) ?? [];
-    const withoutPath = message.replace(/^[\w.[\]]+: /, '');
-    this.#refusal.textContent = t.refused(heartbeatMs ? t.timeoutTooShort(heartbeatMs) : withoutPath);
+  showRefusal(failure: Failure): void {
+    const heartbeatMs = failure.reason === 'electionTimeoutTooShort' && failure.args?.heartbeat;
+    this.#refusal.textContent = t.refused(heartbeatMs ? t.timeoutTooShort(heartbeatMs) : withoutPlace(failure).message);
     this.#refusal.hidden = false;
     for (const readout of all('dd', this.element)) readout.textContent = '–';
   }

@@ -26,7 +26,8 @@ export class Figure {
     this.#listener = listener;
     this.#scenario = element.getAttribute('scenario') as string;
     element.addEventListener('error', (event) => {
-      this.#failure = (event as Event as CustomEvent<Failure>).detail;
+      const { detail } = event as Event as CustomEvent<Failure & { failure?: Failure }>;
+      this.#failure = detail.failure ?? detail;
     });
     element.addEventListener('momentchange', (event) => {
       const { number, inStory } = (event as CustomEvent<{ number: number; inStory: boolean }>).detail;

@@ -139,7 +139,7 @@ export abstract class Acting {
    * is declined, `outcome.refused` says why.
    */
   changeMembership(change: Membership, options: { server?: number } = {}): ActOutcome {
-    return this.act(shapes.membershipAction(change, shapes.at(options)));
+    return this.act({ ...is.plain(change, 'change'), ...shapes.at(options), type: 'changeMembership' } as Action);
   }
 
   /** Transfers leadership to `target`. If the leader declines, `outcome.refused` says why. */

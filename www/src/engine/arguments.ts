@@ -46,7 +46,7 @@ const WANTED: { [K in keyof Wants]: (wanted: Wants[K]) => string } = {
   boolean: () => 'true or false',
   text: ({ most }) => `a string of at most ${most} characters`,
   unicode: () => 'well-formed Unicode, without a lone surrogate',
-  json: () => 'JSON data, without cycles, bigints or excessive nesting',
+  json: () => 'JSON data, without NaN, bigints, functions or cycles',
   depth: ({ most }) => `nested at most ${most} levels deep`,
   function: () => 'a function',
   oneOf: ({ names }) => `one of ${names.join(', ')}`,
@@ -133,6 +133,25 @@ export const json: Check<string> = (value, path) => {
     return refuse(path, { type: 'json' }, value);
   }
 };
+
+/** The most levels in a document. Deeper ones are circular, or would overflow the engine's stack. */
+const MAX_DEPTH = 64;
+
+/**
+ * A copy of a document that JSON carries unchanged. `JSON.stringify` alone would turn NaN into `null`, which counts as absent,
+ * and leave out what it does not know.
+ */
+export function data(value: unknown, path: string, depth = 0): unknown {
+  if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return value;
+  if (typeof value === 'string') return wellFormed(value, path);
+  if (typeof value !== 'object') refuse(path, { type: 'json' }, value);
+  if (depth >= MAX_DEPTH) refuse(path, { type: 'depth', most: MAX_DEPTH }, value);
+  if (Array.isArray(value)) return Array.from(value, (item, i) => data(item, `${path}[${i}]`, depth + 1));
+  const fields = Object.entries(plain(value, path)).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(
+    fields.map(([key, field]) => [wellFormed(key, path), data(field, `${path}.${key}`, depth + 1)]),
+  );
+}
 
 export function longText(limit: number): Check<string> {
   return (value, path) =>

@@ -2,9 +2,9 @@ import type { Action, BranchView, LogWindow, OperationView, Scenario } from '../
 import type { ContrastEventView, ContrastView, Design, LoadConfig } from '../generated/workshop-glue.js';
 import type { Ability, RunState, RunWith } from '../model/run.js';
 import type { ContrastCluster, ContrastState } from './contrast.js';
-import { RaftError } from './error.js';
 import { encodeFrame, FRAME_LAYOUT, Frame, MEMBER, MESSAGE_KIND, ROLE, STATUS } from './frame.js';
 import type { ActOutcome } from './outcome.js';
+import { engineError } from './reasons.js';
 import { type ServerRef, serverId } from './references.js';
 import type { Marker, ServerView } from './views.js';
 
@@ -54,10 +54,8 @@ class BaselineState implements RunState {
   }
 
   inspect(server: ServerRef): ServerView {
-    const { servers } = this.view();
-    const found = servers[serverId(server) - 1];
-    if (!found)
-      throw new RaftError('unknownServer', `there is no server ${serverId(server)}; they are 1 to ${servers.length}`);
+    const found = this.view().servers[serverId(server) - 1];
+    if (!found) throw engineError('noSuchServer', { server: serverId(server), count: this.view().servers.length });
     const { id, status, isPrimary, epoch, state } = found;
     return { ...NO_RAFT_STATE, id, status, state, role: isPrimary ? 'leader' : 'follower', currentTerm: epoch ?? 0 };
   }

@@ -17,6 +17,7 @@ import type {
 import type { Ability, RunState } from '../model/run.js';
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
+import type { Failure } from './error.js';
 import type { ExportFormat } from './export.js';
 import type { Frame } from './frame.js';
 import { type EngineSource, Instance } from './instance.js';
@@ -58,7 +59,7 @@ export class Cluster extends Acting {
 
   /** Creates a cluster: `Cluster.create({ servers: 5, seed: 42, rules: { preVote: false } })`. */
   static async create(config: ClusterConfig, source: EngineSource = {}): Promise<Cluster> {
-    const checked = shapes.clusterConfig(config);
+    const checked = is.data(is.plain(config, 'config'), 'config') as ClusterConfig;
     return new Cluster(
       await Instance.make(source, ['create', checked], ({ Simulation }) => Simulation.create(checked)),
     );
@@ -130,7 +131,7 @@ export class Cluster extends Acting {
 
   /** Steps until the condition holds. `held` is `false` if `maxSteps` was reached or nothing is scheduled. */
   runUntil(condition: Condition, limit: { maxSteps?: number } = {}): { held: boolean; steps: number } {
-    const checked = shapes.condition(condition);
+    const checked = is.data(is.plain(condition, 'condition'), 'condition') as Condition;
     const max = maxSteps(limit);
     const run = (s: Simulation) => s.runUntil(checked, max);
     // Without a step it only looks.
@@ -164,7 +165,7 @@ export class Cluster extends Acting {
   // ---------------------------------------------------------------- acting
 
   override act(action: Action): ActOutcome {
-    const checked = shapes.action(action);
+    const checked = shapes.actionData(action);
     return this.#instance.change('act', [checked], (s) => outcomeOf(s, checked, s.act(checked)));
   }
 
@@ -381,9 +382,16 @@ export class Cluster extends Acting {
 
   /** Describes, in English, each way in which the run departs from its scenario. Empty if there is none. */
   problems(): string[] {
+    return this.failures().map(({ message }) => message);
+  }
+
+  /** @internal The same as data. A failed line has `details.line`, and a violation has `details.invariant`. */
+  failures(): (Failure & { details: { line?: number; invariant?: string } })[] {
     return this.#instance.look((s) => [
       ...s.problems(),
-      ...(s.mayNotBreak() ? s.violations().map((found) => tellViolation(found).text) : []),
+      ...(s.mayNotBreak() ? s.violations() : [])
+        .map(tellViolation)
+        .map(({ text, invariant }) => ({ code: '', message: text, details: { invariant } })),
     ]);
   }
 

@@ -9,7 +9,7 @@ import type {
   Scenario,
 } from '../generated/workshop-glue.js';
 import * as is from './arguments.js';
-import { isErrorShape, RaftError } from './error.js';
+import { errorFrom, isErrorShape } from './error.js';
 import { arriving, instantiate, type WasmSource, workshopModule } from './module.js';
 
 /**
@@ -156,6 +156,6 @@ function guard<T>(call: () => T): T {
   try {
     return call();
   } catch (error) {
-    throw isErrorShape(error) ? new RaftError(error.code, error.message, error.details) : error;
+    throw isErrorShape(error) ? errorFrom(error) : error;
   }
 }

@@ -1,10 +1,12 @@
 import type { FrameLayout, Glue, Scenario, Simulation, Vocabularies } from '../generated/glue.js';
 import { createGlue } from '../generated/glue.js';
 import { refuse } from './arguments.js';
-import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
+import { errorFrom, isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { Frame } from './frame.js';
 import { arriving, engineModule, instantiate, type WasmSource, workshopModule } from './module.js';
+import { engineError } from './reasons.js';
 import { CallRecorder } from './recording.js';
+import { validateWith } from './shapes.js';
 
 /** Where the engine of a cluster comes from. */
 export interface EngineSource extends WasmSource {
@@ -74,7 +76,9 @@ export class Instance {
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
     if (typeof source !== 'object' || source === null) refuse('source', { type: 'object' }, source);
     if (!(source.checkers ?? source.judges)) {
-      const glue = instantiate(createGlue, await engineModule(source));
+      const module = await engineModule(source);
+      const glue = instantiate(createGlue, module);
+      validateWith(() => instantiate(createGlue, module));
       try {
         return await Instance.#of(glue, made, make);
       } catch (error) {
@@ -82,7 +86,10 @@ export class Instance {
       }
     }
     const { createGlue: createWorkshop } = await arriving(import('../generated/workshop-glue.js'));
-    return Instance.#of(instantiate(createWorkshop, await workshopModule({ wasm: source.workshop })), made, make);
+    const module = await workshopModule({ wasm: source.workshop });
+    const glue = instantiate(createWorkshop, module);
+    validateWith(() => instantiate(createWorkshop, module));
+    return Instance.#of(glue, made, make);
   }
 
   /** The seed of this run; `null` only if the engine panicked before reporting it. */
@@ -146,10 +153,9 @@ export class Instance {
 
   #usable(): Simulation {
     if (this.#engine.dead) throw this.#engine.dead;
-    if (!this.#engine.simulation) throw new RaftError('disposed', 'this cluster has been disposed of');
+    if (!this.#engine.simulation) throw engineError('clusterDisposed', {});
     // Even a call that only reads would overwrite the top of the paused call's stack.
-    if (this.#engine.isBusy)
-      throw new RaftError('engineBusy', 'the engine is paused inside another call: resume it first');
+    if (this.#engine.isBusy) throw engineError('engineBusy', {});
     return this.#engine.simulation;
   }
 
@@ -177,9 +183,8 @@ export class Instance {
 /** Anything but the error shape of the Rust side means that the instance can no longer be trusted. */
 function translate(error: unknown, calls: CallRecorder, seed: number | null): RaftError {
   if (error instanceof RaftError) return error;
-  if (isErrorShape(error)) return new RaftError(error.code, error.message, error.details);
+  if (isErrorShape(error)) return errorFrom(error);
   const trap = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const details: PanicDetails = { seed, ...calls.report(), trap };
-  const message = `the engine of this cluster has failed, which is a bug in raft-playground (${trap})`;
-  return new RaftError('panic', message, details);
+  return engineError('enginePanicked', { trap }, details);
 }

@@ -1,5 +1,6 @@
 import { MAX_JSON } from './arguments.js';
 import { RaftError } from './error.js';
+import { engineError } from './reasons.js';
 import { piecesOf } from './streams.js';
 import type { Packed } from './transcript.js';
 
@@ -32,10 +33,10 @@ export async function encodeLink(recording: Packed): Promise<string> {
 export async function decodeLink(hash: string): Promise<string> {
   const body = hash.startsWith('#') ? hash : `#${hash}`;
   if (!body.startsWith(PREFIX)) {
-    throw new RaftError('unsupportedLink', `this link does not begin with ${PREFIX}; it was made by another version`);
+    throw engineError('linkVersion', { prefix: PREFIX });
   }
   const [run = ''] = body.split('&', 1);
-  if (body.length > MAX_HASH) throw new RaftError('badLink', 'this link is too long');
+  if (body.length > MAX_HASH) throw engineError('linkTooLong', {});
   try {
     const binary = atob(run.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
     const packed = new Uint8Array(binary.length);
@@ -47,7 +48,7 @@ export async function decodeLink(hash: string): Promise<string> {
     return recording;
   } catch (cause) {
     if (cause instanceof RaftError) throw cause;
-    throw new RaftError('badLink', 'this link is damaged: it may have been cut off when it was copied');
+    throw engineError('linkDamaged', {});
   }
 }
 
@@ -56,7 +57,7 @@ async function unpack(packed: Blob, format: CompressionFormat): Promise<string> 
   const write = (part: string) => {
     text += part;
     // A few bytes can inflate to gigabytes; a link is never worth that.
-    if (text.length > MAX_JSON) throw new RaftError('badLink', 'this link unpacks to too much');
+    if (text.length > MAX_JSON) throw engineError('linkTooLarge', {});
   };
   await piecesOf(packed, PACKED_BYTES)
     .pipeThrough(new DecompressionStream(format))

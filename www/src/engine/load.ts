@@ -1,6 +1,7 @@
 // Downloads and compiles a wasm module, whichever it is.
 
 import { RaftError } from './error.js';
+import { engineError } from './reasons.js';
 
 /** The source of a compiled module, for cases where the default file beside this script cannot be fetched. */
 export interface WasmSource {
@@ -82,7 +83,7 @@ export function arriving<T>(code: Promise<T>): Promise<T> {
 
 export function loadFailure(cause: unknown, url: URL | null): RaftError {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  return new RaftError('loadFailed', `the engine could not be loaded: ${reason}`, { url: url?.href ?? null });
+  return engineError('engineNotLoaded', { cause: reason }, { url: url?.href ?? null });
 }
 
 /** Only Node has `file:` URLs for modules. An import of its file system would be resolved by bundlers, or make them warn. */

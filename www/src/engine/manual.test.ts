@@ -262,7 +262,7 @@ describe('bad arguments', () => {
       message: expect.stringContaining('did you mean becomeLeader?'),
       details: { path: 'query.kinds[0]', suggestion: 'becomeLeader' },
     });
-    expect(errorOf(() => cluster.deliver(wrong({ kind: 'appendEntries' }))).message).toContain('mean AppendEntries?');
+    expect(errorOf(() => cluster.deliver(wrong({ kind: 'appendEntries' }))).message).toContain('mean "AppendEntries"?');
     expect(errorOf(() => cluster.cut(1, 2, wrong({ oneway: true }))).message).toContain('mean oneWay?');
     expect(errorOf(() => cluster.act(wrong({ type: 'explode' }))).message).not.toContain('did you mean');
   });

@@ -4,6 +4,7 @@
 import type { IgnoreReason, LossReason, Refusal } from '../catalog/types.js';
 import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
 import { englishRefusal } from '../i18n/en/events.js';
+import { serverId } from './references.js';
 import type { EventKind, EventView } from './views.js';
 
 /** The result of an action. If it has none of `refused`, `lost`, `ignored` and `waiting`, the action took effect. */
@@ -38,6 +39,9 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
     return { ...applied, refused: { reason, leaderHint, text: englishRefusal(reason) } };
   };
 
+  // The action may say `'S1'`.
+  const server = serverId(('server' in action && action.server) || 0);
+
   switch (action.type) {
     case 'deliver':
     case 'drop':
@@ -53,14 +57,12 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
       if (produced('becomePreCandidate', 'becomeCandidate').length > 0) return applied;
       // A leader has no election timer. Anyone else whose timer fires without a campaign is not a voter.
       const type = produced('electionTimeout').length === 0 ? 'alreadyLeader' : 'targetNotAVoter';
-      return refused(action.server, { type, target: action.server });
+      return refused(server, { type, target: server });
     }
     case 'heartbeat':
-      return simulation.inspect(action.server).role === 'leader'
-        ? applied
-        : refused(action.server, { type: 'notLeader' } as Refusal);
+      return simulation.inspect(server).role === 'leader' ? applied : refused(server, { type: 'notLeader' } as Refusal);
     case 'jumpClock':
-      return simulation.inspect(action.server).status === 'paused' ? { ...applied, waiting: true } : applied;
+      return simulation.inspect(server).status === 'paused' ? { ...applied, waiting: true } : applied;
     case 'propose':
     case 'snapshot':
     case 'changeMembership':

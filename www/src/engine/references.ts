@@ -5,8 +5,8 @@
 
 import type { BranchView, MessageSelector } from '../generated/glue.js';
 
-/** A server's id, or an object from `inspect()`, `view()` or `frame()`. */
-export type ServerRef = number | { id: number; role: unknown };
+/** A server's id, its name (`'S1'`), or an object from `inspect()`, `view()` or `frame()`. */
+export type ServerRef = number | `S${number}` | { id: number; role: unknown };
 /** A message's id, a pattern, or an object from `messages()`, `view()` or `frame()`. */
 export type MessageRef = MessageSelector | { id: number; from: number; to: number };
 /** An event's id, an event, a marker, or an object that names one: a violation, an outcome or a message. */
@@ -19,7 +19,10 @@ export type EventRef =
 /** A branch's id, or an object from `branches()`. */
 export type BranchRef = number | BranchView;
 
-export const serverId = (server: ServerRef): number => (field(server, 'id', 'role') ?? server) as number;
+export function serverId(server: ServerRef): number {
+  if (typeof server === 'string' && /^s\d+$/i.test(server)) return Number(server.slice(1));
+  return (field(server, 'id', 'role') ?? server) as number;
+}
 
 export const messageSelector = (message: unknown): MessageSelector =>
   (field(message, 'id', 'from') ?? message) as MessageSelector;

@@ -1,8 +1,7 @@
 // What the chaos of the workshop finds is said in Chinese: every invariant, and everything else that may go wrong.
 
 import { expect, test } from 'vitest';
-import { INVARIANT_SECTIONS, INVARIANTS, TRIAL_PROBLEMS } from '../catalog/names.js';
-import { lab } from './zh/lab.js';
+import { INVARIANT_SECTIONS, INVARIANTS } from '../catalog/names.js';
 import { STATEMENTS } from './zh/statements.js';
 
 test('every invariant has its statement, with the section that it comes from', () => {
@@ -10,8 +9,4 @@ test('every invariant has its statement, with the section that it comes from', (
     expect(STATEMENTS[id], id).toMatch(/\p{Script=Han}/u);
     expect(STATEMENTS[id]?.match(/§\d+(\.\d+)*/g) ?? [], id).toEqual(INVARIANT_SECTIONS[at]);
   });
-});
-
-test('every other trouble of a trial is recognised', () => {
-  expect(TRIAL_PROBLEMS.filter((text) => !/\p{Script=Han}/u.test(lab.problem(text)))).toEqual([]);
 });

@@ -1,5 +1,5 @@
-import { RaftError } from '../engine/error.js';
 import { closestName } from '../engine/spelling.js';
+import { pageError } from './reasons.js';
 
 /** What a figure can show, in the order in which it is laid out. */
 export const VIEWS = ['ring', 'logs', 'diagram', 'history', 'metrics', 'caption'] as const;
@@ -46,6 +46,7 @@ export function checkViews(show: string): void {
   const lower = name.toLowerCase();
   const contained = VIEWS.filter((view) => lower.includes(view.slice(0, 3))).join(' ');
   const suggestion = closestName(name, VIEWS) ?? SYNONYMS.get(lower) ?? (contained || undefined);
-  const hint = suggestion ? `did you mean "${suggestion}"?` : `the views are: ${VIEWS.join(', ')}`;
-  throw new RaftError('unknownView', `there is no view ${JSON.stringify(name)}; ${hint}`, { name, suggestion });
+  throw suggestion
+    ? pageError('noSuchView', { name, suggestion }, { name, suggestion })
+    : pageError('noSuchViewAmong', { name, known: VIEWS.join(', ') }, { name, suggestion });
 }

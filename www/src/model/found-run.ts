@@ -18,13 +18,3 @@ export interface TakeCommand {
   as: 'link' | 'file';
   scenario: Scenario;
 }
-
-/** The invariant that a failure message names: `Vote Once (I10) does not hold: …`. */
-export function invariantNamed(problem: string): string | null {
-  return /^(.+) \(I\d+\) does not hold: /.exec(problem)?.[1] ?? null;
-}
-
-/** A failure message without the name of the invariant. */
-export function contradiction(problem: string): string {
-  return problem.replace(/^.+ \(I\d+\) does not hold: /, '');
-}

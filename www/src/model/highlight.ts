@@ -1,6 +1,6 @@
-import { RaftError } from '../engine/error.js';
 import { closestName } from '../engine/spelling.js';
 import { KIND_NAMES } from './index.js';
+import { pageError } from './reasons.js';
 
 /** What the views leave out or keep quiet unless a highlight names it. */
 export const DETAILS = ['quorums', 'progress', 'durable', 'timeouts', 'votes', 'commit', 'state', 'snapshot'] as const;
@@ -50,14 +50,16 @@ const MAX_LENGTH = 1000;
  * @throws {RaftError} `unknownHighlight`, with `details.name` and, if one is close, `details.suggestion`.
  */
 export function parseHighlight(text: string): Highlight {
-  if (text.length > MAX_LENGTH)
-    throw new RaftError('invalidArgument', `a highlight has at most ${MAX_LENGTH} characters`);
+  if (text.length > MAX_LENGTH) throw pageError('highlightTooLong', { max: MAX_LENGTH });
   return (text.match(/[^\s,]+/g) ?? []).map((word) => {
     const target = targetOf(word);
     if (target) return target;
     const suggestion = suggestionFor(word);
-    const hint = suggestion ? `did you mean "${suggestion}"?` : 'write targets such as S2, #3, S1-S2 or quorums';
-    throw new RaftError('unknownHighlight', `unknown highlight "${word}"; ${hint}`, { name: word, suggestion });
+    throw pageError(
+      suggestion ? 'noSuchHighlight' : 'badHighlight',
+      { name: word, suggestion },
+      { name: word, suggestion },
+    );
   });
 }
 

@@ -61,12 +61,7 @@ export function happeningOf({ event: kind, data, server }: Marker): Happening {
   return { kind, data, server } as Happening;
 }
 
-/** An error, with the data needed to format it in the user's language. */
-export interface Failure {
-  code: string;
-  message: string;
-  details?: unknown;
-}
+export type { Failure } from '../engine/error.js';
 
 /** What the user has selected. */
 export type Selection =

@@ -1,4 +1,4 @@
-import type { Condition } from './index.js';
+import type { Condition, Failure } from './index.js';
 
 /** An error in the text of a scenario, as data for translation. */
 export type Wrong =
@@ -11,8 +11,7 @@ export type Wrong =
   | { kind: 'oneOf'; values: string[] }
   | { kind: 'least' | 'most' | 'items'; limit: number }
   | { kind: 'shape' }
-  /** The message is in English. */
-  | { kind: 'engine'; message: string };
+  | { kind: 'engine'; failure: Failure };
 
 /** An error and its position. */
 export interface Problem {
@@ -25,9 +24,9 @@ export interface Problem {
   wrong: Wrong;
 }
 
-/** A failure in a run of a scenario: the English message, and the assertion or invariant that failed. */
+/** A failure in a run of a scenario, with the assertion or invariant that failed. */
 export interface RunFailure {
-  text: string;
+  failure: Failure;
   claim?: Condition;
   invariant?: string;
 }

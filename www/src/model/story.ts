@@ -1,6 +1,7 @@
-import { RaftError } from '../engine/error.js';
+import type { RaftError } from '../engine/error.js';
 import type { Highlight } from './highlight.js';
 import type { Words } from './index.js';
+import { pageError } from './reasons.js';
 
 /** A point of a run. Several steps can share a time, and time also passes between steps. */
 export interface Position {
@@ -100,6 +101,5 @@ export function parseMoment(text: string, moments: readonly Moment[]): Moment | 
 }
 
 export function unknownMoment(name: string, suggestion: string): RaftError {
-  const message = `there is no moment ${JSON.stringify(name)}; did you mean "${suggestion}"?`;
-  return new RaftError('unknownMoment', message, { name, suggestion });
+  return pageError('noSuchMoment', { name, suggestion }, { name, suggestion });
 }

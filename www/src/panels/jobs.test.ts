@@ -3,7 +3,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, RaftError } from '../engine.js';
 import { loadStrings, withPanelWords } from '../i18n/index.js';
-import type { RuleName } from '../model/index.js';
+import type { Failure, RuleName } from '../model/index.js';
 import type { Notes } from '../state/panel-state.js';
 import { refusalOf } from '../ui/lab/refusal.js';
 import { Pace } from '../util/pace.js';
@@ -98,7 +98,7 @@ test('what is wrong in the form is said at its field, nothing starts, and earlie
   await it.idle();
   expect(it.state().refusal).toEqual({
     field: 'count',
-    message: 'one sweep has at most 100000000 trials; divide it into more shards',
+    message: expect.objectContaining({ message: 'one sweep has at most 100000000 trials; divide it into more shards' }),
   });
   expect(it.state().sweep).toBe(before);
   expect(it.news.filter((kind) => kind === 'started')).toHaveLength(1);
@@ -149,8 +149,9 @@ test('each number that a search refuses is named at its field, and the reason ha
     await it.idle();
     const { refusal } = it.state();
     expect(refusal?.field, JSON.stringify(form)).toBe(field);
-    expect(String(refusal?.message)).not.toMatch(/bounds|config|options|servers:/);
-    expect(zh.lab.refused(String(refusal?.message)), String(refusal?.message)).not.toBeNull();
+    const failure = refusal?.message as Failure;
+    expect(failure.message).not.toMatch(/bounds|config|options|servers:/);
+    expect(zh.error(failure)).not.toMatch(/[a-z]/);
   }
   it.set({ bounds: { ...bounds, depth: 'far' } });
   it.start();
@@ -259,7 +260,7 @@ test('a bug or a failed download is no mistake of the user', () => {
   expect(refusalOf(new TypeError('no'), at)).toBeNull();
   expect(refusalOf(new RaftError('outOfRange', 'seeds: too many', { path: 'seeds' }), at)).toEqual({
     field: 'count',
-    message: 'too many',
+    message: expect.objectContaining({ message: 'too many' }),
   });
 });
 

@@ -15,6 +15,7 @@ import {
   STATUS_NAMES,
   type Words,
 } from '../model/index.js';
+import { recordedError } from './reasons.js';
 import { fields, type GivenOf, list, nullable, numberIn, table, type ValueOf, value } from './shape.js';
 
 export const FORMAT = 'raft-playground-run';
@@ -35,11 +36,7 @@ export type GivenState = GivenOf<Shapes['state']>;
 export type GivenEvent = GivenOf<Shapes['event']>;
 
 export const tooLarge = (): RaftError =>
-  new RaftError('tooLarge', `a recorded run has at most ${MAX_LENGTH} characters and ${MAX_STEPS} steps`, {
-    reason: 'recordedRunTooLarge',
-    characters: MAX_LENGTH,
-    steps: MAX_STEPS,
-  });
+  recordedError('recordedRunTooLarge', { characters: MAX_LENGTH, steps: MAX_STEPS });
 
 /** Runs checks, and reports what they refuse as a fault of the recorded run instead of an argument. */
 export function checking<T>(checks: () => T): T {

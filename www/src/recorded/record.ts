@@ -1,8 +1,8 @@
-import { RaftError } from '../engine/error.js';
 import type { EventView, LogEntryView } from '../model/index.js';
 import { can, type Run } from '../model/run.js';
 import type { Moment } from '../model/story.js';
 import { type GivenState, MAX_ITEMS, MAX_STEPS, tooLarge } from './format.js';
+import { recordedError } from './reasons.js';
 import { toMicroseconds } from './recorded-state.js';
 import { RunWriter } from './writer.js';
 
@@ -21,7 +21,7 @@ const BATCH = 8;
 
 /** Returns the recorded steps of a run's current branch as the text of a recorded run. Leaves the run where it was. */
 export function record(run: Run, { allEvents = can(run, 'events'), moments = [] }: RecordOptions = {}): string {
-  if (!run.abilities.has('raft')) throw new RaftError('unsupportedByDesign', 'only a run of Raft can be recorded');
+  if (!run.abilities.has('raft')) throw recordedError('onlyRaftRecorded', {});
   const { step: shownStep, timeMs: shownMs, headStep, endTimeMs } = run.frame().header;
   if (headStep > MAX_STEPS) throw tooLarge();
   const writer = new RunWriter(run.experiment, { allEvents });

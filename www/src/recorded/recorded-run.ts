@@ -1,10 +1,10 @@
 import * as is from '../engine/arguments.js';
-import { RaftError } from '../engine/error.js';
 import { parseHighlight } from '../model/highlight.js';
 import type { BranchView, Marker } from '../model/index.js';
 import type { Ability, Run, RunState } from '../model/run.js';
 import type { Moment } from '../model/story.js';
 import { checking, FORMAT, MAX_ITEMS, MAX_LENGTH, MAX_STEPS, momentShape, tooLarge, VERSION } from './format.js';
+import { recordedError } from './reasons.js';
 import { RecordedState, toMicroseconds } from './recorded-state.js';
 import { countBefore, Steps } from './steps.js';
 
@@ -127,10 +127,7 @@ export class RecordedRun extends RecordedState implements Run {
     const found = this.steps.all[step];
     if (found) return found;
     const most = this.#headStep;
-    throw new RaftError('unknownMoment', `this recorded run has the steps 0 to ${most}, not ${step}`, {
-      path: 'step',
-      wanted: { type: 'integer', min: 0, max: most },
-    });
+    throw recordedError('noSuchRecordedStep', { max: most, step }, { path: 'step' });
   }
 
   /** Shows a step, at `timeMs` if that is later. */
@@ -147,14 +144,11 @@ function parseFile(text: string): unknown {
   try {
     json = JSON.parse(text);
   } catch {
-    throw new RaftError('invalidRecordedRun', 'this recorded run is not valid JSON; it may have been cut short', {
-      reason: 'recordedRunNotJson',
-    });
+    throw recordedError('recordedRunNotJson', {});
   }
   const { format, version, steps } = is.plain(json, 'run');
   if (format === FORMAT && typeof version === 'number' && version !== VERSION) {
-    const message = `this recorded run has version ${version}, but this build reads only version ${VERSION}`;
-    throw new RaftError('unsupportedVersion', message, { reason: 'recordedRunVersion', version, known: VERSION });
+    throw recordedError('recordedRunVersion', { version, known: VERSION });
   }
   if (Array.isArray(steps) && steps.length > MAX_STEPS + 1) throw tooLarge();
   return json;

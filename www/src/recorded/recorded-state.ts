@@ -1,6 +1,6 @@
 import type { EventQuery } from '../engine/cluster.js';
-import { RaftError } from '../engine/error.js';
 import { encodeFrame, FRAME_LAYOUT, Frame, type FrameServer, ROLE, STATUS, TIMER } from '../engine/frame.js';
+import { engineError } from '../engine/reasons.js';
 import { type EventRef, eventId, type ServerRef, serverId } from '../engine/references.js';
 import { tellMessage, tellServer, tellViolation } from '../engine/telling.js';
 import { envelopeOf } from '../model/event-facts.js';
@@ -164,7 +164,7 @@ export class RecordedState implements RunState {
     const [id, { servers }] = [serverId(server), this.#state];
     const found = servers[id - 1];
     if (found) return found;
-    throw new RaftError('unknownServer', `there is no server ${id}; they are 1 to ${servers.length}`);
+    throw engineError('noSuchServer', { server: id, count: servers.length });
   }
 
   #messages() {

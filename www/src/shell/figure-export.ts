@@ -1,6 +1,6 @@
-import { RaftError } from '../engine/error.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { FigureCommand } from '../model/figure-command.js';
+import { pageError } from '../model/reasons.js';
 import { findTab, nearestTab, type Tab } from '../model/tabs.js';
 import type { Store } from '../state/store.js';
 import { captioned, lowered, type Picture } from '../ui/figure/caption.js';
@@ -61,7 +61,7 @@ export async function posterOf({
   shells,
 }: Omit<Views, 'mount'> & { shells: Pick<Views, 'mount'>[] }): Promise<string> {
   const figure = root.querySelector<HTMLElement>('.figure');
-  if (!figure || !store.run) throw new RaftError('notReady', 'only a figure that shows a run has a poster');
+  if (!figure || !store.run) throw pageError('noPoster', {});
   const title = store.t.words(store.caption ?? store.run.experiment.title);
   const origin = figure.getBoundingClientRect();
   const marks: Picture['marks'][number][] = [];

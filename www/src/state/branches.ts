@@ -1,5 +1,6 @@
 import type { Packed } from '../engine/transcript.js';
-import { type BranchView, type Cluster, RaftError } from '../engine.js';
+import type { BranchView, Cluster } from '../engine.js';
+import { pageError } from '../model/reasons.js';
 import type { Run } from '../model/run.js';
 import { part } from './failure.js';
 
@@ -55,7 +56,7 @@ export class BranchBook {
   /** Deletes a branch and its descendants. If one of them is current, switches to the fork point. */
   remove(cluster: Cluster, id: number): void {
     const { parent, forkStep } = this.#find(cluster, id);
-    if (parent === null) throw new RaftError('invalidArgument', 'the first branch cannot be deleted');
+    if (parent === null) throw pageError('firstBranchStays', {});
     const branches = this.list(cluster);
     const ids = family(branches, id);
     if (branches.some((branch) => branch.current && ids.includes(branch.id))) cluster.switchBranch(parent, forkStep);
@@ -111,7 +112,7 @@ export class BranchBook {
 
   #find(cluster: Cluster, id: number): BranchView {
     const found = this.list(cluster).find((branch) => branch.id === id);
-    if (!found) throw new RaftError('unknownMoment', `there is no branch ${id}`);
+    if (!found) throw pageError('noSuchBranch', { branch: id });
     return found;
   }
 

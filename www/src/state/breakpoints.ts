@@ -10,6 +10,7 @@ import {
   type ListedBreakpoint,
 } from '../model/breakpoints.js';
 import { INVARIANTS } from '../model/invariants.js';
+import { pageError } from '../model/reasons.js';
 import type { Run } from '../model/run.js';
 
 /** The maximum number of breakpoints in a playground. */
@@ -225,13 +226,12 @@ export class Breakpoints {
   }
 
   #needRoom(): void {
-    if (this.#all.length >= MAX_BREAKPOINTS)
-      throw new RaftError('invalidArgument', `there are at most ${MAX_BREAKPOINTS} breakpoints`);
+    if (this.#all.length >= MAX_BREAKPOINTS) throw pageError('tooManyBreakpoints', { max: MAX_BREAKPOINTS });
   }
 
   #find(id: number): Breakpoint {
     const found = this.#all.find((breakpoint) => breakpoint.id === id);
-    if (!found) throw new RaftError('invalidArgument', `there is no breakpoint ${id}`);
+    if (!found) throw pageError('noSuchBreakpoint', { id });
     return found;
   }
 }
@@ -314,7 +314,6 @@ const shape = is.object({
 function check(value: BreakWhen, hooks?: BreakpointHooks): BreakWhen {
   const when = shape(value, 'when') as BreakWhen;
   const { skip: _, ...rest } = when;
-  if (Object.keys(rest).length === 0 && !hooks?.test)
-    throw new RaftError('invalidArgument', 'a breakpoint must name something to stop at');
+  if (Object.keys(rest).length === 0 && !hooks?.test) throw pageError('emptyBreakpoint', {});
   return when;
 }

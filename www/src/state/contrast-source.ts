@@ -1,7 +1,7 @@
 import { BaselineRun } from '../engine/baseline-run.js';
 import { ContrastCluster } from '../engine/contrast.js';
-import { RaftError } from '../engine/error.js';
 import type { Scenario } from '../model/index.js';
+import { pageError } from '../model/reasons.js';
 import type { Story } from '../model/story.js';
 import { lessonStory, scriptedRun, withScriptCut } from './lesson-story.js';
 import { rememberLesson } from './lessons.js';
@@ -22,8 +22,8 @@ export async function openBaseline({ text, scenario: name = '', variant, end }: 
   const runs = [{ id: undefined, title: lesson?.runs.main?.label ?? title }, ...variants];
   const scenario = scenarios[runs.findIndex(({ id }) => id === variant)];
   if (!scenario) {
-    const known = variants.map(({ id }) => id).join(', ') || 'none';
-    throw new RaftError('unknownScenario', `${name} has no variant ${JSON.stringify(variant)}; it has: ${known}`);
+    const known = variants.map(({ id }) => id).join(', ');
+    throw pageError(known ? 'unknownVariant' : 'noVariants', { scenario: name, name: String(variant), known });
   }
   // The story is played in a run of its own.
   const played = new BaselineRun(await ContrastCluster.fromScenario({ ...scenario, title }));

@@ -1,12 +1,8 @@
-import { RaftError } from '../engine/error.js';
+import { failureOf, RaftError } from '../engine/error.js';
 import type { Strings } from '../i18n/index.js';
-import type { Failure } from '../model/index.js';
+import { pageError } from '../model/reasons.js';
 
-/** What went wrong, as plain data. */
-export function failureOf(error: unknown): Failure {
-  if (error instanceof RaftError) return { code: error.code, message: error.message, details: error.details };
-  return { code: '', message: error instanceof Error ? error.message : String(error) };
-}
+export { failureOf };
 
 /** What went wrong, in the user's language. */
 export function errorText(error: unknown, t: Strings): string {
@@ -19,7 +15,7 @@ export async function part<T>(coming: Promise<T>): Promise<T> {
     return await coming;
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new RaftError('loadFailed', `a part of this page could not be loaded: ${reason}`);
+    throw pageError('partNotLoaded', { cause: reason });
   }
 }
 

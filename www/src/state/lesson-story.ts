@@ -1,7 +1,8 @@
-import { Cluster, RaftError } from '../engine.js';
+import { Cluster } from '../engine.js';
 import { parseHighlight } from '../model/highlight.js';
 import type { Condition, Scenario } from '../model/index.js';
 import { type Anchor, type LessonRun, plainText, runKey } from '../model/lesson.js';
+import { pageError } from '../model/reasons.js';
 import { can, type Run } from '../model/run.js';
 import { hasReached, type Moment, type Story } from '../model/story.js';
 import { lessonFor, type RunLesson, rememberLesson } from './lessons.js';
@@ -29,7 +30,7 @@ export const scriptedRun = (run: Run): ScriptedRun => ({
 /** Plays a new run to the last step of its lesson. `onStep` is called at each step. Throws if a step is never reached. */
 export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?: (moment: Moment) => void): Story {
   const moments = steps.map(({ at, en, zh, highlight = '' }, i): Moment => {
-    if (!reach(scripted, at)) throw new RaftError('invalidScenario', `step ${i + 1} of the lesson is never reached`);
+    if (!reach(scripted, at)) throw pageError('stepNeverReached', { step: i + 1 });
     const text = { en: plainText(en), zh: plainText(zh) };
     const moment = { ...positionOf(scripted.run), number: i + 1, text, highlight: parseHighlight(highlight) };
     onStep?.(moment);

@@ -1,4 +1,4 @@
-import { RaftError } from '../engine/error.js';
+import { pageError } from '../model/reasons.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import { rememberLesson } from './lessons.js';
 import { pacedRun, storyOf } from './story.js';
@@ -7,8 +7,7 @@ import { pacedRun, storyOf } from './story.js';
 export function openRecordedRun(text: string, isRuleOn?: boolean): RecordedRun {
   const run = RecordedRun.parse(text);
   const rule = run.rules().find(({ name }) => name === run.experiment.rule);
-  if (rule && rule.on !== (isRuleOn ?? rule.on))
-    throw new RaftError('ruleIsRecorded', 'the rules of a recorded run cannot be switched');
+  if (rule && rule.on !== (isRuleOn ?? rule.on)) throw pageError('ruleIsRecorded', {});
   const last = run.moments.at(-1);
   if (!last) return run;
   const story = storyOf(pacedRun(run), 0, [...run.moments], { step: 0, timeMs: 0 }, last);

@@ -1,6 +1,6 @@
-import { RaftError } from '../engine/error.js';
 import { closestName } from '../engine/spelling.js';
 import type { Lesson } from '../model/lesson.js';
+import { pageError } from '../model/reasons.js';
 import { part } from './failure.js';
 
 /** The built-in scenarios. Each is fetched on first use. */
@@ -25,15 +25,13 @@ export function scenarioNames(): string[] {
 
 /** The JSON of a built-in Raft scenario. */
 export async function scenarioJson(name: string): Promise<string> {
-  if (BASELINES.includes(name))
-    throw new RaftError('unknownScenario', `scenario ${JSON.stringify(name)} needs the <raft-contrast> element`);
+  if (BASELINES.includes(name)) throw pageError('otherElement', { name, tag: 'raft-contrast' });
   return load(name);
 }
 
 /** The JSON of a built-in scenario of another design. */
 export async function baselineJson(name: string): Promise<string> {
-  if (scenarioNames().includes(name))
-    throw new RaftError('unknownScenario', `scenario ${JSON.stringify(name)} needs the <raft-playground> element`);
+  if (scenarioNames().includes(name)) throw pageError('otherElement', { name, tag: 'raft-playground' });
   return load(name);
 }
 
@@ -46,9 +44,7 @@ export async function lessonOf(name: string): Promise<Lesson | null> {
 function load(name: string): Promise<string> {
   const loader = loaders.get(name);
   if (loader) return part(loader());
-  const nearest = nearestName(name);
-  const hint = nearest ? `; did you mean "${nearest}"?` : '';
-  throw new RaftError('unknownScenario', `there is no scenario ${JSON.stringify(name)}`.concat(hint));
+  throw pageError('noSuchScenario', { name, suggestion: nearestName(name) });
 }
 
 /** The name that `typed` is a misspelling of, or else one that contains it or that it contains. */

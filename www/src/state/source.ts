@@ -1,6 +1,8 @@
 import stripJsonComments from 'strip-json-comments';
-import { Cluster, type ClusterConfig, MAX_SERVERS, RaftError } from '../engine.js';
+import { engineError } from '../engine/reasons.js';
+import { Cluster, type ClusterConfig, MAX_SERVERS } from '../engine.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
+import { pageError } from '../model/reasons.js';
 import { can, type Run } from '../model/run.js';
 import { parseJsonc } from '../util/json.js';
 import { part } from './failure.js';
@@ -96,8 +98,7 @@ async function openRun(source: Source): Promise<Run> {
 
 function presetConfig(preset: string | undefined, servers: number | string): Partial<ClusterConfig> {
   if (preset === undefined) return {};
-  if (!isPreset(preset))
-    throw new RaftError('invalidScenario', `preset must be paper or production, got ${JSON.stringify(preset)}`);
+  if (!isPreset(preset)) throw pageError('badPreset', { got: preset });
   return { rules: PRESETS[preset], spares: Math.max(0, Math.min(SPARES, MAX_SERVERS - Number(servers))) || 0 };
 }
 
@@ -190,8 +191,8 @@ async function openVariant(base: Cluster, variant: string, source: Source): Prom
   const run = base.runs().find(({ name }) => name === `${id}/${variant}/with-rule`);
   base.dispose();
   if (run) return openScenario(JSON.stringify(run.scenario), source);
-  const known = variants.map((one) => one.id).join(', ') || 'none';
-  throw new RaftError('unknownScenario', `${id} has no variant ${JSON.stringify(variant)}; it has: ${known}`);
+  const known = variants.map((one) => one.id).join(', ');
+  throw pageError(known ? 'unknownVariant' : 'noVariants', { scenario: id, name: variant, known });
 }
 
 /** An attribute without a value is on, as elsewhere in HTML. */
@@ -199,17 +200,14 @@ function switched(rule: string | undefined): boolean | undefined {
   if (rule === undefined) return undefined;
   if (rule === 'off') return false;
   if (rule === 'on' || rule === '') return true;
-  throw new RaftError('invalidScenario', `rule must be on or off, got ${JSON.stringify(rule)}`);
+  throw pageError('badRuleSwitch', { got: rule });
 }
 
 function parse(json: string): unknown {
   try {
     return parseJsonc(json);
   } catch (cause) {
-    throw new RaftError(
-      'invalidScenario',
-      `this is not JSON: ${cause instanceof Error ? cause.message : String(cause)}`,
-    );
+    throw pageError('textNotJson', { cause: cause instanceof Error ? cause.message : String(cause) });
   }
 }
 
@@ -222,5 +220,7 @@ async function download(src: string): Promise<string> {
   } catch (cause) {
     reason = cause instanceof Error ? cause.message : cause;
   }
-  throw new RaftError('loadFailed', `${src} could not be loaded: ${reason}`, { src });
+  throw typeof reason === 'number'
+    ? pageError('httpError', { name: src, status: reason }, { src })
+    : engineError('notLoaded', { name: src, cause: String(reason) }, { src });
 }

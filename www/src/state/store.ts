@@ -1,5 +1,5 @@
 import { batch, computed, type Signal, signal, untracked } from '@preact/signals-core';
-import { RaftError } from '../engine/error.js';
+import { failureOf, RaftError } from '../engine/error.js';
 import { onSettledChange } from '../engine/settled-change.js';
 import type { Cluster } from '../engine.js';
 import type { Strings } from '../i18n/index.js';
@@ -7,6 +7,7 @@ import type { Hit } from '../model/breakpoints.js';
 import { captionOf } from '../model/caption.js';
 import { type FigureOptions, showsText } from '../model/figure.js';
 import type { Words } from '../model/index.js';
+import { pageError } from '../model/reasons.js';
 import { can, type Run } from '../model/run.js';
 import { endOf, extendedTo, hasReached, type Moment, momentAt, type Story } from '../model/story.js';
 import { layoutOf, nearestTab, type Tab } from '../model/tabs.js';
@@ -151,7 +152,7 @@ export class Store {
 
   /** What several panels need to know about the run, computed once for each change. There must be a run. */
   get summary(): RunSummary {
-    if (!this.#open) throw new RaftError('disposed', 'there is no run');
+    if (!this.#open) throw pageError('noRun', {});
     return this.#open.summary.at(this.#revision.value, this.#open.player.playing);
   }
 
@@ -355,8 +356,10 @@ export class Store {
    */
   fail(error: unknown, loading = false): void {
     const known = error instanceof RaftError ? error : null;
-    const message = error instanceof Error ? error.message : String(error);
-    this.host.notify('error', { code: known?.code ?? 'internal', message });
+    const failure = failureOf(error);
+    const detail = { code: failure.code || 'internal', message: failure.message };
+    // The event's documented detail has two fields. The lesson page also needs the reason.
+    this.host.notify('error', Object.defineProperty(detail, 'failure', { value: failure }));
     const isPanic = known?.code === 'panic';
     const run = this.#open?.run;
     if (loading ? run && (!this.state.compact || can(run, 'baseline')) : known && !isPanic) {

@@ -1,5 +1,6 @@
-import { Cluster, MESSAGE_KIND, RaftError } from '../engine.js';
+import { Cluster, MESSAGE_KIND } from '../engine.js';
 import { checkViews, type FigureOptions } from '../model/figure.js';
+import { pageError } from '../model/reasons.js';
 import { can, type Run } from '../model/run.js';
 import {
   endOf,
@@ -25,8 +26,7 @@ const TAIL_MS = 200;
  */
 export function runAhead(run: Run, { show, compare, loop, start, end }: FigureOptions): Story | null {
   checkViews(show);
-  if (compare && !run.experiment.rule)
-    throw new RaftError('invalidScenario', 'compare needs a scenario that names a rule');
+  if (compare && !run.experiment.rule) throw pageError('nothingToCompare', {});
   const paced = pacedRun(run);
   const shown = positionOf(paced);
   const isUntouched = run.frame().header.branch === 0 && !(can(run, 'cluster') && run.actions(0, 0, 1).length > 0);
@@ -41,7 +41,7 @@ export function runAhead(run: Run, { show, compare, loop, start, end }: FigureOp
   }
   if (!hasReached(last, first)) {
     if (end === null) throw unknownMoment(String(start), `${Math.floor(last.timeMs)}ms`);
-    throw new RaftError('unknownMoment', `end ${JSON.stringify(end)} is before start ${JSON.stringify(start)}`);
+    throw pageError('endBeforeStart', { end: String(end), start: String(start) });
   }
   const story = storyOf(paced, run.frame().header.branch, moments, first, last);
   // A link names a moment of its own.

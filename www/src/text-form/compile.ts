@@ -3,15 +3,17 @@
 // A script cannot say "the leader" or "unless that fails". So the compiler runs the steps that it has so far, and writes down
 // what it finds. The simulation is deterministic, so the finished scenario behaves as these trial runs did.
 
+import type { Failure } from '../engine/error.js';
 import type { Action, ClusterConfig, Condition, RuleName, Scenario, ScriptStep } from '../engine.js';
 import { MAX_SERVERS } from '../engine.js';
-import { lineError, type Server } from './line.js';
+import { inLine, type Server } from './line.js';
 import type { Request, Script, Statement } from './parse.js';
+import { textError } from './reasons.js';
 
 /** How a trial run ended. */
 export interface Trial {
   /** The step that could not be carried out, from 0, and why. */
-  failure?: { step: number; problem: string };
+  failure?: { step: number; problem: Failure };
   /** The active leader with the highest term. */
   leader?: number;
   /** The highest term of a leader, even a paused one; 0 if there is none. */
@@ -135,7 +137,7 @@ class Compiler {
         const { leader, term } = await this.#try();
         if (await this.#awaitElection(term)) return;
         if (leader === undefined || (await this.#try([{ afterMs: 2 * this.#timeouts[1] }])).leader === undefined)
-          throw lineError(this.#line, 'no server can win an election here');
+          throw inLine(this.#line, textError('nobodyWins', {}));
         return;
       }
       case 'elect':
@@ -147,7 +149,8 @@ class Compiler {
         const target = await this.#id(statement.server);
         const server = await this.#id('leader');
         const steps = [this.#step({ type: 'transferLeadership', server, target }), ...this.#untilLeader(target)];
-        if (!(await this.#addIfPossible(steps))) throw lineError(this.#line, `S${target} cannot win an election here`);
+        if (!(await this.#addIfPossible(steps)))
+          throw inLine(this.#line, textError('targetCannotWin', { server: target }));
         return;
       }
       case 'add':
@@ -160,10 +163,10 @@ class Compiler {
           groups.push(await this.#ids(group));
         const named = groups.flat();
         const twice = named.find((id, at) => named.indexOf(id) !== at);
-        if (twice) throw lineError(this.#line, `S${twice} is named twice`, `S${twice}`);
+        if (twice) throw inLine(this.#line, textError('namedTwice', { server: twice }), `S${twice}`);
         const rest = this.#all.filter((id) => !named.includes(id));
         if (rest.length > 0) groups.push(rest);
-        if (groups.length < 2) throw lineError(this.#line, 'a partition needs two groups, separated by |');
+        if (groups.length < 2) throw inLine(this.#line, textError('oneGroup', {}));
         // The engine adds a partition to the links that are already cut.
         const heal: Action[] = statement.type === 'partition' && this.#isPartitioned ? [{ type: 'heal' }] : [];
         this.#isPartitioned = true;
@@ -197,11 +200,7 @@ class Compiler {
     // The engine has a better reason if the server is crashed or paused.
     this.#add(timeout);
     await this.#try();
-    throw lineError(
-      this.#line,
-      `S${server} cannot win an election here (to show the attempt: timeout S${server})`,
-      `S${server}`,
-    );
+    throw inLine(this.#line, textError('cannotWin', { server }), `S${server}`);
   }
 
   #untilLeader(server: number): ScriptStep[] {
@@ -236,7 +235,7 @@ class Compiler {
   async #changeMembership(change: 'add' | 'remove', id: number): Promise<void> {
     const isVoter = this.#voters.includes(id);
     if (isVoter === (change === 'add'))
-      throw lineError(this.#line, `S${id} is ${isVoter ? 'already' : 'not'} a member`, `S${id}`);
+      throw inLine(this.#line, textError(isVoter ? 'alreadyMember' : 'notMember', { server: id }), `S${id}`);
     const voters = this.#all.filter((one) => (one === id ? !isVoter : this.#voters.includes(one)));
     const type = 'changeMembership';
     const server = await this.#id('leader');
@@ -245,7 +244,7 @@ class Compiler {
       : [this.#step({ type, server, addLearner: id }), { afterMs: CATCH_UP_MS, do: { type, server, addVoter: id } }];
     steps.push({ when: { type: 'config', server, voters }, withinMs: CATCH_UP_MS }, { afterMs: CATCH_UP_MS });
     if (!(await this.#addIfPossible(steps)))
-      throw lineError(this.#line, `the leader cannot ${change} S${id} here`, `S${id}`);
+      throw inLine(this.#line, textError(change === 'add' ? 'cannotAdd' : 'cannotRemove', { server: id }), `S${id}`);
     this.#voters = voters;
   }
 
@@ -257,9 +256,9 @@ class Compiler {
 
   async #id(server: Server): Promise<number> {
     const id = server === 'leader' ? await this.#leader() : server;
-    if (id === undefined) throw lineError(this.#line, 'no server can win an election here', 'leader');
+    if (id === undefined) throw inLine(this.#line, textError('nobodyWins', {}), 'leader');
     if (this.#all.includes(id)) return id;
-    throw lineError(this.#line, `there is no server S${id}; they are S1 to S${this.#all.length}`, `S${id}`);
+    throw inLine(this.#line, textError('notInCluster', { server: id, count: this.#all.length }), `S${id}`);
   }
 
   async #ids(servers: Server[]): Promise<number[]> {
@@ -293,7 +292,7 @@ class Compiler {
   async #try(more: ScriptStep[] = []): Promise<Trial> {
     const trial = await this.#simulate({ ...this.#outline, script: [...this.#steps, ...more] });
     const line = trial.failure && this.#lines[trial.failure.step];
-    if (trial.failure && line) throw lineError(line, trial.failure.problem);
+    if (trial.failure && line) throw inLine(line, trial.failure.problem);
     return trial;
   }
 }

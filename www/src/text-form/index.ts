@@ -1,9 +1,11 @@
 // The text form of a scenario: one action or caption per line. Loaded on first use.
 
-import { Cluster, RaftError, type Scenario } from '../engine.js';
+import { failureOf, withoutPlace } from '../engine/error.js';
+import { Cluster, type Scenario } from '../engine.js';
 import { pause } from '../util/yield.js';
 import { compile, type Trial } from './compile.js';
 import type { Script } from './parse.js';
+import { textError } from './reasons.js';
 
 export { parse } from './parse.js';
 
@@ -20,14 +22,13 @@ export function scenarioOf(script: Script): Promise<Scenario> {
     try {
       cluster = await Cluster.fromScenario(scenario);
     } catch (error) {
-      const [, step, problem] =
-        /^script\[(\d+)\]\S*: (.+)$/s.exec(error instanceof RaftError ? error.message : '') ?? [];
-      if (problem === undefined) throw error;
-      return { failure: { step: Number(step), problem }, term: 0 };
+      const failure = failureOf(error);
+      const [, step] = /^script\[(\d+)\]/.exec(Object(failure.details).path ?? '') ?? [];
+      if (step === undefined) throw error;
+      return { failure: { step: Number(step), problem: withoutPlace(failure) }, term: 0 };
     }
     try {
-      if (!cluster.runScript({ maxSteps: budget }))
-        throw new RaftError('tooLarge', 'this run is too long for the text form; use shorter waits or fewer servers');
+      if (!cluster.runScript({ maxSteps: budget })) throw textError('textRunTooLong', {});
       budget -= cluster.frame().header.step;
       return trialOf(cluster);
     } finally {
@@ -40,13 +41,10 @@ function trialOf(cluster: Cluster): Trial {
   const leaders = cluster.view().servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
   leaders.sort((a, b) => b.currentTerm - a.currentTerm);
   const leader = leaders.find(({ status }) => status === 'up')?.id;
-  const problem = cluster
-    .problems()
-    .map((text) => /^line \d+: (.+)$/s.exec(text)?.[1])
-    .find(Boolean);
+  const problem = cluster.failures().find(({ details }) => details.line !== undefined);
   return {
     term: leaders[0]?.currentTerm ?? 0,
     ...(leader !== undefined && { leader }),
-    ...(problem && { failure: { step: cluster.linesCarriedOut(), problem } }),
+    ...(problem && { failure: { step: cluster.linesCarriedOut(), problem: withoutPlace(problem) } }),
   };
 }

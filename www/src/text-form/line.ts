@@ -1,26 +1,22 @@
-import { RaftError } from '../engine/error.js';
+import { type Arguments, type Failure, RaftError } from '../engine/error.js';
 import { RULE_NAMES } from '../engine/shapes.js';
 import { closestName } from '../engine/spelling.js';
 import type { RuleName } from '../engine.js';
+import { type TEXT_FORM, textError } from './reasons.js';
 
 /** A server's id, or whichever server is leader when the line runs. */
 export type Server = number | 'leader';
 
 const MAX_WAIT_MS = 60_000;
-/** A longer word is cut short in a message. */
-const MAX_QUOTED = 40;
 /** A quoted text, a sign, a comment, or a word. Commas and brackets only separate words. */
 const TOKEN = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’]|「[^」]*」|[=|]|(?<!\S)(?:#|\/\/).*|[^\s=|,、;。{}[\]()]+/gs;
 const QUOTED = /^(?:["“”].*["“”]|['‘’].*['‘’]|「.*」)$/s;
 const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
 
-export const quote = (word: string): string =>
-  JSON.stringify(word.length > MAX_QUOTED ? `${word.slice(0, MAX_QUOTED)}…` : word);
-
-/** An error in a line of the text, counted from 1. */
-export function lineError(line: number, problem: string, word?: string, suggestion?: string): RaftError {
-  const hint = suggestion ? `; did you mean "${suggestion}"?` : '';
-  return new RaftError('invalidScenario', `line ${line}: ${problem}${hint}`, { line, word, suggestion });
+/** An error in a line of the text, counted from 1. `word` is the word at fault. */
+export function inLine(line: number, failure: Failure, word?: string): RaftError {
+  const details = { line, word, suggestion: failure.args?.suggestion };
+  return new RaftError('invalidScenario', `line ${line}: ${failure.message}`, details, failure);
 }
 
 /** The name nearest to a word. Two swapped letters count as a near miss even in a short word. */
@@ -70,7 +66,7 @@ export class Line {
   integer(min: number, max: number): number {
     const word = this.word();
     if (/^\d+$/.test(word) && Number(word) >= min && Number(word) <= max) return Number(word);
-    throw this.error(`${quote(word)} is not a whole number from ${min} to ${max}`, word);
+    throw this.error('notAnInteger', { word, min, max });
   }
 
   /** A duration in milliseconds. The unit is required, because `wait 2` could mean either. */
@@ -81,7 +77,7 @@ export class Line {
     const ms = Math.round(Number(amount) * (millis ? 1 : 1000));
     if (ms <= MAX_WAIT_MS) return ms;
     const suggestion = /^\d{1,4}$/.test(word) ? `${word}${Number(word) < 10 ? 's' : 'ms'}` : undefined;
-    throw this.error(`${quote(word)} is not a time from 0ms to ${MAX_WAIT_MS / 1000}s`, word, suggestion);
+    throw this.error('notATime', { word, max: `${MAX_WAIT_MS / 1000}s`, suggestion });
   }
 
   server(): Server {
@@ -92,7 +88,7 @@ export class Line {
     if (/^s?\d{1,3}$/i.test(word)) return Number(word.replace(/^s/i, ''));
     const digits = /\d{1,2}/.exec(word);
     const suggestion = digits ? `S${digits[0]}` : nearest(word.toLowerCase(), ['leader']);
-    throw this.error(`${quote(word)} is not a server such as S1`, word, suggestion);
+    throw this.error('notAServer', { word, suggestion });
   }
 
   /** One or more servers, up to a `|` or the end. */
@@ -113,17 +109,21 @@ export class Line {
       .replace('ized', 'ised');
     const rule = RULE_NAMES.find((name) => name.toLowerCase() === letters);
     if (rule) return rule;
-    throw this.error(`there is no rule ${quote(word)}`, word, nearest(word.toLowerCase(), [...RULES.keys()]));
+    throw this.error('notARule', { word, suggestion: nearest(word.toLowerCase(), [...RULES.keys()]) });
   }
 
   /** The error for the next word, or for a missing one. */
   unexpected(expected: readonly string[] = []): RaftError {
     const word = this.#words[0];
-    if (word === undefined) return this.error(`the line is incomplete (example: ${this.example})`);
-    return this.error(`unexpected ${quote(word)} (example: ${this.example})`, word, nearest(this.next, expected));
+    if (word === undefined) return this.error('incompleteLine', { example: this.example });
+    return this.error('unexpectedWord', { word, example: this.example, suggestion: nearest(this.next, expected) });
   }
 
-  error(problem: string, word?: string, suggestion?: string): RaftError {
-    return lineError(this.number, problem, word, suggestion);
+  error<Reason extends keyof typeof TEXT_FORM>(
+    reason: Reason,
+    args: Arguments<(typeof TEXT_FORM)[Reason][1]>,
+    word?: string,
+  ): RaftError {
+    return inLine(this.number, textError(reason, args), word ?? (args as { word?: string }).word);
   }
 }

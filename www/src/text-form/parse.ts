@@ -1,8 +1,8 @@
 // Reads the text form (docs/text-form.md) into settings and statements.
 
-import { RaftError } from '../engine/error.js';
 import { MAX_SERVERS, type RuleName } from '../engine.js';
-import { Line, lineError, nearest, quote, type Server } from './line.js';
+import { inLine, Line, nearest, type Server } from './line.js';
+import { textError } from './reasons.js';
 
 export const MAX_CHARACTERS = 20_000;
 export const MAX_LINES = 200;
@@ -142,8 +142,7 @@ const SYNONYMS = new Map(
 );
 
 export function parse(text: string): Script {
-  if (text.length > MAX_CHARACTERS)
-    throw new RaftError('tooLarge', `the text form has at most ${MAX_CHARACTERS} characters, not ${text.length}`);
+  if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
   const script: Script = { settings: {}, statements: [] };
   let count = 0;
   for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
@@ -154,19 +153,18 @@ export function parse(text: string): Script {
       .trimEnd()
       .replace(/\p{Surrogate}/gu, '\ufffd');
     if (/^([#＃]|\/\/|$)/.test(written)) continue;
-    if (++count > MAX_LINES) throw lineError(line, `the text form has at most ${MAX_LINES} lines`);
-    if (written.length > MAX_LINE_LENGTH) throw lineError(line, `a line has at most ${MAX_LINE_LENGTH} characters`);
+    if (++count > MAX_LINES) throw inLine(line, textError('tooManyTextLines', { max: MAX_LINES }));
+    if (written.length > MAX_LINE_LENGTH) throw inLine(line, textError('textLineTooLong', { max: MAX_LINE_LENGTH }));
     const read = readLine(line, written);
     if ('type' in read) script.statements.push({ ...read, line });
     else {
       const repeated = Object.keys(read).find((name) => name in script.settings);
-      if (repeated) throw lineError(line, `${quote(repeated)} is set twice`, repeated);
+      if (repeated) throw inLine(line, textError('setTwice', { word: repeated }), repeated);
       Object.assign(script.settings, read);
     }
   }
   const [first] = script.statements;
-  if (first && script.settings.scenario !== undefined)
-    throw lineError(first.line, 'a built-in scenario takes no more actions or captions');
+  if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
   return script;
 }
 
@@ -182,15 +180,10 @@ function readLine(number: number, written: string): Command | Settings {
   if (!reader) {
     const suggestion = SYNONYMS.get(name) ?? nearest(name, Object.keys(READERS));
     const word = line.written ?? written;
-    throw line.error(
-      `there is no command ${quote(word)}${suggestion ? '' : ' (a caption starts with >)'}`,
-      word,
-      suggestion,
-    );
+    throw line.error(suggestion ? 'noSuchCommand' : 'notCommandOrCaption', { word, suggestion });
   }
   line.accept(name);
-  if (name === 'start' && /^s\d/.test(line.next))
-    throw line.error('"start" takes a caption number or a time', name, 'restart');
+  if (name === 'start' && /^s\d/.test(line.next)) throw line.error('startOfServer', { suggestion: 'restart' }, name);
   const [example, read] = reader;
   line.example = example;
   const result = read(line);
@@ -247,7 +240,6 @@ function timeouts(line: Line): Settings {
   const min = line.duration();
   line.accept('to', '-');
   const max = line.duration();
-  if (min < MIN_TIMEOUT_MS || max < min)
-    throw line.error(`timeouts are at least ${MIN_TIMEOUT_MS}ms, the shorter one first`);
+  if (min < MIN_TIMEOUT_MS || max < min) throw line.error('badTimeouts', { min: `${MIN_TIMEOUT_MS}ms` });
   return { timeouts: [min, max] };
 }

@@ -1,5 +1,6 @@
 // The messages between the page and the worker. Both come from one build, so there is no version.
 
+import type { Failure } from '../engine/error.js';
 import type {
   CounterexampleView,
   Diagnosis,
@@ -134,9 +135,4 @@ export type Reply =
   | { type: 'done'; id: number; result: unknown }
   | { type: 'failed'; id: number; error: Failure };
 
-/** A serialized `RaftError`. */
-export interface Failure {
-  code: string;
-  message: string;
-  details: unknown;
-}
+export type { Failure };

@@ -1,6 +1,6 @@
 // Runs tasks concurrently, a time slice of each in turn, so that it can report progress and receive cancellations.
 
-import { isErrorShape } from '../engine/error.js';
+import { failureOf, isErrorShape } from '../engine/error.js';
 import type { Failure, Reply, Request, TaskName } from './protocol.js';
 import { begin } from './tasks.js';
 
@@ -81,7 +81,7 @@ export class Server {
 
 /** Anything but the error shape of the Rust side is a bug of ours. */
 function failure(task: TaskName, error: unknown): Failure {
-  if (isErrorShape(error)) return { code: error.code, message: error.message, details: error.details };
+  if (isErrorShape(error)) return failureOf(error);
   const trap = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const message = `the workshop has failed at “${task}”, which is a bug in raft-playground (${trap})`;
   return { code: 'panic', message, details: { task, trap } };

@@ -1,7 +1,6 @@
 // The shapes of what the workshop is asked for. Rust checks the meaning of documents.
 
 import * as is from '../engine/arguments.js';
-import { RaftError } from '../engine/error.js';
 import { EXPORT_FORMATS } from '../engine/export.js';
 import { LEVELS, rule } from '../engine/shapes.js';
 import type { Level, Style } from '../generated/workshop-glue.js';
@@ -23,8 +22,6 @@ export const STYLES = [
 
 /** In characters: more than any document within the limits of `raft-sim` has. */
 const MAX_DOCUMENT = 256 << 20;
-/** Deepest nesting of a document. */
-const MAX_DEPTH = 64;
 const MAX_STEPS = 100_000_000;
 const MAX_STATES = 50_000_000;
 
@@ -101,24 +98,7 @@ export function failedTrial(value: unknown) {
 
 export const shrinking = is.object({ maxRuns: is.integer(0, 1_000_000) });
 
-/**
- * A document as JSON text. `JSON.stringify` alone would turn NaN into `null`, which counts as absent, and omit values
- * that it cannot serialize.
- */
+/** A document as JSON text. */
 export function document(value: unknown, path: string): string {
-  return typeof value === 'string' ? text(value, path) : text(JSON.stringify(plain(value, path, 0)), path);
-}
-
-function plain(value: unknown, path: string, depth: number): unknown {
-  if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
-  if (typeof value === 'number' && Number.isFinite(value)) return value;
-  if (depth > MAX_DEPTH) return refuse(path, `nested more than ${MAX_DEPTH} deep`);
-  if (Array.isArray(value)) return value.map((item: unknown, at) => plain(item, `${path}[${at}]`, depth + 1));
-  if (typeof value !== 'object') return refuse(path, `a ${typeof value} that JSON does not know`);
-  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return Object.fromEntries(fields.map(([name, field]) => [name, plain(field, `${path}.${name}`, depth + 1)]));
-}
-
-function refuse(path: string, what: string): never {
-  throw new RaftError('invalidArgument', `${path} is ${what}`, { path });
+  return text(typeof value === 'string' ? value : JSON.stringify(is.data(value, path)), path);
 }

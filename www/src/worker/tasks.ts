@@ -1,9 +1,11 @@
 // The work itself, in slices. Each task has an instance of its own: a panic in one disturbs no other, and its memory goes when
 // it ends.
 
+import { failureOf } from '../engine/error.js';
 import { instantiate } from '../engine/load.js';
+import { engineError } from '../engine/reasons.js';
 import { createGlue, type Glue, type Judging, type Sweeping } from '../generated/workshop-glue.js';
-import type { Failure, SweepResult, SweepSummary, TaskName, Tasks } from './protocol.js';
+import type { SweepResult, SweepSummary, TaskName, Tasks } from './protocol.js';
 
 /** Each `yield` ends a time slice, and may report progress. */
 type Work<T extends TaskName> = Generator<Tasks[T]['progress'] | undefined, Tasks[T]['result']>;
@@ -135,7 +137,7 @@ function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> 
   });
   while (!read) yield;
   if (read.status === 'fulfilled') return read.value;
-  throw { code: 'loadFailed', message: `${name} could not be loaded: ${read.reason}`, details: null } satisfies Failure;
+  throw failureOf(engineError('notLoaded', { name, cause: String(read.reason) }, null));
 }
 
 /** A level is one slice: the search for an order cannot be paused. */

@@ -9,7 +9,7 @@ use super::value::Value;
 use super::{jepsen, jsonl};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::{MAX_HISTORY_OPERATIONS, MAX_HISTORY_VALUE_BYTES};
-use crate::base::suggest::did_you_mean;
+use crate::base::reasons;
 
 /// The operations of the clients of a store.
 ///
@@ -144,7 +144,7 @@ impl Model {
         let name = if name == "register" { "cas-register" } else { name };
         Self::NAMES.iter().find(|(known, _)| *known == name).map(|(_, model)| *model).ok_or_else(|| {
             let names = Self::NAMES.map(|(known, _)| known);
-            invalid(format!("{} is none of: {}{}", Value::from(name), names.join(", "), did_you_mean(name, &names)))
+            reasons::none_of(name, names.join(", ")).suggesting(name, &names).with_code(ErrorCode::InvalidHistory)
         })
     }
 
@@ -268,23 +268,18 @@ impl History {
     }
 }
 
-/// An error in a history.
-pub(super) fn invalid(message: impl Into<String>) -> SimError {
-    SimError::new(ErrorCode::InvalidHistory, message)
-}
-
 /// Validates one operation.
 pub(super) fn check(operation: &Operation, model: Model) -> Result<(), SimError> {
     let Operation { act, call, returned, status, .. } = operation;
     if !model.supports(act) {
-        return Err(invalid(format!("the model {} has no operation {}", model.name(), act.name(model))).at("op"));
+        return Err(reasons::operation_not_in_model(model.name(), act.name(model)).at("op"));
     }
     match (returned, status) {
         (None, Status::Ok) => {
-            return Err(invalid("an operation that is ok has returned: a time is needed").at("return"));
+            return Err(reasons::needs_return_time().at("return"));
         }
         (Some(returned), _) if returned < call => {
-            return Err(invalid(format!("it returned at {returned}, before its call at {call}")).at("return"));
+            return Err(reasons::returns_before_call(returned, call).at("return"));
         }
         _ => {}
     }
@@ -304,7 +299,7 @@ fn check_value(value: &Value, model: Model) -> Result<(), SimError> {
     match value {
         Value::Text(text) => check_length(text),
         Value::Bool(_) | Value::Integer(_) if model == Model::KvAppend => {
-            Err(invalid(format!("a text is needed here, not {value}")))
+            Err(reasons::needs_string(value).with_code(ErrorCode::InvalidHistory))
         }
         _ => Ok(()),
     }
@@ -315,8 +310,7 @@ pub(super) fn check_length(text: &str) -> Result<(), SimError> {
     if text.len() <= MAX_HISTORY_VALUE_BYTES {
         return Ok(());
     }
-    let message = format!("the text has {} bytes, at most {MAX_HISTORY_VALUE_BYTES} are allowed", text.len());
-    Err(SimError::new(ErrorCode::TooLarge, message))
+    Err(reasons::text_too_large(text.len(), MAX_HISTORY_VALUE_BYTES))
 }
 
 /// Refuses another operation if a history already has the maximum.
@@ -324,7 +318,7 @@ pub(super) fn check_count(operations: usize) -> Result<(), SimError> {
     if operations < MAX_HISTORY_OPERATIONS {
         return Ok(());
     }
-    Err(SimError::new(ErrorCode::TooLarge, format!("at most {MAX_HISTORY_OPERATIONS} operations are allowed")))
+    Err(reasons::too_many_operations(MAX_HISTORY_OPERATIONS))
 }
 
 /// The numbers of the operations so far.
@@ -342,7 +336,7 @@ impl Ids {
         if self.rising.last().is_none_or(|last| *last < id) {
             self.rising.push(id);
         } else if self.rising.binary_search(&id).is_ok() || !self.others.insert(id) {
-            return Err(invalid(format!("another operation has the number {id}")).at("id"));
+            return Err(reasons::duplicate_operation(id).at("id"));
         }
         Ok(())
     }

@@ -6,13 +6,14 @@ use std::fmt::Write;
 use serde_json::Value as Json;
 
 use super::file::{FileFormat, HistoryFile, Location, ReadOptions};
-use super::history::{Act, Expected, History, Ids, Model, Operation, Status, check, check_length, invalid};
+use super::history::{Act, Expected, History, Ids, Model, Operation, Status, check, check_length};
 use super::quick::{self, Keys};
 use super::value::{Value, quoted};
 use crate::base::document::{FromJson, Object, json_value, one_of};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::jsonc::outside_strings;
 use crate::base::limits::MAX_HISTORY_BYTES;
+use crate::base::reasons;
 
 /// The version of the format that a header may name.
 const VERSION: u64 = 1;
@@ -22,7 +23,7 @@ const MAX_VALUES_PER_LINE: usize = 1_000;
 /// Reads a header and one operation per line. Empty lines are skipped.
 pub(super) fn parse(text: &str, options: &ReadOptions) -> Result<HistoryFile, SimError> {
     let mut lines = Lines { rest: text, at: 0 };
-    let (at, header) = lines.next().ok_or_else(|| invalid("the file is empty: a header is needed").at("line 1"))?;
+    let (at, header) = lines.next().ok_or_else(|| reasons::empty_history().at("line 1"))?;
     let mut history = line::<Header>(header).map_err(|error| in_line(at, error))?.0;
     options.apply(&mut history)?;
     let (mut ids, mut keys, mut locations) = (Ids::default(), Keys::default(), Vec::new());
@@ -128,8 +129,7 @@ pub(super) fn check_size(text: &str) -> Result<(), SimError> {
     if text.len() <= MAX_HISTORY_BYTES {
         return Ok(());
     }
-    let message = format!("the history has {} bytes, at most {MAX_HISTORY_BYTES} are allowed", text.len());
-    Err(SimError::new(ErrorCode::TooLarge, message))
+    Err(reasons::history_too_large(text.len(), MAX_HISTORY_BYTES))
 }
 
 /// Prefixes the path of an error with a line, which is counted from 0.
@@ -148,9 +148,7 @@ pub(super) const STATUSES: [(&str, Status); 3] =
 
 fn line<T: FromJson>(text: &str) -> Result<T, SimError> {
     if outside_strings(text).filter(|byte| *byte == b',').nth(MAX_VALUES_PER_LINE).is_some() {
-        return Err(invalid(format!(
-            "a line is one operation, but this one has more than {MAX_VALUES_PER_LINE} values"
-        )));
+        return Err(reasons::line_too_long(MAX_VALUES_PER_LINE));
     }
     T::from_json(&json_value(text)?)
 }
@@ -161,14 +159,11 @@ impl FromJson for Header {
     fn from_json(json: &Json) -> Result<Self, SimError> {
         let mut object = Object::new(json)?;
         if object.optional::<String>("type")?.as_deref() != Some("history") {
-            let message =
-                r#"the first line must be a header, such as {"type":"history","model":"kv"}, or a Jepsen event"#;
-            return Err(invalid(message).at("type"));
+            return Err(reasons::needs_header(r#"{"type":"history","model":"kv"}"#).at("type"));
         }
         let version = object.or("version", VERSION)?;
         if version != VERSION {
-            let message = format!("version {version} is unknown; this build reads version {VERSION}");
-            return Err(SimError::new(ErrorCode::UnsupportedVersion, message).at("version"));
+            return Err(reasons::unknown_version(VERSION, version).at("version"));
         }
         let history = History {
             name: object.or("name", String::new())?,
@@ -217,7 +212,7 @@ impl FromJson for Raw {
             _ => None,
         };
         if let Some(field) = needed.filter(|field| !object.has(field)) {
-            return Err(invalid("this field is missing").at(field));
+            return Err(reasons::missing_field().at(field));
         }
         object.finish()?;
         Ok(raw)
@@ -227,12 +222,12 @@ impl FromJson for Raw {
 impl Raw {
     fn operation(self) -> Result<Operation, SimError> {
         let Self { id, client, call, returned, status, .. } = self;
-        let unneeded = |field, what: &str| Err(invalid(format!("{what} has none")).at(field));
+        let unneeded = |field| Err(reasons::field_not_applicable(&self.op).at(field));
         if self.value.is_some() && matches!(self.op.as_str(), "read" | "get" | "delete") {
-            return unneeded("value", &format!("a {}", self.op));
+            return unneeded("value");
         }
         if self.result.is_some() && matches!(self.op.as_str(), "write" | "put" | "append" | "delete") {
-            return unneeded("result", &format!("a {}", self.op));
+            return unneeded("result");
         }
         let value = self.value.unwrap_or_default();
         let at_value = |error: SimError| error.at("value");
@@ -241,7 +236,7 @@ impl Raw {
             "write" | "put" => Act::Write(Value::from_json(&value).map_err(at_value)?),
             "append" => match Value::from_json(&value).map_err(at_value)? {
                 Value::Text(piece) => Act::Append(piece),
-                other => return Err(at_value(invalid(format!("a text is needed here, not {other}")))),
+                other => return Err(at_value(reasons::needs_string(other))),
             },
             "delete" => Act::Delete,
             "cas" => {
@@ -250,14 +245,13 @@ impl Raw {
                     None | Some(Value::Null | Value::Bool(true)) => true,
                     Some(Value::Bool(false)) => false,
                     Some(other) => {
-                        return Err(invalid(format!("true or false is needed here, not {other}")).at("result"));
+                        return Err(reasons::needs_boolean(other).at("result"));
                     }
                 };
                 Act::Cas { expected, new, swapped }
             }
             other => {
-                let message = format!("{} is none of: read, write, cas, get, put, append, delete", Value::from(other));
-                return Err(invalid(message).at("op"));
+                return Err(reasons::none_of(other, "read, write, cas, get, put, append, delete").at("op"));
             }
         };
         Ok(Operation { id, client, key: self.key.into(), act, call, returned, status })
@@ -270,11 +264,10 @@ impl FromJson for Value {
             Json::Null => Ok(Self::Null),
             Json::Bool(value) => Ok(Self::Bool(*value)),
             Json::String(text) => check_length(text).map(|()| Self::Text(text.as_str().into())),
-            Json::Number(number) => number
-                .as_i64()
-                .and_then(Self::integer)
-                .ok_or_else(|| invalid(format!("a whole number of at most 53 bits is needed here, not {number}"))),
-            Json::Array(_) | Json::Object(_) => Err(invalid("a number, a text, true, false or null is needed here")),
+            Json::Number(number) => {
+                number.as_i64().and_then(Self::integer).ok_or_else(|| reasons::integer_too_large(number))
+            }
+            Json::Array(_) | Json::Object(_) => Err(reasons::needs_scalar()),
         }
     }
 }

@@ -9,7 +9,7 @@ use super::{linearizable, sequential, sessions};
 use crate::base::document::FromJson;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::limits::MAX_CONDITION_STEPS;
-use crate::base::suggest::did_you_mean;
+use crate::base::reasons;
 
 /// A consistency level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -69,8 +69,7 @@ impl Level {
     pub fn named(name: &str) -> Result<Self, SimError> {
         Self::ALL.into_iter().find(|level| level.name() == name).ok_or_else(|| {
             let names: Vec<_> = Self::ALL.iter().map(|level| level.name()).collect();
-            let message = format!("{name:?} is none of: {}{}", names.join(", "), did_you_mean(name, &names));
-            SimError::new(ErrorCode::InvalidHistory, message)
+            reasons::none_of(name, names.join(", ")).suggesting(name, &names).with_code(ErrorCode::InvalidHistory)
         })
     }
 
@@ -130,7 +129,7 @@ pub(crate) fn require_checkers() -> Result<(), SimError> {
     if cfg!(feature = "judges") {
         return Ok(());
     }
-    Err(SimError::new(ErrorCode::NeedsJudges, "histories are not judged here: this build leaves their judges out"))
+    Err(reasons::needs_checkers())
 }
 
 /// The verdicts of one history at every level.

@@ -3,8 +3,9 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::base::document::{FromJson, Object, invalid};
+use crate::base::document::{FromJson, Object};
 use crate::base::error::SimError;
+use crate::base::reasons;
 
 /// A change of the configuration, one server at a time, or any at once through joint consensus.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -60,9 +61,7 @@ impl Membership {
         let mut given = changes.into_iter().flatten().chain(replacement);
         match (given.next(), given.next()) {
             (Some(change), None) if !has_stray_learners => Ok(change),
-            _ => Err(invalid(
-                "exactly one change is needed: addLearner, addVoter, demote, remove, or voters with learners",
-            )),
+            _ => object.refuse_unknown().and(Err(reasons::one_change())),
         }
     }
 

@@ -3,9 +3,9 @@
 use serde_json::Value;
 
 use super::{Action, Membership, ReadName};
-use crate::base::document::{FromJson, Object, invalid};
+use crate::base::document::{FromJson, Object};
 use crate::base::error::SimError;
-use crate::base::suggest::did_you_mean;
+use crate::base::reasons;
 
 /// The names below, for suggestions.
 const NAMES: &[&str] = &[
@@ -170,7 +170,7 @@ impl FromJson for Action {
             }
             "setRule" => Self::SetRule { rule: object.required("rule")?, on: object.required("on")? },
             "note" => Self::Note { text: object.required("text")? },
-            _ => return Err(invalid(format!("there is no action {kind:?}{}", did_you_mean(&kind, NAMES))).at("type")),
+            _ => return Err(reasons::no_such_action(&kind).suggesting(&kind, NAMES).at("type")),
         };
         object.finish()?;
         action.check_ranges()?;

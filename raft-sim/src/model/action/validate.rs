@@ -1,9 +1,9 @@
 //! The checks of an action that need no world: numeric ranges, and the servers that it names.
 
 use super::{Action, Membership};
-use crate::base::document::out_of_range;
 use crate::base::error::SimError;
 use crate::base::limits::{CLOCK_RATE_PERMILLE, MAX_CLOCK_JUMP_MS, MIN_FLAP};
+use crate::base::reasons;
 use crate::base::time::Time;
 
 impl Action {
@@ -11,28 +11,28 @@ impl Action {
     pub(crate) fn check_ranges(&self) -> Result<(), SimError> {
         let range = |shortest: Time, longest: Time, field: &'static str| {
             if shortest > longest {
-                return out_of_range(field, "the shortest latency is longer than the longest");
+                return Err(reasons::reversed_latency().at(field));
             }
             Ok(())
         };
         match self {
             Self::SetClockRate { permille, .. } if !CLOCK_RATE_PERMILLE.contains(permille) => {
                 let (low, high) = (CLOCK_RATE_PERMILLE.start(), CLOCK_RATE_PERMILLE.end());
-                out_of_range("permille", format!("a clock rate is {low} to {high}, not {permille}"))
+                Err(reasons::clock_rate(low, high, permille).at("permille"))
             }
             Self::JumpClock { ms, .. } if ms.unsigned_abs() > MAX_CLOCK_JUMP_MS.unsigned_abs() => {
-                out_of_range("ms", format!("a clock jumps by -{MAX_CLOCK_JUMP_MS} to {MAX_CLOCK_JUMP_MS} ms, not {ms}"))
+                Err(reasons::outside_range(-MAX_CLOCK_JUMP_MS, MAX_CLOCK_JUMP_MS, ms).at("ms"))
             }
             Self::SetLatency { min_ms, max_ms, .. } => range(*min_ms, *max_ms, "maxMs"),
             Self::SetDiskLatency { ms, max_ms: Some(max_ms), .. } => range(*ms, *max_ms, "maxMs"),
             Self::SetLoss { permille, .. } | Self::SetDuplication { permille, .. } if *permille > 1_000 => {
-                out_of_range("permille", format!("{permille} out of a thousand is more than all"))
+                Err(reasons::outside_range(0, 1_000, permille).at("permille"))
             }
             Self::Flap { up_ms, down_ms, .. } => {
                 let mut times = [("upMs", up_ms), ("downMs", down_ms)].into_iter();
-                times.find(|(_, time)| **time < MIN_FLAP).map_or(Ok(()), |(field, _)| {
-                    out_of_range(field, format!("a flapping link works and is cut for at least {MIN_FLAP} at a time"))
-                })
+                times
+                    .find(|(_, time)| **time < MIN_FLAP)
+                    .map_or(Ok(()), |(field, _)| Err(reasons::flap_too_fast(MIN_FLAP).at(field)))
             }
             _ => Ok(()),
         }

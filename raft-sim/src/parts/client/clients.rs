@@ -8,8 +8,9 @@ use raft_core::{LogIndex, NodeId, SharedVec};
 use super::manual::check_length;
 use super::service::Due;
 use super::{ClientTally, Operation, Pending, Session, Wait, Workload};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::random::Stream;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::client_config::ClientsConfig;
 use crate::model::config::ClusterConfig;
@@ -108,11 +109,10 @@ impl Clients {
     pub(crate) fn unanswered_write(&self, client: &str) -> Result<OperationId, SimError> {
         let mut operations = self.operations.iter().enumerate().rev();
         let last = operations.find(|(_, operation)| &*operation.client == client && operation.is_write());
-        let refused = |why: &str| Err(SimError::new(ErrorCode::Refused, format!("client {client} {why}")));
         match last {
-            None => refused("has not written anything"),
+            None => Err(reasons::nothing_to_retry(client)),
             Some((_, Operation { returned: Some((_, Outcome::Ok | Outcome::Fail)), .. })) => {
-                refused("knows what became of its last write")
+                Err(reasons::write_completed(client))
             }
             Some((id, _)) => Ok(OperationId(id as u32)),
         }
@@ -122,11 +122,10 @@ impl Clients {
     pub(super) fn check_name(&self, client: &str) -> Result<(), SimError> {
         check_length(client)?;
         if client.contains(char::is_control) {
-            return Err(SimError::new(ErrorCode::OutOfRange, "a client's name has no control character in it"));
+            return Err(reasons::bad_client_name());
         }
         if self.workload.is_some() && client.starts_with(LOAD_CLIENT) {
-            let message = format!("client {client} belongs to the load and asks by itself; choose another name");
-            return Err(SimError::new(ErrorCode::Refused, message));
+            return Err(reasons::reserved_client(client));
         }
         Ok(())
     }

@@ -4,8 +4,9 @@ use raft_core::{LogIndex, NodeId};
 
 use super::service::Service;
 use super::{Clients, OperationKind, calls};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::MAX_TEXT_BYTES;
+use crate::base::reasons;
 use crate::model::action::Action;
 use crate::model::event::OperationId;
 
@@ -47,8 +48,7 @@ pub(crate) fn check(clients: &Clients, action: &Action) -> Result<(), SimError> 
         check_length(key)?;
         // These characters are separators in the command encoding.
         if key.is_empty() || key.contains(|character: char| character == '=' || character.is_control()) {
-            let message = "a key has at least one character, none of them = or a control character";
-            return Err(SimError::new(ErrorCode::OutOfRange, message));
+            return Err(reasons::bad_key());
         }
         Ok(())
     };
@@ -80,8 +80,7 @@ pub(crate) fn check(clients: &Clients, action: &Action) -> Result<(), SimError> 
 /// Rejects a text that exceeds the length limit.
 pub(crate) fn check_length(text: &str) -> Result<(), SimError> {
     if text.len() > MAX_TEXT_BYTES {
-        let message = format!("the text has {} bytes, at most {MAX_TEXT_BYTES} are allowed", text.len());
-        return Err(SimError::new(ErrorCode::TooLarge, message));
+        return Err(reasons::text_too_large(text.len(), MAX_TEXT_BYTES));
     }
     Ok(())
 }

@@ -3,7 +3,8 @@
 use raft_core::NodeId;
 
 use super::{Addressed, Flap, Link, Network, Slot};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::model::action::{Action, MessageSelector};
 use crate::model::event::MessageId;
 
@@ -15,7 +16,7 @@ impl<M: Addressed> Network<M> {
         if (1..=count as u64).contains(&id) {
             return Ok(());
         }
-        Err(SimError::new(ErrorCode::UnknownServer, format!("there is no server {id}; they are 1 to {count}")))
+        Err(reasons::no_such_server(id, count))
     }
 
     /// Rejects an invalid action on links or messages. Ignores other actions.
@@ -51,7 +52,7 @@ impl<M: Addressed> Network<M> {
         self.check_server(a)?;
         self.check_server(b)?;
         if a == b {
-            return Err(SimError::new(ErrorCode::InvalidLink, format!("a link joins two servers, not S{a} to itself")));
+            return Err(reasons::link_to_itself(a));
         }
         Ok(())
     }
@@ -61,7 +62,7 @@ impl<M: Addressed> Network<M> {
         match (a, b) {
             (None, None) if !one_way => Ok(()),
             (Some(a), Some(b)) => self.check_pair(a, b),
-            _ => Err(SimError::new(ErrorCode::InvalidLink, "name both ends of the link, or none for all links")),
+            _ => Err(reasons::one_end_of_link()),
         }
     }
 
@@ -70,7 +71,7 @@ impl<M: Addressed> Network<M> {
         for &id in groups.iter().flatten() {
             self.check_server(id)?;
             if core::mem::replace(&mut seen[id as usize - 1], true) {
-                return Err(SimError::new(ErrorCode::InvalidLink, format!("S{id} stands in two groups")));
+                return Err(reasons::server_in_two_groups(id));
             }
         }
         Ok(())
@@ -78,14 +79,9 @@ impl<M: Addressed> Network<M> {
 
     /// The selected message, or an error that says why there is none.
     pub(crate) fn select(&self, selector: &MessageSelector) -> Result<Slot, SimError> {
-        self.find(selector).ok_or_else(|| {
-            let message = match selector {
-                MessageSelector::Id(id) => {
-                    format!("message {id} is not in flight: it was delivered or lost, or never sent")
-                }
-                MessageSelector::Fits(pattern) => format!("no message in flight is {pattern}"),
-            };
-            SimError::new(ErrorCode::UnknownMessage, message)
+        self.find(selector).ok_or_else(|| match selector {
+            MessageSelector::Id(id) => reasons::message_not_in_flight(id),
+            MessageSelector::Fits(pattern) => reasons::no_matching_message(pattern),
         })
     }
 }

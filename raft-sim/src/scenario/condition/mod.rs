@@ -7,8 +7,9 @@ use raft_core::Role;
 use serde::Serialize;
 
 use crate::base::document;
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_CONDITION_DEPTH, MAX_SCENARIO_BYTES};
+use crate::base::reasons;
 use crate::check::consistency::Level;
 use crate::check::metrics::{Amount, MetricName};
 use crate::model::action::KindName;
@@ -316,15 +317,13 @@ impl Condition {
     /// Checks the servers that it names and how deep it nests.
     pub(crate) fn validate(&self, servers: usize, depth: usize) -> Result<(), SimError> {
         if depth > MAX_CONDITION_DEPTH {
-            let message = format!("conditions nest at most {MAX_CONDITION_DEPTH} deep");
-            return Err(SimError::new(ErrorCode::InvalidScenario, message));
+            return Err(reasons::condition_too_deep(MAX_CONDITION_DEPTH));
         }
         let check = |server: &u64| {
             if (1..=servers as u64).contains(server) {
                 return Ok(());
             }
-            let message = format!("there is no server {server}; they are 1 to {servers}");
-            Err(SimError::new(ErrorCode::UnknownServer, message))
+            Err(reasons::no_such_server(server, servers))
         };
         match self {
             Self::Leader { server, .. } | Self::Committed { server, .. } => server.iter().try_for_each(check),
@@ -347,11 +346,11 @@ impl Condition {
             }
             Self::Metric { name, server, at_least, at_most } => {
                 if at_least.is_none() && at_most.is_none() {
-                    return Err(document::invalid("atLeast or atMost is needed here"));
+                    return Err(reasons::needs_bound());
                 }
                 if name.is_of_server() != server.is_some() {
-                    let needed = if server.is_some() { "is not measured for each server" } else { "needs a server" };
-                    return Err(document::invalid(format!("{} {needed}", name.name())).at("server"));
+                    let error = if server.is_some() { reasons::metric_of_cluster } else { reasons::metric_of_server };
+                    return Err(error(name.name()).at("server"));
                 }
                 server.iter().try_for_each(check)
             }

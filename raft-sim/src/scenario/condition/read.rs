@@ -3,9 +3,9 @@
 use serde_json::Value;
 
 use super::{Condition, OutcomeName, RoleName, StatusName, TallyName};
-use crate::base::document::{FromJson, Object, invalid, one_of};
+use crate::base::document::{FromJson, Object, one_of};
 use crate::base::error::SimError;
-use crate::base::suggest::did_you_mean;
+use crate::base::reasons;
 use crate::check::consistency;
 
 /// The names below, for suggestions.
@@ -140,7 +140,7 @@ impl FromJson for Condition {
             "all" => Self::All { conditions: object.required("conditions")? },
             "any" => Self::Any { conditions: object.required("conditions")? },
             _ => {
-                return Err(invalid(format!("there is no condition {kind:?}{}", did_you_mean(&kind, NAMES))).at("type"));
+                return Err(reasons::no_such_condition(&kind).suggesting(&kind, NAMES).at("type"));
             }
         };
         object.finish()?;

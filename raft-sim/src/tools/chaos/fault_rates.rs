@@ -11,10 +11,11 @@ use serde_json::Value;
 
 use super::mix::{self, FaultMix};
 use super::{Chaos, Fault, FaultKind, spare_liars};
-use crate::base::document::{self, FromJson, Object, invalid, out_of_range};
+use crate::base::document::{self, FromJson, Object};
 use crate::base::error::SimError;
 use crate::base::limits::{MAX_FAULTS_PER_MINUTE, MAX_SCENARIO_BYTES};
 use crate::base::random::Stream;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::action::Action;
 use crate::model::config::ClusterConfig;
@@ -49,9 +50,9 @@ impl Dials {
 
     /// Sets a rate.
     pub fn set(&mut self, kind: FaultKind, rate: u32) -> Result<(), SimError> {
-        let most = Self::most(kind).ok_or_else(|| invalid("there is no dial for it").at(kind.name()))?;
+        let most = Self::most(kind).ok_or_else(|| reasons::fault_has_no_rate().at(kind.name()))?;
         if rate > most {
-            return out_of_range(kind.name(), format!("a rate is 0 to {most}, not {rate}"));
+            return Err(reasons::outside_range(0, most, rate).at(kind.name()));
         }
         self.0.insert(kind, rate);
         Ok(())
@@ -63,11 +64,10 @@ impl Dials {
         let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::most(*kind).is_some());
         let kind = kind.ok_or_else(|| {
             let known: Vec<_> = Self::kinds().map(FaultKind::name).collect();
-            let name: String = name.chars().take(40).collect();
-            invalid(format!("there is no dial {name:?}: they are {}", known.join(", ")))
+            reasons::no_such_fault_rate(name, known.join(", "))
         })?;
         let number = if rate == "off" { Some(0) } else { rate.parse().ok() };
-        let number = number.ok_or_else(|| invalid("write crash=60, or crash=off").at(kind.name()))?;
+        let number = number.ok_or_else(|| reasons::bad_fault_rate().at(kind.name()))?;
         self.set(kind, number)
     }
 

@@ -6,11 +6,12 @@ use raft_core::Rule;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::base::document::{self, FromJson, Object, invalid};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::document::{self, FromJson, Object};
+use crate::base::error::SimError;
 use crate::base::limits::{
     MAX_EXPLORED_BUDGET, MAX_EXPLORED_SERVERS, MAX_EXPLORED_START, MAX_EXPLORED_STATES, MAX_SCENARIO_BYTES,
 };
+use crate::base::reasons;
 use crate::check::invariants::Invariant;
 use crate::model::action::{Action, Membership, ReadName};
 use crate::model::config::{ClusterConfig, NetworkConfig, OptionsConfig, SwitchedRules};
@@ -196,52 +197,43 @@ impl ExplorerConfig {
 
     /// Checks every number against its range.
     pub fn validate(&self) -> Result<(), SimError> {
-        let refuse = |code, path: &str, message: String| Err(SimError::new(code, message).at(path));
         let total = self.servers.saturating_add(self.spares);
         if self.servers == 0 || total > MAX_EXPLORED_SERVERS {
-            let message = format!("1 to {MAX_EXPLORED_SERVERS} servers can be explored, spares included, not {total}");
-            return refuse(ErrorCode::TooManyServers, "servers", message);
+            return Err(reasons::explored_size(MAX_EXPLORED_SERVERS, total).at("servers"));
         }
         for (name, count) in self.bounds.counts() {
             if count > MAX_EXPLORED_BUDGET {
-                let message = format!("at most {MAX_EXPLORED_BUDGET} can be counted, not {count}");
-                return refuse(ErrorCode::OutOfRange, &format!("bounds.{name}"), message);
+                return Err(reasons::above_maximum(MAX_EXPLORED_BUDGET).at(format!("bounds.{name}")));
             }
         }
         let (terms, entries, messages) = (self.bounds.terms, self.bounds.entries, self.bounds.messages);
         for (name, size) in [("terms", terms), ("entries", entries), ("messages", messages)] {
             if size > u8::MAX.into() {
-                return refuse(ErrorCode::OutOfRange, &format!("bounds.{name}"), "at most 255 make sense".into());
+                return Err(reasons::above_maximum(u8::MAX).at(format!("bounds.{name}")));
             }
         }
         if self.bounds.states > MAX_EXPLORED_STATES {
-            let message = format!("at most {MAX_EXPLORED_STATES} states are kept");
-            return refuse(ErrorCode::OutOfRange, "bounds.states", message);
+            return Err(reasons::above_maximum(MAX_EXPLORED_STATES).at("bounds.states"));
         }
         for (number, name) in self.invariants.iter().enumerate() {
-            let message = match Invariant::ALL.iter().find(|invariant| invariant.id() == name) {
-                None => format!("there is no invariant {name}"),
-                Some(known) if NOT_CHECKED.contains(known) => format!("{name} is not judged in an exploration"),
+            let error = match Invariant::ALL.iter().find(|invariant| invariant.id() == name) {
+                None => reasons::no_such_invariant(name),
+                Some(known) if NOT_CHECKED.contains(known) => reasons::invariant_not_explored(name),
                 Some(_) => continue,
             };
-            return refuse(ErrorCode::InvalidScenario, &format!("invariants[{number}]"), message);
+            return Err(error.at(format!("invariants[{number}]")));
         }
         if let Some(rule) = self.rules.keys().find(|rule| rule.rule().is_err()) {
-            let message =
-                "only rules of Raft itself decide what the nodes do; this one belongs to the world around them";
-            return refuse(ErrorCode::InvalidScenario, &format!("rules.{}", document_name(*rule)), message.into());
+            return Err(reasons::rule_not_explored().at(format!("rules.{}", document_name(*rule))));
         }
         if self.rule_set().has(Rule::RandomisedTimeout) {
-            let message = "no time runs here, so nothing can be drawn".into();
-            return refuse(ErrorCode::OutOfRange, "rules.randomisedTimeout", message);
+            return Err(reasons::explorer_has_no_time().at("rules.randomisedTimeout"));
         }
         if !matches!(self.reads, ReadName::ReadIndex | ReadName::Lease) {
-            let message = "only linearizable reads can be judged: readIndex or lease";
-            return refuse(ErrorCode::InvalidScenario, "reads", message.into());
+            return Err(reasons::read_not_explored().at("reads"));
         }
         if self.start.len() > MAX_EXPLORED_START {
-            let message = format!("at most {MAX_EXPLORED_START} lines, not {}", self.start.len());
-            return refuse(ErrorCode::TooLarge, "start", message);
+            return Err(reasons::too_many_items(MAX_EXPLORED_START).at("start"));
         }
         let is_known = |id: &u64| (1..=total as u64).contains(id);
         let named = self.changes.iter().enumerate().map(|(at, change)| (format!("changes[{at}]"), change.servers()));
@@ -252,8 +244,7 @@ impl ExplorerConfig {
         let done = done.map(|(path, named)| (path, named.into_iter().map(|(_, id)| id).collect::<Vec<_>>()));
         for (path, servers) in named.chain(done) {
             if let Some(unknown) = servers.iter().find(|id| !is_known(id)) {
-                let message = format!("there is no server {unknown}; they are 1 to {total}");
-                return refuse(ErrorCode::UnknownServer, &path, message);
+                return Err(reasons::no_such_server(unknown, total).at(path));
             }
         }
         Ok(())
@@ -364,6 +355,6 @@ impl FromJson for Opening {
         let mut object = Object::new(value)?;
         let settle = object.required("settle")?;
         object.finish()?;
-        if settle { Ok(Self::Settle { settle }) } else { Err(invalid("this can only be true").at("settle")) }
+        if settle { Ok(Self::Settle { settle }) } else { Err(reasons::needs_true().at("settle")) }
     }
 }

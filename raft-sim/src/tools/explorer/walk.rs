@@ -10,9 +10,9 @@ use super::history::{AFFECTS_HISTORY, AFFECTS_OTHERS, History};
 use super::moves::{Counts, Step};
 use super::server::Server;
 use super::tables::{Known, Tables};
-use crate::base::document::invalid;
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::MAX_EXPLORED_START;
+use crate::base::reasons;
 use crate::check::invariants::Invariant;
 use crate::model::action::{Action, Membership, MessagePattern, MessageSelector, Pick, ReadName};
 use crate::model::command::{Change, Command};
@@ -52,8 +52,7 @@ impl Walk {
         let all = voters.map(|id| (id, cluster.clone())).chain(spares.map(|id| (id, Configuration::default())));
         let mut servers = Vec::new();
         for (id, configuration) in all {
-            let server =
-                Server::new(id, configuration, &tables.settings).ok_or_else(|| invalid("no server can start"))?;
+            let server = Server::new(id, configuration, &tables.settings).ok_or_else(|| reasons::no_server_starts())?;
             servers.push(tables.server(server));
         }
         let mut walk = Self {
@@ -70,8 +69,7 @@ impl Walk {
         for (number, line) in config.start.iter().enumerate() {
             walk.open(line, tables).map_err(|error| error.at(format!("start[{number}]")))?;
             if let Some(broken) = walk.broken.first() {
-                let message = format!("the start breaks {} ({}) already", broken.id(), broken.name());
-                return Err(SimError::new(ErrorCode::Refused, message).at(format!("start[{number}]")));
+                return Err(reasons::start_violates(broken.id(), broken.name()).at(format!("start[{number}]")));
             }
         }
         Ok(walk)
@@ -97,7 +95,7 @@ impl Walk {
     fn open(&mut self, line: &Opening, tables: &mut Tables) -> Result<(), SimError> {
         let Opening::Do(action) = line else { return self.settle(tables) };
         let at = |server: u64| server as u8 - 1;
-        let unnamed = || invalid("name the server here").at("server");
+        let unnamed = || reasons::missing_field().at("server");
         let step = match action {
             Action::Timeout { server } => Step::Transition(at(*server), Code::TIMEOUT),
             Action::Heartbeat { server } => Step::Transition(at(*server), Code::HEARTBEAT),
@@ -125,7 +123,7 @@ impl Walk {
             Action::Deliver { message } => Step::Deliver(self.find(message, tables)?),
             Action::Drop { message } => Step::Drop(self.find(message, tables)?),
             Action::Duplicate { message } => Step::Duplicate(self.find(message, tables)?),
-            other => return Err(invalid(format!("no exploration can begin with this: {other}"))),
+            other => return Err(reasons::action_not_explored(other)),
         };
         self.take(step, tables)
     }
@@ -136,7 +134,7 @@ impl Walk {
             MessageSelector::Fits(pattern) => pattern.fits(tables.messages.get(*message)),
         });
         let found = if picks_newest(selector) { fitting.next_back() } else { fitting.next() };
-        let refusal = || SimError::new(ErrorCode::UnknownMessage, format!("no message in flight is {selector}"));
+        let refusal = || reasons::no_matching_message(selector);
         found.map(|(_, message)| *message).ok_or_else(refusal)
     }
 
@@ -153,7 +151,7 @@ impl Walk {
             };
             self.take(step, tables)?;
         }
-        Err(SimError::new(ErrorCode::TooLarge, "the messages do not come to an end"))
+        Err(reasons::never_settles())
     }
 
     /// Takes a step; refuses one that is not possible.
@@ -180,7 +178,7 @@ impl Walk {
         let server = self.servers[at];
         let Known { effect, number } = tables.compute_effect(server, code).ok_or_else(|| {
             let what = action.as_ref().map_or_else(|| "finish a sync".into(), ToString::to_string);
-            SimError::new(ErrorCode::Refused, format!("S{} refuses: {what}", at + 1))
+            reasons::request_refused(at + 1, what)
         })?;
         self.broken.extend_from_slice(&tables.broken[effect.broken as usize]);
         if effect.flags & AFFECTS_HISTORY != 0 {

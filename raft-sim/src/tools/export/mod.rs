@@ -20,7 +20,8 @@ use std::fmt;
 use std::io::{self, Write};
 
 use super::scenario_runner::Lab;
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::timeline::Timeline;
 pub use replay::{Divergence, ReplayReport, Trace};
 pub use shiviz::SHIVIZ_REGEX;
@@ -66,8 +67,7 @@ impl Format {
     pub fn parse(name: &str) -> Result<Self, SimError> {
         Self::ALL.into_iter().find(|format| format.name() == name).ok_or_else(|| {
             let known: Vec<_> = Self::ALL.into_iter().map(Self::name).collect();
-            let name: String = name.chars().take(40).collect();
-            SimError::new(ErrorCode::OutOfRange, format!("there is no format {name:?}; there are {}", known.join(", ")))
+            reasons::no_such_format(name, known.join(", "))
         })
     }
 
@@ -188,8 +188,7 @@ impl Lab {
             }
             Self::Contrast(timeline) => {
                 let design = timeline.world().config().design.name();
-                let message = format!("the design {design} can only be exported as history-jsonl or edn");
-                Err(SimError::new(ErrorCode::Refused, message).into())
+                Err(reasons::format_needs_raft(design).into())
             }
         }
     }

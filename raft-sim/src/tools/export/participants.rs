@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use raft_core::NodeId;
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::MAX_DRAWN_CLIENTS;
+use crate::base::reasons;
 use crate::model::event::{Event, EventKind, OperationId};
 use crate::world::raft::World;
 
@@ -40,9 +41,7 @@ impl Participants {
             }
         }
         if clients.len() > MAX_DRAWN_CLIENTS {
-            let message =
-                format!("{} clients are too many for this format, which takes {MAX_DRAWN_CLIENTS}", clients.len());
-            return Err(SimError::new(ErrorCode::OutOfRange, message));
+            return Err(reasons::too_many_clients(MAX_DRAWN_CLIENTS, clients.len()));
         }
         Ok(Self { clients, numbers })
     }

@@ -9,9 +9,10 @@ use serde_json::value::RawValue;
 use super::rerun::Rerun;
 use super::trace::{self, FORMAT, VERSION};
 use super::trace_items::TracedEvent;
-use crate::base::document::{self, FromJson, invalid};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::document::{self, FromJson, syntax_error};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_RECORDING_BYTES, MAX_TRACE_BYTES};
+use crate::base::reasons;
 use crate::model::event::{Event, EventId};
 use crate::scenario::check_version;
 use crate::timeline::Recording;
@@ -74,20 +75,18 @@ impl<'a> Trace<'a> {
     /// Reads a trace. Errors name the line or the JSON path; events are looked at when they are compared.
     pub fn parse(json: &'a str) -> Result<Self, SimError> {
         if json.len() > MAX_TRACE_BYTES {
-            let message = format!("the trace has {} bytes, at most {MAX_TRACE_BYTES} are allowed", json.len());
-            return Err(SimError::new(ErrorCode::TooLarge, message));
+            return Err(reasons::document_too_large(json.len(), MAX_TRACE_BYTES));
         }
-        let Fields(mut fields) = serde_json::from_str(json)
-            .map_err(|error| invalid(format!("this is not a whole trace in JSON: {error}")))?;
+        let Fields(mut fields) = serde_json::from_str(json).map_err(|error| syntax_error(&error))?;
         let mut take = |name: &'static str| {
             let at = fields.iter().position(|(known, _)| known == name);
-            at.map(|at| fields.swap_remove(at).1).ok_or_else(|| invalid("this field is missing").at(name))
+            at.map(|at| fields.swap_remove(at).1).ok_or_else(|| reasons::missing_field().at(name))
         };
         let format: String = read("format", take("format")?)?;
         if format != FORMAT {
-            return Err(invalid(format!("{FORMAT:?} is needed here")).at("format"));
+            return Err(reasons::none_of(format, FORMAT).at("format"));
         }
-        check_version(read("version", take("version")?)?, VERSION, "traces")?;
+        check_version(read("version", take("version")?)?, VERSION)?;
         let run = take("run")?;
         let trace = Self {
             recording: document::parse(run.get(), MAX_RECORDING_BYTES).map_err(|error| error.at("run"))?,
@@ -102,7 +101,7 @@ impl<'a> Trace<'a> {
         }
         match fields.first() {
             None => Ok(trace),
-            Some((name, _)) => Err(invalid("unknown field").at(name.chars().take(40).collect::<String>())),
+            Some((name, _)) => Err(reasons::unknown_field().at(name.chars().take(40).collect::<String>())),
         }
     }
 
@@ -170,7 +169,7 @@ impl<'a> Trace<'a> {
             let expected = "nothing more happens".into();
             return Ok(Some(Divergence { event: id.0, expected, got: event.sentence(world) }));
         };
-        let got = serde_json::to_value(TracedEvent::new(id, event)).map_err(|error| invalid(error.to_string()))?;
+        let got = serde_json::to_value(TracedEvent::new(id, event)).map_err(|error| reasons::unreadable_json(error))?;
         let expected = value(&format!("events[{}]", id.0), raw)?;
         if is_same(&expected, &got) {
             return Ok(None);
@@ -253,11 +252,9 @@ fn is_same(expected: &Value, got: &Value) -> bool {
 
 fn value(path: &str, raw: &RawValue) -> Result<Value, SimError> {
     if raw.get().len() > MAX_ITEM_BYTES {
-        return Err(
-            SimError::new(ErrorCode::TooLarge, format!("at most {MAX_ITEM_BYTES} bytes are allowed here")).at(path)
-        );
+        return Err(reasons::document_too_large(raw.get().len(), MAX_ITEM_BYTES).at(path));
     }
-    serde_json::from_str(raw.get()).map_err(|error| invalid(error.to_string()).at(path))
+    serde_json::from_str(raw.get()).map_err(|error| reasons::unreadable_json(error).at(path))
 }
 
 fn read<T: FromJson>(path: &str, raw: &RawValue) -> Result<T, SimError> {
@@ -265,10 +262,10 @@ fn read<T: FromJson>(path: &str, raw: &RawValue) -> Result<T, SimError> {
 }
 
 fn items<'a>(path: &str, raw: &'a RawValue) -> Result<Vec<&'a RawValue>, SimError> {
-    let not_a_list = |_| invalid("a list is needed here").at(path);
+    let not_a_list = |_| reasons::needs_list(raw.get().chars().take(40).collect::<String>()).at(path);
     // Counting first allocates nothing.
     if serde_json::from_str::<Vec<IgnoredAny>>(raw.get()).map_err(not_a_list)?.len() > MAX_ITEMS {
-        return Err(SimError::new(ErrorCode::TooLarge, format!("at most {MAX_ITEMS} items are allowed")).at(path));
+        return Err(reasons::too_many_items(MAX_ITEMS).at(path));
     }
     serde_json::from_str(raw.get()).map_err(not_a_list)
 }

@@ -1,7 +1,8 @@
 //! Runs a recording again step by step, so that an export can inspect every intermediate state.
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::MAX_TRACE_STEPS;
+use crate::base::reasons;
 use crate::model::event::{Event, EventId};
 use crate::timeline::Route;
 use crate::world::raft::World;
@@ -18,8 +19,7 @@ pub(super) struct Rerun<'a> {
 impl<'a> Rerun<'a> {
     pub(super) fn new(route: Route<'a>) -> Result<Self, SimError> {
         if route.steps > MAX_TRACE_STEPS {
-            let message = format!("a run of {} steps is too long, at most {MAX_TRACE_STEPS} are allowed", route.steps);
-            return Err(SimError::new(ErrorCode::OutOfRange, message).at("branches[0].headStep"));
+            return Err(reasons::run_too_long(route.steps, MAX_TRACE_STEPS).at("branches[0].headStep"));
         }
         route.scenario.validate().map_err(|error| error.at("scenario"))?;
         let world = World::new(route.scenario).map_err(|error| error.at("scenario"))?;
@@ -41,8 +41,7 @@ impl<'a> Rerun<'a> {
             }
             _ if self.world.step(&mut self.events) => {}
             _ => {
-                let message = format!("nothing is left to happen after step {step} of {}", self.route.steps);
-                return Err(SimError::new(ErrorCode::UnknownMoment, message).at("branches[0].headStep"));
+                return Err(reasons::run_ends_early().at("branches[0].headStep"));
             }
         }
         Ok(true)

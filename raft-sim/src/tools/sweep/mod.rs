@@ -24,8 +24,9 @@ use serde::Serialize;
 
 pub use summary::SweepSummary;
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::limits::{MAX_SEED, MAX_SWEEP_TRIALS};
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::rules::RuleName;
 use crate::scenario::Scenario;
@@ -94,9 +95,7 @@ impl FromStr for Shard {
     fn from_str(text: &str) -> Result<Self, SimError> {
         let numbers = text.split_once('/').and_then(|(index, count)| Some((index.parse().ok()?, count.parse().ok()?)));
         let shard = numbers.map(|(index, count)| Self { index, count }).filter(|shard| shard.index < shard.count);
-        shard.ok_or_else(|| {
-            SimError::new(ErrorCode::OutOfRange, format!("{text} is no shard: of four they are 0/4, 1/4, 2/4 and 3/4"))
-        })
+        shard.ok_or_else(|| reasons::bad_shard(text))
     }
 }
 
@@ -271,23 +270,20 @@ impl Sweep {
     /// Prepares a sweep; nothing has run yet.
     pub fn new(config: SweepConfig) -> Result<Self, SimError> {
         let SweepConfig { seeds, styles, shard, .. } = &config;
-        let out_of_range = |message: String, path| Err(SimError::new(ErrorCode::OutOfRange, message).at(path));
         if seeds.start > seeds.end || seeds.end > MAX_SEED + 1 {
-            let message = format!("seeds go up, from 0 to {MAX_SEED}; {}..{} do not", seeds.start, seeds.end);
-            return out_of_range(message, "seeds");
+            return Err(reasons::bad_seeds(MAX_SEED, seeds.start, seeds.end).at("seeds"));
         }
         if styles.is_empty() {
-            return out_of_range("there must be a style".into(), "styles");
+            return Err(reasons::needs_style().at("styles"));
         }
         if shard.index >= shard.count {
-            return out_of_range(format!("there is no shard {} of {}", shard.index, shard.count), "shard");
+            return Err(reasons::bad_shard(format_args!("{}/{}", shard.index, shard.count)).at("shard"));
         }
         let trials = u128::from(seeds.end - seeds.start) * styles.len() as u128;
         let bound = |part: u64| (trials * u128::from(part) / u128::from(shard.count)) as u64;
         let (first, end) = (bound(shard.index), bound(shard.index + 1));
         if trials > u128::from(u64::MAX) || end - first > MAX_SWEEP_TRIALS {
-            let message = format!("one sweep has at most {MAX_SWEEP_TRIALS} trials; divide it into more shards");
-            return out_of_range(message, "seeds");
+            return Err(reasons::too_many_trials(MAX_SWEEP_TRIALS).at("seeds"));
         }
         Ok(Self { config, first, next: first, end })
     }

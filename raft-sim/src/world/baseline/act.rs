@@ -3,7 +3,8 @@
 use raft_core::NodeId;
 
 use super::{ContrastKind, ContrastServer, ContrastWorld};
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::model::action::{ActOutcome, Action};
 use crate::model::wording::frozen;
 use crate::parts::client::manual::{self, check_length};
@@ -25,7 +26,7 @@ impl ContrastWorld {
             Action::Crash { server, .. } | Action::Pause { server } => self.up(*server).map(drop),
             Action::Timeout { server } => {
                 if self.running(*server)?.is_primary() {
-                    return Err(SimError::new(ErrorCode::Refused, format!("S{server} is primary already")));
+                    return Err(reasons::already_primary(server));
                 }
                 Ok(())
             }
@@ -33,15 +34,15 @@ impl ContrastWorld {
                 if self.running(*server)?.is_primary() {
                     return Ok(());
                 }
-                Err(SimError::new(ErrorCode::Refused, format!("S{server} is a backup; the primary copies")))
+                Err(reasons::not_primary(server))
             }
             Action::Restart { server } => match self.server_with_id(*server)?.status() {
                 Status::Crashed => Ok(()),
-                _ => Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not crashed"))),
+                _ => Err(reasons::server_not_crashed(server)),
             },
             Action::Resume { server } => match self.server_with_id(*server)?.status() {
                 Status::Paused => Ok(()),
-                _ => Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not paused"))),
+                _ => Err(reasons::server_not_paused(server)),
             },
             Action::ClientWrite { server, .. }
             | Action::ClientAppend { server, .. }
@@ -133,7 +134,7 @@ impl ContrastWorld {
     fn up(&self, id: u64) -> Result<&ContrastServer, SimError> {
         let server = self.server_with_id(id)?;
         if server.is_crashed {
-            return Err(SimError::new(ErrorCode::ServerCrashed, format!("S{id} is crashed; restart it first")));
+            return Err(reasons::server_crashed(id));
         }
         Ok(server)
     }
@@ -141,7 +142,7 @@ impl ContrastWorld {
     fn running(&self, id: u64) -> Result<&ContrastServer, SimError> {
         let server = self.up(id)?;
         if server.is_paused {
-            return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
+            return Err(reasons::server_paused(id));
         }
         Ok(server)
     }

@@ -35,9 +35,10 @@ use std::sync::Arc;
 
 use raft_core::{NodeId, SharedVec};
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::hash::PortableHasher;
 use crate::base::random::Streams;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::check::consistency::History;
 use crate::model::config::ClusterConfig;
@@ -126,8 +127,7 @@ impl ContrastWorld {
         let config = Arc::new(scenario.cluster.clone());
         config.validate()?;
         if config.design.is_raft() {
-            let message = "these servers follow Raft, which has a world of its own";
-            return Err(SimError::new(ErrorCode::UnsupportedByDesign, message).at("design").at("cluster"));
+            return Err(reasons::needs_raft_world().at("design").at("cluster"));
         }
         let count = config.servers as u64;
         let server =

@@ -4,7 +4,8 @@ use raft_core::{Node, NodeId};
 
 use super::World;
 use super::snapshots::knows_cluster;
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::action::{ActOutcome, Action};
 use crate::model::event::{Deed, Event, EventKind, Refusal, Unresponsive};
@@ -61,7 +62,7 @@ impl World {
                 if self.server_with_id(*server)?.is_paused {
                     return Ok(());
                 }
-                Err(SimError::new(ErrorCode::ServerRunning, format!("S{server} is not paused")))
+                Err(reasons::server_not_paused(server))
             }
             Action::Propose { server, command } => self.check_proposal(*server, command),
             Action::ClientWrite { server, .. }
@@ -297,7 +298,7 @@ impl World {
     fn require_up(&self, id: u64) -> Result<&Server, SimError> {
         let server = self.server_with_id(id)?;
         if server.node.is_none() {
-            return Err(SimError::new(ErrorCode::ServerCrashed, format!("S{id} is crashed; restart it first")));
+            return Err(reasons::server_crashed(id));
         }
         Ok(server)
     }
@@ -305,11 +306,10 @@ impl World {
     fn require_running(&self, id: u64) -> Result<&Server, SimError> {
         let server = self.require_up(id)?;
         if server.is_paused {
-            return Err(SimError::new(ErrorCode::Refused, format!("S{id} is paused; resume it first")));
+            return Err(reasons::server_paused(id));
         }
         if !server.is_responsive() {
-            let message = format!("S{id} does nothing but take a snapshot; wait until it is taken");
-            return Err(SimError::new(ErrorCode::Refused, message));
+            return Err(reasons::blocked_by_snapshot(id));
         }
         Ok(server)
     }
@@ -317,24 +317,29 @@ impl World {
     fn check_restart(&self, server: &Server) -> Result<(), SimError> {
         let id = server.id();
         if server.node.is_some() {
-            return Err(SimError::new(ErrorCode::ServerRunning, format!("S{id} is not crashed")));
+            return Err(reasons::server_not_crashed(id));
         }
-        let refused = |error| SimError::new(ErrorCode::Refused, format!("S{id} does not start: {error}"));
+        let refused = |error| reasons::cannot_start(id, error);
         server.boot(self.options, self.rules.raft, self.seed).map(drop).map_err(refused)
     }
 
     fn check_snapshot(&self, id: u64) -> Result<(), SimError> {
         let server = self.require_running(id)?;
-        let refused = |reason: String| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {reason}")));
         if let Some(index) = server.snapshot_begun() {
-            return refused(format!("it is taking a snapshot up to {index} already"));
+            return Err(reasons::snapshot_in_progress(id, index));
         }
         if !server.node().is_some_and(knows_cluster) {
-            return refused("it does not know yet who belongs to the cluster".into());
+            return Err(reasons::unknown_membership(id));
         }
         // Try it on a copy, so that the rules stay in raft-core.
         let refusal = server.node.clone().and_then(|mut node| node.compact(node.last_applied(), Vec::new()).err());
-        refusal.map_or(Ok(()), |error| refused(error.to_string()))
+        match refusal {
+            None => Ok(()),
+            Some(raft_core::CompactError::AlreadyCompacted { last_included_index }) => {
+                Err(reasons::already_compacted(id, last_included_index))
+            }
+            Some(error) => Err(reasons::request_refused(id, error)),
+        }
     }
 
     fn check_proposal(&self, id: u64, command: &str) -> Result<(), SimError> {
@@ -342,6 +347,13 @@ impl World {
         let server = self.require_running(id)?;
         // Try it on a copy, so that the rules stay in raft-core.
         let refusal = server.node.clone().and_then(|mut node| node.propose(command.into()).err());
-        refusal.map_or(Ok(()), |error| Err(SimError::new(ErrorCode::Refused, format!("S{id}: {error}"))))
+        match refusal {
+            None => Ok(()),
+            Some(raft_core::ProposeError::NotLeader { leader_hint: None }) => Err(reasons::not_leader(id)),
+            Some(raft_core::ProposeError::NotLeader { leader_hint: Some(leader) }) => {
+                Err(reasons::other_leader(id, leader))
+            }
+            Some(error) => Err(reasons::request_refused(id, error)),
+        }
     }
 }

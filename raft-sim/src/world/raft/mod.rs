@@ -25,10 +25,11 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, LogIndex, Node, NodeId, Options, QuorumRule, Ready, SharedVec, Term};
 
-use crate::base::error::{ErrorCode, SimError};
+use crate::base::error::SimError;
 use crate::base::hash::PortableHasher;
 use crate::base::limits::MAX_VIOLATIONS;
 use crate::base::random::Streams;
+use crate::base::reasons;
 use crate::base::time::Time;
 use crate::check::consistency::History;
 use crate::check::invariants::{Checker, Violation};
@@ -125,8 +126,7 @@ impl World {
         let seed = config.seed.unwrap_or_default();
         config.validate()?;
         if !config.design.is_raft() {
-            let message = format!("this world is of Raft; the design {} has one of its own", config.design.name());
-            return Err(SimError::new(ErrorCode::UnsupportedByDesign, message).at("design").at("cluster"));
+            return Err(reasons::needs_baseline_world(config.design.name()).at("design").at("cluster"));
         }
         let options = config.options();
         let rules = config.rules();

@@ -4,6 +4,8 @@ use raft_sim::{Condition, RuleName, Timeline, World};
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::boundary::EngineFailure;
+
 /// How a run up to a condition ended.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
@@ -34,6 +36,10 @@ pub(crate) struct BranchView {
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct ExpectationView {
+    /// Why the line could not run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    failure: Option<EngineFailure>,
     /// The expectation in English, or the reason why its script step failed.
     text: String,
     /// The expected condition, or `null` if the script step itself failed.
@@ -87,6 +93,7 @@ pub(crate) fn expectations(world: &World) -> Vec<ExpectationView> {
         Some(ExpectationView {
             text,
             condition,
+            failure: result.and_then(|result| result.problem.as_deref()).map(EngineFailure::of_message),
             result: result.map_or("pending", |result| if result.held { "held" } else { "failed" }),
             step: result.map(|result| result.step),
         })

@@ -81,7 +81,7 @@ export const author = {
     `Runs for ${ms(timeMs)}.${claims.all === 0 ? '' : ` Assertions passed: ${claims.held} of ${n(claims.all)}.`}`,
   endless: 'The script is too long to check to its end.',
   goesWrong: 'The run does not match the script:',
-  trouble: ({ text }: RunFailure): string => text,
+  trouble: ({ failure }: RunFailure): string => failure.message,
   otherwise:
     'The replay ends differently from your run, because several events share one microsecond. Check the preview.',
   refused: 'The scenario cannot run:',
@@ -113,7 +113,7 @@ export const author = {
   mistakesLabel: 'Errors',
   place: (line: number, path: string): string =>
     [line === 0 ? '' : `line ${line}`, path].filter((part) => part !== '').join(' · '),
-  wrong: (wrong: Wrong): string | null => wrongInWords(wrong),
+  wrong: (wrong: Wrong): string => wrongInWords(wrong),
   saysRecording: 'Recording. Each action becomes a step.',
   saysStopped: (steps: number): string => `Created a scenario with ${plural(steps, 'step')}.`,
   saysMistakes: (count: number): string => (count === 0 ? 'No errors.' : `${plural(count, 'error')} in the JSON.`),
@@ -184,7 +184,7 @@ function inWords(condition: Condition): string | null {
   }
 }
 
-function wrongInWords(wrong: Wrong): string | null {
+function wrongInWords(wrong: Wrong): string {
   switch (wrong.kind) {
     case 'json':
       return 'invalid JSON syntax';
@@ -210,6 +210,6 @@ function wrongInWords(wrong: Wrong): string | null {
     case 'shape':
       return 'does not match any allowed form';
     case 'engine':
-      return null;
+      return wrong.failure.message;
   }
 }

@@ -110,8 +110,6 @@ export const history = {
     tryNil:
       'A read of nil counts as “the key is unset” here. For the reading of Knossos, tick “nil matches any value”.',
     noOperations: 'it has no client operations',
-    /** The reader's own sentence, which is in English. */
-    warning: (text: string): string => text,
     warnings: (warnings: number): string => count(warnings, 'warning'),
     chartLabel: 'Client operations in the file. The arrow keys move between them, and plus and minus zoom.',
     hint: 'Point at an operation or use the arrow keys to see its lines in the file.',

@@ -1,5 +1,4 @@
 import type { Bound } from '../../model/explorer.js';
-import { contradiction } from '../../model/found-run.js';
 import type { Style } from '../../model/index.js';
 import { decimal } from '../numbers.js';
 
@@ -15,8 +14,6 @@ export const lab = {
   rulesNamed: (names: string[]): string => (names.length === 0 ? 'all on' : `all on except ${names.join('; ')}`),
   wholeNumber: 'Enter a whole number, 0 or more.',
   oneAtLeast: 'Enter 1 or more.',
-  /** The worker's message about a rejected field. `null`: there is no translation. */
-  refused: (message: string): string | null => message,
   failed: (why: string): string => `Failed: ${why}`,
   open: 'Open in Sandbox',
   openHint: 'Open this run in the Sandbox. Your own run is kept.',
@@ -26,8 +23,8 @@ export const lab = {
   moreSteps: (count: number): string => `and ${counted(count, 'more step')}`,
   /** An invariant's statement. The engine supplies the English one. */
   statement: (_id: string, english: string): string => english,
-  /** A trial's failure message, without the name of the invariant. */
-  problem: contradiction,
+  /** Why a trial failed that has no diagnosis. */
+  problem: (text: string, _property: string): string => text,
 };
 
 /** Strings of the chaos panel. */

@@ -81,10 +81,10 @@ export const author: AuthorWords = {
     `时长 ${ms(timeMs)}。${claims.all === 0 ? '' : `断言通过 ${n(claims.held)} / ${n(claims.all)}。`}`,
   endless: '脚本过长，未检查到末尾。',
   goesWrong: '运行结果与脚本不符：',
-  trouble: ({ text, claim, invariant }) => {
+  trouble: ({ failure, claim, invariant }) => {
     if (claim) return `不成立：${chineseCondition(claim)}`;
     if (invariant) return `违反了${INVARIANTS[invariant] ?? invariant}`;
-    return chineseError({ code: '', message: text });
+    return chineseError(failure);
   },
   otherwise: '有多个事件发生在同一微秒，重放结果与原运行不同。请通过预览确认。',
   refused: '场景无法运行：',
@@ -133,7 +133,7 @@ export const author: AuthorWords = {
   },
 };
 
-function wrongInWords(wrong: Wrong): string | null {
+function wrongInWords(wrong: Wrong): string {
   switch (wrong.kind) {
     case 'json':
       return 'JSON 语法错误';
@@ -159,6 +159,6 @@ function wrongInWords(wrong: Wrong): string | null {
     case 'shape':
       return '不符合任何一种允许的形式';
     case 'engine':
-      return null;
+      return chineseError(wrong.failure);
   }
 }

@@ -163,8 +163,8 @@ export const zh: Strings = {
   invariantName: (id: string, name: string): string => INVARIANTS[id] ?? name,
   claims: (held: number, all: number): string => `${all} 项检查中已通过 ${held} 项`,
   expectation: { pending: '尚未检查', held: '通过', failed: '未通过' },
-  claim: ({ condition, text }) =>
-    condition === null ? `执行失败：${chineseError({ code: '', message: text })}` : chineseCondition(condition),
+  claim: ({ condition, failure, text }) =>
+    condition ? chineseCondition(condition) : `执行失败：${failure ? chineseError(failure) : text}`,
   error: chineseError,
 
   // ------------------------------------------------------------ from run to run

@@ -1,44 +1,8 @@
 import type { PanelWords } from '../index.js';
 import { decimal } from '../numbers.js';
-import { first, type Phrase, UNKNOWN } from '../phrases.js';
 import { STATEMENTS } from './statements.js';
 
 const number = (value: number): string => decimal(value);
-
-/** The worker's reasons for rejecting a field. */
-const REFUSALS: readonly Phrase[] = [
-  [/^must be an integer from (\d+) to (\d+)/, (min, max) => `须为 ${min} 到 ${max} 的整数`],
-  [
-    /^(\d+) to (\d+) servers can be explored, spares included/,
-    (min, max) => `可探索 ${min} 到 ${max} 个节点（含备用节点）`,
-  ],
-  [/^at most (\d+) can be counted/, (most) => `最多 ${most} 次`],
-  [/^at most (\d+) make sense/, (most) => `超过 ${most} 没有意义`],
-  [/^at most (\d+) states are kept/, (most) => `最多保存 ${most} 个状态`],
-  [/^one sweep has at most (\d+) trials/, (most) => `一轮测试最多 ${most} 次试验`],
-  [/^only rules of Raft itself decide/, () => '这里只能关闭 Raft 协议本身的规则'],
-];
-
-/** Why a trial failed. A violated invariant is described by its statement; the opened run has the details. */
-const PROBLEMS: readonly Phrase[] = [
-  [/\((I\d+)\) does not hold: /, (id) => STATEMENTS[id ?? ''] ?? UNKNOWN],
-  [/^no leader within ten election timeouts after/, () => '故障恢复后，十个选举超时内仍未选出 Leader'],
-  [/^the logs are not equal ten election timeouts/, () => '写入成功后过了十个选举超时，日志仍不一致'],
-  [/^no write succeeds within ten election timeouts$/, () => '十个选举超时之内没有一次写入成功'],
-  [/^S(\d+) lacks (.+), which was acknowledged$/, (id, command) => `S${id} 缺少已确认的 ${command}`],
-  [
-    /^S(\d+) has (.+), which was said to have failed$/,
-    (id, command) => `S${id} 有 ${command}，但客户端收到的结果是失败`,
-  ],
-  [/^more than one member leads/, () => '日志全都一致后过了十个选举超时，仍有多个 Leader'],
-  [/^the configuration is still joint/, () => '写入成功后过了十个选举超时，配置仍是联合配置'],
-  [/^a client has no answer/, () => '日志全都一致后过了十个选举超时，仍有客户端没有得到响应'],
-  [/^what clients saw is not ([^:]+): /, (level) => `客户端历史不满足一致性级别 ${level}`],
-  [
-    /^S(\d+), leader of term (\d+), does not stay/,
-    (id, term) => `任期 ${term} 的 Leader S${id} 与多数派连通，却失去了 Leader 身份`,
-  ],
-];
 
 /** Strings that the chaos and explorer panels share. */
 export const lab: PanelWords['lab'] = {
@@ -48,7 +12,6 @@ export const lab: PanelWords['lab'] = {
   rulesNamed: (names) => (names.length === 0 ? '全部开启' : `已关闭 ${names.join('；')}`),
   wholeNumber: '请输入非负整数。',
   oneAtLeast: '至少为 1。',
-  refused: (message: string): string | null => first(REFUSALS, message),
   failed: (why) => `执行失败：${why}`,
   open: '在沙盒中打开',
   openHint: '在沙盒中打开这次运行，你当前的运行会保留',
@@ -57,7 +20,7 @@ export const lab: PanelWords['lab'] = {
   saveJson: '保存 JSON',
   moreSteps: (count: number): string => `还有 ${number(count)} 步`,
   statement: (id, english) => STATEMENTS[id] ?? english,
-  problem: (text) => first(PROBLEMS, text) ?? text,
+  problem: (text, property) => STATEMENTS[property] ?? `该试验未通过检查（${text}）`,
 };
 
 /** Strings of the chaos panel. */

@@ -244,8 +244,7 @@ export class AuthorView extends PanelView {
 
   #describe({ line, path, wrong }: Problem): TemplateResult {
     const words = this.#words;
-    const own = words.wrong(wrong) ?? (wrong.kind === 'engine' ? this.t.lab.refused(wrong.message) : null);
-    return html`<b>${words.place(line, path)}</b>: <span lang=${own === null ? 'en' : nothing}>${own ?? (wrong.kind === 'engine' ? wrong.message : '')}</span>`;
+    return html`<b>${words.place(line, path)}</b>: ${words.wrong(wrong)}`;
   }
 
   #goTo({ from }: Problem): void {

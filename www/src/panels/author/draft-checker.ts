@@ -1,3 +1,4 @@
+import { failureOf } from '../../engine/error.js';
 import { RaftError } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en/author.js';
 import type { PanelStrings } from '../../i18n/index.js';
@@ -210,12 +211,11 @@ export class DraftChecker {
   }
 
   #describe({ path, wrong }: Problem): string {
-    const text = this.#words.wrong(wrong) ?? (wrong.kind === 'engine' ? wrong.message : '');
+    const text = this.#words.wrong(wrong);
     return path === '' ? text : `${path}: ${text}`;
   }
 
   #refusal(error: unknown): Problem {
-    const message = error instanceof Error ? error.message : String(error);
-    return { path: '', line: 0, from: 0, to: 0, wrong: { kind: 'engine', message } };
+    return { path: '', line: 0, from: 0, to: 0, wrong: { kind: 'engine', failure: failureOf(error) } };
   }
 }

@@ -62,17 +62,14 @@ function play(cluster: Cluster, lines: number): Times {
 /** The failures of a run, each with its assertion or invariant. */
 function failuresOf(cluster: Cluster): RunFailure[] {
   const failed = cluster.expectations().filter(({ result }) => result === 'failed');
-  const violations = cluster.violations();
-  return cluster.problems().map((text) => {
-    const violation = violations.find((one) => one.text === text);
-    if (violation) return { text, invariant: violation.invariant };
+  return cluster.failures().map((failure) => {
+    const { line, invariant } = failure.details;
+    if (invariant) return { failure, invariant };
     // Failed lines are reported in script order.
-    const claim = LINE.test(text) ? failed.shift()?.condition : null;
-    return claim ? { text, claim } : { text };
+    const claim = line === undefined ? null : failed.shift()?.condition;
+    return claim ? { failure, claim } : { failure };
   });
 }
-
-const LINE = /^line \d+: /;
 
 /** A link to the start of a scenario, as the hash of an address. */
 export async function linkTo(scenario: Scenario): Promise<string> {

@@ -199,7 +199,10 @@ test('a rehearsal says when each line is done and what goes wrong', async () => 
   expect(result.times.map((time) => typeof time)).toEqual(['number', 'number', 'number', 'object', 'object']);
   expect(result.claims).toEqual({ held: 0, all: expect.any(Number) });
   const problems = result.problems;
-  expect(problems.map(({ text, claim }) => [/^line \d+/.test(text), claim?.type])).toContainEqual([true, 'leader']);
+  expect(problems.map(({ failure, claim }) => [/^line \d+/.test(failure.message), claim?.type])).toContainEqual([
+    true,
+    'leader',
+  ]);
   expect(problems.map(zh.trouble).join()).not.toMatch(/line|leads|time/);
   const again = await Cluster.fromLink(await linkTo(scenario));
   expect(again.scenario().script).toHaveLength(5);

@@ -111,7 +111,7 @@ test('what only the engine knows is told at the path that it names', async () =>
   const error = await Cluster.fromScenario(text).catch((error: unknown) => error);
   const { path, line, from, to, wrong } = engineError(error, text);
   expect([path, line, text.slice(from, to)]).toEqual(['script[1].do.server', 8, '"server"']);
-  expect(wrong).toEqual({ kind: 'engine', message: 'there is no server 9; they are 1 to 3' });
+  expect(wrong).toMatchObject({ kind: 'engine', failure: { message: 'there is no server 9; they are 1 to 3' } });
 });
 
 test('every built-in scenario is free of mistakes', async () => {

@@ -1,7 +1,7 @@
 import { type OutputUnit, type Schema, Validator } from '@cfworker/json-schema';
 import stripJsonComments from 'strip-json-comments';
 import schema from '../../../../schemas/scenario.schema.json';
-import { RaftError } from '../../engine.js';
+import { failureOf, withoutPlace } from '../../engine/error.js';
 import type { Problem, Wrong } from '../../model/scenario-problem.js';
 import { discriminating } from './discriminated-schema.js';
 import { MAX_SCENARIO } from './draft.js';
@@ -86,10 +86,9 @@ function isTold(path: Path, found: readonly Found[]): boolean {
 
 /** Locates an error of the engine in the text. */
 export function engineError(error: unknown, text: string): Problem {
-  const message = error instanceof Error ? error.message : String(error);
-  const { path = '' } = (error instanceof RaftError ? (error.details ?? {}) : {}) as { path?: string };
-  const rest = path !== '' && message.startsWith(path) ? message.slice(path.length).replace(/^:?\s+/, '') : message;
-  return at(new Places(withoutComments(text)), pathIn(path), { kind: 'engine', message: rest });
+  const failure = failureOf(error);
+  const path = pathIn(Object(failure.details).path ?? '');
+  return at(new Places(withoutComments(text)), path, { kind: 'engine', failure: withoutPlace(failure) });
 }
 
 function at(places: Places, path: Path, wrong: Wrong): Problem {

@@ -2,8 +2,8 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { decimal } from '../../i18n/numbers.js';
 import type { ChaosForm, Trial } from '../../model/chaos.js';
 import { RESULTS, type Result, resultOf } from '../../model/diagnosis.js';
-import { invariantNamed } from '../../model/found-run.js';
 import type { Dials, Failure, RuleName, ShrinkProgress, ShrunkFailure, Style, SweepResult } from '../../model/index.js';
+import { INVARIANTS } from '../../model/invariants.js';
 import {
   checkField,
   choiceField,
@@ -250,14 +250,14 @@ export class ChaosView extends PanelView {
     const words = t.chaos;
     const small = shrunk.get(keyOf(trial));
     const shown = small ?? trial;
-    const { diagnosis, problem = '' } = shown;
+    const { diagnosis, problem = '', property = '' } = shown;
     const shrink = () => {
       this.emit('chaos', { do: 'shrink', trial });
       this.#focusRow();
     };
     return html`<section class="found ${diagnosis ? resultOf(diagnosis) : ''}" aria-label=${words.found(trial.seed)}>
       <h3>${words.found(trial.seed)} · ${failureTitle(shown, t)}</h3>
-      ${diagnosis ? trialVerdict(diagnosis, { t, home: this.#home() }) : html`<p>${t.lab.problem(problem)}</p>`}
+      ${diagnosis ? trialVerdict(diagnosis, { t, home: this.#home() }) : html`<p>${t.lab.problem(problem, property)}</p>`}
       ${shrinking === null ? nothing : this.#shrinking(shrinking)}
       ${small ? this.#small(small) : nothing}
       ${small || shrinking ? nothing : html`<button type="button" class="primary" data-do="shrink-chosen" @click=${shrink}>${words.shrinkChosen}</button>`}
@@ -308,11 +308,11 @@ export class ChaosView extends PanelView {
 
 /** What went wrong. Without a diagnosis, the name of the property that failed. */
 export function failureTitle(
-  { diagnosis, property = '', problem = '' }: Pick<SweepResult, 'diagnosis' | 'property' | 'problem'>,
+  { diagnosis, property = '' }: Pick<SweepResult, 'diagnosis' | 'property'>,
   t: PanelHost['t'],
 ): string {
   if (diagnosis) return symptomTitle(diagnosis.symptom, t);
-  const named = invariantNamed(problem);
+  const named = INVARIANTS.find(([id]) => id === property)?.[1] ?? null;
   const name = named === null ? (t.chaos.property[property] ?? property) : t.invariantName(property, named);
   return /^[A-Z]\d+$/.test(property) ? `${name} (${property})` : name;
 }

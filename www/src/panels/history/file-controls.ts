@@ -26,7 +26,7 @@ export function fileHeader(
   t: PanelStrings,
 ): TemplateResult {
   const words = t.history.file;
-  const { format, model, initial, warnings } = file.history;
+  const { format, model, initial, warningReasons: warnings } = file.history;
   const onInitial = ({ target }: Event) =>
     dispatch(root, 'historyFile', { ...file, initial: (target as HTMLInputElement).value });
   const onNil = ({ target }: Event) =>
@@ -48,7 +48,7 @@ export function fileHeader(
       ${
         warnings.length === 0
           ? nothing
-          : html`<details><summary>${words.warnings(warnings.length)}</summary><ul>${warnings.map((warning) => html`<li>${words.warning(warning)}</li>`)}</ul></details>`
+          : html`<details><summary>${words.warnings(warnings.length)}</summary><ul>${warnings.map((warning) => html`<li>${t.error(warning)}</li>`)}</ul></details>`
       }
     </div>`;
 }

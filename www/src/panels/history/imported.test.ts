@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { chineseError } from '../../i18n/zh/errors.js';
-import { history as chinese } from '../../i18n/zh/history.js';
 import { detectKind } from '../../state/file-kind.js';
 import { Workshop } from '../../workshop.js';
 import { ImportedHistory, initialOption } from './imported.js';
@@ -69,14 +68,14 @@ test('a violation names the option that explains it, and the option is taken', a
 });
 
 test('what the reader skips or refuses is said in Chinese too', async () => {
-  const { warnings } = await workshop.readHistory(`
+  const { warningReasons: warnings } = await workshop.readHistory(`
     {:process 0 :type :invoke :f :write :time 9 :shard 1} {:process 0 :type :ok :f :write :time 9}
     {:process 1 :type :invoke :f :read :time 1} {:process 1 :type :ok :f :read :time 2}
     {:process 1 :type :invoke :f :read} {:process 1 :type :info :f :crash}
     {:process :disk-nemesis :type :invoke :f :fill}`);
   expect(warnings.length).toBe(5);
-  for (const warning of warnings) expect(chinese.file.warning(warning)).toMatch(/\p{Script=Han}/u);
+  for (const warning of warnings) expect(chineseError({ ...warning, message: '' })).toMatch(/第 \d 行|已跳过/);
   const refusal = (text: string) => workshop.readHistory(text).then(() => '', chineseError);
-  expect(await refusal('{:process 0 :type :invoke :value [[:append 1 1]]}')).toContain('第 1 行：不支持事务');
+  expect(await refusal('{:process 0 :type :invoke :value [[:append 1 1]]}')).toContain('第 1 行：:value：不支持事务');
   expect(await refusal('about 0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1')).toContain('第 2 行：这个事件没有日志前缀');
 });

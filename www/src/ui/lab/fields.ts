@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import type { RuleName } from '../../model/index.js';
+import type { Failure, RuleName } from '../../model/index.js';
 
 /** A validation error and its field. */
 export interface Refusal {
   field: string;
-  /** The worker's message in English, or the key of one of the form's own messages. */
-  message: string | { own: 'wholeNumber' | 'oneAtLeast' };
+  /** The worker's error, or the key of one of the form's own messages. */
+  message: Failure | { own: 'wholeNumber' | 'oneAtLeast' };
 }
 
 export interface FormHost {
@@ -99,6 +99,5 @@ export function runButtons(t: PanelStrings, name: string, busy: boolean, cancel:
 
 /** The error message below a field. */
 export function refusalText(t: PanelStrings, key: string, { message }: Refusal): TemplateResult {
-  const own = typeof message === 'string' ? t.lab.refused(message) : t.lab[message.own];
-  return html`<p class="problem" id="${key}-error" lang=${own === null ? 'en' : nothing}>${own ?? (message as string)}</p>`;
+  return html`<p class="problem" id="${key}-error">${'own' in message ? t.lab[message.own] : t.error(message)}</p>`;
 }

@@ -1,7 +1,6 @@
 // Numbers and sentences of the laboratories.
 
 import { expect, test } from 'vitest';
-import { contradiction, invariantNamed } from '../../model/found-run.js';
 import { memory, pace, wholeNumber } from './format.js';
 
 test.each([
@@ -26,12 +25,4 @@ test('only whole numbers from 0 on are numbers of a form', () => {
   for (const text of ['', ' ', '-1', '1.5', '1e3', 'ten', '0x10', '99999999999999999999']) {
     expect(wholeNumber(text), text).toBeNull();
   }
-});
-
-test('a sentence of the checker is taken apart, any other stays whole', () => {
-  const sentence = 'Commit What Is Durable (I8) does not hold: S2 committed entry 1; only 1 hold it on disk: S2';
-  expect(invariantNamed(sentence)).toBe('Commit What Is Durable');
-  expect(contradiction(sentence)).toBe('S2 committed entry 1; only 1 hold it on disk: S2');
-  expect(invariantNamed('no write succeeds within ten election timeouts')).toBeNull();
-  expect(contradiction('no write succeeds')).toBe('no write succeeds');
 });

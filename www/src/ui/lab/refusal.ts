@@ -1,3 +1,4 @@
+import { type Failure, failureOf, withoutPlace } from '../../engine/error.js';
 import { RaftError } from '../../engine.js';
 import type { Refusal } from './fields.js';
 
@@ -10,20 +11,14 @@ export function refusalOf(error: unknown, fieldAt: FieldAt): Refusal | null {
   const path = (error.details as { path?: unknown } | undefined)?.path;
   if (typeof path !== 'string') return null;
   const field = fieldAt(path.replace(/^(config|options)\./, ''));
-  return field === null ? null : { field, message: withoutPath(error.message, path) };
-}
-
-/** The message appears at its field, so the path is removed. */
-function withoutPath(message: string, path: string): string {
-  const rest = message.startsWith(path) ? message.slice(path.length) : message;
-  return rest.replace(/^:?\s+/, '');
+  return field === null ? null : { field, message: withoutPlace(failureOf(error)) };
 }
 
 /** A validation error that is found before the worker is called. */
 export class FormError extends Error {
   readonly refusal: Refusal;
 
-  constructor(field: string, own: Exclude<Refusal['message'], string>['own']) {
+  constructor(field: string, own: Exclude<Refusal['message'], Failure>['own']) {
     super(own);
     this.refusal = { field, message: { own } };
   }

@@ -5,13 +5,13 @@
 
 use std::borrow::Cow;
 
-use super::super::history::invalid;
 use super::super::jsonl::in_line;
 use super::event::Event;
 use super::form::{Form, LARGE_SEQUENCE, MAX_ITEMS, MAX_NESTING};
 use super::pairing::Pairing;
 use crate::base::error::SimError;
 use crate::base::limits::MAX_HISTORY_DEPTH;
+use crate::base::reasons;
 
 /// Reads a sequence of maps, or one vector or list of maps.
 pub(super) fn read(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
@@ -66,19 +66,19 @@ impl<'a> Reader<'a> {
         match self.peek_past_tags()? {
             Some(b'{') => {}
             None if end.is_none() => return Ok(None),
-            None => return Err(truncated()),
+            None => return Err(reasons::truncated_form()),
             next if next == end => {
                 self.advance(1);
-                return self.peek(0)?.map_or(Ok(None), |_| Err(invalid("nothing may follow the vector")));
+                return self.peek(0)?.map_or(Ok(None), |_| Err(reasons::text_after_vector()));
             }
-            Some(_) => return Err(invalid("a map is needed here: {:process …, :type …, :f …, :value …}")),
+            Some(_) => return Err(reasons::needs_map("{:process …, :type …, :f …, :value …}")),
         }
         let mut event = Event::new(self.line);
         self.advance(1);
         while !self.close(b'}', 1)? {
             let name = self.form(1, 0)?;
             if self.close(b'}', 1)? {
-                return Err(odd_map());
+                return Err(reasons::odd_map());
             }
             let value = self.form(1, MAX_NESTING)?;
             match name {
@@ -93,19 +93,19 @@ impl<'a> Reader<'a> {
     /// Reads one form. The items of sequences are stored `keep` levels deep.
     fn form(&mut self, depth: usize, keep: usize) -> Result<Form<'a>, SimError> {
         if depth > MAX_HISTORY_DEPTH {
-            return Err(invalid(format!("nested more than {MAX_HISTORY_DEPTH} deep")));
+            return Err(reasons::nested_too_deep(MAX_HISTORY_DEPTH));
         }
-        match self.peek(depth)?.ok_or_else(truncated)? {
+        match self.peek(depth)?.ok_or_else(reasons::truncated_form)? {
             b'[' => self.sequence(b']', depth, keep),
             b'(' => self.sequence(b')', depth, keep),
             b'{' => match self.items(b'}', depth, 0, drop)? % 2 {
                 0 => Ok(Form::Other("a map")),
-                _ => Err(odd_map()),
+                _ => Err(reasons::odd_map()),
             },
             b'"' => Ok(unescape(self.quoted()?).map_or(Form::Other("a string with an invalid escape"), Form::String)),
             b'#' => self.dispatch(depth, keep),
             b'\\' => {
-                let first = self.rest[1..].chars().next().ok_or_else(truncated)?;
+                let first = self.rest[1..].chars().next().ok_or_else(reasons::truncated_form)?;
                 self.advance(1 + first.len_utf8());
                 self.token();
                 Ok(Form::Other("a character"))
@@ -116,7 +116,7 @@ impl<'a> Reader<'a> {
                 self.form(depth + 1, 0)?;
                 self.form(depth + 1, keep)
             }
-            other @ (b']' | b')' | b'}') => Err(invalid(format!("unmatched {}", char::from(other)))),
+            other @ (b']' | b')' | b'}') => Err(reasons::unmatched_bracket(char::from(other))),
             _ => Ok(atom(self.token())),
         }
     }
@@ -164,7 +164,7 @@ impl<'a> Reader<'a> {
         let mut at = 1;
         loop {
             match self.rest.as_bytes().get(at) {
-                None => return Err(invalid("the string that begins here is not closed")),
+                None => return Err(reasons::unclosed_string()),
                 Some(b'"') => return Ok(&self.advance(at + 1)[1..at]),
                 Some(b'\\') => at += 2,
                 Some(_) => at += 1,
@@ -181,7 +181,7 @@ impl<'a> Reader<'a> {
 
     /// Consumes the bracket `end` if it comes next.
     fn close(&mut self, end: u8, depth: usize) -> Result<bool, SimError> {
-        let is_end = self.peek(depth)?.ok_or_else(truncated)? == end;
+        let is_end = self.peek(depth)?.ok_or_else(reasons::truncated_form)? == end;
         if is_end {
             self.advance(1);
         }
@@ -269,12 +269,4 @@ fn unescape(escaped: &str) -> Option<Cow<'_, str>> {
     }
     units.extend(rest.encode_utf16());
     String::from_utf16(&units).ok().map(Cow::Owned)
-}
-
-fn truncated() -> SimError {
-    invalid("the input ends in the middle of a form")
-}
-
-fn odd_map() -> SimError {
-    invalid("a map needs a value for each key")
 }

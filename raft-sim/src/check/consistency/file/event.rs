@@ -4,16 +4,13 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::super::history::{Act, check_length, invalid};
+use super::super::history::{Act, check_length};
 use super::super::value::Value;
 use super::form::{Form, LARGE_SEQUENCE};
-use crate::base::error::SimError;
-use crate::base::suggest::did_you_mean;
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::reasons;
 
 const FUNCTIONS: [&str; 7] = ["read", "write", "cas", "get", "put", "append", "delete"];
-const SUPPORTED: &str = "supported are registers (:read, :write, :cas) and key-value stores (:get, :put, :append, :cas, \
-                         :delete) whose values are integers, strings, booleans or nil";
-const TRANSACTIONS: &str = "transactions are not supported (Elle checks them)";
 /// Jepsen's and Maelstrom's other workloads, by their `:f`.
 const UNSUPPORTED: [(&str, &[&str]); 10] = [
     ("transaction", &["txn"]),
@@ -75,14 +72,14 @@ impl<'a> Event<'a> {
             "mismatch" => &mut self.mismatch,
             name if value == Form::Nil || DIAGNOSTIC_FIELDS.contains(&name) => return Ok(()),
             _ if self.others.len() == MAX_OTHER_FIELDS => {
-                return Err(invalid(format!("an event has at most {MAX_OTHER_FIELDS} extra fields")));
+                return Err(reasons::too_many_fields(MAX_OTHER_FIELDS));
             }
             _ => {
                 self.others.push((name, value));
                 return Ok(());
             }
         };
-        field.replace(value).map_or(Ok(()), |_| Err(invalid(format!("the field {name:?} is there twice"))))
+        field.replace(value).map_or(Ok(()), |_| Err(reasons::duplicate_field(name)))
     }
 
     pub(super) fn is_nemesis(&self) -> bool {
@@ -94,7 +91,7 @@ impl<'a> Event<'a> {
         let is_transaction =
             |value: &Form<'_>| value.is_transaction() || (self.f.is_none() && *value == LARGE_SEQUENCE);
         if self.value.as_ref().is_some_and(is_transaction) && self.f.as_ref().and_then(Form::name) != Some("txn") {
-            return Err(invalid(format!("{TRANSACTIONS}; {SUPPORTED}")).at(":value"));
+            return Err(reasons::transactions_unsupported().at(":value"));
         }
         let name = required_name(self.f.as_ref(), ":f")?;
         match FUNCTIONS.into_iter().find(|known| *known == name) {
@@ -102,12 +99,11 @@ impl<'a> Event<'a> {
             Some("put") => Ok("write"),
             Some(known) => Ok(known),
             None => {
-                let shown = Value::from(name);
-                let message = match UNSUPPORTED.iter().find(|(_, names)| names.contains(&name)) {
-                    Some((workload, _)) => format!("the {workload} workload ({shown}) is not supported; {SUPPORTED}"),
-                    None => format!("{shown} is not supported; {SUPPORTED}{}", did_you_mean(name, &FUNCTIONS)),
+                let error = match UNSUPPORTED.iter().find(|(_, names)| names.contains(&name)) {
+                    Some((workload, _)) => reasons::workload_unsupported(workload, name),
+                    None => reasons::function_unsupported(name).suggesting(name, &FUNCTIONS),
                 };
-                Err(invalid(message).at(":f"))
+                Err(error.at(":f"))
             }
         }
     }
@@ -129,7 +125,7 @@ impl<'a> Event<'a> {
             _ => (None, value.clone()),
         };
         let key = match (present(self.key.as_ref()), paired) {
-            (Some(key), Some(paired)) if key != paired => return Err(unsupported_value("a list").at(":value")),
+            (Some(key), Some(paired)) if key != paired => return Err(reasons::value_unsupported("a list").at(":value")),
             (Some(key), _) => Some(atoms.key(key).map_err(|error| error.at(":key"))?),
             (None, Some(key)) => Some(atoms.key(key).map_err(|error| error.at(":value"))?),
             (None, None) => None,
@@ -150,10 +146,8 @@ impl<'a> Event<'a> {
         match (present(self.swapped.as_ref()), self.others.iter().find(is_failure)) {
             _ if self.is_mismatch() => Ok(false),
             (Some(Form::Bool(swapped)), _) => Ok(*swapped),
-            (Some(_), _) => Err(invalid("true or false is needed here").at(":swapped")),
-            (None, Some((name, _))) => {
-                Err(not_understood(name, "mark a cas that found another value with :swapped false"))
-            }
+            (Some(_), _) => Err(reasons::needs_swapped().at(":swapped")),
+            (None, Some((name, _))) => Err(reasons::misplaced_outcome().at(format!(":{name}"))),
             (None, None) => Ok(true),
         }
     }
@@ -165,14 +159,14 @@ impl<'a> Event<'a> {
 
     /// For an event that needs a value and has none: refuses it if the value seems to be elsewhere.
     pub(super) fn refuse_value_elsewhere(&self, function: &str) -> Result<(), SimError> {
-        let remedy = "put what is read or written in :value";
-        self.refuse(&VALUE_FIELDS, remedy)?;
-        if function == "read" { Ok(()) } else { self.refuse(&ARGUMENT_FIELDS, remedy) }
+        let error = reasons::misplaced_value;
+        self.refuse(&VALUE_FIELDS, error)?;
+        if function == "read" { Ok(()) } else { self.refuse(&ARGUMENT_FIELDS, error) }
     }
 
-    fn refuse(&self, fields: &[&str], remedy: &str) -> Result<(), SimError> {
+    fn refuse(&self, fields: &[&str], error: fn() -> SimError) -> Result<(), SimError> {
         let found = self.others.iter().find(|(name, _)| fields.contains(&&**name));
-        found.map_or(Ok(()), |(name, _)| Err(not_understood(name, remedy)))
+        found.map_or(Ok(()), |(name, _)| Err(error().at(format!(":{name}"))))
     }
 }
 
@@ -193,13 +187,13 @@ impl Atoms {
             ("delete", _) => Act::Delete,
             ("append", _) => match self.value(value)? {
                 Value::Text(piece) => Act::Append(piece),
-                Value::Null => return Err(invalid("the text to append is needed here")),
+                Value::Null => return Err(reasons::needs_appended_text()),
                 other => Act::Append(other.to_json().into()),
             },
             (_, Form::Sequence(items)) if items.len() == 2 => {
                 Act::Cas { expected: self.value(&items[0])?, new: self.value(&items[1])?, swapped: true }
             }
-            _ => return Err(invalid("[expected new], [key [expected new]] or [key expected new] is needed here")),
+            _ => return Err(reasons::bad_cas()),
         })
     }
 
@@ -208,11 +202,11 @@ impl Atoms {
             Form::Nil => Ok(Value::Null),
             Form::Bool(value) => Ok(Value::Bool(*value)),
             Form::Integer(number) => {
-                Value::integer(*number).ok_or_else(|| unsupported_value("an integer of more than 53 bits"))
+                Value::integer(*number).ok_or_else(|| reasons::value_unsupported("an integer of more than 53 bits"))
             }
             Form::String(text) => intern(&mut self.values, text, form).map(Value::Text),
             Form::Keyword(text) | Form::Symbol(text) => intern(&mut self.values, text, form).map(Value::Text),
-            Form::Sequence(_) | Form::Other(_) => Err(unsupported_value(form.kind())),
+            Form::Sequence(_) | Form::Other(_) => Err(reasons::value_unsupported(form.kind())),
         }
     }
 
@@ -225,7 +219,7 @@ impl Atoms {
                 let text = self.value(form)?.to_json();
                 intern(&mut self.keys, &text, form)
             }
-            Form::Sequence(_) | Form::Other(_) => Err(invalid(format!("{} is not supported as a key", form.kind()))),
+            Form::Sequence(_) | Form::Other(_) => Err(reasons::key_unsupported(form.kind())),
         }
     }
 }
@@ -234,9 +228,7 @@ fn intern(known: &mut BTreeMap<Arc<str>, &'static str>, text: &str, form: &Form<
     check_length(text)?;
     match known.get_key_value(text) {
         Some((text, kind)) if *kind == form.kind() => Ok(text.clone()),
-        Some((_, kind)) => {
-            Err(invalid(format!("{} is {} here and {kind} earlier; use one type", Value::from(text), form.kind())))
-        }
+        Some((_, kind)) => Err(reasons::mixed_types(text, form.kind(), kind)),
         None => {
             let text: Arc<str> = text.into();
             known.insert(text.clone(), form.kind());
@@ -251,14 +243,6 @@ pub(super) fn present<'f, 'a>(field: Option<&'f Form<'a>>) -> Option<&'f Form<'a
 }
 
 pub(super) fn required_name<'f>(field: Option<&'f Form<'_>>, path: &str) -> Result<&'f str, SimError> {
-    let form = field.ok_or_else(|| invalid("this field is missing").at(path))?;
-    form.name().ok_or_else(|| invalid(format!("a keyword is needed here, not {}", form.kind())).at(path))
-}
-
-pub(super) fn unsupported_value(kind: &str) -> SimError {
-    invalid(format!("{kind} is not supported as a value; {SUPPORTED}"))
-}
-
-pub(super) fn not_understood(field: &str, remedy: &str) -> SimError {
-    invalid(format!("this field is not supported and could change the verdict; {remedy}")).at(format!(":{field}"))
+    let form = field.ok_or_else(|| reasons::missing_field().with_code(ErrorCode::InvalidHistory).at(path))?;
+    form.name().ok_or_else(|| reasons::needs_keyword(form.kind()).at(path))
 }

@@ -7,12 +7,13 @@ use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::Deserializer;
 use serde_json::value::RawValue;
 
-use super::super::history::invalid;
 use super::super::jsonl::in_line;
 use super::event::Event;
 use super::form::{Form, LARGE_SEQUENCE, MAX_ITEMS, MAX_NESTING};
 use super::pairing::Pairing;
-use crate::base::error::SimError;
+use crate::base::document::syntax_error;
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::reasons;
 
 pub(super) fn read(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
     let (mut offset, mut line) = (0, 0);
@@ -54,7 +55,8 @@ fn event(item: &RawValue, line: usize) -> Result<Event<'_>, SimError> {
     Deserializer::from_str(item.get()).deserialize_map(Fields(line)).map_err(|error| {
         // The position in the message is relative to the item, not to the file.
         let message = error.to_string();
-        invalid(message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message))
+        reasons::unreadable_json(message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message))
+            .with_code(ErrorCode::InvalidHistory)
     })
 }
 
@@ -71,7 +73,7 @@ fn form(value: &RawValue, keep: usize) -> Form<'_> {
             let mut items = Vec::new();
             let stored = for_each_item(text, |item| {
                 if keep == 0 || items.len() == MAX_ITEMS {
-                    return Err(invalid("too large to store"));
+                    return Err(reasons::value_too_large());
                 }
                 items.push(form(item, keep - 1));
                 Ok(())
@@ -110,5 +112,5 @@ fn for_each_item<'a>(array: &'a str, each: impl FnMut(&'a RawValue) -> Result<()
 }
 
 fn syntax(error: &serde_json::Error) -> SimError {
-    in_line(error.line().saturating_sub(1), invalid(format!("this is not JSON: {error}")))
+    in_line(error.line().saturating_sub(1), syntax_error(error))
 }

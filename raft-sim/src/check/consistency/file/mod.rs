@@ -19,13 +19,14 @@ use self::form::Form;
 pub use self::hint::Hint;
 use self::hint::reads_nil;
 use self::pairing::Pairing;
-use super::history::{History, Model, Operation, Status, invalid};
+use super::history::{History, Model, Operation, Status};
 use super::jepsen::HEADER;
 use super::jsonl::{self, in_line};
 use super::level::{Hooks, Level};
 use super::value::Value;
 use super::verdict::Verdict;
 use crate::base::error::SimError;
+use crate::base::reasons;
 
 /// A history as it was read from a file.
 ///
@@ -95,7 +96,7 @@ impl HistoryFile {
     pub fn parse(text: &str, options: &ReadOptions) -> Result<Self, SimError> {
         let mut file = Self::read(text, None, options)?;
         if file.history.operations.is_empty() {
-            file.warnings.push("the file has no client operations, so every level holds".into());
+            file.warnings.push(reasons::holds_trivially().message);
         }
         if options.nil_matches_any {
             for read in file.history.operations.iter_mut().filter(|operation| reads_nil(operation)) {
@@ -119,7 +120,7 @@ impl HistoryFile {
         }
         let mut file = Self::parse(&text, options)?;
         let line = valid.split(|byte| *byte == b'\n').count();
-        file.warnings.push(format!("bytes that are not UTF-8 were read as Latin-1, the first on line {line}"));
+        file.warnings.push(reasons::assumed_latin(line).message);
         Ok(file)
     }
 
@@ -242,11 +243,10 @@ impl FileFormat {
         match text::is_log(text) {
             Some(true) => Ok(Self::JepsenLog),
             Some(false) => Ok(Self::JepsenText),
-            None if start.starts_with(['[', '(']) || (start.starts_with('#') && !start.starts_with("# ")) => Ok(Self::Edn),
-            None => Err(invalid(
-                "no operations found; the formats are history-jsonl and Jepsen's history.edn, history.txt, JSON and log",
-            )
-            .at("line 1")),
+            None if start.starts_with(['[', '(']) || (start.starts_with('#') && !start.starts_with("# ")) => {
+                Ok(Self::Edn)
+            }
+            None => Err(reasons::unknown_history_format().at("line 1")),
         }
     }
 }
@@ -299,7 +299,7 @@ impl FromStr for Value {
             None if text.is_empty() => Ok(Self::from("")),
             Some((Form::Symbol("null"), rest)) if rest.trim().is_empty() => Ok(Self::Null),
             Some((form, rest)) if rest.trim().is_empty() => Atoms::default().value(&form),
-            _ => Err(invalid("one value is needed here; put a string with spaces in double quotes")),
+            _ => Err(reasons::unquoted_value()),
         }
     }
 }
@@ -313,5 +313,5 @@ fn edn_header(text: &str) -> Result<Option<History>, SimError> {
 }
 
 fn no_operations() -> SimError {
-    invalid("the file has no client operations, so there is nothing to check").at("line 1")
+    reasons::no_operations().at("line 1")
 }

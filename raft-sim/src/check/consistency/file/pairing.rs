@@ -4,14 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
-use super::super::history::{Act, History, Model, Operation, Status, check, check_count, invalid};
+use super::super::history::{Act, History, Model, Operation, Status, check, check_count};
 use super::super::jsonl::in_line;
 use super::super::value::{MAX_INTEGER, Value};
-use super::event::{Atoms, Event, not_understood, present, required_name, unsupported_value};
+use super::event::{Atoms, Event, present, required_name};
 use super::form::Form;
 use super::warnings::{Assumption, Warnings};
 use super::{FileFormat, HistoryFile, Location, ReadOptions};
-use crate::base::error::SimError;
+use crate::base::error::{ErrorCode, SimError};
+use crate::base::reasons;
 
 /// The key of a history whose operations name none.
 const DEFAULT_KEY: &str = "r";
@@ -111,7 +112,7 @@ impl Pairing {
     fn pair(&mut self, event: &Event<'_>) -> Result<(), SimError> {
         if let Some(index) = counter(event.index.as_ref()) {
             if let Some(last) = self.last_index.filter(|last| *last >= index) {
-                return Err(invalid(format!("{index} comes after {last}: sort the events by :index")).at(":index"));
+                return Err(reasons::unsorted_events(index, last).at(":index"));
             }
             self.last_index = Some(index);
         }
@@ -128,7 +129,7 @@ impl Pairing {
             "fail" if event.is_mismatch() => Some(Status::Ok),
             "fail" => Some(Status::Fail),
             "info" => Some(Status::Unknown),
-            _ => return Err(invalid(":invoke, :ok, :fail or :info is needed here").at(":type")),
+            _ => return Err(reasons::bad_event_type().at(":type")),
         };
         if let Some(time) = counter(event.time.as_ref())
             && self.last_time.replace(time).is_some_and(|last| last > time)
@@ -167,7 +168,7 @@ impl Pairing {
         let Some((name, form)) = event.key_elsewhere() else { return Ok(()) };
         match Atoms::default().value(form) {
             Ok(key) if *self.key_elsewhere.get_or_insert_with(|| key.clone()) == key => Ok(()),
-            _ => Err(not_understood(name, "put the key in :key, or write :value as [key value]")),
+            _ => Err(reasons::misplaced_key().at(format!(":{name}"))),
         }
     }
 
@@ -176,25 +177,22 @@ impl Pairing {
         let function = event.function()?;
         if let Some(pending) = self.pending.get(&process) {
             let line = self.locations[pending.at].line;
-            return Err(
-                invalid(format!("process {process} has not completed its operation of line {line}")).at(":process")
-            );
+            return Err(reasons::still_pending(process, line).at(":process"));
         }
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
         if key.is_none() {
             self.check_key_elsewhere(event)?;
         }
         if function == "delete" && key.is_none() && value != Form::Nil {
-            return Err(invalid("a delete has no value; put the key in :key, or write [key nil]").at(":value"));
+            return Err(reasons::delete_with_value().at(":value"));
         }
         if value == Form::Nil && !matches!(function, "read" | "delete") {
             accept_nil(event, function, &mut self.warnings)?;
         }
         let act = self.atoms.act(function, &value).map_err(|error| error.at(":value"))?;
         if *self.is_keyed.get_or_insert(key.is_some()) != key.is_some() {
-            let (has, line) = (if key.is_some() { "a key" } else { "no key" }, self.locations[0].line);
-            let message = format!("this operation has {has}, unlike that of line {line}; name a key in all or in none");
-            return Err(invalid(message).at(":value"));
+            let error = if key.is_some() { reasons::unexpected_key } else { reasons::missing_key };
+            return Err(error(self.locations[0].line).at(":value"));
         }
         let key = key.or_else(|| Some(self.operations.first()?.key.clone())).unwrap_or_else(|| DEFAULT_KEY.into());
         let client = match present(event.client.as_ref()) {
@@ -219,16 +217,12 @@ impl Pairing {
         let function = event.function();
         let Some(pending) = self.pending.remove(process) else {
             function?;
-            return Err(
-                invalid(format!("process {process} completes an operation that it has not invoked")).at(":process")
-            );
+            return Err(reasons::never_invoked(process).at(":process"));
         };
         let (operation, location) = (&mut self.operations[pending.at], &mut self.locations[pending.at]);
         (operation.status, operation.returned) = (status, Some(self.clock));
         (location.return_line, location.return_index) = (Some(event.line as u32 + 1), counter(event.index.as_ref()));
-        let differs = |what: &str, path: &str| {
-            Err(invalid(format!("the invocation on line {} has another {what}", location.line)).at(path))
-        };
+        let differs = |what: &str, path: &str| Err(reasons::differs_from_invocation(location.line, what).at(path));
         if status != Status::Ok {
             if function != Ok(pending.function) {
                 self.warnings.assume(Assumption::OtherFunction, event.line);
@@ -247,7 +241,7 @@ impl Pairing {
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
         match key {
             Some(_) if self.is_keyed == Some(false) && function == "read" => {
-                return Err(unsupported_value("a list").at(":value"));
+                return Err(reasons::value_unsupported("a list").at(":value"));
             }
             Some(key) if self.is_keyed == Some(false) || key != operation.key => return differs("key", ":value"),
             _ => {}
@@ -286,12 +280,9 @@ impl Pairing {
 
 impl Process {
     fn of(field: Option<&Form<'_>>) -> Result<Self, SimError> {
-        match field.ok_or_else(|| invalid("this field is missing"))? {
+        match field.ok_or_else(|| reasons::missing_field().with_code(ErrorCode::InvalidHistory))? {
             Form::Integer(number @ 0..=MAX_INTEGER) => Ok(Self::Number(*number as u64)),
-            other => other
-                .name()
-                .map(|name| Self::Name(name.into()))
-                .ok_or_else(|| invalid(format!("a name or a whole number from 0 to {MAX_INTEGER} is needed here"))),
+            other => other.name().map(|name| Self::Name(name.into())).ok_or_else(|| reasons::bad_process(MAX_INTEGER)),
         }
     }
 }

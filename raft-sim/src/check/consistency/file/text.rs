@@ -1,6 +1,5 @@
 //! Jepsen's events as lines of text: `process type f value [error]`, alone in `history.txt` or after a prefix in a log.
 
-use super::super::history::invalid;
 use super::super::jsonl::in_line;
 use super::edn::first_form;
 use super::event::Event;
@@ -8,6 +7,7 @@ use super::form::Form;
 use super::pairing::Pairing;
 use super::warnings::Assumption;
 use crate::base::error::SimError;
+use crate::base::reasons;
 
 const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
 
@@ -40,7 +40,7 @@ pub(super) fn read_table(text: &str, pairing: &mut Pairing) -> Result<(), SimErr
                 columns.add_to(pairing, line)?;
             }
             None if may_continue && !content.contains("\t:") && !has_type(content) => {}
-            None => return Err(in_line(line, invalid("four columns are needed here: process, :type, :f and value"))),
+            None => return Err(in_line(line, reasons::needs_four_columns())),
         }
     }
     Ok(())
@@ -50,10 +50,7 @@ pub(super) fn read_table(text: &str, pairing: &mut Pairing) -> Result<(), SimErr
 /// anywhere else, such an event may belong to the history.
 pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
     let (mut prefixed, mut bare, mut first_bare, mut is_in_report) = (0_usize, 0, None, false);
-    let mixed = |line| {
-        let message = "this event has no log prefix, unlike those before it; give a prefix to all events or to none";
-        Err(in_line(line, invalid(message)))
-    };
+    let mixed = |line| Err(in_line(line, reasons::mixed_prefixes()));
     for (line, content) in text.lines().enumerate() {
         match (Columns::of(content), first_bare) {
             (Some(columns), Some(first)) if columns.has_prefix => return mixed(first),
@@ -64,7 +61,7 @@ pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError
             (Some(_), _) if !is_in_report || bare == prefixed => return mixed(first_bare.unwrap_or(line)),
             (Some(_), _) => (bare, first_bare) = (bare + 1, first_bare.or(Some(line))),
             (None, _) if prefixed > 0 && content.contains("jepsen.core") && content.contains("Running test") => {
-                return Err(in_line(line, invalid("a second test begins here: split the log and check each part")));
+                return Err(in_line(line, reasons::second_test()));
             }
             (None, _) => is_in_report |= content.contains("jepsen.") || content.contains("linearizable"),
         }
@@ -119,7 +116,7 @@ impl<'a> Columns<'a> {
     fn event(&self, line: usize) -> Result<Event<'a>, SimError> {
         let column = |text: &'a str| match first_form(text)? {
             Some((_, rest)) if !rest.is_empty() && !rest.starts_with(char::is_whitespace) => {
-                Err(invalid("the columns must be separated by tabs or spaces"))
+                Err(reasons::bad_separator())
             }
             form => Ok(form.map(|(form, _)| form)),
         };
@@ -136,7 +133,7 @@ impl<'a> Columns<'a> {
         {
             let is_error_column = self.kind == ":ok" && rest.starts_with('\t');
             if !is_error_column && first_form(rest) != Ok(None) {
-                return Err(invalid("one value is needed here; write several as a vector: [key value]").at(":value"));
+                return Err(reasons::several_values().at(":value"));
             }
             event.value = Some(value);
         }

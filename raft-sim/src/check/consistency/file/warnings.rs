@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::value::Value;
+use crate::base::reasons;
 
 /// A warning lists at most this many names.
 const MAX_NAMES: usize = 10;
@@ -43,22 +44,16 @@ impl Warnings {
             self.assumptions.remove(&Assumption::TimeDecreases);
         }
         let assumed = self.assumptions.into_iter().map(|(assumption, line)| match assumption {
-            Assumption::RepeatedEvents => format!("events without a log prefix were skipped, the first on line {line}"),
-            Assumption::TimeDecreases => format!(":time decreases on line {line}; the order of the lines is used, not :time"),
-            Assumption::TimeContradicts => format!(
-                ":time contradicts the order of the lines on line {line}; that order is used, so sort the events by :time if \
-                 all processes share one clock"
-            ),
-            Assumption::MissingValue => format!("a missing :value was read as nil, first on line {line}"),
-            Assumption::OtherFunction => format!(
-                "a :fail or :info with another :f ends the pending operation of its process, first on line {line}"
-            ),
+            Assumption::RepeatedEvents => reasons::skipped_unprefixed(line),
+            Assumption::TimeDecreases => reasons::time_decreases(line),
+            Assumption::TimeContradicts => reasons::time_contradicts(line),
+            Assumption::MissingValue => reasons::assumed_nil(line),
+            Assumption::OtherFunction => reasons::assumed_completion(line),
         });
-        let lists = [("unknown fields", self.fields), ("processes that are not clients", self.processes)];
-        let skipped = lists.into_iter().filter(|(_, names)| !names.is_empty());
-        assumed
-            .chain(skipped.map(|(what, names)| format!("skipped {what}: {}", Vec::from_iter(names).join(", "))))
-            .collect()
+        let listed = |names: BTreeSet<String>| (!names.is_empty()).then(|| Vec::from_iter(names).join(", "));
+        let skipped =
+            [listed(self.fields).map(reasons::skipped_fields), listed(self.processes).map(reasons::skipped_processes)];
+        assumed.chain(skipped.into_iter().flatten()).map(|warning| warning.message).collect()
     }
 }
 

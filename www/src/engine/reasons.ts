@@ -1,0 +1,19 @@
+import { errorsOf } from './error.js';
+
+/** The errors that the wrapper of the engine throws. */
+export const ENGINE = {
+  clusterDisposed: ['disposed', 'this cluster has been disposed of'],
+  workshopDisposed: ['disposed', 'this workshop has been disposed of'],
+  engineBusy: ['engineBusy', 'the engine is paused inside another call: resume it first'],
+  enginePanicked: ['panic', 'the engine of this cluster has failed, which is a bug in raft-playground ({trap})'],
+  workshopStopped: ['panic', 'the workshop has stopped, which is a bug in raft-playground ({trap})'],
+  engineNotLoaded: ['loadFailed', 'the engine could not be loaded: {cause}'],
+  notLoaded: ['loadFailed', '{name} could not be loaded: {cause}'],
+  noSuchServer: ['unknownServer', 'there is no server {server}; they are 1 to {count}'],
+  linkVersion: ['unsupportedLink', 'this link does not begin with {prefix}; it was made by another version'],
+  linkTooLong: ['badLink', 'this link is too long'],
+  linkDamaged: ['badLink', 'this link is damaged: it may have been cut off when it was copied'],
+  linkTooLarge: ['badLink', 'this link is too large when it is unpacked'],
+} as const;
+
+export const engineError = errorsOf(ENGINE);
