@@ -32,11 +32,11 @@ runs:
         en: Throughput matches the load, 400 writes a second. That is four times the number of syncs, and no queue builds up.
         zh: 吞吐量跟上了负载，每秒 400 个写入，是 fsync 次数的四倍，请求没有积压。
       - at: { line: 3 }
-        claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 781, atMost: 781 }, { type: operations, outcome: pending, atLeast: 1, atMost: 20 }] }
+        claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 780, atMost: 780 }, { type: operations, outcome: pending, atLeast: 1, atMost: 20 }] }
         view: metrics
         highlight: chart:throughput chart:latency
-        en: "After two seconds, 781 writes are done. Latency is flat at about 18 ms: a write waits for the sync in progress, then for its own."
-        zh: 两秒后已完成 781 个写入。延迟稳定在 18 ms 左右：每个写入先等正在进行的那次 fsync，再等自己所在的那一次。
+        en: "After two seconds, 780 writes are done. Latency is flat at about 19 ms: a write waits for the sync in progress, then for its own."
+        zh: 两秒后已完成 780 个写入。延迟稳定在 19 ms 左右：每个写入先等正在进行的那次 fsync，再等自己所在的那一次。
     takeaway:
       en: Disk latency limits syncs per second, not writes per second. With group commit, one sync covers every entry that is waiting, so batches grow with the load. No write can be faster than one sync (dissertation §10.2.2).
       zh: 磁盘延迟限制的是每秒 fsync 的次数，而不是每秒写入的个数。组提交让一次 fsync 带上所有等待中的条目，负载越高，批量越大。但单个写入再快也快不过一次 fsync（博士论文 §10.2.2）。
@@ -122,10 +122,10 @@ runs:
         en: A slower sync gives more entries time to arrive. Each sync now covers about 20 of them.
         zh: fsync 越慢，期间攒下的条目就越多。现在每次 fsync 写入约 20 条。
       - at: { line: 2 }
-        claim: { type: operations, outcome: ok, atLeast: 721, atMost: 721 }
+        claim: { type: operations, outcome: ok, atLeast: 720, atMost: 720 }
         highlight: chart:throughput chart:latency
-        en: "Throughput still matches the load, with 721 writes done. The price is latency: the median is 78 ms, against 18 ms on the 10 ms disk."
-        zh: 吞吐量仍然跟得上负载，已完成 721 个写入。代价是延迟：中位数为 78 ms，而 10 ms 磁盘只要 18 ms。
+        en: "Throughput still matches the load, with 720 writes done. The price is latency: the median is 81 ms, against 19 ms on the 10 ms disk."
+        zh: 吞吐量仍然跟得上负载，已完成 720 个写入。代价是延迟：中位数为 81 ms，而 10 ms 磁盘只要 19 ms。
     takeaway:
       en: With group commit, a slow disk costs latency rather than throughput, because the batches grow to match (dissertation §10.2.2).
       zh: 有了组提交，批量会随磁盘变慢而增大，所以慢磁盘影响的是延迟，而不是吞吐量（博士论文 §10.2.2）。
@@ -146,8 +146,8 @@ runs:
       - at: { line: 2 }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 36, atMost: 36 }, { type: operations, outcome: pending, atLeast: 700 }] }
         highlight: chart:throughput chart:latency
-        en: After two seconds, 36 writes are done and more than 700 are waiting. With group commit, the same disks complete 721.
-        zh: 两秒后只完成了 36 个写入，还有 700 多个在等待。开启组提交时，同样的磁盘能完成 721 个。
+        en: After two seconds, 36 writes are done and more than 700 are waiting. With group commit, the same disks complete 720.
+        zh: 两秒后只完成了 36 个写入，还有 700 多个在等待。开启组提交时，同样的磁盘能完成 720 个。
     takeaway:
       en: "The slower the disk, the more batching matters: here it makes a twentyfold difference (dissertation §10.2.2)."
       zh: 磁盘越慢，批量写入越重要：这里相差了二十倍（博士论文 §10.2.2）。

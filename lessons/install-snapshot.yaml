@@ -13,7 +13,7 @@ runs:
         highlight: S1 snapshot
         en: S1 saves its state as a *snapshot* and discards entries 1 to 6, keeping only the index and term of the last one. Each server decides when to do this, so S2 still has its log.
         zh: S1 把状态机保存成*快照*，删除条目 1 到 6，只记下最后一条的索引和任期。何时做快照由各节点自己决定，所以 S2 的日志还在。
-      - at: { line: 10, afterMs: 38 }
+      - at: { line: 10, afterMs: 8 }
         predict:
           en: S3 is about to restart. It needs entry 2, which the leader has discarded. How does it catch up?
           zh: S3 马上就要重启。它需要条目 2，可 Leader 已经删掉了。它该怎么追上来？

@@ -6,8 +6,8 @@ runs:
       - at: { line: 3, afterMs: 5 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: entry, server: 1, command: x=1 }, { type: operation, client: a, outcome: pending }] }
         highlight: S1-S3
-        en: The link between S1 and S3 loses 95% of its messages. Client a starts a series of eight writes, and S1 sends the first to both followers.
-        zh: S1 与 S3 之间的链路丢包率高达 95%。客户端 a 开始连续写入八次，S1 把第一个条目发给两个 Follower。
+        en: The link between S1 and S3 loses 80% of its messages. Client a starts a series of eight writes, and S1 sends the first to both followers.
+        zh: S1 与 S3 之间的链路丢包率高达 80%。客户端 a 开始连续写入八次，S1 把第一个条目发给两个 Follower。
       - at: { when: { type: operations, outcome: ok, atLeast: 1 } }
         predict:
           en: S3 does not receive x = 1. When does the client get its answer?

@@ -18,7 +18,7 @@ runs:
         highlight: votes
         en: S1 and S4 each vote for the first candidate that asks. S3 and S5 have two votes each, S2 has one, and winning takes three. This is a *split vote*.
         zh: S1 和 S4 各自投给最先来拉票的 Candidate。S3、S5 各得两票，S2 一票，而当选需要三票。这就是*选票瓜分*。
-      - at: { when: { type: roles, role: follower, atLeast: 5 } }
+      - at: { when: { type: not, condition: { type: any, conditions: [{ type: message, kind: RequestVote }, { type: message, kind: RequestVoteReply }] } } }
         predict:
           en: Every vote of term 1 has been cast. How does Raft break the tie?
           zh: 任期 1 的票已经全部投出。Raft 如何打破僵局？
@@ -29,10 +29,10 @@ runs:
           reason:
             en: Only a majority can elect a leader, and a vote cannot be taken back. But a new term gives every server a new vote.
             zh: 只有多数派才能选出 Leader，投出的票也不能收回。但进入新任期后，每个节点又有了一票。
-        claim: { type: all, conditions: [{ type: term, server: 3, term: 1 }, { type: not, condition: { type: leader } }] }
+        claim: { type: all, conditions: [{ type: term, server: 3, term: 1 }, { type: roles, role: candidate, atLeast: 3 }, { type: not, condition: { type: leader } }] }
         highlight: timeouts
-        en: Term 1 has no leader, and the candidates give up. Every server has drawn a *new* random timeout for the next attempt. S3's is the shortest, at 162 ms.
-        zh: 任期 1 没有选出 Leader，三个 Candidate 都放弃了。每个节点都为下一轮*重新*随机取了超时，其中 S3 的最短，是 162 ms。
+        en: All replies are in, and term 1 has no leader. The three stay candidates and wait for their timers. Every server has drawn a *new* random timeout, and S3's is the shortest, at 162 ms.
+        zh: 投票结果已全部返回，任期 1 没有选出 Leader。三个节点仍是 Candidate，各自等待超时。每个节点都*重新*随机取了超时，其中 S3 的最短，是 162 ms。
       - at: { when: { type: leader } }
         claim: { type: all, conditions: [{ type: leader, server: 3, term: 2 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: S3 votes

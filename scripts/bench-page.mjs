@@ -62,7 +62,7 @@ async function frames(page) {
     async ([cluster, playedMs]) => {
       const element = document.querySelector('raft-playground');
       const ready = new Promise((resolve) => element.addEventListener('ready', resolve, { once: true }));
-      element.load({ version: 2, id: 'busy', title: { en: 'Busy' }, cluster, script: [] });
+      element.load({ version: 3, id: 'busy', title: { en: 'Busy' }, cluster, script: [] });
       await ready;
       element.cluster.timeout(1);
       element.cluster.advance(5_000);

@@ -83,8 +83,8 @@
 //!
 //! A vote and an acknowledgement are promises that a crash must not break, so they may leave only when they are durable
 //! (Figure 2). A node keeps them until [`Node::on_persisted`]; a driver cannot send them too early. What promises nothing
-//! leaves at once: a leader's entries travel while its own disk still writes them (dissertation §10.2.1). Once a majority of
-//! other servers has stored them, the leader commits and applies them without waiting for its own disk.
+//! leaves at once: a leader's entries travel while its own disk still writes them (dissertation §10.2.1). A server applies
+//! only what is durable on its own disk, so a leader whose disk falls behind the others transfers leadership.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -146,8 +146,8 @@
 //! ## 6. Snapshots
 //!
 //! A log must not grow for ever. [`Node::compact`] replaces its beginning, up to an applied entry, by the state of the state
-//! machine after that entry (§7). The next [`Ready::write`] carries the snapshot to the disk. A leader keeps in memory the
-//! compacted entries that responsive followers still need. A follower that was silent for an election timeout gets the snapshot
+//! machine after that entry (§7). The next [`Ready::write`] carries the snapshot to the disk. The compacted entries
+//! stay in memory while followers may still need them. A follower that was silent for 12 election timeouts gets the snapshot
 //! instead, in chunks, and hands it to its driver as [`Ready::restore`].
 //!
 //! ```
@@ -158,7 +158,7 @@
 //! cluster.settle();
 //! cluster.node(1).propose("hello".into())?;
 //! cluster.settle();
-//! for _ in 0..3 {                                      // S3 is silent for an election timeout
+//! for _ in 0..36 {                                     // S3 is silent for 12 election timeouts
 //!     cluster.node(1).advance(raft_core::Ticks(50));
 //!     cluster.settle();
 //! }
@@ -286,8 +286,9 @@
 //! ## 11. Limits
 //!
 //! Whatever could grow without bound has a limit in [`Options`], and at the limit the driver is told: a leader refuses
-//! commands when too much is uncommitted, reads when too many wait. A slow follower is sent no more than its window; a slow
-//! state machine gets one batch at a time. A refusal changes nothing; it tells the driver to slow its clients down.
+//! commands when too much waits to be applied, reads when too many wait. A slow follower is sent no more than its window, and
+//! delays its acknowledgements while too much waits there. A slow state machine gets one batch at a time.
+//! A refusal changes nothing; it tells the driver to slow its clients down.
 //!
 //! ```
 //! # use raft_core::{Configuration, Node, NodeId, NodeSetup, Options, Persisted, ProposeError, Ready};

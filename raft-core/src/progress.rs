@@ -57,6 +57,8 @@ pub struct Progress {
     inflight_bytes: usize,
     /// Set from when the follower rejects an entry that it has acknowledged until it acknowledges that entry again.
     pub(crate) loss: HashIfSome<Loss>,
+    /// While probing after a rejection, the round in which `next_index` moved back.
+    pub(crate) moved_back_in: HashIfSome<Round>,
 }
 
 /// What a leader knows about a follower that has rejected an acknowledged entry.
@@ -159,6 +161,7 @@ impl Progress {
             inflight: VecDeque::new(),
             inflight_bytes: 0,
             loss: HashIfSome(None),
+            moved_back_in: HashIfSome(None),
         }
     }
 
@@ -285,6 +288,7 @@ impl Progress {
     /// Starts over, one message at a time, from `next_index` but never below what is known to match.
     pub(crate) fn probe_from(&mut self, next_index: LogIndex) {
         self.state = ProgressState::Probe;
+        self.moved_back_in.0 = None;
         self.outgoing = None;
         self.next_index = next_index.max(self.match_index.next());
         self.waiting = false;
@@ -295,6 +299,7 @@ impl Progress {
     /// The logs match from here on: send without waiting.
     pub(crate) fn replicate(&mut self) {
         self.state = ProgressState::Replicate;
+        self.moved_back_in.0 = None;
         self.outgoing = None;
         self.next_index = self.match_index.next();
         self.waiting = false;

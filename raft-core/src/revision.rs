@@ -28,7 +28,7 @@ pub enum Revision {
 
 impl Revision {
     /// The behaviour of a new node.
-    pub const LATEST: Self = Self::V2;
+    pub const LATEST: Self = Self::V3;
 
     /// Whether a pre-candidate that becomes a candidate restarts its election timer.
     pub(crate) fn resets_timeout_after_pre_vote(self) -> bool {
@@ -63,6 +63,11 @@ impl Revision {
     /// Whether a leader takes a heartbeat interval without a reply for a loss, and sends entries or a chunk again.
     pub(crate) fn resends_on_timeout(self) -> bool {
         self < Self::V3
+    }
+
+    /// Whether a follower replies at once to new entries when heartbeats are queued behind them.
+    pub(crate) fn replies_when_overdue(self) -> bool {
+        self >= Self::V3
     }
 
     /// Whether check-quorum also replaces a leader whose own disk, or whose quorum, stores nothing.

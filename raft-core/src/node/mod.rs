@@ -24,7 +24,7 @@ use crate::revision::{HashIfSome, Unhashed};
 use crate::{
     AppendOutcome, Committed, EntryKind, Event, FollowerReason, HardState, IgnoreReason, Log, LogIndex, Message,
     MessageKind, NodeId, Options, OptionsError, Payload, Persisted, QuorumRule, Ready, Revision, Rpc, Rule, Rules,
-    Snapshot, Term, WriteNumber,
+    Snapshot, Term, Ticks, WriteNumber,
 };
 use backlog::Backlog;
 use reads::Reads;
@@ -541,6 +541,7 @@ impl Node {
             self.discard_retained_entries();
         }
         self.abandon_reads();
+        self.timers.own_silence.0 = Ticks(0);
         self.state = State::Follower { leader };
         self.event(Event::BecameFollower { term: self.current_term, leader, reason });
     }

@@ -186,7 +186,6 @@ impl Node {
     /// # cluster.node(1).campaign();
     /// # cluster.settle();
     /// let (node, mut ready) = (cluster.node(1), Ready::default());
-    /// # *node = node.clone().with_revision(raft_core::Revision::V3);
     /// node.propose("x".into())?;
     /// node.drain_into(&mut ready);
     /// node.on_persisted(ready.write.as_ref().expect("the entry is new").number);

@@ -171,7 +171,7 @@ impl Node {
     pub(super) fn send_commit_index(&mut self, peer: &Progress) {
         let sent = match peer.state {
             ProgressState::Snapshot => return self.send_empty_chunk(peer),
-            ProgressState::Probe => self.log.last_index(),
+            ProgressState::Probe => peer.next_index,
             ProgressState::Replicate => peer.next_index.prev(),
         };
         self.send_empty_append(peer.id, sent.min(self.commit_index).max(peer.match_index));
@@ -241,7 +241,7 @@ impl Node {
         let Some(peer) = self.heard_from(message, round) else { return };
         let follower = peer.id;
         match outcome {
-            AppendOutcome::Accepted { match_index } => self.handle_match(message, match_index),
+            AppendOutcome::Accepted { match_index } => self.handle_match(message, match_index, round),
             AppendOutcome::Conflict { prev_log_index, conflict_index, conflict_term } => {
                 if prev_log_index > last_index {
                     return self.ignore(message, IgnoreReason::Impossible);
@@ -271,7 +271,7 @@ impl Node {
     }
 
     /// A follower's durable log equals this one up to `match_index`.
-    pub(super) fn handle_match(&mut self, message: &Message, match_index: LogIndex) {
+    pub(super) fn handle_match(&mut self, message: &Message, match_index: LogIndex, round: Round) {
         let (last_index, first_index) = (self.log.last_index(), self.first_retained_index());
         let State::Leader(leadership) = &mut self.state else { return };
         let Some(peer) = leadership.progress.iter_mut().find(|peer| peer.id == message.from) else { return };
@@ -279,8 +279,15 @@ impl Node {
             return self.ignore(message, IgnoreReason::Impossible);
         }
         let follower = peer.id;
+        // Rejections may still follow a reply from before the probe, and each would send the whole window again.
+        let predates_probe = match_index < peer.next_index && peer.moved_back_in.0.is_some_and(|moved| round <= moved);
+        let was_waiting = peer.waiting;
         let is_news = peer.acknowledged(match_index);
         let is_found = match peer.state {
+            ProgressState::Probe if predates_probe => {
+                peer.waiting = was_waiting;
+                false
+            }
             ProgressState::Probe => is_news || match_index.next() >= peer.next_index,
             // The log can go on where the follower is, however it got there.
             ProgressState::Snapshot => peer.match_index.next() >= first_index,
@@ -323,6 +330,7 @@ impl Node {
         };
         let (was, before) = (peer.state, peer.next_index);
         peer.probe_from(next_index);
+        peer.moved_back_in.0 = (!self.revision.0.resends_on_timeout()).then_some(leadership.round);
         let next_index = peer.next_index;
         if was == ProgressState::Probe && next_index >= before {
             // It denies what it has acknowledged. The next heartbeat asks again.
@@ -486,8 +494,14 @@ impl Node {
             |match_index| Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, round };
         let durable = if self.rules.has(Rule::PersistLog) { self.durability.last_index } else { match_index };
         let acknowledgeable = durable.min(self.backlog_limit());
-        if !is_news && match_index > acknowledgeable {
-            // The leader asks again. This reply does not wait, so that a slow follower is not taken for unreachable.
+        // On a slow link, the heartbeats are queued behind a window of new entries.
+        let is_overdue = self.timers.own_silence.0 > self.options.heartbeat_interval;
+        let replies_now = !is_news || (is_overdue && self.revision.0.replies_when_overdue());
+        if replies_now {
+            self.timers.own_silence.0 = Ticks(0);
+        }
+        if replies_now && match_index > acknowledgeable {
+            // This reply does not wait, so that a slow follower is not taken for unreachable.
             self.send_in_term(leader, self.current_term, accepted(acknowledgeable), gate);
             // The acknowledgement of the entries is waiting already.
             if entries.is_empty() && self.revision.0.bounds_backlog() {
@@ -527,6 +541,7 @@ impl Node {
         };
         self.event(Event::AppendRejected { leader, prev_log_index, prev_log_term, conflict_index, conflict_term });
         let outcome = AppendOutcome::Conflict { prev_log_index, conflict_index, conflict_term };
+        self.timers.own_silence.0 = Ticks(0);
         self.send(leader, Rpc::AppendEntriesReply { outcome, round });
     }
 

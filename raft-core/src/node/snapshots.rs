@@ -8,7 +8,7 @@ use thiserror::Error;
 use crate::progress::Outgoing;
 use crate::{
     Event, IgnoreReason, InstallSnapshot, LogIndex, Message, MessageKind, Node, NodeId, Payload, Progress,
-    ProgressState, Round, Rpc, Rule, Snapshot, SnapshotOutcome, Term,
+    ProgressState, Round, Rpc, Rule, Snapshot, SnapshotOutcome, Term, Ticks,
 };
 
 /// The chunks of a leader's snapshot that have arrived, from the first on. Lost in a crash: the leader begins again.
@@ -211,7 +211,7 @@ impl Node {
         let latest = self.snapshot.clone();
         let Some(peer) = self.heard_from(message, round) else { return };
         match outcome {
-            SnapshotOutcome::Installed { match_index } => self.handle_match(message, match_index),
+            SnapshotOutcome::Installed { match_index } => self.handle_match(message, match_index, round),
             SnapshotOutcome::Received { last_included_index, next_offset } => {
                 let outgoing = peer.outgoing.as_mut();
                 let outgoing = outgoing.filter(|sent| sent.snapshot.last_included_index == last_included_index);
@@ -252,6 +252,7 @@ impl Node {
             return;
         }
         let round = install.round;
+        self.timers.own_silence.0 = Ticks(0);
         if install.data.is_empty() {
             self.retry_reads();
         }

@@ -16,6 +16,7 @@ use rand_pcg::Pcg32;
 
 use crate::node::State;
 use crate::node::replication::Leadership;
+use crate::revision::Unhashed;
 use crate::{Event, Node, NodeId, Options, Rule, Rules, StepDownCause, Ticks};
 
 /// Counters of one node. Relative, so that two nodes that behave alike from here on are equal.
@@ -31,6 +32,8 @@ pub(super) struct Timers {
     pub(super) heartbeat_left: Ticks,
     /// Since a leader was last heard; stops counting at `election_timeout_min`.
     pub(super) leader_silence: Ticks,
+    /// Since this follower last replied without waiting for its disk; stops counting at `election_timeout_min`.
+    pub(super) own_silence: Unhashed<Ticks>,
 }
 
 /// The timer that a user watches running out.
@@ -75,6 +78,7 @@ impl Timers {
             election_timeout: first_draw,
             first_draw,
             heartbeat_left: Ticks(0),
+            own_silence: Unhashed(Ticks(0)),
             // Otherwise nobody has been heard: the first candidate need not wait.
             leader_silence: if may_owe_a_lease { Ticks(0) } else { options.election_timeout_min },
         }
@@ -205,6 +209,7 @@ impl Node {
         let cap = self.options.election_timeout_min.0;
         let timers = &mut self.timers;
         timers.leader_silence = Ticks((timers.leader_silence.0 + ticks).min(cap));
+        timers.own_silence.0 = Ticks((timers.own_silence.0.0 + ticks).min(cap));
         match &mut self.state {
             State::Leader(leadership) => {
                 timers.heartbeat_left = Ticks(timers.heartbeat_left.0.saturating_sub(ticks));

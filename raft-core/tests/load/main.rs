@@ -20,7 +20,8 @@ use plan::Plan;
 
 #[test]
 fn a_few_seeds_meet_every_demand() {
-    sweep(0..100);
+    // Rare cases: heartbeats that queue behind a burst while all disks are slow, and late rejections after a restart.
+    sweep((0..100).chain([119, 189, 208, 653]));
 }
 
 #[test]

@@ -69,6 +69,21 @@ fn a_lost_acknowledgement_costs_no_entry() {
     assert_eq!((cluster.node(1).progress()[1].match_index(), payload_to_3(&cluster.delivered)), (index, 0));
 }
 
+/// Goal: the replies to what left before the probe, accepted or rejected, do not make the leader go back again.
+#[test]
+fn one_loss_costs_one_retransmission() {
+    let mut cluster = led_by_1();
+    cluster.propose(1, "lost");
+    cluster.drop_all(on_link(1, 3));
+    cluster.delivered.clear();
+    cluster.propose(1, "a");
+    heartbeats_without_3(&mut cluster, 1);
+    cluster.propose(1, "b");
+    cluster.settle();
+    assert_eq!(payload_to_3(&cluster.delivered), 2 + 3);
+    assert_eq!(cluster.node(1).progress()[1].match_index(), cluster.node(1).log().last_index());
+}
+
 #[test]
 fn a_silent_follower_is_probed_with_empty_messages() {
     let mut cluster = Cluster::new(3);

@@ -176,6 +176,18 @@ fn uncommitted_entries_beyond_the_limit_are_acknowledged() {
     assert_eq!(led_by_1(cluster).commit(1), 21);
 }
 
+/// Goal: a follower with a slow disk is heard although it gets only new entries, and no heartbeat, for a long time.
+#[test]
+fn a_follower_replies_when_heartbeats_are_queued_behind_entries() {
+    let mut follower = Server::with_log(1, 3, 1, &[1]);
+    follower.slow_disk = true;
+    let replies = [1, 2, 3, 4, 5].map(|prev| {
+        follower.tick(30);
+        follower.step(append(2, 1, 1, (prev, 1), &[1], 0)).len()
+    });
+    assert_eq!(replies, [0, 0, 1, 0, 1]);
+}
+
 #[test]
 fn messages_that_wait_for_a_hung_disk_are_bounded() {
     let mut follower = Server::new(1, 3);

@@ -25,7 +25,7 @@ use crate::scenario::expected_violation::Breaks;
 use crate::scenario::script::{ScriptStep, Text};
 
 /// The version of new scenarios. All earlier ones are read, too.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 
 /// A cluster and a script of actions and expectations. It is only data: nothing in it is executed as code.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -33,7 +33,7 @@ const VERSION: u32 = 2;
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Scenario {
-    /// 2, or 1 for the behaviour of the servers that version 1 runs were recorded with.
+    /// 3, or 1 or 2 for the behaviour of the servers that runs of those versions were recorded with.
     pub version: u32,
     /// The name of the scenario in links.
     pub id: String,
@@ -191,7 +191,11 @@ impl Scenario {
 
     /// How its servers behave.
     pub(crate) const fn revision(&self) -> Revision {
-        if self.version == 1 { Revision::V1 } else { Revision::V2 }
+        match self.version {
+            1 => Revision::V1,
+            2 => Revision::V2,
+            _ => Revision::V3,
+        }
     }
 
     /// Whether its runs need the health monitor.

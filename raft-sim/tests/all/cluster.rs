@@ -78,6 +78,8 @@ fn who_is_far_behind_is_restored_from_a_snapshot() {
         write(&mut timeline, value);
         wait(&mut timeline, 20);
     }
+    // The leader retains the compacted entries through a shorter absence.
+    wait(&mut timeline, 1_500);
     timeline.act(&Action::Restart { server: absent }).unwrap();
     wait(&mut timeline, 2_000);
     assert!(has_event(&timeline, "restored", &format!("S{absent}")));

@@ -372,7 +372,7 @@ fn a_slow_state_machine_is_behind() {
 fn a_slow_state_machine_takes_snapshots() {
     let options = OptionsConfig { compact_every: Some(4), ..OptionsConfig::default() };
     let mut timeline = led(ClusterConfig { options, ..steady(11) });
-    act(&mut timeline, r#"{ "type": "setApplyLatency", "server": 2, "ms": 80 }"#);
+    act(&mut timeline, r#"{ "type": "setApplyLatency", "server": 2, "ms": 140 }"#);
     act(&mut timeline, r#"{ "type": "setApplyLatency", "server": 3, "ms": 15 }"#);
     for value in 0..20 {
         write(&mut timeline, value);
@@ -384,6 +384,8 @@ fn a_slow_state_machine_takes_snapshots() {
         write(&mut timeline, value);
         wait(&mut timeline, 20);
     }
+    // The leader retains the compacted entries through a shorter silence.
+    wait(&mut timeline, 1_500);
     act(&mut timeline, r#"{ "type": "mend", "a": 1, "b": 2 }"#);
     wait(&mut timeline, 1_000);
     assert!(count(&timeline, |kind| matches!(kind, EventKind::Restored(_))) > 0);

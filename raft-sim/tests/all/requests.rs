@@ -270,7 +270,7 @@ fn a_run_with_clients_is_a_function_of_its_seed() {
     let mut timeline = troubled(config.clone());
     assert_eq!(timeline.world().trace_hash(), troubled(config.clone()).world().trace_hash());
     assert_ne!(timeline.world().trace_hash(), troubled(ClusterConfig { seed: Some(2), ..config }).world().trace_hash());
-    assert_eq!(format!("{:016x}", timeline.world().trace_hash()), "aaa064e1e39d69d3");
+    assert_eq!(format!("{:016x}", timeline.world().trace_hash()), "24dbb62eb7f1b8fb");
     let head = timeline.branch().head_step();
     let hash = timeline.world().state_hash();
     for i in 0..20_u32 {

@@ -23,7 +23,7 @@ fn clusters_make_progress_under_stress_with_10_000_seeds() {
     assert_progress(10_000);
 }
 
-/// Goal: each campaign catches the stall that it is made for in the servers of version 1, with a seed that passes in version 2,
+/// Goal: each campaign catches the stall that it is made for in the servers of version 1, with a seed that passes today,
 /// and gives a scenario that can be opened.
 #[test]
 fn every_campaign_catches_version_1() {
@@ -41,6 +41,12 @@ fn every_campaign_catches_version_1() {
         let scenario = Scenario::parse(&serde_json::to_string(&failure.scenario).unwrap()).unwrap();
         assert!(Timeline::new(scenario).unwrap().run_script(1_000_000));
     }
+}
+
+/// Goal: a leader of version 2 serves clients while its disk hangs, and what it applied ahead of the disk survives its crash.
+#[test]
+fn version_2_applies_ahead_of_a_hanging_disk() {
+    (0..12).for_each(|seed| Stress::HangingDisk.run_version_2(seed).unwrap());
 }
 
 /// Goal: each campaign detects the stalls of version 1, in a known number of seeds.

@@ -82,4 +82,4 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
 
 const ALL = 0xffff_ffff;
 /** These refuse an earlier read, as a side effect of the action. */
-const ABORTED_READ: readonly Refusal['type'][] = ['leadershipLost', 'leaderChanged'];
+const ABORTED_READ: readonly Refusal['type'][] = ['leadershipLost', 'leaderChanged', 'readExpired'];

@@ -75,7 +75,7 @@ export class RaftNode {
     this.#call((raw) => raw.compact(last, bytes));
   }
 
-  /** Frees the compacted entries that a leader retains in memory. Followers that need them get the snapshot instead. */
+  /** Frees the compacted entries that this node retains in memory. Followers that need them get the snapshot instead. */
   discardRetainedEntries(): void {
     this.#call((raw) => raw.discardRetainedEntries());
   }

@@ -24,7 +24,7 @@ export interface Tuning {
   maxInflightMessages?: number;
   /** Unacknowledged bytes per follower. Default 8 MiB. */
   maxInflightBytes?: number;
-  /** Uncommitted bytes at which the leader refuses proposals. Default 64 MiB. */
+  /** Bytes of unapplied entries at which a leader refuses proposals and a follower delays its replies. Default 64 MiB. */
   maxUncommittedBytes?: number;
   /** Bytes of one command. Default 8 MiB. */
   maxCommandBytes?: number;
@@ -32,7 +32,7 @@ export interface Tuning {
   maxApplyBytes?: number;
   /** Bytes of data in one InstallSnapshot. Default 64 KiB. */
   maxSnapshotChunkBytes?: number;
-  /** Bytes of one snapshot, and of the compacted entries that a leader retains. Default 256 MiB. */
+  /** Bytes of one snapshot, and of the compacted entries that a node retains. Default 256 MiB. */
   maxSnapshotBytes?: number;
   /** Reads that wait at one node. Default 4,096. */
   maxPendingReads?: number;
@@ -161,7 +161,7 @@ export type Message =
   | ReadIndex
   | ReadIndexReply;
 
-/** The end of a read. `ok`: answer it from the state machine now. Otherwise the leader changed: try again. */
+/** The end of a read. `ok`: answer it from the state machine now. Otherwise the leader changed or the read stalled: try again. */
 export type ReadResult = { id: number; ok: true; readIndex: number } | { id: number; ok: false };
 
 /** Something that happened in the node, with one line of text for a log. */
@@ -199,7 +199,7 @@ export interface NodeStatus {
   lastApplied: number;
   /** The first index that is still in the log. */
   firstLogIndex: number;
-  /** Below `firstLogIndex` while a leader retains compacted entries for a follower. */
+  /** Below `firstLogIndex` while compacted entries are retained for followers. */
   firstRetainedIndex: number;
   lastLogIndex: number;
   /** Ticks until the next timer fires. */

@@ -141,7 +141,7 @@ async function openInPlace(script: string, source: Source): Promise<Run> {
   if (text === '' || (isTextForm(text) && !LINK.test(text))) return openTextForm(script, source);
   const parsed = LINK.test(text) ? null : parse(text);
   if (!isScenario(parsed)) return openText(text, source);
-  return openScenario(JSON.stringify({ version: 2, id: 'inline', title: UNTITLED, ...parsed }), source);
+  return openScenario(JSON.stringify({ version: 3, id: 'inline', title: UNTITLED, ...parsed }), source);
 }
 
 /** What the page or the user asks for wins over the lines of the text. */

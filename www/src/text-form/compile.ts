@@ -80,7 +80,7 @@ function outline(script: Script): Scenario {
     clients: { timeoutMs: CLIENT_TIMEOUT_MS },
   };
   return {
-    version: 2,
+    version: 3,
     id: 'inline',
     title: title === undefined ? { en: `${servers} servers`, zh: `${servers} 个节点` } : { en: title },
     ...(rule && { rule }),

@@ -106,7 +106,7 @@ describe('sources', () => {
   test('JSON in place needs no version, id or title', async () => {
     const script = '\n  // A comment\n  { "cluster": { "servers": 3 }, "script": [{ "caption": "你好" }] }';
     expect((await openCluster({ script })).experiment).toMatchObject({
-      version: 2,
+      version: 3,
       script: [{ caption: { en: '你好' } }],
     });
   });

@@ -67,7 +67,7 @@ impl Server {
     pub(crate) fn from_disk(id: u64, disk: Persisted) -> Self {
         let mut server = Self {
             setup: NodeSetup::new(NodeId(id)),
-            revision: Revision::V3,
+            revision: Revision::LATEST,
             disk,
             unsynced: VecDeque::new(),
             slow_disk: false,

@@ -138,6 +138,7 @@ impl Event {
                 FollowerReason::LeaderHeard | FollowerReason::VotesDenied => "§5.2",
             },
             NodeEvent::VoteDenied { reason, .. } => reason.section(),
+            NodeEvent::CommitBlocked(CommitBlock::NoQuorum { .. }) => "§5.3",
             NodeEvent::CommitBlocked(_) => "§5.4.2",
             NodeEvent::LogCompacted { .. }
             | NodeEvent::SnapshotReceived { .. }

@@ -51,6 +51,11 @@ impl Refusal {
         Self::new("leaderChanged", &[])
     }
 
+    /// A read was aborted because it made no progress.
+    pub(crate) fn read_expired() -> Self {
+        Self::new("readExpired", &[])
+    }
+
     /// A leader does not repair the log of a follower that has lost acknowledged entries.
     pub(crate) fn lost_entries(node: NodeId, match_index: LogIndex) -> Self {
         Self::new("lostEntries", &[node.0, match_index.0])

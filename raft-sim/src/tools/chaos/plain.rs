@@ -60,11 +60,14 @@ impl Draw<'_> {
         // Automatic compaction retains what responsive followers need, so most snapshots here are asked for by an action.
         cluster.options.compact_every = self.one_of(&[None, None, None, Some(2)]);
         cluster.options.max_snapshot_chunk_bytes = self.one_of(&[None, None, Some(20)]);
+        // Many writes overtake each other, so probes are frequent, and a snapshot can end in the middle of one.
+        cluster.options.max_append_entries = None;
+        cluster.options.max_uncommitted_bytes = None;
         mix.gap_ms = (1, 12);
         mix.late_ms = self.one_of(&[30, 100, 300]);
         mix.weights = vec![
             (Fault::Snapshot, 32),
-            (Fault::Write, 8),
+            (Fault::Write, 20),
             (Fault::LateDuplicate, 4),
             (Fault::Delay, 4),
             (Fault::Heartbeat, 2),

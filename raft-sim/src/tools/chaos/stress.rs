@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-use raft_core::{Node, NodeId, Progress, ProgressState};
+use raft_core::{Node, NodeId, Progress, ProgressState, Revision};
 
 use super::Unhealthy;
 use super::clients::KEYS;
@@ -35,7 +35,8 @@ pub enum Stress {
     /// Network and disks are so slow that an election takes longer than the shortest election timeout. A write must be
     /// acknowledged, and another after the leader has crashed.
     SlowElection,
-    /// The disks of a minority are slow or hang, often including the leader's. Writes and reads must be served throughout.
+    /// The disks of a minority are slow or hang, often including the leader's. Writes and reads must be served, after at
+    /// most five maximum election timeouts for a change of leader.
     HangingDisk,
     /// Every server compacts its log under load. No follower may need a snapshot.
     Compaction,
@@ -80,6 +81,11 @@ impl Stress {
     /// The same with the servers of version 1 scenarios, which stall in every stress test.
     pub fn run_version_1(self, seed: u64) -> Result<(), StressFailure> {
         self.run_changed(seed, |scenario| scenario.version = 1)
+    }
+
+    /// The same with the servers of version 2 scenarios, whose leaders apply entries ahead of their disks.
+    pub fn run_version_2(self, seed: u64) -> Result<(), StressFailure> {
+        self.run_changed(seed, |scenario| scenario.version = 2)
     }
 
     fn run_changed(self, seed: u64, change: impl FnOnce(&mut Scenario)) -> Result<(), StressFailure> {
@@ -202,13 +208,17 @@ impl Run {
             let ms = Time::of_ticks(Draw(&mut self.stream).one_of(&[100, 400, 1_000, 60_000]));
             self.act(&Action::SetDiskLatency { server, ms, max_ms: None })?;
         }
+        if victims.contains(&leader) && self.revision() >= Revision::V3 {
+            // The leader hands over first.
+            self.serve_until(5 * self.world().config().options().election_timeout_max.0, 30, |_| false)?;
+        }
         for _ in 0..3 {
             let first = self.world().operations().len();
             self.serve_until(300, 30, |_| false)?;
             demand(was_served(self.world(), first, true), "no write was acknowledged for an election timeout")?;
             demand(was_served(self.world(), first, false), "no read was answered for an election timeout")?;
         }
-        // Only a crash ends a sync that hangs. What these servers applied without persisting it must survive.
+        // Only a crash ends a sync that hangs. What these servers applied must survive.
         victims.into_iter().try_for_each(|server| self.act(&Action::Crash { server, lose_unsynced: true }))
     }
 
@@ -224,17 +234,21 @@ impl Run {
         let leader = self.await_leader()?;
         let server = self.followers(leader)[0];
         self.act(&Action::Crash { server, lose_unsynced: true })?;
-        self.serve_until(400, 25, |_| false)?;
+        // Long enough for the leader to stop retaining entries.
+        self.serve_until(if self.revision() >= Revision::V3 { 2_100 } else { 400 }, 25, |_| false)?;
         self.act(&Action::Restart { server })?;
         let is_in = |world: &World, state| peers(world).any(|peer| peer.id().0 == server && peer.state() == state);
-        demand(is_in(self.world(), ProgressState::Snapshot), "the follower needs no snapshot")?;
+        // The leader may need a rejection to learn what the follower lacks.
+        let gets_snapshot = |world: &World| is_in(world, ProgressState::Snapshot);
+        let is_sent = gets_snapshot(self.world()) || self.serve_until(300, 25, gets_snapshot)?;
+        demand(is_sent, "the follower needs no snapshot")?;
         let target = self.world().leader().map(Node::commit_index);
         let has_caught_up = |world: &World| {
             let has_entries = peers(world).any(|peer| peer.id().0 == server && Some(peer.match_index()) > target);
             has_entries && is_in(world, ProgressState::Replicate)
         };
         demand(self.serve_until(5_000, 25, has_caught_up)?, "the follower gets one snapshot after another")?;
-        let relapses = self.serve_until(300, 25, |world| is_in(world, ProgressState::Snapshot))?;
+        let relapses = self.serve_until(300, 25, gets_snapshot)?;
         demand(!relapses, "the follower needs another snapshot after it has caught up")
     }
 
@@ -274,6 +288,10 @@ impl Run {
 impl Run {
     const fn world(&self) -> &World {
         self.recorded.world()
+    }
+
+    fn revision(&self) -> Revision {
+        self.world().nodes().next().map_or(Revision::LATEST, Node::revision)
     }
 
     fn act(&mut self, action: &Action) -> Result<(), Problem> {

@@ -191,7 +191,9 @@ impl World {
                 self.checker.read_returned(operation, server, shown, self.now);
             }
             ReadOutcome::Aborted(why) => {
+                let has_expired = self.server(server).node().is_some_and(|node| node.has_read_expired(read.id));
                 let why = match why {
+                    _ if has_expired => Refusal::read_expired(),
                     ReadAbort::LeadershipLost => Refusal::leadership_lost(),
                     ReadAbort::LeaderChanged => Refusal::leader_changed(),
                 };

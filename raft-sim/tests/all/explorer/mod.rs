@@ -52,15 +52,14 @@ fn elect(server: u64, voter: u64) -> [Value; 3] {
 fn cases() -> Vec<Case> {
     let propose = |server: u64, command: &str| json!({ "type": "propose", "server": server, "command": command });
     let remove = |server: u64, gone: u64| json!({ "type": "changeMembership", "server": server, "remove": gone });
-    let heartbeat = || json!({ "type": "heartbeat", "server": 1 });
     let [wins_3, wins_1] = [elect(3, 2), elect(1, 2)];
     // Figure 8 of the paper up to (c): S1 leads term 3 and has an entry of term 1 to pass on, where S3 has one of term 2.
     let figure_8 = [&[propose(1, "x=1")], &wins_3[..], &[propose(3, "x=2"), deliver("RequestVote", 3, 1)]];
     let figure_8 = [&figure_8.concat()[..], &lose(&[(1, 2), (1, 3), (3, 1), (3, 2)]), &wins_1];
-    // S2 has acknowledged x=1; S3 has heard nothing for two heartbeats.
-    let late_snapshot = [propose(1, "x=1"), propose(1, "x=2"), heartbeat(), heartbeat()];
-    let heard = [deliver("AppendEntries", 1, 2), deliver("AppendEntriesReply", 2, 1)];
-    let late_snapshot = [&late_snapshot[..], &heard, &lose(&[(1, 2), (1, 2), (1, 2)])].concat();
+    // S3 has missed x=1 and rejected x=2, so a probe with both is on its way. S2 has acknowledged x=1.
+    let answer = |server: u64| [deliver("AppendEntries", 1, server), deliver("AppendEntriesReply", server, 1)];
+    let writes = [propose(1, "x=1"), propose(1, "x=2")];
+    let late_snapshot = [&writes[..], &lose(&[(1, 3)]), &answer(3), &answer(2), &lose(&[(1, 2)])].concat();
     // S1 has removed S2, which nobody knows, and S2 has won the next term.
     let two_changes = [&[remove(1, 2)], &elect(2, 3)[..], &[deliver("RequestVote", 2, 4)]];
     let two_changes =
@@ -154,7 +153,7 @@ fn cases() -> Vec<Case> {
             9,
             json!({
                 "servers": 3, "reads": "lease", "rules": { "voteStickiness": true },
-                "start": led_and(&[heartbeat(), json!({ "settle": true })]),
+                "start": led_and(&[json!({ "type": "heartbeat", "server": 1 }), json!({ "settle": true })]),
                 "bounds": { "timeouts": 1, "proposals": 1, "reads": 1 }, "invariants": ["I29"],
             }),
         ),
@@ -249,7 +248,7 @@ fn every_safety_rule_is_missed_by_the_search() {
 fn numbers_of_states_are_pinned() {
     let small = json!({ "servers": 3, "bounds": { "timeouts": 2, "proposals": 0, "drops": 1 } });
     let crashes = json!({ "servers": 3, "bounds": { "timeouts": 2, "proposals": 0, "crashes": 1 } });
-    for (config, states, generated) in [(&small, 22_013, 92_964), (&crashes, 63_160, 238_409)] {
+    for (config, states, generated) in [(&small, 22_013, 92_964), (&crashes, 63_193, 238_462)] {
         let (one, _) = explore(parse(config), 1);
         let (two, _) = explore(parse(config), 2);
         assert_eq!(one, two);

@@ -44,6 +44,10 @@ fn snapshots_under(trouble: Trouble, is_reliable: bool) {
             for server in 1..=SERVERS {
                 assert!(tester.log_bytes(server) < MAX_LOG_BYTES, "the log of {server} is too long");
             }
+            // After a short absence, the victim gets retained entries instead.
+            if trouble != Trouble::None && round % 2 == 0 {
+                tester.sleep(3_200);
+            }
             match trouble {
                 Trouble::None => continue,
                 Trouble::Disconnect => {}
