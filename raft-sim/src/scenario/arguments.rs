@@ -111,7 +111,7 @@ fn classified(error: SimError, argument: &str) -> ArgumentError {
         // These two are durations, which may have a fraction anywhere else.
         "needs_count" if path == "options.heartbeatMs" || path.starts_with("options.electionTimeoutMs") => !is_duration,
         "needs_count" if path.ends_with("Bytes") => {
-            !reason.as_ref().and_then(|reason| reason.arg("got")).is_some_and(|got| got.parse::<u64>().is_ok())
+            reason.as_ref().and_then(|reason| reason.arg("got")).is_none_or(|got| got.parse::<u64>().is_err())
         }
         // The name of a metric.
         "none_of" => !path.ends_with("name"),

@@ -303,7 +303,7 @@ impl FromJson for Variant {
 
 /// A cluster with some fields changed, added, or removed where the patch says null.
 fn patched(cluster: &ClusterConfig, patch: &Value) -> Result<ClusterConfig, SimError> {
-    let mut value = serde_json::to_value(cluster).map_err(|error| reasons::unreadable_json(error))?;
+    let mut value = serde_json::to_value(cluster).map_err(reasons::unreadable_json)?;
     // The patch may spell a rule differently: the cluster's entry gets that spelling, so that the patch replaces it.
     if let (Some(Value::Object(rules)), Some(Value::Object(changes))) = (value.get_mut("rules"), patch.get("rules")) {
         for name in changes.keys() {

@@ -52,7 +52,7 @@ impl Walk {
         let all = voters.map(|id| (id, cluster.clone())).chain(spares.map(|id| (id, Configuration::default())));
         let mut servers = Vec::new();
         for (id, configuration) in all {
-            let server = Server::new(id, configuration, &tables.settings).ok_or_else(|| reasons::no_server_starts())?;
+            let server = Server::new(id, configuration, &tables.settings).ok_or_else(reasons::no_server_starts)?;
             servers.push(tables.server(server));
         }
         let mut walk = Self {

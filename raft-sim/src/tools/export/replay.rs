@@ -169,7 +169,7 @@ impl<'a> Trace<'a> {
             let expected = "nothing more happens".into();
             return Ok(Some(Divergence { event: id.0, expected, got: event.sentence(world) }));
         };
-        let got = serde_json::to_value(TracedEvent::new(id, event)).map_err(|error| reasons::unreadable_json(error))?;
+        let got = serde_json::to_value(TracedEvent::new(id, event)).map_err(reasons::unreadable_json)?;
         let expected = value(&format!("events[{}]", id.0), raw)?;
         if is_same(&expected, &got) {
             return Ok(None);
