@@ -1,4 +1,4 @@
-/// Servers by their numbers, and a network that loses nothing.
+/// Servers by their ids, and a network that loses nothing.
 pub struct Cluster(pub std::collections::BTreeMap<u64, Server>);
 
 impl Cluster {
@@ -10,7 +10,7 @@ impl Cluster {
         &mut self.0.get_mut(&id).expect("the server was started").node
     }
 
-    /// Lets every server work, and messages travel, until nobody has anything left to do.
+    /// Runs every server and delivers all messages until no work is left.
     pub fn settle(&mut self) {
         let mut network = Vec::new();
         while self.0.values_mut().fold(false, |busy, server| server.turn(&mut network) || busy) {

@@ -1,6 +1,6 @@
 use raft_core::{Committed, Configuration, EntryKind, Message, Node, NodeId, NodeSetup, Persisted, Read, Ready};
 
-/// A server: a node, its disk (here in memory), and a state machine (here a text that grows).
+/// A server: a node, its disk (here in memory), and a state machine (here an append-only string).
 pub struct Server {
     pub node: Node,
     pub disk: Persisted,

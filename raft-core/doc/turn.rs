@@ -1,5 +1,5 @@
 impl Server {
-    /// Does what the node asks for; returns whether that was anything.
+    /// Handles the node's output. Returns whether there was any.
     pub fn turn(&mut self, network: &mut Vec<Message>) -> bool {
         self.node.drain_into(&mut self.ready); // 2. drain
         let is_busy = !self.ready.is_empty();
@@ -9,7 +9,7 @@ impl Server {
             self.node.on_persisted(write.number);
         }
         if let Some(snapshot) = &self.ready.restore {
-            self.state = snapshot.data.to_vec(); // 5. apply: another state
+            self.state = snapshot.data.to_vec(); // 5. apply: a snapshot
             self.node.on_applied(snapshot.last_included_index);
         }
         for Committed { index, entry } in &self.ready.committed {

@@ -1,10 +1,10 @@
-//! Who belongs to the cluster and who decides in it.
+//! The members of a cluster: its voters and learners.
 
 use alloc::vec::Vec;
 
 use crate::{NodeId, QuorumRule, Rename};
 
-/// A cluster configuration: data in the log, like everything else that the servers must agree on (§6).
+/// A cluster configuration. It is stored in the log, like everything else that the servers must agree on (§6).
 ///
 /// ```
 /// # use raft_core::{Configuration, NodeId, QuorumRule};
@@ -29,7 +29,7 @@ pub struct Configuration {
 }
 
 impl Configuration {
-    /// Most members that a configuration may have, counting each once.
+    /// The maximum number of distinct members in a configuration.
     pub const MAX_MEMBERS: usize = 64;
 
     /// A configuration of voters only.
@@ -44,15 +44,15 @@ impl Configuration {
         Self { voters: sorted(voters), ..Self::default() }
     }
 
-    /// A configuration of voters and learners. Who is named as both is a voter.
+    /// A configuration of voters and learners. A server that is in both lists is a voter.
     pub fn new(voters: impl IntoIterator<Item = NodeId>, learners: impl IntoIterator<Item = NodeId>) -> Self {
         let voters = sorted(voters);
         let learners = sorted(learners.into_iter().filter(|id| !voters.contains(id)));
         Self { voters, learners, ..Self::default() }
     }
 
-    /// C_old,new: the way from this configuration to `new` through joint consensus (§6). Decisions need a majority of
-    /// both sets of voters until [`Configuration::leave_joint`].
+    /// C_old,new: the joint configuration between this one and `new` (§6). Decisions need a majority of both sets of
+    /// voters until [`Configuration::leave_joint`].
     ///
     /// ```
     /// # use raft_core::{Configuration, NodeId, QuorumRule};
@@ -68,7 +68,7 @@ impl Configuration {
     /// ```
     #[must_use]
     pub fn enter_joint(&self, new: &Self) -> Self {
-        // Who will only learn still votes in C_old until then.
+        // A voter that becomes a learner still votes in C_old until joint consensus ends.
         let (learners_next, learners) = new.learners.iter().partition(|id| self.voters.contains(id));
         Self { voters: new.voters.clone(), voters_outgoing: self.voters.clone(), learners, learners_next }
     }
@@ -114,18 +114,18 @@ impl Configuration {
         self.is_voter(node) || self.learners.contains(&node)
     }
 
-    /// Everybody who receives the log, in ascending order.
+    /// All voters and learners, in ascending order.
     pub fn members(&self) -> Vec<NodeId> {
         sorted(self.voters.iter().chain(&self.voters_outgoing).chain(&self.learners).copied())
     }
 
-    /// The largest value that a quorum has reached; in a joint configuration a quorum of both halves (§6).
+    /// The largest value that a quorum has reached; in a joint configuration a quorum of both C_old and C_new (§6).
     pub fn reached(&self, rule: QuorumRule, value: impl Fn(NodeId) -> u64) -> u64 {
-        let half = |voters: &[NodeId]| rule.reached(voters.iter().map(|&id| value(id)));
+        let of_set = |voters: &[NodeId]| rule.reached(voters.iter().map(|&id| value(id)));
         if self.voters_outgoing.is_empty() {
-            return half(&self.voters);
+            return of_set(&self.voters);
         }
-        half(&self.voters).min(half(&self.voters_outgoing))
+        of_set(&self.voters).min(of_set(&self.voters_outgoing))
     }
 
     /// Whether the members for which `agrees` holds form a quorum.
@@ -133,15 +133,16 @@ impl Configuration {
         self.reached(rule, |id| u64::from(agrees(id))) >= 1
     }
 
-    /// How many voters agree and how many must: of the half that lacks more, if the configuration is joint.
+    /// The number of voters that agree, and the number required. In a joint configuration, those of the voter set that
+    /// is further from its quorum.
     pub(crate) fn count(&self, rule: QuorumRule, agrees: impl Fn(NodeId) -> bool) -> (usize, usize) {
-        let half = |voters: &[NodeId]| (voters.iter().filter(|id| agrees(**id)).count(), rule.needed(voters.len()));
-        let (new, old) = (half(&self.voters), half(&self.voters_outgoing));
-        let lack = |(have, need): (usize, usize)| need.saturating_sub(have);
-        if self.voters_outgoing.is_empty() || lack(new) >= lack(old) { new } else { old }
+        let of_set = |voters: &[NodeId]| (voters.iter().filter(|id| agrees(**id)).count(), rule.needed(voters.len()));
+        let (new, old) = (of_set(&self.voters), of_set(&self.voters_outgoing));
+        let missing = |(have, need): (usize, usize)| need.saturating_sub(have);
+        if self.voters_outgoing.is_empty() || missing(new) >= missing(old) { new } else { old }
     }
 
-    /// Whether this has the form that every configuration of a cluster has: a voter, ascending sets, nobody twice.
+    /// Whether the configuration is well-formed: it has a voter, its lists are sorted, and no server is listed twice.
     pub(crate) fn is_possible(&self) -> bool {
         let sets = [&self.voters, &self.voters_outgoing, &self.learners, &self.learners_next];
         !self.voters.is_empty()
@@ -169,7 +170,7 @@ impl Rename for Configuration {
     }
 }
 
-/// A configuration as it comes from outside: nobody has promised that its lists are in order.
+/// A deserialized configuration, whose lists may be unsorted.
 #[cfg(feature = "serde")]
 #[derive(serde::Deserialize)]
 #[serde(rename = "Configuration")]

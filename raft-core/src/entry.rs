@@ -1,10 +1,10 @@
-//! Log entries, and runs of entries as they travel in messages and writes.
+//! Log entries, and batches of entries for messages and writes.
 
 use alloc::sync::Arc;
 
 use crate::{Configuration, Payload, Term};
 
-/// One entry of the log. Its index is its position, never a field that could disagree with it.
+/// One entry of the log. It does not store its index, which is its position in the log.
 ///
 /// ```
 /// # use raft_core::{Entry, EntryKind, Payload, Term};
@@ -22,7 +22,7 @@ pub struct Entry {
 
 /// What an entry carries.
 ///
-/// A state machine applies commands and passes over the rest.
+/// A state machine applies commands and skips the other kinds.
 ///
 /// ```
 /// # use raft_core::{Configuration, EntryKind, NodeId};
@@ -42,11 +42,11 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum EntryKind {
-    /// The blank entry with which a leader opens its term (§8).
+    /// The no-op entry that a leader appends at the start of its term (§8).
     NoOp,
     /// A command for the state machine.
     Command(Payload),
-    /// A cluster configuration. It counts from the moment it is appended (dissertation §4.1).
+    /// A cluster configuration. It takes effect as soon as it is appended (dissertation §4.1).
     Configuration(Arc<Configuration>),
 }
 
@@ -63,19 +63,19 @@ impl Entry {
     }
 }
 
-/// A run of consecutive entries. Empty and single runs need no allocation; longer ones are shared by reference, so
-/// sending the same run to every follower copies no entry.
+/// A batch of consecutive entries. A batch of zero or one entry needs no allocation. Longer ones are reference-counted,
+/// so sending the same batch to every follower copies no entry.
 ///
 /// ```
 /// # use raft_core::{Entries, Entry, EntryKind, Term};
 /// let entry = |text: &str| Entry { term: Term(1), kind: EntryKind::Command(text.into()) };
-/// let run: Entries = ["a", "b", "c"].into_iter().map(entry).collect();
-/// assert_eq!(run.len(), 3);
-/// assert_eq!(run.as_slice()[1], entry("b"));
-/// assert_eq!(run.size(), 3 * entry("a").size());
+/// let batch: Entries = ["a", "b", "c"].into_iter().map(entry).collect();
+/// assert_eq!(batch.len(), 3);
+/// assert_eq!(batch.as_slice()[1], entry("b"));
+/// assert_eq!(batch.size(), 3 * entry("a").size());
 ///
 /// let one = Entries::from(entry("a"));
-/// assert_eq!(one.as_slice(), &run.as_slice()[..1]);
+/// assert_eq!(one.as_slice(), &batch.as_slice()[..1]);
 /// assert!(Entries::default().is_empty());
 /// ```
 #[derive(Clone, Debug, Default)]
@@ -90,7 +90,7 @@ enum Repr {
 }
 
 impl Entries {
-    /// The entries, first index first.
+    /// The entries, in log order.
     pub fn as_slice(&self) -> &[Entry] {
         match &self.0 {
             Repr::None => &[],
@@ -127,7 +127,7 @@ impl FromIterator<Entry> for Entries {
         Self(match (source.next(), source.next()) {
             (None, _) => Repr::None,
             (Some(only), None) => Repr::One(only),
-            // Known in length, this is written straight into its one allocation.
+            // If the iterator knows its length, this allocates only once.
             (Some(first), Some(second)) => Repr::Many([first, second].into_iter().chain(source).collect()),
         })
     }

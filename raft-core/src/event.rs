@@ -1,10 +1,10 @@
-//! What happened inside a node, and why. Every refusal is explained here; nothing is logged as text.
+//! The events that a node reports. A node writes no text log: every refusal is an event with a reason.
 
 use core::fmt;
 
 use crate::{LogIndex, MessageKind, NodeId, ProgressState, ReadBlock, Term, Ticks, Vocabulary};
 
-/// Something that happened in a node, in the order in which it happened.
+/// An event inside a node. Events are reported in the order in which they happen.
 ///
 /// ```
 /// # use raft_core::{Configuration, Event, Node, NodeId, NodeSetup, Persisted, Ready, Term};
@@ -22,28 +22,28 @@ use crate::{LogIndex, MessageKind, NodeId, ProgressState, ReadBlock, Term, Ticks
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Event {
-    /// The election timer ran out, or was fired by hand (§5.2).
+    /// The election timer expired, or the driver fired it (§5.2).
     ElectionTimeout,
     /// A new election timeout was drawn.
     ElectionTimeoutDrawn {
         /// How long the node will wait.
         timeout: Ticks,
     },
-    /// The node became or stays a follower, with another term, leader or reason than before.
+    /// The node became a follower, or remains one with a different term, leader or reason.
     BecameFollower {
         /// The current term.
         term: Term,
         /// The leader of the term, if known.
         leader: Option<NodeId>,
-        /// Why.
+        /// The reason.
         reason: FollowerReason,
     },
-    /// The node asks whether it could win (dissertation §9.6).
+    /// The node started a pre-vote, to find out whether it could win an election (dissertation §9.6).
     BecamePreCandidate {
         /// The term it would campaign in.
         term: Term,
     },
-    /// The node campaigns (§5.2).
+    /// The node started an election (§5.2).
     BecameCandidate {
         /// The term of the election.
         term: Term,
@@ -53,36 +53,36 @@ pub enum Event {
         /// The term it leads.
         term: Term,
     },
-    /// The node gave its vote, or promised it when asked for a pre-vote.
+    /// The node granted a vote or a pre-vote.
     VoteGranted {
-        /// To whom.
+        /// The candidate.
         candidate: NodeId,
-        /// For which term.
+        /// The term of the election.
         term: Term,
-        /// Whether it is only a promise.
+        /// Whether it is a pre-vote.
         pre_vote: bool,
     },
-    /// The node refused its vote.
+    /// The node denied a vote or a pre-vote.
     VoteDenied {
-        /// To whom.
+        /// The candidate.
         candidate: NodeId,
-        /// For which term.
+        /// The term of the election.
         term: Term,
-        /// Whether only a pre-vote was asked for.
+        /// Whether it is a pre-vote.
         pre_vote: bool,
-        /// Why.
+        /// The reason.
         reason: VoteDenial,
     },
     /// A vote was counted at a candidate.
     VoteCounted {
-        /// Whose vote.
+        /// The voter.
         voter: NodeId,
-        /// What it said.
+        /// Whether the vote was granted.
         granted: bool,
         /// Whether it is a pre-vote.
         pre_vote: bool,
     },
-    /// The leader put a command or a blank entry into its log, or a follower stored what the leader sent.
+    /// The leader appended an entry to its log, or a follower appended entries from the leader.
     EntriesAppended {
         /// First new index.
         first: LogIndex,
@@ -113,21 +113,21 @@ pub enum Event {
         leader: NodeId,
         /// The index that had to match.
         prev_log_index: LogIndex,
-        /// The term the leader has there.
+        /// The term of the leader's entry at that index.
         prev_log_term: Term,
         /// First index of the conflicting term, or the index after the last entry.
         conflict_index: LogIndex,
-        /// The term this node has there, if any.
+        /// The term of this node's entry at that index, if it has one.
         conflict_term: Option<Term>,
     },
-    /// The leader goes back in a follower's log after a refusal (§5.3).
+    /// The leader lowered a follower's `next_index` after a rejection (§5.3).
     NextIndexMovedBack {
         /// The follower.
         follower: NodeId,
         /// The next index to try.
         next_index: LogIndex,
     },
-    /// The leader changed its way of sending to a follower.
+    /// The leader changed a follower's replication state.
     ProgressChanged {
         /// The follower.
         follower: NodeId,
@@ -141,14 +141,15 @@ pub enum Event {
         /// The commit index now.
         to: LogIndex,
     },
-    /// Enough replicas hold an entry, yet it may not be committed; or too few have held it for so long that the leader steps down.
+    /// The leader cannot commit an entry. Either a quorum stores it but it is from an earlier term, or too few servers
+    /// have stored it for so long that the leader steps down.
     CommitBlocked(CommitBlock),
     /// A snapshot of this server's own state replaced the beginning of the log (§7).
     LogCompacted {
         /// Last index that the snapshot covers.
         last_included_index: LogIndex,
     },
-    /// A piece of the leader's snapshot arrived (§7).
+    /// A chunk of the leader's snapshot arrived (§7).
     SnapshotReceived {
         /// Last index that the snapshot covers.
         last_included_index: LogIndex,
@@ -162,9 +163,10 @@ pub enum Event {
         /// Whether entries after it were kept.
         kept_suffix: bool,
     },
-    /// Another configuration counts from now on: one was appended, removed, or came with a snapshot (dissertation §4.1).
+    /// A different configuration took effect, because one was appended, truncated or installed with a snapshot
+    /// (dissertation §4.1).
     ConfigurationChanged {
-        /// Where it stands in the log.
+        /// Its log index.
         index: LogIndex,
         /// Whether it is joint (§6).
         joint: bool,
@@ -173,40 +175,42 @@ pub enum Event {
     CaughtUp {
         /// The learner.
         learner: NodeId,
-        /// Rounds of replication that it took.
+        /// The number of replication rounds that it took.
         rounds: u32,
     },
-    /// The leader prepares to hand over to another server and takes no proposals (dissertation §3.10).
+    /// The leader started a leadership transfer, during which it refuses proposals (dissertation §3.10).
     TransferStarted {
-        /// The leader to be.
+        /// The target of the transfer.
         target: NodeId,
     },
-    /// The target's log is complete: it was asked to campaign (dissertation §3.10).
+    /// The target's log is up to date, and the leader sent it `TimeoutNow` (dissertation §3.10).
     TransferRequested {
-        /// The leader to be.
+        /// The target of the transfer.
         target: NodeId,
     },
-    /// The leader stays: the transfer took an election timeout, or the target left the voters (dissertation §3.10).
+    /// The leader aborted the transfer, because it took an election timeout or the target is no longer a voter
+    /// (dissertation §3.10).
     TransferAborted {
-        /// Who was to lead.
+        /// The target of the transfer.
         target: NodeId,
     },
     /// A read must wait (dissertation §6.4).
     ReadWaiting(ReadBlock),
-    /// The leader knows from which index on the reads that began before a round are servable (dissertation §6.4).
+    /// A round of heartbeats confirmed the reads that began before it. They can be served once their read index is
+    /// applied (dissertation §6.4).
     ReadsConfirmed {
         /// The index that must be applied.
         read_index: LogIndex,
         /// Number of reads.
         reads: u32,
     },
-    /// A message changed nothing.
+    /// The node ignored a message.
     MessageIgnored {
         /// Its sender.
         from: NodeId,
         /// Its kind.
         kind: MessageKind,
-        /// Why.
+        /// The reason.
         reason: IgnoreReason,
     },
 }
@@ -233,10 +237,10 @@ pub enum FollowerReason {
         /// The sender.
         from: NodeId,
     },
-    /// The leader of the term showed itself (§5.2).
+    /// The node heard from the leader of the current term (§5.2).
     LeaderHeard,
-    /// No quorum answered the leader for an election timeout (dissertation §6.2), or stored its entries for 12 of them.
-    /// [`Node::step_down_cause`](crate::Node::step_down_cause) tells which.
+    /// No quorum replied to the leader for an election timeout (dissertation §6.2), or stored its entries for 12
+    /// election timeouts. [`Node::step_down_cause`](crate::Node::step_down_cause) tells which.
     NoQuorum,
     /// A quorum refused the pre-vote or, before [`Revision::V3`](crate::Revision::V3), the vote.
     VotesDenied,
@@ -254,26 +258,26 @@ pub enum FollowerReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum VoteDenial {
-    /// The candidate's term is over (§5.1).
+    /// The candidate's term is stale (§5.1).
     StaleTerm {
         /// The voter's term.
         current_term: Term,
     },
-    /// The vote of this term is given (§5.2).
+    /// The voter has already voted in this term (§5.2).
     AlreadyVoted {
-        /// To whom.
+        /// The candidate that got the vote.
         voted_for: NodeId,
     },
-    /// The candidate's log is behind (§5.4.1).
+    /// The candidate's log is less up-to-date than the voter's (§5.4.1).
     LogBehind {
         /// Last term and index of the voter.
         mine: (Term, LogIndex),
         /// Last term and index of the candidate.
         theirs: (Term, LogIndex),
     },
-    /// A leader was heard less than an election timeout ago (dissertation §4.2.3).
+    /// The voter heard from a leader less than an election timeout ago (dissertation §4.2.3).
     LeaderAlive {
-        /// How long the leader stays protected unless it is heard again.
+        /// How long the voter keeps denying votes if it does not hear from the leader again.
         remaining: Ticks,
     },
 }
@@ -301,19 +305,19 @@ pub enum CommitBlock {
         index: LogIndex,
         /// Voters known to hold it.
         have: usize,
-        /// Voters needed; in a joint configuration of the half that lacks more.
+        /// Voters needed. In a joint configuration, those of the voter set that is further from its quorum.
         need: usize,
     },
-    /// The entry was created in an older term: counting replicas does not make it safe (§5.4.2).
+    /// The entry is from an earlier term, so it cannot be committed by counting replicas (§5.4.2).
     OlderTerm {
         /// The index that a quorum holds.
         index: LogIndex,
-        /// The term of the entry there.
+        /// The term of the entry at that index.
         entry_term: Term,
     },
 }
 
-/// Why a message changed nothing.
+/// Why a message was ignored.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -331,24 +335,24 @@ pub enum CommitBlock {
 pub enum IgnoreReason {
     /// It is addressed to another server.
     NotForMe,
-    /// Its term is over (§5.1).
+    /// Its term is stale (§5.1).
     StaleTerm,
-    /// It answers a question that this node no longer asks.
+    /// It is a reply that this node is not waiting for.
     NotAsked,
-    /// It is older than what is already known.
+    /// It has been superseded by newer information.
     Outdated,
     /// Its sender is not a member of the configuration.
     NotAMember,
-    /// This server may not vote, so it does not campaign.
+    /// This server is not a voter, so it does not start an election.
     NotAVoter,
-    /// Only a leader could answer it.
+    /// Only a leader can answer it.
     NotLeader,
-    /// It is from a leader of a term that this server leads itself.
+    /// It claims leadership of a term in which this server is the leader.
     LeadsItself,
-    /// As many reads wait here as may wait.
+    /// The limit on pending reads has been reached.
     Busy,
-    /// It says something that no correct server can say. A follower that rejects entries it has acknowledged is such a case;
-    /// see [`Progress::has_lost_entries`](crate::Progress::has_lost_entries).
+    /// No correct server can have sent it. A follower that rejects entries it has acknowledged is such a case; see
+    /// [`Progress::has_lost_entries`](crate::Progress::has_lost_entries).
     Impossible,
 }
 
@@ -467,7 +471,7 @@ impl fmt::Display for VoteDenial {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::StaleTerm { current_term } => {
-                write!(f, "I am in term {current_term} already")
+                write!(f, "the current term is already {current_term}")
             }
             Self::AlreadyVoted { voted_for } => {
                 write!(f, "already voted for S{voted_for} in this term")
@@ -478,8 +482,10 @@ impl fmt::Display for VoteDenial {
             Self::LogBehind { mine, theirs } => {
                 write!(f, "same last log term {}, but my log is longer: {} > {}", mine.0, mine.1, theirs.1)
             }
-            Self::LeaderAlive { remaining: Ticks(1) } => f.write_str("I have heard a leader; I may vote in 1 tick"),
-            Self::LeaderAlive { remaining } => write!(f, "I have heard a leader; I may vote in {remaining} ticks"),
+            Self::LeaderAlive { remaining: Ticks(1) } => {
+                f.write_str("recently heard from a leader; may vote in 1 tick")
+            }
+            Self::LeaderAlive { remaining } => write!(f, "recently heard from a leader; may vote in {remaining} ticks"),
         }
     }
 }
@@ -500,15 +506,15 @@ impl fmt::Display for IgnoreReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::NotForMe => "it is addressed to another server",
-            Self::StaleTerm => "its term is over",
-            Self::NotAsked => "nobody is waiting for it any more",
+            Self::StaleTerm => "its term is stale",
+            Self::NotAsked => "this server is not waiting for it",
             Self::Outdated => "it is older than what is already known",
             Self::NotAMember => "its sender is not a member",
-            Self::NotAVoter => "this server is no voter",
+            Self::NotAVoter => "this server is not a voter",
             Self::NotLeader => "only a leader can answer it",
-            Self::LeadsItself => "this server leads that term itself",
-            Self::Busy => "too many reads wait here already",
-            Self::Impossible => "no correct server can say this",
+            Self::LeadsItself => "this server is the leader of that term",
+            Self::Busy => "too many reads are pending",
+            Self::Impossible => "no correct server can have sent it",
         })
     }
 }

@@ -4,14 +4,15 @@
 //!
 //! # A tour
 //!
-//! Everything that one needs to build a replicated service, in the order in which one needs it. Each example is a test.
+//! The tour covers everything needed to build a replicated service, in the order in which you need it. Each example is
+//! a test.
 //!
 //! ## 1. A server
 //!
-//! A [`Node`] is the part of a server that decides: it holds the term, the vote, the log, and what a leader knows about its
-//! followers. Around it the program, called the driver, provides what a node lacks: a disk, a network, a clock, and the
-//! state machine to which commands are applied. The disk begins as [`Persisted::bootstrap`], with the same
-//! [`Configuration`] at every server: the one with which the cluster begins.
+//! A [`Node`] is the protocol logic of one server. It holds the term, the vote, the log and, on a leader, the progress
+//! of each follower. The program around it, called the driver, provides a disk, a network, a clock, and the state
+//! machine to which commands are applied. A new disk is [`Persisted::bootstrap`] with the cluster's initial
+//! [`Configuration`], which is the same on every server.
 //!
 //! ```
 #![doc = include_str!("../doc/server.rs")]
@@ -19,17 +20,17 @@
 //!
 //! ## 2. The loop
 //!
-//! A node does nothing by itself. The driver feeds it and then drains it, as often as it likes:
+//! A node does nothing by itself. The driver gives it input and then collects its output, as often as it likes:
 //!
-//! 1. **Feed**: first the time that has passed with [`Node::advance`], then messages with [`Node::step`] and commands with
-//!    [`Node::propose`]. None of them blocks, and none fails on what the network brings.
-//! 2. **Drain**: [`Node::drain_into`] moves everything that is to be done into a [`Ready`], which is used again and again.
-//! 3. **Send** [`Ready::messages`]. They depend on nothing that is not durable yet, so they need not wait for step 4.
-//! 4. **Write** [`Ready::write`] and sync it, atomically and after every earlier write; then call [`Node::on_persisted`]
-//!    with its number. This may happen later, and one call stands for all writes up to that number.
-//! 5. **Apply**: replace the state of the state machine by [`Ready::restore`], if there is one (a snapshot that came from
-//!    the leader and is durable here); then apply [`Ready::committed`] in order. After either, call [`Node::on_applied`]
-//!    with the last index; more is handed out only then.
+//! 1. **Feed**: first the time that has passed with [`Node::advance`], then messages with [`Node::step`] and commands
+//!    with [`Node::propose`]. None of them blocks, and no message from the network causes an error.
+//! 2. **Drain**: [`Node::drain_into`] moves all pending work into a [`Ready`], which the driver reuses.
+//! 3. **Send** [`Ready::messages`]. They depend only on durable state, so they need not wait for step 4.
+//! 4. **Write** [`Ready::write`] and sync it, atomically and after every earlier write; then call
+//!    [`Node::on_persisted`] with its number. This may happen later, and one call covers all writes up to that number.
+//! 5. **Apply**: if there is a [`Ready::restore`], replace the state machine's state with it. It is a snapshot from the
+//!    leader and is already durable. Then apply [`Ready::committed`] in order. After either, call [`Node::on_applied`]
+//!    with the last index; the node returns more entries only after that.
 //! 6. **Answer** [`Ready::reads`] from the state machine as it is now; log, count or show [`Ready::events`].
 //!
 //! ```
@@ -41,8 +42,8 @@
 //!
 //! ## 3. A cluster
 //!
-//! A network takes messages from one node to another. It may lose, repeat, delay and reorder them: Raft copes (§5.5). It must
-//! not invent them: Raft trusts its servers. This one is as simple as can be.
+//! A network carries messages between nodes. It may lose, duplicate, delay and reorder them, which Raft tolerates
+//! (§5.5). It must not forge them, because Raft trusts its servers. This network is the simplest possible one.
 //!
 //! ```
 //! # mod server {
@@ -53,8 +54,8 @@
 #![doc = include_str!("../doc/cluster.rs")]
 //! ```
 //!
-//! That is a replicated service. `Server` and `Cluster` appear in the examples of this crate as they stand here. The same
-//! with sockets, files and a clock is `examples/kv_cluster.rs`: a key-value store of three processes.
+//! That is a replicated service. The other examples of this crate use this `Server` and `Cluster`.
+//! `examples/kv_cluster.rs` does the same with sockets, files and a clock: it is a key-value store of three processes.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -65,7 +66,7 @@
 //!
 //! let index = cluster.node(1).propose("hello".into())?;
 //! cluster.settle();
-//! assert!(cluster.node(1).commit_index() >= index);    // now the client may be told
+//! assert!(cluster.node(1).commit_index() >= index);    // now the client gets its reply
 //! assert_eq!(cluster.0[&1].state, b"hello");
 //!
 //! cluster.node(1).fire_heartbeat();                    // followers learn of a commit with the next message
@@ -74,17 +75,18 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The index that [`Node::propose`] returns is a place, not a promise: if another leader is elected first, another entry may
-//! take it. A command is done when the entry handed out at its index has the term in which it was proposed, and lost when
-//! it has another one. Of what a snapshot in [`Ready::restore`] covers, this server cannot know; the client asks again, and
-//! the state machine recognises what it has already done (dissertation §6.3).
+//! The index that [`Node::propose`] returns does not guarantee a commit: if another leader is elected first, another
+//! entry may take that index. A command has succeeded when the committed entry at its index has the term in which it
+//! was proposed, and is lost if that entry has another term. If a snapshot in [`Ready::restore`] covers the index, this
+//! server cannot tell. The client then retries, and the state machine detects duplicates (dissertation §6.3).
 //!
-//! ## 4. What is held back
+//! ## 4. Persisting before sending
 //!
-//! A vote and an acknowledgement are promises that a crash must not break, so they may leave only when they are durable
-//! (Figure 2). A node keeps them until [`Node::on_persisted`]; a driver cannot send them too early. What promises nothing
-//! leaves at once: a leader's entries travel while its own disk still writes them (dissertation §10.2.1). A server applies
-//! only what is durable on its own disk, so a leader whose disk falls behind the others transfers leadership.
+//! A vote and an acknowledgement must survive a crash, so they may be sent only once the state behind them is durable
+//! (Figure 2). A node holds them back until [`Node::on_persisted`], so a driver cannot send them too early. Other
+//! messages are sent at once: a leader sends entries while its own disk is still writing them (dissertation §10.2.1). A
+//! server applies only what is durable on its own disk, so a leader whose disk falls behind the others transfers
+//! leadership.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -95,13 +97,13 @@
 //! let mut ready = Ready::default();
 //! cluster.node(1).propose("x".into())?;
 //! cluster.node(1).drain_into(&mut ready);
-//! let append = ready.messages[0].clone();              // sent while `ready.write` is still under way
+//! let append = ready.messages[0].clone();              // sent while `ready.write` is still pending
 //! assert_eq!(append.kind(), MessageKind::AppendEntries);
 //!
 //! let follower = cluster.node(append.to.0);
 //! follower.step(append);
 //! follower.drain_into(&mut ready);
-//! assert!(ready.messages.is_empty());                  // the acknowledgement waits inside
+//! assert!(ready.messages.is_empty());                  // the acknowledgement is held back
 //!
 //! let write = ready.write.take().expect("the entry is new to the follower");
 //! follower.on_persisted(write.number);                 // the driver has synced it
@@ -112,9 +114,10 @@
 //!
 //! ## 5. Restart
 //!
-//! What a crash leaves is what was written: term, vote, snapshot, log. The simplest disk is a file of [`Write`]s, one after
-//! the other, which [`Persisted::apply`] carries out again. The commit index is not stored; the node learns it from the next
-//! leader and hands out the log again, from the snapshot on. So the state machine starts from the snapshot, too.
+//! Only the persisted state survives a crash: term, vote, snapshot and log. The simplest storage is a file of
+//! consecutive [`Write`]s, which [`Persisted::apply`] replays. The commit index is not stored. The node learns it from
+//! the next leader and returns the committed entries after its snapshot again, so the state machine must also restart
+//! from the snapshot.
 //!
 //! ```
 //! # use raft_core::{Configuration, Node, NodeId, NodeSetup, Persisted, Ready, Write};
@@ -135,20 +138,20 @@
 //! node.drain_into(&mut ready);
 //! if let Some(write) = &ready.write { file.push(postcard::to_allocvec(write)?) }
 //!
-//! let node = restart(id, first, &file, 2)?;            // another life, another seed
+//! let node = restart(id, first, &file, 2)?;            // each restart needs a new seed
 //! assert_eq!(node.voted_for(), Some(id));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! A server that has promised something and lost its disk is not the same server any more: give it a new [`NodeId`].
-//! If it returns under its old one, the leader reports it with [`Progress::has_lost_entries`].
+//! A server that has lost its disk after voting or acknowledging entries must rejoin with a new [`NodeId`]. If it
+//! returns under its old id, the leader reports it with [`Progress::has_lost_entries`].
 //!
 //! ## 6. Snapshots
 //!
-//! A log must not grow for ever. [`Node::compact`] replaces its beginning, up to an applied entry, by the state of the state
-//! machine after that entry (§7). The next [`Ready::write`] carries the snapshot to the disk. The compacted entries
-//! stay in memory while followers may still need them. A follower that was silent for 12 election timeouts gets the snapshot
-//! instead, in chunks, and hands it to its driver as [`Ready::restore`].
+//! A log must not grow without bound. [`Node::compact`] replaces the log up to an applied entry with a snapshot of the
+//! state machine after that entry (§7). The next [`Ready::write`] persists the snapshot. The compacted entries stay in
+//! memory while followers may still need them. A follower that was silent for 12 election timeouts gets the snapshot
+//! instead, in chunks, and passes it to its driver as [`Ready::restore`].
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -167,7 +170,7 @@
 //! cluster.node(1).compact(applied, state)?;
 //! assert_eq!(cluster.node(1).log().first_index(), applied.next());
 //!
-//! cluster.0.insert(3, away);                           // S3 lacks entries that are gone
+//! cluster.0.insert(3, away);                           // S3 lacks compacted entries
 //! cluster.node(1).fire_heartbeat();
 //! cluster.settle();
 //! assert_eq!(cluster.0[&3].state, b"hello");
@@ -177,16 +180,17 @@
 //!
 //! ## 7. Membership
 //!
-//! The configuration is data in the log and counts from the moment it is appended (§6). [`Node::propose_membership`] changes
-//! it: one server at a time, or any number at once through joint consensus. A new server starts with the cluster's first
-//! configuration, joins as a learner, and becomes a voter when it has caught up. A refusal says what it waits for:
+//! The configuration is stored in the log and takes effect as soon as it is appended (§6). [`Node::propose_membership`]
+//! changes it: one server at a time, or any number at once through joint consensus. A new server starts with the
+//! cluster's initial configuration, joins as a learner, and becomes a voter when it has caught up. A refusal says what
+//! it waits for:
 //!
 //! | refusal | waits for |
 //! |---|---|
 //! | [`MembershipError::NothingCommitted`] | the first commit of the leader's own term |
-//! | [`MembershipError::ChangePending`] | the change before: committed and, if it is joint, left |
+//! | [`MembershipError::ChangePending`] | the previous change: it must be committed, and joint consensus must have ended |
 //! | [`MembershipError::NotCaughtUp`] | the learner: [`Progress::catch_up`], announced by [`Event::CaughtUp`] |
-//! | [`MembershipError::TransferInProgress`] | the transfer: over after at most the shortest election timeout |
+//! | [`MembershipError::TransferInProgress`] | the transfer: it ends after at most the shortest election timeout |
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::{Cluster, Server};
@@ -209,16 +213,17 @@
 //! assert!(cluster.node(1).configuration().is_joint()); // majorities of both sets, until this is committed
 //! cluster.settle();
 //! assert!(!cluster.node(4).configuration().is_voter(NodeId(1)));
-//! assert!(!cluster.node(1).role().is_leader());        // it led the change, and is no member any more
+//! assert!(!cluster.node(1).role().is_leader());        // it is no longer a member, so it stepped down
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
 //! ## 8. Reads
 //!
-//! A read must see every write that was acknowledged before it began. The log is not needed for that: a leader that
-//! still leads knows what is committed, and a round of heartbeats proves that it does (dissertation §6.4). All reads that
-//! wait share one round. [`Node::read_index`] works at followers, too: they ask the leader and serve the read from their own
-//! state. The end of each read comes in [`Ready::reads`]: servable now, or given up, to be tried again.
+//! A read must see every write that was acknowledged before it began. It need not go through the log: the current
+//! leader knows what is committed, and a round of heartbeats proves that it is still the leader (dissertation §6.4).
+//! All pending reads share one round. [`Node::read_index`] also works on followers, which get the read index from the
+//! leader and serve the read from their own state. Each read ends in [`Ready::reads`]: it can be served now, or it was
+//! aborted and may be retried.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -237,16 +242,17 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! With [`Options::lease_drift_permille`] a leader may answer [`ReadMode::Lease`] without asking anybody, as long as
-//! [`Node::has_lease`] (dissertation §6.4.1). This holds only if no two clocks in the cluster differ in speed by more than
-//! that bound, all have the same [`Options`], and each node is told how much time has passed before what came in it. If not, a read
-//! may miss a write; nothing else breaks.
+//! With [`Options::lease_drift_permille`], a leader answers [`ReadMode::Lease`] without any message while
+//! [`Node::has_lease`] is true (dissertation §6.4.1). This is safe only if no two clocks in the cluster differ in speed
+//! by more than that bound, all nodes have the same [`Options`], and the driver reports elapsed time before the input
+//! that arrived during it. Otherwise a read may be stale; nothing else is affected.
 //!
-//! ## 9. Transfer
+//! ## 9. Leadership transfer
 //!
-//! Before maintenance a leader can hand over (dissertation §3.10). [`Node::transfer_leadership`] stops taking proposals,
-//! completes the target's log and asks it to campaign at once. If that has not succeeded within the shortest election
-//! timeout, the leader goes on. [`Node::transfer_block`] says what a transfer waits for.
+//! Before maintenance, a leader can transfer its leadership (dissertation §3.10). After [`Node::transfer_leadership`]
+//! it refuses proposals, brings the target's log up to date, and tells the target to start an election at once. If that
+//! has not succeeded within the shortest election timeout, the leader aborts the transfer. [`Node::transfer_block`]
+//! says what a transfer waits for.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -264,9 +270,10 @@
 //!
 //! ## 10. Time
 //!
-//! A node counts [`Ticks`], whose length is the driver's choice; [`Options::default`] has milliseconds in mind. A driver need
-//! not wake up for each: it sleeps for [`Node::ticks_until_deadline`], or until something else comes, and reports how long
-//! that was with [`Node::advance`], before it passes on what has come. Time that passes in one call has the same effect as in many.
+//! A node counts [`Ticks`], whose length the driver chooses; [`Options::default`] assumes milliseconds. A driver need
+//! not wake up for every tick. It sleeps for [`Node::ticks_until_deadline`] or until input arrives, and reports the
+//! elapsed time with [`Node::advance`] before it passes on that input. Advancing in one call has the same effect as
+//! advancing in many.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -285,10 +292,11 @@
 //!
 //! ## 11. Limits
 //!
-//! Whatever could grow without bound has a limit in [`Options`], and at the limit the driver is told: a leader refuses
-//! commands when too much waits to be applied, reads when too many wait. A slow follower is sent no more than its window, and
-//! delays its acknowledgements while too much waits there. A slow state machine gets one batch at a time.
-//! A refusal changes nothing; it tells the driver to slow its clients down.
+//! Everything that could grow without bound has a limit in [`Options`], and the driver is told when it is reached: a
+//! leader refuses commands when too many entries wait to be applied, and reads when too many are pending. A slow
+//! follower is sent no more than its window allows, and delays its acknowledgements while too many entries wait there.
+//! A slow state machine gets one batch at a time. A refusal changes nothing; it tells the driver to slow its clients
+//! down.
 //!
 //! ```
 //! # use raft_core::{Configuration, Node, NodeId, NodeSetup, Options, Persisted, ProposeError, Ready};
@@ -309,8 +317,8 @@
 //!
 //! ## 12. Rules
 //!
-//! Each safeguard of Raft is a [`Rule`] that can be switched off to see what it is for. A node with any rule off is a modified
-//! Raft: [`Rules::is_safe`] says so, and it has no place in a real cluster.
+//! Each safeguard of Raft is a [`Rule`] that can be switched off to show its purpose. A node with any rule off runs a
+//! modified Raft, for which [`Rules::is_safe`] is false. Do not use it in a real cluster.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -321,15 +329,15 @@
 //! cluster.node(1).set_rules(rules);
 //! cluster.node(1).campaign();
 //! cluster.settle();
-//! assert_eq!(cluster.node(1).log().last_index(), LogIndex(0)); // no blank entry opened the term (§8)
-//! assert!(!cluster.node(1).has_committed_in_term());           // so reads and changes of members must wait
+//! assert_eq!(cluster.node(1).log().last_index(), LogIndex(0)); // the leader appended no no-op (§8)
+//! assert!(!cluster.node(1).has_committed_in_term());           // so reads and membership changes must wait
 //! ```
 //!
 //! ## 13. Events
 //!
-//! A node logs nothing. What happened, and why something did not, comes as values in [`Ready::events`]: every refused vote has
-//! a [`VoteDenial`], every ignored message an [`IgnoreReason`]. What waits can be asked at any time: [`Node::commit_block`],
-//! [`Node::read_block`], [`Node::transfer_block`].
+//! A node writes no text log. It reports what happened, and why something did not, as values in [`Ready::events`]:
+//! every denied vote has a [`VoteDenial`], and every ignored message an [`IgnoreReason`]. [`Node::commit_block`],
+//! [`Node::read_block`] and [`Node::transfer_block`] say at any time what is waiting, and for what.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -344,7 +352,7 @@
 //! node.step(message);
 //! node.drain_into(&mut ready);
 //! let Event::VoteDenied { reason, .. } = ready.events[0] else { panic!("S1 leads and hears its followers") };
-//! assert_eq!(reason.to_string(), "I have heard a leader; I may vote in 150 ticks");
+//! assert_eq!(reason.to_string(), "recently heard from a leader; may vote in 150 ticks");
 //! assert_eq!(reason.section(), "dissertation §4.2.3");
 //!
 //! let index = node.propose("x".into())?;
@@ -354,9 +362,10 @@
 //!
 //! ## 14. Determinism
 //!
-//! A node is a value. The same setup and the same calls give the same node and the same output, on every platform; chance
-//! comes from [`NodeSetup::seed`] alone. Nodes can be cloned, compared and hashed: a test can go back to any moment and try
-//! something else, and a model checker can tell which states it has seen. A clone shares its log with the original.
+//! A node is a value. The same setup and the same calls give the same node and the same output, on every platform; all
+//! randomness comes from [`NodeSetup::seed`]. Nodes can be cloned, compared and hashed: a test can go back to any state
+//! and try something else, and a model checker can tell which states it has seen. A clone shares its log with the
+//! original.
 //!
 //! ```
 //! # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -376,7 +385,7 @@
 //!
 //! # Features
 //!
-//! `serde`, off by default: messages, writes, events and what they are made of can be serialised in any format.
+//! `serde`, off by default: messages, writes, events and the types in them can be serialised in any format.
 #![no_std]
 #![forbid(unsafe_code)]
 #![warn(clippy::std_instead_of_core, clippy::std_instead_of_alloc, clippy::alloc_instead_of_core)]

@@ -8,7 +8,7 @@ use crate::{Configuration, Entries, Entry, EntryKind, LogIndex, SharedVec, Snaps
 /// The log of one server: entries `last_included_index + 1 ..= last_index`, indices contiguous by construction, and the
 /// configurations that they carry.
 ///
-/// A log is read here and changed by its node alone.
+/// Other code can read a log, but only its node changes it.
 ///
 /// ```
 /// # use raft_core::{Append, Configuration, Entry, EntryKind, Log, LogIndex, NodeId, Persisted, Term, Write, WriteNumber};
@@ -65,7 +65,7 @@ impl Log {
         self.last_included_index.next()
     }
 
-    /// Index of the last entry, or what the snapshot covers when there is none.
+    /// Index of the last entry, or the snapshot's last index if the log has no entries.
     pub const fn last_index(&self) -> LogIndex {
         self.last_included_index.plus(self.entries.len())
     }
@@ -114,7 +114,7 @@ impl Log {
         &self.latest_configuration().1
     }
 
-    /// Where the current configuration stands.
+    /// The log index of the current configuration.
     pub fn configuration_index(&self) -> LogIndex {
         self.latest_configuration().0
     }
@@ -124,7 +124,8 @@ impl Log {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
-    /// A run of at most `max_entries` entries from `first` on, at most `max_bytes` long unless the first alone is longer.
+    /// A batch of at most `max_entries` entries from `first` on. It has at most `max_bytes`, unless the first entry
+    /// alone is larger.
     ///
     /// ```
     /// # use raft_core::{Entry, EntryKind, LogIndex, Node, NodeSetup, NodeId, Configuration, Persisted};
@@ -158,12 +159,13 @@ impl Log {
         self.entries.range(start..start + count).cloned().collect()
     }
 
-    /// The first index whose entry has the term of the entry at `index`, as far as the log reaches back.
+    /// The first index whose entry has the term of the entry at `index`, or the start of the log if that term began in
+    /// the snapshot.
     pub(crate) fn first_index_of_term_at(&self, index: LogIndex) -> LogIndex {
         let Some(term) = self.term_at(index) else {
             return index;
         };
-        // Terms never decrease along a log, so equal terms are neighbours.
+        // Terms never decrease along a log, so a binary search works.
         let before = self.entries.partition_point(|entry| entry.term < term);
         self.first_index().plus(before).min(index)
     }
@@ -193,7 +195,7 @@ impl Log {
         self.entries.extend_from_slice(entries);
     }
 
-    /// Removes every entry after `index`. With them go the configurations that they carried: the one before counts again.
+    /// Removes every entry after `index`. If that removes configurations, the previous one takes effect again.
     pub(crate) fn truncate_after(&mut self, index: LogIndex) {
         let keep = index.0.saturating_sub(self.last_included_index.0);
         self.entries.truncate(usize::try_from(keep).unwrap_or(usize::MAX));
@@ -201,8 +203,8 @@ impl Log {
         self.configurations.retain(|(at, _)| *at <= last_index);
     }
 
-    /// Lets the log start after a snapshot. Where it holds the snapshot's last entry, what follows stays; a log that does not
-    /// is discarded as a whole (§7). Returns whether anything is left of it.
+    /// Makes the log start after a snapshot. If the log holds the snapshot's last entry, the entries after it are kept;
+    /// otherwise the whole log is discarded (§7). Returns whether any entries remain.
     pub(crate) fn start_after(&mut self, snapshot: &Snapshot) -> bool {
         let index = snapshot.last_included_index;
         if index < self.last_included_index {
@@ -228,7 +230,7 @@ impl Log {
         (self.last_included_index, self.last_included_term) = (index, term);
     }
 
-    /// Discards every entry: the log starts, and for now ends, with what a snapshot covers.
+    /// Discards every entry, leaving an empty log that starts after the snapshot.
     pub(crate) fn restart_after(&mut self, snapshot: &Snapshot) {
         *self = Self {
             last_included_index: snapshot.last_included_index,
@@ -244,7 +246,7 @@ impl Log {
         &known.or(self.configurations.first()).expect("the configuration at the snapshot is never removed").1
     }
 
-    /// The same log with other configurations.
+    /// A copy of the log with `map` applied to every configuration.
     pub(crate) fn map_configurations(&self, map: impl Fn(&Arc<Configuration>) -> Arc<Configuration>) -> Self {
         let mut mapped = self.clone();
         for (index, configuration) in &mut mapped.configurations {

@@ -1,4 +1,4 @@
-//! Changes of the cluster's configuration, as pure arithmetic of sets. Knows no log.
+//! Membership changes as set operations on a configuration, independent of the log.
 
 use alloc::vec::Vec;
 
@@ -24,15 +24,15 @@ use crate::{Configuration, LogIndex, NodeId, Term};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MembershipChange {
-    /// Lets a server receive the log without a vote (dissertation §4.2.1).
+    /// Adds a learner, which receives the log but does not vote (dissertation §4.2.1).
     AddLearner(NodeId),
-    /// Makes a server, which should be a learner that has caught up, a voter.
+    /// Adds a voter. The server should be a learner that has caught up.
     AddVoter(NodeId),
-    /// Makes a voter a learner.
+    /// Demotes a voter to a learner.
     Demote(NodeId),
-    /// Lets a server go, voter or learner.
+    /// Removes a voter or a learner.
     Remove(NodeId),
-    /// Any change at once, through joint consensus (§6). The leader leaves the joint configuration by itself.
+    /// Replaces the whole configuration through joint consensus (§6). The leader moves on to C_new automatically.
     Replace {
         /// The voters of C_new.
         voters: Vec<NodeId>,
@@ -59,16 +59,16 @@ pub enum MembershipError {
         /// The leader, if this server knows it.
         leader_hint: Option<NodeId>,
     },
-    /// The leader is handing over its office.
-    #[error("leadership is being handed to S{target}; wait until that has succeeded or failed")]
+    /// A leadership transfer is in progress.
+    #[error("a leadership transfer to S{target} is in progress; wait until it has ended")]
     TransferInProgress {
-        /// The leader to be.
+        /// The target of the transfer.
         target: NodeId,
     },
     /// Only one change at a time (dissertation §4.1).
-    #[error("the configuration at index {index} is not settled; wait until the cluster has committed and left it")]
+    #[error("the membership change at index {index} is still in progress; wait until it is complete")]
     ChangePending {
-        /// Where the latest configuration stands.
+        /// The log index of the latest configuration.
         index: LogIndex,
     },
     /// A leader first commits an entry of its own term (dissertation §4.1).
@@ -84,21 +84,21 @@ pub enum MembershipError {
     NotCaughtUp {
         /// The server.
         node: NodeId,
-        /// What it is known to hold; 0 if it is no learner yet.
+        /// The server's match index; 0 if it is not a learner yet.
         match_index: LogIndex,
-        /// The end of the leader's log.
+        /// The leader's last log index.
         last_index: LogIndex,
     },
-    /// The configuration is like that already.
+    /// The change would not alter the configuration.
     #[error("this would change nothing")]
     NothingToChange,
-    /// The server is not in the configuration, or not in the part of it that is meant.
+    /// The server is not a member or, for a demotion, not a voter.
     #[error("S{node} is not a member that can be changed this way")]
     NotAMember {
         /// The server.
         node: NodeId,
     },
-    /// A cluster without voters can decide nothing, not even to get some.
+    /// A cluster without voters could commit nothing, not even a change that adds some.
     #[error("no voter would be left")]
     NoVoters,
     /// More than [`Configuration::MAX_MEMBERS`].
@@ -110,7 +110,7 @@ pub enum MembershipError {
 }
 
 impl Configuration {
-    /// The configuration that `change` leads to, joint consensus left out of account.
+    /// The configuration that results from `change`, without the joint configuration in between.
     ///
     /// ```
     /// # use raft_core::{Configuration, MembershipChange, MembershipError, NodeId};
@@ -125,7 +125,7 @@ impl Configuration {
         let (voters, learners) = (self.voters().iter().copied(), self.learners().iter().copied());
         let without = |ids: &[NodeId], gone: NodeId| ids.iter().copied().filter(|&id| id != gone).collect::<Vec<_>>();
         let new = match *change {
-            // Who votes does not learn: the constructor sees to that.
+            // If the server is a voter, the constructor does not add it to the learners.
             MembershipChange::AddLearner(node) => Self::new(voters, learners.chain([node])),
             MembershipChange::AddVoter(node) => Self::new(voters.chain([node]), learners),
             MembershipChange::Demote(node) if !self.is_voter(node) => return Err(MembershipError::NotAMember { node }),

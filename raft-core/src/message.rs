@@ -7,7 +7,7 @@ use crate::{Configuration, Entries, EntryKind, LogIndex, NodeId, Payload, ReadPo
 
 /// A message from one server to another.
 ///
-/// How a message travels is the driver's choice; with the feature `serde` any format will do.
+/// The driver chooses the transport. With the feature `serde`, any serialization format works.
 ///
 /// ```
 /// # use raft_core::{Message, MessageKind, NodeId, Rpc, Term};
@@ -25,9 +25,9 @@ pub struct Message {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The sender's term; in a pre-vote and its grant the term that the candidate would campaign in.
+    /// The sender's term. In a pre-vote request and its grant, it is the term of the proposed election.
     pub term: Term,
-    /// What is asked or answered.
+    /// The request or reply.
     pub rpc: Rpc,
 }
 
@@ -35,8 +35,8 @@ pub struct Message {
 ///
 /// ```
 /// # use raft_core::{AppendOutcome, Rpc};
-/// /// A line for people.
-/// fn tell(rpc: &Rpc) -> String {
+/// /// One line of text.
+/// fn describe(rpc: &Rpc) -> String {
 ///     match rpc {
 ///         Rpc::AppendEntries(append) => format!("{} entries", append.entries.len()),
 ///         Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, .. } => {
@@ -45,7 +45,7 @@ pub struct Message {
 ///         other => format!("{other:?}"),
 ///     }
 /// }
-/// assert_eq!(tell(&Rpc::TimeoutNow), "TimeoutNow");
+/// assert_eq!(describe(&Rpc::TimeoutNow), "TimeoutNow");
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -54,41 +54,42 @@ pub enum Rpc {
     RequestVote(RequestVote),
     /// The answer to a `RequestVote`.
     RequestVoteReply {
-        /// Whether the vote is given.
+        /// Whether the vote is granted.
         granted: bool,
         /// Whether this answers a pre-vote, which must never count as a vote.
         pre_vote: bool,
     },
-    /// A leader replicates entries, or just shows that it lives (§5.3).
+    /// A leader replicates entries, or sends a heartbeat (§5.3).
     AppendEntries(AppendEntries),
     /// The answer to an `AppendEntries`.
     AppendEntriesReply {
-        /// What became of it.
+        /// The result.
         outcome: AppendOutcome,
         /// The round that the request carried.
         round: Round,
     },
-    /// A leader sends a piece of its snapshot (§7).
+    /// A leader sends a chunk of its snapshot (§7).
     InstallSnapshot(InstallSnapshot),
     /// The answer to an `InstallSnapshot`.
     InstallSnapshotReply {
-        /// What became of it.
+        /// The result.
         outcome: SnapshotOutcome,
         /// The round that the request carried.
         round: Round,
     },
-    /// A leader asks the receiver to campaign at once (dissertation §3.10).
+    /// A leader tells the receiver to start an election at once (dissertation §3.10).
     TimeoutNow,
-    /// A follower asks its leader from which index on its reads see everything acknowledged so far (dissertation §6.4).
+    /// A follower asks its leader for a read index: the index that it must apply before its reads see every
+    /// acknowledged write (dissertation §6.4).
     ReadIndex {
-        /// The reads up to this position are meant.
+        /// The request covers the reads up to this position.
         upto: ReadPosition,
     },
     /// The answer to a `ReadIndex`.
     ReadIndexReply {
-        /// The reads up to this position are answered.
+        /// The reply covers the reads up to this position.
         upto: ReadPosition,
-        /// They are servable when this is applied.
+        /// The reads can be served once this index is applied.
         read_index: LogIndex,
     },
 }
@@ -112,9 +113,10 @@ pub struct RequestVote {
     pub last_log_index: LogIndex,
     /// Term of the candidate's last entry (§5.4.1).
     pub last_log_term: Term,
-    /// Only asks whether a vote would be given (dissertation §9.6).
+    /// Only asks whether a vote would be granted (dissertation §9.6).
     pub pre_vote: bool,
-    /// The leader itself asked for this election, so no lease stands in its way (dissertation §4.2.3).
+    /// The leader asked for this election, so voters do not deny it for having heard from that leader (dissertation
+    /// §4.2.3).
     pub leadership_transfer: bool,
 }
 
@@ -148,7 +150,8 @@ pub struct AppendEntries {
     pub leader_commit: LogIndex,
     /// The new entries; none in a heartbeat.
     pub entries: Entries,
-    /// The leader's latest round. An answer proves that the leader still led when the round began (dissertation §6.4).
+    /// The leader's latest round of heartbeats. A reply proves that the follower still accepted the leader after the
+    /// round began (dissertation §6.4).
     pub round: Round,
 }
 
@@ -183,15 +186,15 @@ pub struct InstallSnapshot {
     pub configuration: Arc<Configuration>,
     /// Where `data` begins in the snapshot, in bytes.
     pub offset: u64,
-    /// A piece of the snapshot; none when the leader only shows that it lives.
+    /// A chunk of the snapshot; empty in a heartbeat.
     pub data: Payload,
-    /// Whether this piece is the last one.
+    /// Whether this is the last chunk.
     pub done: bool,
     /// The leader's latest round.
     pub round: Round,
 }
 
-/// What became of an `InstallSnapshot`.
+/// The result of an `InstallSnapshot`.
 ///
 /// ```
 /// # use raft_core::{LogIndex, SnapshotOutcome};
@@ -208,23 +211,24 @@ pub struct InstallSnapshot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum SnapshotOutcome {
-    /// More pieces are needed.
+    /// More chunks are needed.
     Received {
-        /// Which snapshot.
+        /// The last index of the snapshot that is being received.
         last_included_index: LogIndex,
-        /// The byte to go on with.
+        /// The offset of the next chunk.
         next_offset: u64,
     },
-    /// The follower's durable state equals the leader's up to `match_index`, by this snapshot or already before.
+    /// The follower's durable state equals the leader's up to `match_index`, because of this snapshot or because it
+    /// already did.
     Installed {
         /// Last index known to match.
         match_index: LogIndex,
     },
-    /// The sender's term is over.
+    /// The sender's term is stale.
     StaleTerm,
 }
 
-/// What became of an `AppendEntries`.
+/// The result of an `AppendEntries`.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -251,18 +255,18 @@ pub enum AppendOutcome {
     },
     /// The entry before the new ones is missing or differs. The hint lets the leader skip a whole term (§5.3).
     Conflict {
-        /// The `prev_log_index` that was refused.
+        /// The `prev_log_index` that was rejected.
         prev_log_index: LogIndex,
         /// First index of the conflicting term; without one, the index after the follower's last entry.
         conflict_index: LogIndex,
         /// Term of the follower's entry at `prev_log_index`, if it has one.
         conflict_term: Option<Term>,
     },
-    /// The sender's term is over.
+    /// The sender's term is stale.
     StaleTerm,
 }
 
-/// The kinds of message that a reader tells apart.
+/// The kinds of message, with pre-votes distinguished from votes.
 ///
 /// ```
 /// # use raft_core::{Message, MessageKind, NodeId, Rpc, Term};
@@ -279,7 +283,7 @@ pub enum MessageKind {
     RequestVote,
     /// Reply to a real vote.
     RequestVoteReply,
-    /// [`Rpc::RequestVote`] that only asks.
+    /// [`Rpc::RequestVote`] for a pre-vote.
     PreVote,
     /// Reply to a pre-vote.
     PreVoteReply,
@@ -397,13 +401,14 @@ impl fmt::Display for Message {
 }
 
 impl AppendEntries {
-    /// Whether terms start at 1, never decrease along the log, and stop at the leader's own, and configurations are sound.
+    /// Whether the entries are well-formed: their terms start at 1, never decrease and do not exceed the leader's, and
+    /// their configurations are valid.
     fn is_possible(&self, leader_term: Term) -> bool {
         let mut before = self.prev_log_term;
         self.entries.as_slice().iter().all(|entry| {
-            let is_rising = entry.term >= before && entry.term > Term(0);
+            let is_ordered = entry.term >= before && entry.term > Term(0);
             before = entry.term;
-            is_rising
+            is_ordered
                 && match &entry.kind {
                     EntryKind::Configuration(configuration) => configuration.is_possible(),
                     EntryKind::NoOp | EntryKind::Command(_) => true,

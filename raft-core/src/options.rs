@@ -1,4 +1,4 @@
-//! The numbers a driver chooses.
+//! The timing and limits that a driver chooses.
 
 use thiserror::Error;
 
@@ -26,16 +26,18 @@ use crate::Ticks;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Options {
-    /// Shortest election timeout. Also how long a heard leader is protected by its followers, and how long a leader
-    /// holds on without hearing from a quorum.
+    /// Shortest election timeout. It is also how long a follower denies votes after hearing from a leader, and how long
+    /// a leader stays in its role without hearing from a quorum.
     pub election_timeout_min: Ticks,
-    /// Longest election timeout. Each wait is drawn uniformly from `election_timeout_min ..= election_timeout_max` (§5.2).
+    /// Longest election timeout. Each timeout is drawn uniformly from `election_timeout_min ..= election_timeout_max`
+    /// (§5.2).
     pub election_timeout_max: Ticks,
-    /// Time between heartbeats; less than half of `election_timeout_min`, so that one lost heartbeat is forgiven.
+    /// Time between heartbeats; less than half of `election_timeout_min`, so that one lost heartbeat starts no
+    /// election.
     pub heartbeat_interval: Ticks,
     /// Most entries in one `AppendEntries`.
     pub max_append_entries: usize,
-    /// Most bytes of entries in one `AppendEntries`; a longer single entry still travels alone.
+    /// Most bytes of entries in one `AppendEntries`; a longer single entry is sent on its own.
     pub max_append_bytes: usize,
     /// Most unacknowledged `AppendEntries` with entries to one follower.
     pub max_inflight_messages: usize,
@@ -46,17 +48,17 @@ pub struct Options {
     pub max_uncommitted_bytes: usize,
     /// Most bytes of one command.
     pub max_command_bytes: usize,
-    /// Most bytes of entries handed out to be applied before [`crate::Node::on_applied`] must answer.
+    /// Most bytes of committed entries in one batch. The next batch comes after [`crate::Node::on_applied`].
     pub max_apply_bytes: usize,
     /// Most bytes of the state machine in one `InstallSnapshot`.
     pub max_snapshot_chunk_bytes: usize,
     /// Most bytes of a snapshot, taken here or received, and of the compacted entries that a server retains for followers.
     pub max_snapshot_bytes: usize,
-    /// Most reads that wait for an answer at one server.
+    /// Most pending reads at one server.
     pub max_pending_reads: usize,
-    /// With a bound on the difference between the clocks of any two servers, in thousandths, a leader may answer reads
-    /// from its lease (dissertation §6.4.1): a server that was restarted then grants no vote before the shortest election
-    /// timeout is over. `None`: no leases.
+    /// The largest difference in speed between the clocks of any two servers, in thousandths. If it is set, a leader
+    /// may answer reads from its lease (dissertation §6.4.1), and a restarted server grants no vote for the shortest
+    /// election timeout. `None` disables leases.
     ///
     /// This and `election_timeout_min` must be the same at all servers: to change either, first switch leases off everywhere.
     pub lease_drift_permille: Option<u32>,
@@ -84,13 +86,13 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Longest timeout that can be asked for: 24 days of milliseconds, far from any overflow.
+    /// The longest timeout that is allowed: 24 days in ticks of a millisecond, far from any overflow.
     pub const MAX_TIMEOUT: Ticks = Ticks(1 << 31);
 
-    /// Largest bound on clock drift with which a lease makes sense.
+    /// The largest bound on clock drift that is allowed.
     pub const MAX_DRIFT_PERMILLE: u32 = 1_000;
 
-    /// Checks that the numbers make sense together.
+    /// Checks that the options are consistent.
     pub fn validate(&self) -> Result<(), OptionsError> {
         if self.heartbeat_interval.0 == 0 {
             return Err(OptionsError::NoHeartbeat);
@@ -158,8 +160,8 @@ pub enum OptionsError {
         /// Upper end.
         max: Ticks,
     },
-    /// With such clocks a lease is over before it begins.
-    #[error("a clock drift of {permille} thousandths is too much for leases, at most 1000 make sense")]
+    /// With this much drift, a lease would be too short to use.
+    #[error("a clock drift of {permille} thousandths is too large for leases; the limit is 1000")]
     DriftTooLarge {
         /// The refused bound.
         permille: u32,

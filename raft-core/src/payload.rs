@@ -8,7 +8,7 @@ use core::fmt;
 /// Longest payload that is stored without an allocation. Chosen so that an entry is 32 bytes on 64-bit machines.
 const INLINE: usize = 22;
 
-/// An opaque command. Up to 22 bytes live inside the value, longer ones are shared by reference.
+/// An opaque command. Up to 22 bytes are stored inline; longer commands are reference-counted.
 ///
 /// ```
 /// # use raft_core::Payload;
@@ -114,7 +114,7 @@ impl<'de> serde::de::Visitor<'de> for BytesVisitor {
         Ok(bytes.into())
     }
 
-    /// For formats without bytes of their own, such as JSON.
+    /// For formats without a byte string type, such as JSON.
     fn visit_seq<A: serde::de::SeqAccess<'de>>(self, mut source: A) -> Result<Payload, A::Error> {
         let mut bytes = Vec::new();
         while let Some(byte) = source.next_element()? {

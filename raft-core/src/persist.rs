@@ -1,4 +1,4 @@
-//! What must survive a crash, and how a node learns that it would.
+//! The persistent state, the writes that change it, and the tracking of which writes are durable.
 
 use alloc::collections::VecDeque;
 
@@ -52,7 +52,7 @@ pub struct Persisted {
 
 /// A position in the sequence of a node's writes. Writes become durable in this order.
 ///
-/// One call of [`crate::Node::on_persisted`] stands for every write up to its number.
+/// One call of [`crate::Node::on_persisted`] covers every write up to its number.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -69,7 +69,7 @@ pub struct Persisted {
 /// assert_eq!(node.durable_index(), LogIndex(1));
 /// node.on_persisted(numbers[1]);                       // one sync has covered two writes
 /// assert_eq!(node.durable_index(), LogIndex(3));
-/// node.on_persisted(WriteNumber(99));                  // never handed out: changes nothing
+/// node.on_persisted(WriteNumber(99));                  // never issued, so it is ignored
 /// assert_eq!(node.durable_index(), LogIndex(3));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
@@ -77,7 +77,7 @@ pub struct Persisted {
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct WriteNumber(pub u64);
 
-/// Something to be made durable, atomically and after every write with a smaller number.
+/// A change of the persistent state. It must be made durable atomically, after every write with a smaller number.
 ///
 /// ```
 /// # use raft_core::{Append, Configuration, Entries, Entry, EntryKind, LogIndex, NodeId, Persisted, Term, Write};
@@ -91,12 +91,12 @@ pub struct WriteNumber(pub u64);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Write {
-    /// To be handed back in [`crate::Node::on_persisted`].
+    /// Pass it to [`crate::Node::on_persisted`].
     pub number: WriteNumber,
-    /// New term and vote, if they changed. Both or none: half a write could vote twice.
+    /// New term and vote, if they changed. Store both or neither: after a partial write the server could vote twice.
     pub hard_state: Option<HardState>,
-    /// New snapshot, if there is one. It replaces the older one, and the log up to its last index; a log that does not
-    /// hold the snapshot's last entry goes as a whole (§7). This comes before `append`.
+    /// New snapshot, if there is one. It replaces the older one, and the log up to its last index. A log that does not
+    /// hold the snapshot's last entry is discarded entirely (§7). Apply it before `append`.
     pub snapshot: Option<Snapshot>,
     /// Change of the log, if there is one.
     pub append: Option<Append>,
@@ -123,14 +123,15 @@ pub struct Write {
 pub struct Append {
     /// Index of the first entry.
     pub first_index: LogIndex,
-    /// The entries; none when the log only becomes shorter.
+    /// The entries; empty if the log is only truncated.
     pub entries: Entries,
 }
 
 impl Persisted {
     /// The disk of a server that has never run, in a cluster that starts with `configuration`.
     ///
-    /// A server that joins later begins with the same configuration, and learns of itself from the log.
+    /// A server that joins later starts with the same initial configuration. It learns of its own membership from the
+    /// log.
     ///
     /// ```
     /// # use raft_core::{Configuration, LogIndex, NodeId, Persisted};
@@ -142,10 +143,10 @@ impl Persisted {
         Self { hard_state: HardState::default(), snapshot: None, log: Log::bootstrap(configuration) }
     }
 
-    /// Carries out a write: what a disk does, for drivers that keep the durable state in memory.
+    /// Applies a write as a disk would, for drivers that keep the durable state in memory.
     ///
-    /// Writes are carried out in the order of their numbers, none left out. A file of writes stays short if it begins anew, now
-    /// and then, with one that says everything:
+    /// Apply writes in the order of their numbers, and omit none. To keep a file of writes short, replace it from time
+    /// to time with a single write that holds the whole state:
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -159,7 +160,7 @@ impl Persisted {
     /// let disk = &cluster.0[&1].disk;
     /// let first_index = disk.log.first_index();
     /// let everything = Write {
-    ///     number: WriteNumber(0),                          // says nothing once it is on the disk
+    ///     number: WriteNumber(0),                          // irrelevant once it is stored
     ///     hard_state: Some(disk.hard_state),
     ///     snapshot: disk.snapshot.clone(),
     ///     append: Some(Append { first_index, entries: disk.log.run(first_index, usize::MAX, usize::MAX) }),
@@ -259,10 +260,10 @@ pub enum PersistedError {
     },
 }
 
-/// Tracks which writes are on their way and what is durable.
+/// Tracks which writes are pending and which state is durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Durability {
-    /// Number of the write that the next drain will hand out.
+    /// The number of the write that the next drain will return.
     pub(crate) next: WriteNumber,
     /// Every write up to this one is durable.
     pub(crate) persisted: WriteNumber,
@@ -276,20 +277,20 @@ pub(crate) struct Durability {
     snapshot_changed: bool,
     // The write that carries the snapshot.
     snapshot_write: WriteNumber,
-    // Everything from `changed_from` on, when somebody has it at hand as one run.
-    changed_run: Option<Entries>,
+    // The entries from `changed_from` on, if they are already available as one batch.
+    changed_batch: Option<Entries>,
     /// Every entry up to here is durable.
     pub(crate) last_index: LogIndex,
-    // The writes of the log that are not durable yet, oldest first.
+    // The log writes that are not durable yet, oldest first.
     pending: VecDeque<PendingAppend>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct PendingAppend {
     number: WriteNumber,
-    // Everything from here on is replaced.
+    // The write replaces the log from this index on.
     first_index: LogIndex,
-    // Where the log ends in this write.
+    // The last log index after this write.
     last_index: LogIndex,
     last_term: Term,
 }
@@ -304,14 +305,14 @@ impl Durability {
             changed_from: None,
             snapshot_changed: false,
             snapshot_write: WriteNumber(0),
-            changed_run: None,
+            changed_batch: None,
             last_index: log.last_index(),
             pending: VecDeque::new(),
         }
     }
 
     /// Notes that the term or the vote changed.
-    pub(crate) fn touch_hard_state(&mut self) {
+    pub(crate) fn mark_hard_state_dirty(&mut self) {
         self.hard_state_changed = true;
         self.hard_state_write = self.next;
     }
@@ -326,19 +327,19 @@ impl Durability {
     }
 
     /// Notes that the log changed from `first` on.
-    pub(crate) fn touch_log(&mut self, first: LogIndex) {
+    pub(crate) fn mark_log_dirty(&mut self, first: LogIndex) {
         self.changed_from = Some(self.changed_from.map_or(first, |from| from.min(first)));
-        self.changed_run = None;
+        self.changed_batch = None;
         self.last_index = self.last_index.min(first.prev());
     }
 
     /// Notes that the log now starts after a new snapshot.
-    pub(crate) fn touch_snapshot(&mut self, log: &Log) {
+    pub(crate) fn mark_snapshot_dirty(&mut self, log: &Log) {
         self.snapshot_changed = true;
         self.snapshot_write = self.next;
         if let Some(from) = self.changed_from.filter(|&from| from < log.first_index()) {
             self.changed_from = Some(from.max(log.first_index()));
-            self.changed_run = None;
+            self.changed_batch = None;
         }
     }
 
@@ -347,19 +348,19 @@ impl Durability {
         self.snapshot_write <= self.persisted
     }
 
-    /// Notes that nothing after `index` on the disk belongs to the log any more.
-    pub(crate) fn forget_after(&mut self, index: LogIndex) {
+    /// Notes that the entries after `index` on the disk no longer belong to the log.
+    pub(crate) fn invalidate_after(&mut self, index: LogIndex) {
         self.last_index = self.last_index.min(index);
     }
 
-    /// Spares the next write a copy, if `entries`, with which the log ends, are all that it has to carry.
-    pub(crate) fn offer_run(&mut self, first: LogIndex, entries: &Entries) {
+    /// Saves the next write a copy if it consists of exactly `entries`, which are the end of the log.
+    pub(crate) fn reuse_batch(&mut self, first: LogIndex, entries: &Entries) {
         if self.changed_from == Some(first) {
-            self.changed_run = Some(entries.clone());
+            self.changed_batch = Some(entries.clone());
         }
     }
 
-    /// Hands out the next write, if there is anything to write.
+    /// Returns the next write, if there is anything to write.
     pub(crate) fn take_write(
         &mut self,
         hard_state: HardState,
@@ -381,15 +382,16 @@ impl Durability {
             });
         }
         let append = self.changed_from.take().map(|first_index| {
-            let run = self.changed_run.take();
-            Append { first_index, entries: run.unwrap_or_else(|| log.run(first_index, usize::MAX, usize::MAX)) }
+            let batch = self.changed_batch.take();
+            Append { first_index, entries: batch.unwrap_or_else(|| log.run(first_index, usize::MAX, usize::MAX)) }
         });
         let snapshot = core::mem::take(&mut self.snapshot_changed).then(|| snapshot.cloned()).flatten();
         let hard_state = core::mem::take(&mut self.hard_state_changed).then_some(hard_state);
         Some(Write { number, hard_state, snapshot, append })
     }
 
-    /// Notes that every write up to `number` is durable; returns whether that is news.
+    /// Notes that every write up to `number` is durable. Returns `false` if that was already known or `number` is
+    /// invalid.
     pub(crate) fn on_persisted(&mut self, number: WriteNumber, log: &Log) -> bool {
         if number <= self.persisted || number >= self.next {
             return false;
@@ -397,8 +399,8 @@ impl Durability {
         self.persisted = number;
         while let Some(&done) = self.pending.front().filter(|pending| pending.number <= number) {
             self.pending.pop_front();
-            // What was written may have been replaced since; then it says nothing about the present log. If the last
-            // entry is still there, so is everything before it (§5.3).
+            // The written entries may have been replaced since, and then the write says nothing about the current log.
+            // If its last entry is still in the log, so is everything before it (§5.3).
             if log.term_at(done.last_index) == Some(done.last_term) {
                 let untouched = self.untouched_by_later_writes().min(done.last_index);
                 self.last_index = self.last_index.max(untouched);
@@ -407,8 +409,9 @@ impl Durability {
         true
     }
 
-    /// Numbers the writes from the last durable one on, which becomes number 0. Returns by how much numbers shrink.
-    pub(crate) fn forget_numbers(&mut self) -> u64 {
+    /// Renumbers the writes so that the last durable one is number 0. Returns the amount by which the numbers
+    /// decreased.
+    pub(crate) fn renumber_writes(&mut self) -> u64 {
         let shift = self.persisted.0;
         let since = |number: &mut WriteNumber| number.0 = number.0.saturating_sub(shift);
         [&mut self.next, &mut self.persisted, &mut self.hard_state_write, &mut self.snapshot_write]
@@ -418,8 +421,8 @@ impl Durability {
         shift
     }
 
-    /// Last index before everything that writes on their way, or still to come, will replace. Even entries that will be
-    /// put back in the same form are gone from the disk for a while, and a crash may come just then.
+    /// The last index that no pending or future write replaces. Even entries that are rewritten unchanged are briefly
+    /// missing from the disk, and a crash may happen at that moment.
     fn untouched_by_later_writes(&self) -> LogIndex {
         let pending = self.pending.iter().map(|pending| pending.first_index);
         let first = pending.chain(self.changed_from).min();

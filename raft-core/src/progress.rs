@@ -8,7 +8,7 @@ use crate::{LogIndex, NodeId, Options, Round, Snapshot, Ticks};
 
 /// What the leader knows about one follower's log.
 ///
-/// Valid only while the node leads. Invariant: `match_index < next_index`.
+/// Valid only while the node is leader. Invariant: `match_index < next_index`.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -35,23 +35,23 @@ pub struct Progress {
     pub(crate) match_index: LogIndex,
     /// Index of the next entry to send (§5.3).
     pub(crate) next_index: LogIndex,
-    /// How the leader sends.
+    /// The replication state.
     pub(crate) state: ProgressState,
-    /// Ticks since the follower was last heard; stops counting at the election timeout.
+    /// Ticks since the leader last heard from the follower, capped at the shortest election timeout.
     pub(crate) silence: Ticks,
-    /// The same, but it counts for as long as compacted entries are retained for a silent follower.
+    /// Like `silence`, but capped at the retention period of compacted entries.
     pub(crate) absence: Unhashed<Ticks>,
     /// Set from when the follower is sent the last chunk of a snapshot until it acknowledges an entry after it.
     pub(crate) restoring: Unhashed<bool>,
-    /// Probing: the probe is on its way. Replicating: a heartbeat interval began with entries unacknowledged and no
-    /// acknowledgement has come since.
-    /// Sending a snapshot: a chunk is on its way.
+    /// Whether the leader waits for a reply. In `Probe`, the probe is in flight. In `Replicate`, entries were
+    /// unacknowledged at the last heartbeat and no acknowledgement has arrived since. In `Snapshot`, a chunk is in
+    /// flight.
     pub(crate) waiting: bool,
     /// Latest round of heartbeats that the follower has answered (dissertation §6.4).
     pub(crate) round: Round,
-    /// The snapshot on its way to the follower, while that is the state.
+    /// The snapshot that is being sent, in the state `Snapshot`.
     pub(crate) outgoing: Option<Box<Outgoing>>,
-    /// How a member that does not vote catches up.
+    /// The catch-up progress of a learner.
     pub(crate) catch_up: Option<Box<CatchUp>>,
     inflight: VecDeque<Inflight>,
     inflight_bytes: usize,
@@ -64,13 +64,13 @@ pub struct Progress {
 /// What a leader knows about a follower that has rejected an acknowledged entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Loss {
-    /// The rejection came during this round, and may be older than the acknowledgement.
+    /// The rejection arrived during this round, and may be older than the acknowledgement.
     Suspected(Round),
     /// The follower also rejected a request of a later round, which was sent after the acknowledgement had arrived.
     Confirmed,
 }
 
-/// How a leader sends to a follower.
+/// How a leader replicates to a follower.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -85,28 +85,28 @@ pub(crate) enum Loss {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ProgressState {
-    /// The follower's log is unknown: one message at a time until one is accepted.
+    /// The leader does not know where the logs match, and sends one message at a time until one is accepted.
     Probe,
     /// The logs match: entries are sent without waiting, up to the in-flight limits.
     Replicate,
-    /// What the follower needs is no longer in the log: it gets a snapshot, a chunk at a time (§7).
+    /// The entries that the follower needs are compacted, so it gets a snapshot, one chunk at a time (§7).
     Snapshot,
 }
 
-/// A snapshot on its way to a follower.
+/// A snapshot that is being sent to a follower.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Outgoing {
     pub(crate) snapshot: Snapshot,
-    /// Bytes that the follower has.
+    /// The number of bytes that the follower has received.
     pub(crate) offset: usize,
-    /// A heartbeat interval began with a chunk unanswered and nothing has come since.
+    /// A chunk was unanswered at the last heartbeat, and no reply has arrived since.
     pub(crate) stalled: bool,
     /// The round in which the latest chunk was sent.
     pub(crate) sent_in: HashIfSome<Round>,
 }
 
-/// How a server that does not vote yet catches up, in rounds: each round replicates what the leader's log held when the
-/// round began (dissertation §4.2.1).
+/// A learner's progress in catching up. It is measured in rounds: each round replicates the entries that the leader's
+/// log held when the round began (dissertation §4.2.1).
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::{Cluster, Server};
@@ -127,14 +127,14 @@ pub(crate) struct Outgoing {
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CatchUp {
-    /// The end of the leader's log when the present round began.
+    /// The leader's last log index when the current round began.
     pub target: LogIndex,
-    /// How long the present round has taken; stops counting at the shortest election timeout.
+    /// How long the current round has taken, capped at the shortest election timeout.
     pub ticks: Ticks,
-    /// Rounds that are over.
+    /// The number of completed rounds.
     pub rounds: u32,
-    /// Whether the last round that is over took less than the shortest election timeout, and so does the present one, so
-    /// far. The server may vote then.
+    /// Whether the last completed round, and the current one so far, each took less than the shortest election timeout.
+    /// If so, the learner may become a voter.
     pub is_caught_up: bool,
 }
 
@@ -180,12 +180,12 @@ impl Progress {
         self.next_index
     }
 
-    /// How the leader sends.
+    /// The replication state.
     pub const fn state(&self) -> ProgressState {
         self.state
     }
 
-    /// Ticks since the follower was last heard; stops counting at the shortest election timeout.
+    /// Ticks since the leader last heard from the follower, capped at the shortest election timeout.
     pub const fn silence(&self) -> Ticks {
         self.silence
     }
@@ -195,12 +195,12 @@ impl Progress {
         self.round
     }
 
-    /// How a member that does not vote catches up; `None` for voters.
+    /// The catch-up progress of a learner; `None` for voters.
     pub fn catch_up(&self) -> Option<CatchUp> {
         self.catch_up.as_deref().copied()
     }
 
-    /// Bytes of the snapshot that the follower has, and bytes that there are, while a snapshot is on its way.
+    /// While a snapshot is being sent: the bytes that the follower has received, and the snapshot's size.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -237,8 +237,8 @@ impl Progress {
         matches!(self.loss.0, Some(Loss::Confirmed))
     }
 
-    /// Records that the follower rejected the entry at `index` in a request of `round`; returns whether that shows it to
-    /// have lost entries.
+    /// Records that the follower rejected the entry at `index` in a request of `round`; returns whether this proves
+    /// that it has lost entries.
     pub(crate) fn rejected(&mut self, index: LogIndex, round: Round, latest_round: Round) -> bool {
         if index > self.match_index {
             return false;
@@ -263,7 +263,7 @@ impl Progress {
         self.inflight_bytes += bytes;
     }
 
-    /// Records an acknowledgement; returns whether it is news.
+    /// Records an acknowledgement. Returns whether `match_index` advanced.
     pub(crate) fn acknowledged(&mut self, match_index: LogIndex) -> bool {
         while let Some(oldest) = self.inflight.front().filter(|oldest| oldest.last_index <= match_index) {
             self.inflight_bytes -= oldest.bytes;
@@ -277,7 +277,7 @@ impl Progress {
         }
         self.match_index = match_index;
         self.next_index = self.next_index.max(match_index.next());
-        // A chunk of a snapshot is not answered by this.
+        // This acknowledgement is not the reply to a snapshot chunk.
         self.waiting &= self.state == ProgressState::Snapshot;
         if self.state != ProgressState::Snapshot {
             self.restoring.0 = false;
@@ -285,7 +285,7 @@ impl Progress {
         true
     }
 
-    /// Starts over, one message at a time, from `next_index` but never below what is known to match.
+    /// Switches to probing from `next_index`, but never from below `match_index + 1`.
     pub(crate) fn probe_from(&mut self, next_index: LogIndex) {
         self.state = ProgressState::Probe;
         self.moved_back_in.0 = None;
@@ -296,7 +296,7 @@ impl Progress {
         self.inflight_bytes = 0;
     }
 
-    /// The logs match from here on: send without waiting.
+    /// Switches to pipelined replication, because the logs are known to match.
     pub(crate) fn replicate(&mut self) {
         self.state = ProgressState::Replicate;
         self.moved_back_in.0 = None;
@@ -305,7 +305,7 @@ impl Progress {
         self.waiting = false;
     }
 
-    /// What the follower needs is gone from the log: send a snapshot, from its beginning.
+    /// Switches to sending a snapshot from its start, because the entries that the follower needs are compacted.
     pub(crate) fn send_snapshot(&mut self, snapshot: Snapshot) {
         self.probe_from(snapshot.last_included_index.next());
         self.state = ProgressState::Snapshot;
@@ -313,8 +313,9 @@ impl Progress {
         self.outgoing = Some(Box::new(Outgoing { snapshot, offset: 0, stalled: false, sent_in: HashIfSome(None) }));
     }
 
-    /// Counts rounds of catching up; returns how many it took when the follower has just become fit to vote.
-    pub(crate) fn follow_catch_up(&mut self, last_index: LogIndex, options: &Options) -> Option<u32> {
+    /// Completes a catch-up round if the learner has reached its target. Returns the number of rounds if the learner
+    /// has just caught up.
+    pub(crate) fn update_catch_up(&mut self, last_index: LogIndex, options: &Options) -> Option<u32> {
         let match_index = self.match_index;
         let catch_up = self.catch_up.as_mut().filter(|catch_up| match_index >= catch_up.target)?;
         let was_caught_up = catch_up.is_caught_up;

@@ -1,8 +1,8 @@
-//! Pure arithmetic of quorums. Knows no Raft.
+//! Quorum arithmetic, independent of the rest of Raft.
 
 use alloc::vec::Vec;
 
-/// How many members of a set decide for all of it.
+/// How many members of a set form a quorum.
 ///
 /// ```
 /// # use raft_core::QuorumRule;
@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 pub enum QuorumRule {
     /// More than half: any two quorums share a member (§5.2).
     Majority,
-    /// Half, rounded down, but at least one. Two such quorums may be disjoint; exists to be shown, not to be used.
+    /// Half, rounded down, but at least one. Two such quorums may be disjoint, so this is for demonstrations only.
     Half,
 }
 
@@ -29,33 +29,33 @@ impl QuorumRule {
         }
     }
 
-    /// The largest value that a quorum of the members has reached. An empty set restrains nobody: `u64::MAX`.
+    /// The largest value that a quorum of the members has reached. An empty set imposes no limit and gives `u64::MAX`.
     pub fn reached(self, values: impl Iterator<Item = u64>) -> u64 {
-        // Clusters are small: the common sizes are sorted on the stack, while they come in.
+        // Clusters are small, so the common sizes use an insertion sort on the stack.
         const ON_STACK: usize = 9;
-        let mut near = [0_u64; ON_STACK];
-        let mut far = Vec::new();
+        let mut on_stack = [0_u64; ON_STACK];
+        let mut on_heap = Vec::new();
         let mut len = 0;
         for value in values {
             if len < ON_STACK {
                 let mut at = len;
-                while at > 0 && near[at - 1] > value {
-                    near[at] = near[at - 1];
+                while at > 0 && on_stack[at - 1] > value {
+                    on_stack[at] = on_stack[at - 1];
                     at -= 1;
                 }
-                near[at] = value;
+                on_stack[at] = value;
             } else {
-                if far.is_empty() {
-                    far.extend_from_slice(&near);
+                if on_heap.is_empty() {
+                    on_heap.extend_from_slice(&on_stack);
                 }
-                far.insert(far.partition_point(|&other| other < value), value);
+                on_heap.insert(on_heap.partition_point(|&other| other < value), value);
             }
             len += 1;
         }
         if len == 0 {
             return u64::MAX;
         }
-        let sorted = if far.is_empty() { &near[..] } else { &far[..] };
+        let sorted = if on_heap.is_empty() { &on_stack[..] } else { &on_heap[..] };
         sorted[len - self.needed(len)]
     }
 }

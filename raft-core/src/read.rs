@@ -4,7 +4,7 @@ use thiserror::Error;
 
 use crate::{LogIndex, NodeId, Term};
 
-/// A name that the driver gives to a read, to recognise the answer. Raft itself never relies on it.
+/// The driver's id for a read, by which it recognises the result. The protocol does not use it.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -23,7 +23,7 @@ use crate::{LogIndex, NodeId, Term};
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReadId(pub u64);
 
-/// How a leader makes sure that it still leads before a read is answered.
+/// How a leader confirms that it is still the leader before a read is answered.
 ///
 /// ```
 /// # use raft_core::{Configuration, Node, NodeId, NodeSetup, Options, Persisted, ReadId, ReadMode, Ready, Ticks};
@@ -48,14 +48,15 @@ pub struct ReadId(pub u64);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadMode {
-    /// A round of heartbeats, shared by all reads that wait (dissertation §6.4).
+    /// A round of heartbeats, shared by all pending reads (dissertation §6.4).
     ReadIndex,
-    /// The leader's lease: no message, but clocks must keep to [`crate::Options::lease_drift_permille`]
-    /// (dissertation §6.4.1). Where there is no lease, as at followers, this is [`ReadMode::ReadIndex`].
+    /// The leader's lease. It needs no message, but clock drift must stay within
+    /// [`crate::Options::lease_drift_permille`] (dissertation §6.4.1). Without a lease, as on followers, this falls
+    /// back to [`ReadMode::ReadIndex`].
     Lease,
 }
 
-/// The end of a read that [`crate::Node::read_index`] took in.
+/// The result of a read that [`crate::Node::read_index`] started.
 ///
 /// ```
 /// # use raft_core::{LogIndex, Read, ReadAbort, ReadId, ReadOutcome};
@@ -73,7 +74,7 @@ pub enum ReadMode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Read {
-    /// Which read.
+    /// The id of the read.
     pub id: ReadId,
     /// How it ended.
     pub outcome: ReadOutcome,
@@ -83,16 +84,16 @@ pub struct Read {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadOutcome {
-    /// The state machine of this server now shows every write that was acknowledged before the read began.
+    /// The state machine of this server now reflects every write that was acknowledged before the read began.
     Servable {
         /// The index that had to be applied.
         read_index: LogIndex,
     },
-    /// Nobody knows; the read may be tried again.
+    /// The read was aborted and may be retried.
     Aborted(ReadAbort),
 }
 
-/// Why a read was given up.
+/// Why a read was aborted.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -111,7 +112,7 @@ pub enum ReadOutcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadAbort {
-    /// This server led when the read began, and does no more.
+    /// This server was leader when the read began, and has stepped down since.
     LeadershipLost,
     /// The leader that was asked is gone, or the read made no progress for two maximum election timeouts.
     /// [`crate::Node::has_read_expired`] tells which.
@@ -129,17 +130,18 @@ pub enum ReadAbort {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum ReadError {
-    /// There is nobody to ask.
+    /// This server knows no leader.
     #[error("this server knows no leader; try again after an election, or ask another server")]
     NoLeader,
-    /// A leader does not know what is committed until it has committed an entry of its own term (§8), and has none.
+    /// The leader's log has no entry of its own term. It does not know what is committed until it has committed one
+    /// (§8).
     #[error("no entry of term {term} is in the log, so the leader does not know what is committed; propose one first")]
     NothingOwn {
         /// The leader's term.
         term: Term,
     },
-    /// [`crate::Options::max_pending_reads`] reads wait already.
-    #[error("{limit} reads wait already; try again when some are answered")]
+    /// [`crate::Options::max_pending_reads`] reads are already pending.
+    #[error("{limit} reads are already pending; try again when some are answered")]
     Busy {
         /// The limit.
         limit: usize,
@@ -169,23 +171,23 @@ pub enum ReadBlock {
         /// The leader's term.
         term: Term,
     },
-    /// Too few voters have confirmed that the leader still leads (dissertation §6.4).
+    /// Too few voters have confirmed that the leader is still the leader (dissertation §6.4).
     NoQuorum {
-        /// Voters that have.
+        /// Voters that have confirmed it.
         have: usize,
         /// Voters needed.
         need: usize,
     },
     /// The leader has not answered.
     NoAnswer {
-        /// Who was asked.
+        /// The leader that was asked.
         leader: NodeId,
     },
     /// The state machine is behind.
     NotApplied {
-        /// What must be applied.
+        /// The index that must be applied.
         read_index: LogIndex,
-        /// What is.
+        /// The highest applied index.
         last_applied: LogIndex,
     },
 }

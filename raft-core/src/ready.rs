@@ -1,10 +1,10 @@
-//! What a node hands to its driver.
+//! The output of a node for its driver.
 
 use alloc::vec::Vec;
 
 use crate::{Entry, Event, LogIndex, Message, Read, Snapshot, Write};
 
-/// The output of a node since the last drain. Kept by the driver and filled again, so that steady work allocates nothing.
+/// The output of a node since the last drain. The driver reuses it, so that the steady state allocates nothing.
 ///
 /// ```
 /// # use raft_core::{Configuration, Node, NodeId, NodeSetup, Persisted, Ready};
@@ -14,7 +14,7 @@ use crate::{Entry, Event, LogIndex, Message, Read, Snapshot, Write};
 /// node.campaign();
 /// node.drain_into(&mut ready);
 /// assert_eq!(ready.messages[0].to, NodeId(2));
-/// assert!(ready.write.is_none());                      // a pre-vote promises nothing
+/// assert!(ready.write.is_none());                      // a pre-vote persists nothing
 /// assert!(ready.restore.is_none() && ready.committed.is_empty() && ready.reads.is_empty());
 /// assert!(!ready.events.is_empty());
 /// ready.clear();
@@ -23,16 +23,16 @@ use crate::{Entry, Event, LogIndex, Message, Read, Snapshot, Write};
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ready {
-    /// Messages that may go now. Those that depend on a write appear only after [`crate::Node::on_persisted`].
+    /// Messages that may be sent now. Those that depend on a write appear only after [`crate::Node::on_persisted`].
     pub messages: Vec<Message>,
     /// To be made durable; then call [`crate::Node::on_persisted`] with its number.
     pub write: Option<Write>,
-    /// The state that the state machine takes over, before `committed`; then call [`crate::Node::on_applied`] with its last
-    /// index. It came from the leader and is durable.
+    /// A snapshot to load into the state machine before `committed`; then call [`crate::Node::on_applied`] with its
+    /// last index. It came from the leader and is durable.
     pub restore: Option<Snapshot>,
     /// Entries to apply, in order; then call [`crate::Node::on_applied`] with the last index.
     pub committed: Vec<Committed>,
-    /// Reads that ended: servable now, or given up.
+    /// Completed reads: each can be served now, or was aborted.
     pub reads: Vec<Read>,
     /// What happened, with reasons.
     pub events: Vec<Event>,
@@ -65,7 +65,7 @@ impl Ready {
             && self.events.is_empty()
     }
 
-    /// Forgets everything but the memory that holds it.
+    /// Clears all output but keeps the allocated capacity.
     pub fn clear(&mut self) {
         self.messages.clear();
         self.write = None;

@@ -1,4 +1,4 @@
-//! The same things with other servers' names, for programs that compare states of a cluster up to a renaming.
+//! Renaming of server ids, for programs that compare cluster states up to symmetry.
 
 use alloc::sync::Arc;
 
@@ -7,7 +7,8 @@ use crate::{
     Snapshot, Write,
 };
 
-/// Something that names servers. Raft treats all servers alike, so a renamed state has the renamed future.
+/// A value that contains server ids. Raft treats all servers alike, so a renamed state behaves like the original with
+/// the ids renamed.
 ///
 /// ```
 /// # use raft_core::{Message, NodeId, Rename, Rpc, Term};
@@ -17,7 +18,7 @@ use crate::{
 /// assert_eq!(swapped.renamed(&|id| NodeId(3 - id.0)), message);
 /// ```
 pub trait Rename {
-    /// The same with other names; `name` must give different servers different names.
+    /// A copy with every id mapped by `name`, which must map different ids to different ids.
     #[must_use]
     fn renamed(&self, name: &dyn Fn(NodeId) -> NodeId) -> Self;
 }

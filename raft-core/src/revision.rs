@@ -1,4 +1,4 @@
-//! The only place that knows how earlier releases behaved.
+//! The differences in behaviour between releases. No other module knows them.
 
 use core::hash::{Hash, Hasher};
 
@@ -60,7 +60,8 @@ impl Revision {
         self >= Self::V2
     }
 
-    /// Whether a leader takes a heartbeat interval without a reply for a loss, and sends entries or a chunk again.
+    /// Whether a leader assumes a loss after a heartbeat interval without a reply, and resends the entries or the
+    /// chunk.
     pub(crate) fn resends_on_timeout(self) -> bool {
         self < Self::V3
     }
@@ -119,8 +120,8 @@ impl<T: Hash> Hash for HashIfSome<T> {
     }
 }
 
-/// State that adds nothing to a hash, for the same reason. It must be fixed, follow from hashed state or matter only with time:
-/// a search through all states, in which no time passes, tells nodes apart by their hashes.
+/// State that is left out of the hash, for the same reason. It must be constant, follow from hashed state, or matter
+/// only as time passes: the model checker, in which no time passes, distinguishes nodes by their hashes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Unhashed<T>(pub(crate) T);
 

@@ -1,4 +1,4 @@
-//! The safeguards of Raft, each of which can be switched off to see what it is for.
+//! The safeguards of Raft, each of which can be switched off to show its purpose.
 
 use core::fmt;
 use thiserror::Error;
@@ -47,43 +47,46 @@ rules! {
     /// `voted_for` is written to disk. Without it a restarted server votes twice in one term.
     PersistVote = "persist-vote", "dissertation §3.8",
         "A server votes at most once per term, even across a restart.";
-    /// `current_term` is written to disk. Without it a restarted server reuses a term that is already spent.
+    /// `current_term` is written to disk. Without it a restarted server reuses a term that it has already used.
     PersistTerm = "persist-term", "dissertation §3.8",
         "A restarted server does not return to an earlier term.";
-    /// Entries are on disk before they are acknowledged. Without it a power loss takes back what was promised.
+    /// Entries are on disk before they are acknowledged. Without it a power loss can lose acknowledged entries.
     PersistLog = "persist-log", "dissertation §3.8",
         "An acknowledged entry survives a power loss.";
-    /// A quorum is more than half. Without it half is enough, and two halves need not meet.
+    /// A quorum is more than half. Without it half is enough, and two halves need not overlap.
     Majority = "majority", "§5.2",
         "Any two quorums share a server.";
-    /// Election timeouts are drawn at random. Without it everybody waits equally long and votes split for ever.
+    /// Election timeouts are drawn at random. Without it all servers time out together, and votes split indefinitely.
     RandomisedTimeout = "randomised-timeout", "§5.2",
         "Servers rarely become candidates at the same moment.";
-    /// A new timeout is drawn for every wait. Without it two unlucky equal draws tie again and again.
+    /// A new timeout is drawn at every reset. Without it two servers that drew equal timeouts tie in every election.
     RedrawTimeout = "redraw-timeout", "§5.2",
         "A tie between two candidates is resolved by the next draw.";
     /// A server that sees a higher term becomes a follower. Without it the term is adopted and the role kept.
     StepDownOnHigherTerm = "step-down-on-higher-term", "§5.1",
         "A deposed leader stops acting as leader.";
-    /// A candidate first asks whether it could win. Without it a server that was cut off returns with a huge term.
+    /// A candidate first asks whether it could win. Without it a server that was cut off returns with an inflated term.
     PreVote = "pre-vote", "dissertation §9.6",
         "A server that cannot win an election does not disturb the leader.";
-    /// A leader that hears from no quorum steps down. Without it an isolated leader believes for ever.
+    /// A leader that hears from no quorum steps down. Without it an isolated leader considers itself leader
+    /// indefinitely.
     CheckQuorum = "check-quorum", "dissertation §6.2",
         "A leader that reaches no quorum steps down within an election timeout.";
-    /// Voters that hear a leader refuse candidates. Without it one confused server deposes a healthy leader.
+    /// Voters that recently heard from a leader deny votes. Without it one disruptive server deposes a healthy leader.
     VoteStickiness = "vote-stickiness", "dissertation §4.2.3",
         "A leader that its followers hear is not deposed.";
     /// Votes go only to logs that are at least as up-to-date. Without it a leader may lack committed entries.
     ElectionRestriction = "election-restriction", "§5.4.1",
         "A leader holds every committed entry.";
-    /// A follower appends only after an entry that it shares with the leader. Without it logs mix.
+    /// A follower appends only after an entry that it shares with the leader. Without it a log can mix entries from
+    /// divergent logs.
     ConsistencyCheck = "consistency-check", "§5.3",
         "Logs that agree in one entry agree in all before it.";
-    /// A refusal names the conflicting term, so the leader skips it whole. Without it `next_index` goes back one by one.
+    /// A rejection names the conflicting term, so the leader skips that whole term. Without it `next_index` goes back
+    /// one entry at a time.
     FastBackup = "fast-backup", "§5.3",
         "A diverged log is repaired with one probe per term, not per entry.";
-    /// A follower removes entries only where they conflict. Without it a late, short message cuts the log.
+    /// A follower removes entries only where they conflict. Without it a delayed AppendEntries truncates newer entries.
     TruncateOnConflict = "truncate-on-conflict", "§5.3",
         "A delayed message does not remove entries that are already acknowledged.";
     /// A leader counts replicas only for entries of its own term. Without it a committed entry can be overwritten.
@@ -92,26 +95,30 @@ rules! {
     /// A new leader appends a no-op. Without it older entries stay uncommitted until the next command.
     NoOp = "no-op", "§8",
         "A new leader commits what it inherited without waiting for a client.";
-    /// Unacknowledged messages and uncommitted entries are bounded. Without it a slow follower's backlog grows for ever.
+    /// Unacknowledged messages and uncommitted entries are bounded. Without it a slow follower's backlog grows without
+    /// bound.
     FlowControl = "flow-control", "dissertation §10.2",
         "A slow follower does not make queues grow without bound.";
-    /// A leader confirms that it still leads before it answers a read. Without it a deposed leader answers from the past.
+    /// A leader confirms that it is still the leader before it answers a read. Without it a deposed leader serves stale
+    /// reads.
     ReadIndex = "read-index", "dissertation §6.4",
         "A read sees every write that was acknowledged before it began.";
     /// Entries after a snapshot are kept where the log agrees with it. Without it acknowledged entries are dropped.
     RetainSuffix = "retain-suffix", "§7",
         "A late snapshot does not remove entries that are already acknowledged.";
-    /// A change of several servers goes through C_old,new. Without it old and new majorities need not meet.
+    /// A change of several servers goes through C_old,new. Without it old and new majorities need not overlap.
     JointConsensus = "joint-consensus", "§6",
         "At no time can two disjoint majorities decide.";
-    /// A leader commits an entry of its term before it changes the configuration. Without it two leaders in turn can
-    /// change it without knowing of each other.
+    /// A leader commits an entry of its term before it changes the configuration. Without it two successive leaders can
+    /// each make a change without knowing of the other's.
     NoOpBeforeConfig = "no-op-before-config", "raft-dev, July 2015",
         "A new leader's change cannot compete with one that an old leader has left.";
-    /// A server votes only once its log has caught up. Without it new servers block commitment, or take lost entries along.
+    /// A server becomes a voter only once its log has caught up. Without it new voters with empty logs can block
+    /// commits, or make the loss of entries more likely.
     CatchUpBeforeVote = "catch-up-before-vote", "dissertation §4.2.1",
         "A new server does not weaken the cluster while it catches up.";
-    /// A server keeps to its vote. Without it one liar is enough for two leaders: Raft trusts its servers.
+    /// A server votes for only one candidate per term. Without it one dishonest server is enough to elect two leaders,
+    /// because Raft trusts its servers.
     HonestNodes = "honest-nodes", "§5.2",
         "No server votes for two candidates in one term.";
 }
@@ -133,7 +140,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Raft as it should be.
+    /// Unmodified Raft, with all rules on.
     pub const SAFE: Self = Self { off: 0 };
 
     /// Whether `rule` is on.
@@ -221,7 +228,7 @@ pub struct UnknownRule;
 mod tests {
     use super::*;
 
-    /// Goal: switches are independent, and names find their rule again.
+    /// Goal: rules switch independently, and each name parses to its rule.
     #[test]
     fn each_switch_moves_alone() {
         for &rule in Rule::ALL {

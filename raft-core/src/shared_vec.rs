@@ -89,10 +89,10 @@ impl<T: Clone> SharedVec<T> {
     pub fn extend_from_slice(&mut self, mut items: &[T]) {
         while !items.is_empty() {
             let tail = self.tail_with_room();
-            let (near, far) = items.split_at((CHUNK - tail.len()).min(items.len()));
-            tail.extend_from_slice(near);
-            self.len += near.len();
-            items = far;
+            let (fitting, rest) = items.split_at((CHUNK - tail.len()).min(items.len()));
+            tail.extend_from_slice(fitting);
+            self.len += fitting.len();
+            items = rest;
         }
     }
 
@@ -146,14 +146,14 @@ impl<T: Clone> SharedVec<T> {
         self.sealed -= whole_groups * GROUP * CHUNK;
         self.skipped = at % (GROUP * CHUNK);
         self.len -= count;
-        // Dropped chunks keep their place in the group, but not their memory.
+        // Dropped chunks keep their slot in the group, but their memory is freed.
         let dropped = freed_chunks..self.skipped / CHUNK;
         if !dropped.is_empty() {
             Arc::make_mut(&mut self.groups[0])[dropped].fill(Chunk::default());
         }
     }
 
-    /// The items at the positions of `range`, cut to what exists.
+    /// The items at the positions of `range`, clamped to the length.
     pub fn range(&self, range: Range<usize>) -> impl ExactSizeIterator<Item = &T> + DoubleEndedIterator {
         let range = range.start.min(self.len)..range.end.min(self.len);
         range.map(|position| self.get(position).expect("the range was cut to the length"))
@@ -190,7 +190,7 @@ impl<T: Clone> SharedVec<T> {
         if self.sealed.is_multiple_of(GROUP * CHUNK) {
             self.groups.push(Arc::default());
         }
-        // A short sequence stays small; one that has filled a chunk will fill the next one, too.
+        // The first chunk grows on demand, so a short sequence stays small. Later chunks are allocated at full size.
         let full = self.tail.replace(Arc::new(Vec::with_capacity(CHUNK)));
         Arc::make_mut(self.groups.last_mut().expect("a group with room was just ensured")).extend(full);
         self.sealed += CHUNK;
@@ -268,7 +268,7 @@ mod tests {
     use alloc::{format, vec};
     use std::hash::DefaultHasher;
 
-    /// Goal: sequences are equal, hash alike and print alike when their items are, however they came to be.
+    /// Goal: sequences are equal, hash alike and print alike when their items are, however they were built.
     #[test]
     fn compares_hashes_and_prints_by_items() {
         let hash = |items: &SharedVec<u64>| {

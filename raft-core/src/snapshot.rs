@@ -1,11 +1,12 @@
-//! What replaces the beginning of a log.
+//! Snapshots, which replace the start of a log.
 
 use alloc::sync::Arc;
 use core::fmt;
 
 use crate::{Configuration, LogIndex, Term};
 
-/// The state of the state machine after an entry, with what Raft must remember of the log up to there (§7).
+/// The state of the state machine after an entry, with the metadata that Raft needs about the log up to that entry
+/// (§7).
 ///
 /// Copies share the data.
 ///
@@ -28,8 +29,8 @@ pub struct Snapshot {
     pub last_included_term: Term,
     /// The configuration as of that entry: without it a server that starts from a snapshot would not know the voters.
     pub configuration: Arc<Configuration>,
-    /// The state, in a form that only the state machine knows. What must survive with it, such as client sessions
-    /// (dissertation §6.3), belongs in here.
+    /// The serialized state, which is opaque to Raft. It must include everything that has to survive compaction, such
+    /// as client sessions (dissertation §6.3).
     pub data: Arc<[u8]>,
 }
 

@@ -1,4 +1,4 @@
-//! The kinds of number that a Raft node must not mix up.
+//! Newtypes for the numbers that a Raft node must not confuse.
 
 use core::fmt;
 
@@ -68,7 +68,7 @@ number! {
     Round
 }
 number! {
-    /// A position in the sequence of reads that one server asks its leader about.
+    /// A position in the sequence of reads for which a follower requests a read index.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -81,13 +81,13 @@ number! {
     /// follower.read_index(ReadId(2), ReadMode::ReadIndex)?;
     /// follower.drain_into(&mut ready);
     /// let Rpc::ReadIndex { upto } = ready.messages[0].rpc else { panic!("a follower asks its leader") };
-    /// assert!(upto >= ReadPosition(2));                    // one question for both
+    /// assert!(upto >= ReadPosition(2));                    // one request for both
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     ReadPosition
 }
 number! {
-    /// A span of the node's own time. How long a tick is, is the driver's choice.
+    /// A duration on the node's own clock. The driver chooses the length of a tick.
     ///
     /// ```
     /// # use raft_core::Ticks;
@@ -121,7 +121,7 @@ impl LogIndex {
         Self(self.0.saturating_add(1))
     }
 
-    /// The position before this one; position 0 has none and stays.
+    /// The position before this one, saturating at 0.
     #[must_use]
     pub const fn prev(self) -> Self {
         Self(self.0.saturating_sub(1))

@@ -1,4 +1,4 @@
-//! Two vocabularies for one protocol: the names of the paper, and those of etcd's raft, which much of the field reads.
+//! The names that the Raft paper and etcd's widely read raft library use for the same things.
 
 use crate::{MessageKind, ProgressState, Role};
 
@@ -54,7 +54,7 @@ impl Vocabulary {
         }
     }
 
-    /// The name of the way in which a leader sends to a follower. The paper has no words for it.
+    /// The name of a follower's replication state. The paper has no names for these.
     pub const fn progress(self, state: ProgressState) -> &'static str {
         match (self, state) {
             (Self::Paper, ProgressState::Probe) => "probing",
@@ -66,7 +66,7 @@ impl Vocabulary {
         }
     }
 
-    /// The names of what a server keeps, as pairs of the paper's name and this vocabulary's.
+    /// The names of a server's state variables, as pairs of the paper's name and this vocabulary's.
     pub const fn state(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Self::Paper => &[

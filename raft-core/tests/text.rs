@@ -34,7 +34,7 @@ fn an_event_is_one_line_with_its_reason() {
         (Event::ReadWaiting(ReadBlock::NoAnswer { leader: peer }), "a read waits: leader S2 has not replied"),
         (
             Event::MessageIgnored { from: peer, kind: MessageKind::TimeoutNow, reason: IgnoreReason::StaleTerm },
-            "ignored TimeoutNow from S2: its term is over",
+            "ignored TimeoutNow from S2: its term is stale",
         ),
     ] {
         assert_eq!(event.to_string(), text);

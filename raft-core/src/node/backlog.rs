@@ -6,7 +6,7 @@
 
 use crate::{LogIndex, Node, Rule};
 
-/// The oldest entries that were not handed out to be applied, as many as it takes to reach `max_uncommitted_bytes`.
+/// The oldest entries that the driver has not been given to apply, counted until they reach `max_uncommitted_bytes`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Backlog {
     last_index: LogIndex,
@@ -17,7 +17,7 @@ impl Node {
     /// The last entry that the backlog lets a follower acknowledge.
     pub(super) fn backlog_limit(&self) -> LogIndex {
         let Backlog { last_index, bytes } = self.backlog.0;
-        // With nothing committed left to apply, only further acknowledgements can make room.
+        // If no committed entries are left to apply, only further acknowledgements can shrink the backlog.
         let is_full = bytes >= self.options.max_uncommitted_bytes && self.applying < self.commit_index;
         if is_full && self.rules.has(Rule::FlowControl) && self.revision.0.bounds_backlog() {
             last_index
@@ -36,7 +36,7 @@ impl Node {
         }
     }
 
-    /// Takes off the `bytes` of entries that were handed out.
+    /// Subtracts the `bytes` of the entries that the driver was given to apply.
     pub(super) fn shrink_backlog(&mut self, bytes: usize) {
         if self.applying >= self.backlog.0.last_index {
             return self.recount_backlog();

@@ -1,17 +1,18 @@
-//! The canonical form of a node, in which nodes that will behave alike are equal: for programs that search through all states of a cluster.
+//! The canonical form of a node, for model checkers: nodes that will behave alike are equal in this form.
 
 use crate::node::time::Random;
 use crate::node::{Node, State};
 use crate::{NodeId, Rename, Rule, Ticks};
 
 impl Node {
-    /// Forgets how the present came about, as far as nothing that this node will ever do depends on it: how many writes
-    /// there were, in which order votes arrived, the times of timers that do not run, and the generator of timeouts if
-    /// the rule `randomised-timeout` is off. Afterwards, the last durable write has number 0, and writes on their way have
-    /// numbers lower than before by what is returned. A leader also forgets which followers it suspects of having lost entries.
+    /// Reduces the node to its canonical form by discarding history that cannot affect its future behaviour: the total
+    /// number of writes, the order in which votes arrived, the values of stopped timers, and the random generator if
+    /// the rule `randomised-timeout` is off. Afterwards the last durable write has number 0, and the numbers of pending
+    /// writes have decreased by the returned amount. A leader also forgets which followers it suspects of having lost
+    /// entries.
     ///
-    /// Only for a node that was just drained, whose rules stay as they are, and whose follower is not asked for reads
-    /// while answers to older reads are on their way.
+    /// Call it only right after a drain, and only if the rules will not change. A follower must not start reads while
+    /// replies to its older reads are in flight.
     ///
     /// ```
     /// # use raft_core::{Configuration, Node, NodeId, NodeSetup, Persisted, Ready, Rule, Rules};
@@ -28,11 +29,11 @@ impl Node {
     /// # Ok::<(), raft_core::SetupError>(())
     /// ```
     pub fn forget_history(&mut self) -> u64 {
-        let shift = self.durability.forget_numbers();
-        for (gate, _) in &mut self.gated {
-            gate.0 = gate.0.saturating_sub(shift);
+        let shift = self.durability.renumber_writes();
+        for (required_write, _) in &mut self.held_messages {
+            required_write.0 = required_write.0.saturating_sub(shift);
         }
-        self.gated.sort_by_key(|(gate, message)| (*gate, message.to));
+        self.held_messages.sort_by_key(|(required_write, message)| (*required_write, message.to));
         if let State::PreCandidate(votes) | State::Candidate(votes) = &mut self.state {
             votes.0.sort_unstable();
         }
@@ -47,7 +48,7 @@ impl Node {
         if !self.rules.has(Rule::VoteStickiness) {
             self.timers.leader_silence = Ticks(0);
         }
-        self.reads.forget_positions();
+        self.reads.reset_positions();
         shift
     }
 }
@@ -83,8 +84,8 @@ impl Rename for Node {
             }
         }
         node.messages.iter_mut().for_each(|message| *message = message.renamed(name));
-        node.gated.iter_mut().for_each(|(_, message)| *message = message.renamed(name));
-        node.gated.sort_by_key(|(gate, message)| (*gate, message.to));
+        node.held_messages.iter_mut().for_each(|(_, message)| *message = message.renamed(name));
+        node.held_messages.sort_by_key(|(required_write, message)| (*required_write, message.to));
         node
     }
 }

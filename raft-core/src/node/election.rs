@@ -6,7 +6,7 @@ use crate::{
 };
 
 impl Node {
-    /// Starts an election now, as if the election timer had run out. A leader has nothing to win and ignores it.
+    /// Starts an election now, as if the election timer had expired. A leader ignores the call.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -26,8 +26,8 @@ impl Node {
         self.event(Event::ElectionTimeout);
         self.restart_election_timer();
         if !self.may_campaign() {
-            // The leader that was asked is silent, and there is no election here to tell so.
-            self.abandon_reads();
+            // The leader is silent, and this server starts no election that would abort its pending reads.
+            self.abort_reads();
             if let State::Follower { leader } = &mut self.state {
                 *leader = None;
             }
@@ -36,11 +36,12 @@ impl Node {
         if self.rules.has(Rule::PreVote) { self.become_pre_candidate() } else { self.become_candidate(false) }
     }
 
-    /// Only voters may lead. Others wait on, in case a later configuration makes them voters. And there must be a term
-    /// left to campaign in, which only a forged message can use up.
+    /// Only voters may lead. Other servers keep waiting, in case a later configuration makes them voters. There must
+    /// also be a next term, which only a forged message can exhaust.
     pub(super) fn may_campaign(&self) -> bool {
         let is_voter = self.configuration().is_voter(self.id);
-        // A server whose removal is uncommitted may hold entries without which no other can win (dissertation §4.2.2).
+        // A server whose removal is uncommitted may be the only one that can win, because it has the newest entries
+        // (dissertation §4.2.2).
         let is_leaving = || {
             let index = self.log.configuration_index();
             index > self.commit_index && self.log.configuration_at(index.prev()).is_voter(self.id)
@@ -50,7 +51,7 @@ impl Node {
 
     fn become_pre_candidate(&mut self) {
         let term = self.current_term.next();
-        self.abandon_reads();
+        self.abort_reads();
         self.state = State::PreCandidate(Votes::default());
         self.event(Event::BecamePreCandidate { term });
         self.request_votes(term, true, false);
@@ -58,23 +59,24 @@ impl Node {
     }
 
     fn win_pre_vote(&mut self) {
-        // The election gets a whole timeout (Figure 2); the pre-vote has used up part of the running one.
+        // The election gets a full timeout (Figure 2), because the pre-vote has used up part of the current one.
         if self.revision.0.resets_timeout_after_pre_vote() {
             self.restart_election_timer();
         }
         self.become_candidate(false);
     }
 
-    /// Campaigns. When the leader itself asked for it, no lease stands in the way.
+    /// Starts an election. With `leadership_transfer`, voters grant their votes even if they recently heard from the
+    /// leader.
     pub(super) fn become_candidate(&mut self, leadership_transfer: bool) {
-        self.abandon_reads();
+        self.abort_reads();
         self.incoming = None;
         self.current_term = self.current_term.next();
         self.voted_for = Some(self.id);
-        self.durability.touch_hard_state();
+        self.durability.mark_hard_state_dirty();
         self.state = State::Candidate(Votes::default());
         self.event(Event::BecameCandidate { term: self.current_term });
-        // The own vote counts when it is durable, see `on_persisted`; the requests leave then, too.
+        // The candidate counts its own vote and sends the requests only once that vote is durable; see `on_persisted`.
         self.request_votes(self.current_term, false, leadership_transfer);
     }
 
@@ -131,13 +133,14 @@ impl Node {
     }
 
     pub(super) fn handle_pre_vote_reply(&mut self, message: &Message, granted: bool) {
-        // A refusal carries the voter's own term: if that is higher, the campaign to come would be stale from the start.
+        // A denial carries the voter's own term. If that is higher, the proposed election would be stale from the
+        // start.
         if !granted && message.term > self.current_term {
             return self.adopt_term(message.term, message.from);
         }
-        let asked_for = if granted { self.current_term.next() } else { self.current_term };
+        let expected_term = if granted { self.current_term.next() } else { self.current_term };
         match self.state {
-            State::PreCandidate(_) if message.term != asked_for => self.ignore(message, IgnoreReason::StaleTerm),
+            State::PreCandidate(_) if message.term != expected_term => self.ignore(message, IgnoreReason::StaleTerm),
             State::PreCandidate(_) if self.configuration().is_voter(message.from) => {
                 self.count_vote(message.from, granted);
             }
@@ -149,8 +152,8 @@ impl Node {
     pub(super) fn handle_request_vote(&mut self, candidate: NodeId, term: Term, request: RequestVote) {
         let pre_vote = request.pre_vote;
         match self.decide_vote(candidate, term, request) {
-            // A candidate that must not disturb a living leader gets no answer: a reply would tell it nothing but a term
-            // to outbid. A pre-vote cannot disturb, so it is answered.
+            // A server that recently heard from a leader does not reply to the request: a reply would only tell the
+            // candidate which term to exceed. A pre-vote cannot disrupt the leader, so it is answered.
             Err(reason @ VoteDenial::LeaderAlive { .. }) if !pre_vote => {
                 self.event(Event::VoteDenied { candidate, term, pre_vote, reason });
             }
@@ -164,39 +167,39 @@ impl Node {
                     self.restart_election_timer();
                     if self.voted_for != Some(candidate) {
                         self.voted_for = Some(candidate);
-                        self.durability.touch_hard_state();
+                        self.durability.mark_hard_state_dirty();
                     }
                 }
-                let gate = self.durability.hard_state_write;
-                self.send_in_term(candidate, term, Rpc::RequestVoteReply { granted: true, pre_vote }, gate);
+                let required_write = self.durability.hard_state_write;
+                self.send_in_term(candidate, term, Rpc::RequestVoteReply { granted: true, pre_vote }, required_write);
             }
         }
     }
 
-    /// Decides on a vote and, for a real one, adopts the candidate's term first. In the order of the checks: a protected
-    /// leader (nothing changes, not even the term), the term, the vote already given, the log.
+    /// Decides whether to grant a vote. For a real vote it also adopts the candidate's term. The checks are, in order:
+    /// a recently heard leader (then nothing changes, not even the term), the term, an earlier vote, and the log.
     fn decide_vote(&mut self, candidate: NodeId, term: Term, request: RequestVote) -> Result<(), VoteDenial> {
         let lease = self.lease_left();
-        let is_protected = term > self.current_term && lease.0 > 0 && !request.leadership_transfer;
-        if is_protected && self.rules.has(Rule::VoteStickiness) {
+        let has_live_leader = term > self.current_term && lease.0 > 0 && !request.leadership_transfer;
+        if has_live_leader && self.rules.has(Rule::VoteStickiness) {
             return Err(VoteDenial::LeaderAlive { remaining: lease });
         }
         if term > self.current_term && !request.pre_vote {
             self.adopt_term(term, candidate);
         }
-        // A pre-vote asks for a term to come; one for the current term or an older one is late.
+        // A pre-vote must be for a future term. One for the current term or an earlier one is stale.
         if term < self.current_term || (request.pre_vote && term == self.current_term) {
             return Err(VoteDenial::StaleTerm { current_term: self.current_term });
         }
-        let vote_given = self.voted_for.filter(|&vote| vote != candidate && term == self.current_term);
-        if let Some(voted_for) = vote_given.filter(|_| self.rules.has(Rule::HonestNodes)) {
+        let earlier_vote = self.voted_for.filter(|&vote| vote != candidate && term == self.current_term);
+        if let Some(voted_for) = earlier_vote.filter(|_| self.rules.has(Rule::HonestNodes)) {
             return Err(VoteDenial::AlreadyVoted { voted_for });
         }
         // A leader's lease relies on its followers not voting. That also holds when they learned the new term from a server
         // other than this candidate.
-        let may_be_read_by = lease.0 > 0 && self.options.lease_drift_permille.is_some();
-        let is_first = !request.pre_vote && !request.leadership_transfer && self.voted_for.is_none();
-        if may_be_read_by && is_first && self.rules.has(Rule::VoteStickiness) {
+        let lease_may_be_active = lease.0 > 0 && self.options.lease_drift_permille.is_some();
+        let is_first_vote = !request.pre_vote && !request.leadership_transfer && self.voted_for.is_none();
+        if lease_may_be_active && is_first_vote && self.rules.has(Rule::VoteStickiness) {
             return Err(VoteDenial::LeaderAlive { remaining: lease });
         }
         let theirs = (request.last_log_term, request.last_log_index);
@@ -210,7 +213,7 @@ impl Node {
     fn become_leader(&mut self) {
         self.init_leadership();
         self.event(Event::BecameLeader { term: self.current_term });
-        // A blank entry of the own term lets the leader commit what it inherited (§5.4.2, §8).
+        // A no-op in its own term lets the leader commit the entries it inherited (§5.4.2, §8).
         if self.rules.has(Rule::NoOp) {
             self.append_as_leader(crate::EntryKind::NoOp);
         }

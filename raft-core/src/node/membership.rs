@@ -1,4 +1,4 @@
-//! Changes of the configuration (§6, dissertation ch. 4). A configuration counts from the moment it is in the log.
+//! Membership changes (§6, dissertation ch. 4). A configuration takes effect as soon as it is in the log.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -10,11 +10,11 @@ use crate::{
 };
 
 impl Node {
-    /// Changes the configuration and returns the index at which the new one stands. It counts at once; the change is over
-    /// when it is committed and, if it was joint, left.
+    /// Appends a new configuration and returns its index. It takes effect at once. The change is complete when it is
+    /// committed and any joint consensus has ended.
     ///
-    /// Whether enough of the new voters run is for the caller to know: after the removal of a live voter while another is down, there
-    /// may be no majority, and nobody could take it back.
+    /// The caller must make sure that enough of the new voters are running. Removing a live voter while another is down
+    /// can leave no majority, and then the change cannot be undone.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -24,7 +24,7 @@ impl Node {
     /// # cluster.settle();
     /// let leader = cluster.node(1);
     /// let index = leader.propose_membership(&MembershipChange::Remove(NodeId(3)))?;
-    /// assert!(!leader.configuration().is_member(NodeId(3))); // it counts at once
+    /// assert!(!leader.configuration().is_member(NodeId(3))); // it takes effect at once
     /// let refusal = leader.propose_membership(&MembershipChange::Remove(NodeId(2)));
     /// assert_eq!(refusal, Err(MembershipError::ChangePending { index }));
     /// cluster.settle();
@@ -42,13 +42,14 @@ impl Node {
         if index > self.commit_index || self.configuration().is_joint() {
             return Err(MembershipError::ChangePending { index });
         }
-        // Until then an older leader's change may still be settled by somebody else (dissertation §4.1).
+        // Until then, another server may still commit an earlier leader's change (dissertation §4.1).
         if self.rules.has(Rule::NoOpBeforeConfig) && !self.has_committed_in_term() {
             return Err(MembershipError::NothingCommitted { term: self.current_term });
         }
         let new = self.configuration().changed(change)?;
         self.check_caught_up(&new)?;
-        // Old and new majorities of several servers need not meet, unless both must agree for a while (§6).
+        // If several servers change at once, an old and a new majority need not overlap. Joint consensus requires both
+        // to agree during the change (§6).
         let is_joint = matches!(change, MembershipChange::Replace { .. }) && self.rules.has(Rule::JointConsensus);
         let next = if is_joint { self.configuration().enter_joint(&new) } else { new };
         Ok(self.append_configuration(next))
@@ -58,9 +59,10 @@ impl Node {
         let old = self.configuration();
         for &node in new.voters().iter().filter(|&&id| !old.is_voter(id)) {
             let progress = self.progress_of(node);
-            let is_fit = progress.and_then(Progress::catch_up).is_some_and(|catch_up| catch_up.is_caught_up);
-            // A voter with an empty log takes part in quorums that it cannot help (dissertation §4.2.1).
-            if self.rules.has(Rule::CatchUpBeforeVote) && !is_fit {
+            let is_caught_up = progress.and_then(Progress::catch_up).is_some_and(|catch_up| catch_up.is_caught_up);
+            // A voter with an empty log counts towards the size of a quorum, but cannot help to commit (dissertation
+            // §4.2.1).
+            if self.rules.has(Rule::CatchUpBeforeVote) && !is_caught_up {
                 let match_index = progress.map_or(LogIndex(0), Progress::match_index);
                 return Err(MembershipError::NotCaughtUp { node, match_index, last_index: self.log.last_index() });
             }
@@ -71,13 +73,13 @@ impl Node {
     fn append_configuration(&mut self, configuration: Configuration) -> LogIndex {
         let before = Arc::clone(self.configuration());
         let index = self.append_as_leader(EntryKind::Configuration(Arc::new(configuration)));
-        self.note_configuration(&before);
-        self.follow_configuration();
+        self.report_configuration_change(&before);
+        self.track_members();
         index
     }
 
-    /// Says so if another configuration counts than `before`.
-    pub(super) fn note_configuration(&mut self, before: &Arc<Configuration>) {
+    /// Reports an event if the current configuration differs from `before`.
+    pub(super) fn report_configuration_change(&mut self, before: &Arc<Configuration>) {
         if self.configuration() != before {
             let index = self.log.configuration_index();
             let joint = self.configuration().is_joint();
@@ -85,8 +87,8 @@ impl Node {
         }
     }
 
-    /// Lets a leader keep progress of exactly the other members.
-    pub(super) fn follow_configuration(&mut self) {
+    /// Adds and removes progress entries, so that a leader tracks exactly the other members.
+    pub(super) fn track_members(&mut self) {
         let (configuration, last_index) = (Arc::clone(self.configuration()), self.log.last_index());
         let State::Leader(leadership) = &mut self.state else {
             return;
@@ -108,8 +110,8 @@ impl Node {
         self.check_transfer_target();
     }
 
-    /// What a leader does when the present configuration turns out to be committed.
-    pub(super) fn settle_configuration(&mut self) {
+    /// Continues a membership change once the leader's current configuration is committed.
+    pub(super) fn advance_configuration_change(&mut self) {
         if !self.role().is_leader() || self.log.configuration_index() > self.commit_index {
             return;
         }
@@ -117,11 +119,12 @@ impl Node {
             if self.transfer_defers_new_configuration() {
                 return;
             }
-            // Whoever leads when C_old,new is committed goes on to C_new (§6).
+            // Once C_old,new is committed, the leader at that time appends C_new (§6).
             let next = self.configuration().leave_joint();
             self.append_configuration(next);
         } else if !self.configuration().is_voter(self.id) {
-            // It has managed the change without counting itself; now somebody else must lead (dissertation §4.2.2).
+            // The leader has committed its own removal without counting itself, and now steps down (dissertation
+            // §4.2.2).
             self.heartbeat();
             self.finish_transfer_before_leaving();
             self.become_follower(None, FollowerReason::NotAVoter);
@@ -131,7 +134,7 @@ impl Node {
     /// Appends the `C_new` that a failed leadership transfer has deferred.
     pub(super) fn resume_configuration_change(&mut self) {
         if self.revision.0.protects_transfers() && self.has_committed_in_term() {
-            self.settle_configuration();
+            self.advance_configuration_change();
         }
     }
 }

@@ -37,13 +37,13 @@ pub use time::Timer;
 use time::{Random, Timers};
 pub use transfer::{TransferBlock, TransferError};
 
-/// Most messages that wait inside a node. Further ones are dropped, as a network may drop them.
-const MAX_GATED: usize = 1_024;
+/// The most messages that can wait inside a node. Further ones are dropped, which the network could do as well.
+const MAX_HELD_MESSAGES: usize = 1_024;
 
-/// One server of a Raft cluster: a deterministic state machine without any input or output of its own.
+/// One server of a Raft cluster: a deterministic state machine that performs no I/O.
 ///
-/// Two nodes with the same setup that get the same calls are equal, now and for ever. How a node is driven is shown by the
-/// [tour](crate#a-tour); `Cluster` in the examples is [the one built there](crate#3-a-cluster).
+/// Two nodes with the same setup that get the same calls stay equal. The [tour](crate#a-tour) shows how to drive a
+/// node; `Cluster` in the examples is [the one built there](crate#3-a-cluster).
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -54,7 +54,7 @@ const MAX_GATED: usize = 1_024;
 /// let leader = cluster.node(1);
 /// assert_eq!((leader.id(), leader.role(), leader.leader()), (NodeId(1), Role::Leader, Some(NodeId(1))));
 /// assert_eq!((leader.current_term(), leader.voted_for()), (Term(1), Some(NodeId(1))));
-/// assert_eq!(leader.log().last_index(), LogIndex(1));  // the blank entry that opens the term (§8)
+/// assert_eq!(leader.log().last_index(), LogIndex(1));  // the no-op that starts the term (§8)
 /// assert_eq!((leader.durable_index(), leader.commit_index(), leader.last_applied().0), (LogIndex(1), LogIndex(1), 1));
 /// assert!(leader.has_committed_in_term());
 /// assert!(leader.snapshot().is_none());
@@ -73,14 +73,14 @@ pub struct Node {
     current_term: Term,
     /// Candidate that got the vote of `current_term`.
     voted_for: Option<NodeId>,
-    /// What replaced the beginning of the log; `log` starts after it.
+    /// The latest snapshot; `log` starts after it.
     snapshot: Option<Snapshot>,
     log: Log,
     durability: Durability,
 
     /// Highest index known to be committed. Never decreases while the node runs.
     commit_index: LogIndex,
-    /// Highest index handed out to be applied; `last_applied <= applying <= commit_index`.
+    /// Highest index given to the driver to apply; `last_applied <= applying <= commit_index`.
     applying: LogIndex,
     /// Highest index applied, as reported by the driver.
     last_applied: LogIndex,
@@ -97,8 +97,9 @@ pub struct Node {
     random: Random,
 
     messages: Vec<Message>,
-    /// Messages that must not leave before a write is durable. An acknowledgement also waits for room in the backlog.
-    gated: Vec<(WriteNumber, Message)>,
+    /// Messages that are held back until the write with that number is durable. An acknowledgement also waits for room
+    /// in the backlog.
+    held_messages: Vec<(WriteNumber, Message)>,
     committed: Vec<Committed>,
     events: Vec<Event>,
 }
@@ -112,7 +113,7 @@ enum State {
     Leader(Leadership),
 }
 
-/// Answers to a campaign, one per voter, in order of arrival.
+/// The replies to a vote or pre-vote request, one per voter, in order of arrival.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Votes(Vec<(NodeId, bool)>);
 
@@ -133,7 +134,7 @@ struct Votes(Vec<(NodeId, bool)>);
 pub enum Role {
     /// Answers leaders and candidates.
     Follower,
-    /// Asks whether it could win (dissertation §9.6).
+    /// Asks for pre-votes, to find out whether it could win (dissertation §9.6).
     PreCandidate,
     /// Asks for votes.
     Candidate,
@@ -141,13 +142,13 @@ pub enum Role {
     Leader,
 }
 
-/// What a node is made of.
+/// The parameters of a new node.
 ///
 /// ```
 /// # use raft_core::{NodeId, NodeSetup, Options, Rules, Ticks};
-/// let lives = 3;                                       // counted on disk, say
+/// let restarts = 3;                                    // counted on disk, for example
 /// let options = Options { election_timeout_max: Ticks(450), ..Options::default() };
-/// let setup = NodeSetup { options, seed: lives, ..NodeSetup::new(NodeId(1)) };
+/// let setup = NodeSetup { options, seed: restarts, ..NodeSetup::new(NodeId(1)) };
 /// assert_eq!(setup.rules, Rules::SAFE);
 /// ```
 #[derive(Clone, Copy, Debug)]
@@ -156,10 +157,10 @@ pub struct NodeSetup {
     pub id: NodeId,
     /// Timing and limits.
     pub options: Options,
-    /// Safeguards; all on unless something is to be shown.
+    /// The rules. Leave all of them on, except for demonstrations.
     pub rules: Rules,
-    /// Seed of the election timeouts and of the positions of reads. Servers may share it; a restarted server must get
-    /// another one, so that a late answer to a read of its previous incarnation is recognised.
+    /// Seed of the election timeouts and of the read positions. Servers may share a seed. A restarted server needs a
+    /// new one, so that it recognises a late reply to a read of its previous incarnation.
     pub seed: u64,
 }
 
@@ -176,7 +177,7 @@ pub struct NodeSetup {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum ProposeError {
-    /// Only the leader takes commands (§5.1).
+    /// Only the leader accepts commands (§5.1).
     #[error("this server is not the leader; ask the leader it names, or try another server")]
     NotLeader {
         /// The leader, if this server knows it.
@@ -191,14 +192,14 @@ pub enum ProposeError {
         limit: usize,
     },
     /// The leader is transferring leadership (dissertation §3.10).
-    #[error("leadership is being handed to S{target}; try again when that has succeeded or failed")]
+    #[error("a leadership transfer to S{target} is in progress; try again when it has ended")]
     TransferInProgress {
-        /// The leader to be.
+        /// The target of the transfer.
         target: NodeId,
     },
     /// The entries that wait to be committed, persisted here or applied have reached [`Options::max_uncommitted_bytes`].
     /// [`Node::commit_index`], [`Node::durable_index`] and [`Node::last_applied`] show which it is.
-    #[error("{bytes} bytes wait to be committed, the limit is {limit}; try again when some are")]
+    #[error("{bytes} bytes are waiting to be committed or applied, and the limit is {limit}; try again later")]
     Busy {
         /// Bytes that wait.
         bytes: usize,
@@ -218,7 +219,7 @@ pub enum ProposeError {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum SetupError {
-    /// The options make no sense.
+    /// The options are invalid.
     #[error(transparent)]
     Options(#[from] OptionsError),
     /// The disk holds no valid state.
@@ -227,7 +228,7 @@ pub enum SetupError {
 }
 
 impl NodeSetup {
-    /// The usual setup of a server.
+    /// A setup with the default options and all rules on.
     pub fn new(id: NodeId) -> Self {
         Self { id, options: Options::default(), rules: Rules::SAFE, seed: 0 }
     }
@@ -255,9 +256,10 @@ impl Node {
             options: setup.options,
             rules: setup.rules,
             revision: Unhashed(Revision::LATEST),
-            // A log can be ahead of the stored term only if the term was not stored; it is never behind.
+            // The log's last term exceeds the stored term only if the term was not persisted. The current term must
+            // never be lower than the log's.
             current_term: hard_state.current_term.max(log.last_term()),
-            // A vote of an older term says nothing about this one.
+            // A vote from an earlier term does not apply to this one.
             voted_for: hard_state.voted_for.filter(|_| hard_state.current_term >= log.last_term()),
             durability: Durability::new(&log),
             commit_index: log.last_included_index(),
@@ -274,7 +276,7 @@ impl Node {
             timers,
             random,
             messages: Vec::new(),
-            gated: Vec::new(),
+            held_messages: Vec::new(),
             committed: Vec::new(),
             events: Vec::new(),
         };
@@ -289,8 +291,8 @@ impl Node {
         self
     }
 
-    /// Takes in a message. Nothing that the network can bring panics or fails: what cannot be used is ignored, with an
-    /// event that says why.
+    /// Processes a message. No message from the network causes a panic or an error: one that cannot be used is ignored,
+    /// with an event that says why.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -313,12 +315,13 @@ impl Node {
             return self.handle_request_vote(from, term, request);
         }
         if let Rpc::RequestVoteReply { granted, pre_vote: true } = message.rpc {
-            // A granted pre-vote carries the term of the campaign to come, which nobody is in yet.
+            // A granted pre-vote carries the term of the proposed election, which no server has entered yet, so it must
+            // not be adopted.
             return self.handle_pre_vote_reply(&message, granted);
         }
         if term > self.current_term {
             self.adopt_term(term, from);
-            // Whoever asked in an older term learns nothing else from an answer.
+            // A reply to a request from an earlier term carries no information apart from its term.
             if let Rpc::RequestVoteReply { .. } | Rpc::AppendEntriesReply { .. } | Rpc::InstallSnapshotReply { .. } =
                 message.rpc
             {
@@ -350,7 +353,7 @@ impl Node {
     /// # cluster.node(1).campaign();
     /// # cluster.settle();
     /// let index = cluster.node(1).propose("hello".into())?;
-    /// assert_eq!(index, LogIndex(2));                      // after the blank entry of the term
+    /// assert_eq!(index, LogIndex(2));                      // after the no-op of the term
     /// assert!(cluster.node(1).commit_index() < index);
     /// cluster.settle();
     /// assert!(cluster.node(1).commit_index() >= index);
@@ -375,8 +378,8 @@ impl Node {
         Ok(self.append_as_leader(EntryKind::Command(command)))
     }
 
-    /// Notes that every write up to `number` is durable. A number that was never handed out, or is already known, changes
-    /// nothing.
+    /// Notes that every write up to `number` is durable. A number that was never issued, or was already reported,
+    /// changes nothing.
     ///
     /// ```
     /// # use raft_core::{Configuration, Node, NodeId, NodeSetup, Persisted, Ready, Role};
@@ -393,7 +396,7 @@ impl Node {
         if !self.durability.on_persisted(number, &self.log) {
             return;
         }
-        self.release_gated();
+        self.release_held_messages();
         match self.state {
             State::Leader(_) => self.maybe_commit(),
             State::Candidate(_) if self.durability.hard_state_write <= number => self.count_own_vote(),
@@ -401,7 +404,7 @@ impl Node {
         }
     }
 
-    /// Notes that every entry up to `index` is applied. More is handed out only after that.
+    /// Notes that every entry up to `index` is applied. The node returns the next batch only after that.
     ///
     /// ```
     /// # use raft_core::{Configuration, LogIndex, Node, NodeId, NodeSetup, Persisted, Ready};
@@ -416,7 +419,7 @@ impl Node {
     /// let last = ready.committed.last().expect("the first entry of the term is committed").index;
     /// node.on_applied(last);
     /// assert_eq!(node.last_applied(), last);
-    /// node.on_applied(LogIndex(99));                       // what was never handed out does not count
+    /// node.on_applied(LogIndex(99));                       // an index that was never returned is ignored
     /// assert_eq!(node.last_applied(), last);
     /// # Ok::<(), raft_core::SetupError>(())
     /// ```
@@ -428,7 +431,7 @@ impl Node {
         }
     }
 
-    /// Moves everything that waits to be done into `ready`, whatever that held before.
+    /// Moves all pending output into `ready`, replacing its previous contents.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -447,19 +450,19 @@ impl Node {
     /// ```
     pub fn drain_into(&mut self, ready: &mut Ready) {
         ready.clear();
-        self.ask_leader();
+        self.request_read_index();
         self.replicate();
-        ready.restore = self.hand_out_snapshot();
-        self.hand_out_committed();
-        self.release_gated();
-        self.hand_out_reads(&mut ready.reads);
+        ready.restore = self.emit_snapshot();
+        self.emit_committed();
+        self.release_held_messages();
+        self.emit_reads(&mut ready.reads);
         ready.write = self.durability.take_write(self.hard_state_to_write(), self.snapshot.as_ref(), &self.log);
         core::mem::swap(&mut ready.messages, &mut self.messages);
         core::mem::swap(&mut ready.committed, &mut self.committed);
         core::mem::swap(&mut ready.events, &mut self.events);
     }
 
-    /// Switches safeguards while the node runs.
+    /// Changes the rules while the node runs.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -474,8 +477,8 @@ impl Node {
         self.rules = rules;
     }
 
-    /// Commits at once what the present rules allow, if this node leads: for whoever has switched them with
-    /// [`set_rules`](Self::set_rules). Otherwise that waits for the next entry that is acknowledged.
+    /// On a leader, commits at once whatever the current rules allow. Call it after [`set_rules`](Self::set_rules);
+    /// otherwise the change has no effect on commits until the next acknowledgement.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -491,8 +494,9 @@ impl Node {
         self.maybe_commit();
     }
 
-    fn hand_out_committed(&mut self) {
-        // Only what is durable here is applied, so a restarted server never holds less than it applied.
+    fn emit_committed(&mut self) {
+        // Only entries that are durable on this server are applied, so a restarted server never holds less than it
+        // applied.
         let skips_disk = self.role().is_leader() && self.revision.0.leader_applies_before_persisting();
         let upto = if skips_disk { self.commit_index } else { self.commit_index.min(self.durability.last_index) };
         // One batch at a time: a slow state machine must not pile up work here.
@@ -514,33 +518,33 @@ impl Node {
 
     fn hard_state_to_write(&self) -> HardState {
         if !self.rules.has(Rule::PersistTerm) {
-            // A vote without its term says nothing.
+            // A vote is meaningless without its term.
             return HardState::default();
         }
         let voted_for = if self.rules.has(Rule::PersistVote) { self.voted_for } else { None };
         HardState { current_term: self.current_term, voted_for }
     }
 
-    /// Takes over a higher term (§5.1).
+    /// Adopts a higher term (§5.1).
     fn adopt_term(&mut self, term: Term, from: NodeId) {
         self.current_term = term;
         self.voted_for = None;
         self.incoming = None;
-        self.durability.touch_hard_state();
+        self.durability.mark_hard_state_dirty();
         if self.rules.has(Rule::StepDownOnHigherTerm) {
             self.become_follower(None, FollowerReason::HigherTerm { from });
         }
     }
 
     fn become_follower(&mut self, leader: Option<NodeId>, reason: FollowerReason) {
-        // A leader has no election timer running; everybody else keeps the one that runs.
+        // A leader's election timer is stopped, so it restarts here. Other roles keep their running timer.
         if self.role().is_leader() {
             self.restart_election_timer();
         }
         if !self.revision.0.retains_through_outages() {
             self.discard_retained_entries();
         }
-        self.abandon_reads();
+        self.abort_reads();
         self.timers.own_silence.0 = Ticks(0);
         self.state = State::Follower { leader };
         self.event(Event::BecameFollower { term: self.current_term, leader, reason });
@@ -551,24 +555,25 @@ impl Node {
         self.send_in_term(to, self.current_term, rpc, self.durability.hard_state_write);
     }
 
-    /// Sends as soon as the write with the number `gate` is durable.
-    fn send_in_term(&mut self, to: NodeId, term: Term, rpc: Rpc, gate: WriteNumber) {
+    /// Sends as soon as the write with the number `required_write` is durable.
+    fn send_in_term(&mut self, to: NodeId, term: Term, rpc: Rpc, required_write: WriteNumber) {
         let message = Message { from: self.id, to, term, rpc };
-        if gate <= self.durability.persisted && acknowledged_index(&message) <= self.backlog_limit() {
+        if required_write <= self.durability.persisted && acknowledged_index(&message) <= self.backlog_limit() {
             self.messages.push(message);
-        } else if self.gated.len() < MAX_GATED || !self.revision.0.bounds_backlog() {
-            self.gated.push((gate, message));
+        } else if self.held_messages.len() < MAX_HELD_MESSAGES || !self.revision.0.bounds_backlog() {
+            self.held_messages.push((required_write, message));
         }
     }
 
-    /// Sends the gated messages that wait for nothing more.
-    fn release_gated(&mut self) {
-        if self.gated.is_empty() {
+    /// Sends the held messages whose write is durable and that the backlog limit allows.
+    fn release_held_messages(&mut self) {
+        if self.held_messages.is_empty() {
             return;
         }
         let (persisted, limit) = (self.durability.persisted, self.backlog_limit());
-        let due =
-            self.gated.extract_if(.., |(gate, message)| *gate <= persisted && acknowledged_index(message) <= limit);
+        let due = self.held_messages.extract_if(.., |(required_write, message)| {
+            *required_write <= persisted && acknowledged_index(message) <= limit
+        });
         self.messages.extend(due.map(|(_, message)| message));
     }
 

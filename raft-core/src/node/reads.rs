@@ -1,9 +1,9 @@
 //! Reads that do not go through the log (dissertation §6.4).
 //!
-//! A read is servable at a server that has applied everything that was committed when the read began. Only a leader can
-//! say what that is, and only if it still leads: it begins a round of heartbeats, which all reads that wait share, and a
-//! quorum of answers to messages sent in that round or a later one proves it. Rounds are counted, so an answer is never
-//! taken for the answer to another question.
+//! A server can serve a read once it has applied everything that was committed when the read began. Only the current
+//! leader knows that index. To prove that it is still the leader, it starts a round of heartbeats, which all pending
+//! reads share, and waits for a quorum of replies to messages of that round or a later one. Rounds are numbered, so a
+//! reply to an earlier round is never mistaken for proof.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -16,30 +16,31 @@ use crate::{
     ReadMode, ReadOutcome, ReadPosition, Round, Rpc, Rule, Ticks,
 };
 
-/// Maximum election timeouts for which a read may make no progress.
+/// The number of maximum election timeouts after which a read without progress is aborted.
 const READ_TIMEOUTS: u64 = 2;
 
-/// The reads of this server's own clients, and the questions that it has for its leader.
+/// The reads of this server's own clients, and its `ReadIndex` requests to the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reads {
-    /// Reads that the leader has not answered, oldest first. They stand at the positions up to `last_position`.
-    asked: VecDeque<Waiting>,
+    /// Reads that the leader has not confirmed, oldest first. They have consecutive positions that end at
+    /// `last_position`.
+    unconfirmed: VecDeque<LocalRead>,
     last_position: ReadPosition,
-    /// The question on its way covers the reads up to here.
+    /// The `ReadIndex` request in flight covers the reads up to this position.
     outstanding: Option<ReadPosition>,
-    /// The leader was heard since the question left.
-    is_late: bool,
+    /// Whether a heartbeat from the leader has arrived since that request was sent.
+    heartbeat_since_request: bool,
     /// Reads that wait for an index to be applied.
-    confirmed: Vec<(LogIndex, Waiting)>,
-    /// Reads that the next drain hands out.
-    ended: Vec<Read>,
+    confirmed: Vec<(LogIndex, LocalRead)>,
+    /// Completed reads, which the next drain returns.
+    completed: Vec<Read>,
     /// Reads that the latest drain aborted because they made no progress.
     expired: Unhashed<Vec<ReadId>>,
 }
 
 /// A read of one of this server's own clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Waiting {
+struct LocalRead {
     id: ReadId,
     /// Ticks since it began or, once it is confirmed, since an entry was applied.
     idle: Unhashed<Ticks>,
@@ -49,7 +50,7 @@ struct Waiting {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct PendingRead {
     origin: Origin,
-    /// What was committed when the read began; `None`: the leader did not know it yet.
+    /// The commit index when the read began; `None` if the leader had not committed an entry of its term yet.
     read_index: Option<LogIndex>,
     /// This round, or a later one, must be answered by a quorum.
     round: Round,
@@ -57,7 +58,7 @@ pub(super) struct PendingRead {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Origin {
-    Here(Waiting),
+    Local(LocalRead),
     Follower(NodeId, ReadPosition),
 }
 
@@ -71,41 +72,41 @@ impl PendingRead {
 
 impl Reads {
     pub(super) fn new(seed: u64, id: NodeId) -> Self {
-        // Positions of another life must not be mistaken for those of this one: they begin at a random place.
+        // Positions start at a random offset, so that those of an earlier incarnation are not mistaken for this one's.
         let mut random = Random::new(seed, NodeId(id.0 ^ (1 << 63)));
         Self {
-            asked: VecDeque::new(),
+            unconfirmed: VecDeque::new(),
             last_position: ReadPosition(u64::from(random.next_u32()) << 31),
             outstanding: None,
-            is_late: false,
+            heartbeat_since_request: false,
             confirmed: Vec::new(),
-            ended: Vec::new(),
+            completed: Vec::new(),
             expired: Unhashed::default(),
         }
     }
 
     fn len(&self) -> usize {
-        self.asked.len() + self.confirmed.len()
+        self.unconfirmed.len() + self.confirmed.len()
     }
 
-    /// The state machine has advanced towards what the confirmed reads wait for.
+    /// Resets the idle time of the confirmed reads, because the state machine has advanced.
     pub(super) fn note_applied(&mut self) {
         self.confirmed.iter_mut().for_each(|(_, read)| read.idle.0 = Ticks(0));
     }
 
-    /// Counts questions from the start again, unless one is open.
-    pub(super) fn forget_positions(&mut self) {
-        if self.asked.is_empty() && self.outstanding.is_none() {
+    /// Resets the read position to 0, unless a read is waiting for the leader.
+    pub(super) fn reset_positions(&mut self) {
+        if self.unconfirmed.is_empty() && self.outstanding.is_none() {
             self.last_position = ReadPosition(0);
         }
     }
 }
 
 impl Node {
-    /// Takes in a read. It ends in a [`crate::Ready::reads`]: servable there and then, or given up.
+    /// Starts a read. Its result appears in [`crate::Ready::reads`]: it can be served at that point, or it was aborted.
     ///
-    /// At a follower or learner the leader is asked; the read is served here nevertheless. A read is aborted when it has made
-    /// no progress for two maximum election timeouts; see [`Node::has_read_expired`].
+    /// A follower or learner gets the read index from the leader, and serves the read itself. A read is aborted when it
+    /// has made no progress for two maximum election timeouts; see [`Node::has_read_expired`].
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -127,17 +128,17 @@ impl Node {
         if self.reads.len() + waiting >= limit {
             return Err(ReadError::Busy { limit });
         }
-        let read = Waiting { id, idle: Unhashed(Ticks(0)) };
+        let read = LocalRead { id, idle: Unhashed(Ticks(0)) };
         match self.state {
             State::Leader(_) if self.log.last_term() != self.current_term => {
                 Err(ReadError::NothingOwn { term: self.current_term })
             }
             State::Leader(_) => {
-                self.take_read(Origin::Here(read), mode);
+                self.enqueue_read(Origin::Local(read), mode);
                 Ok(())
             }
             State::Follower { leader: Some(_) } => {
-                self.reads.asked.push_back(read);
+                self.reads.unconfirmed.push_back(read);
                 self.reads.last_position.0 += 1;
                 Ok(())
             }
@@ -145,7 +146,7 @@ impl Node {
         }
     }
 
-    /// What the oldest read here waits for; `None` if none waits.
+    /// What the oldest pending read on this server waits for; `None` if there is none.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -169,7 +170,7 @@ impl Node {
             let (have, need) = self.configuration().count(self.quorum_rule(), |id| self.round_of(id) >= first.round);
             return Some(ReadBlock::NoQuorum { have, need });
         }
-        if let (Some(leader), false) = (self.leader(), self.reads.asked.is_empty()) {
+        if let (Some(leader), false) = (self.leader(), self.reads.unconfirmed.is_empty()) {
             return Some(ReadBlock::NoAnswer { leader });
         }
         let &(read_index, _) = self.reads.confirmed.first()?;
@@ -199,8 +200,9 @@ impl Node {
         self.reads.expired.0.contains(&id)
     }
 
-    /// Whether this leader may answer reads without asking anybody (dissertation §6.4.1): no other leader can have been
-    /// elected before the lease is over, if clocks keep to [`crate::Options::lease_drift_permille`].
+    /// Whether this leader may answer reads without a round of heartbeats (dissertation §6.4.1). No other leader can be
+    /// elected before the lease expires, provided that clock drift stays within
+    /// [`crate::Options::lease_drift_permille`].
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -218,35 +220,38 @@ impl Node {
         }
         let answered = self.answered_round();
         let latest = leadership.rounds.iter().rev().find(|(round, _)| *round <= answered);
-        // Two ticks, because both sides see time pass in whole ticks.
-        let is_young =
+        // Add two ticks, because both servers measure time in whole ticks.
+        let is_unexpired =
             |age: Ticks| (age.0 + 2) * u64::from(1_000 + drift) < self.options.election_timeout_min.0 * 1_000;
-        latest.is_some_and(|&(_, age)| is_young(age))
+        latest.is_some_and(|&(_, age)| is_unexpired(age))
     }
 
-    fn take_read(&mut self, origin: Origin, mode: ReadMode) {
+    fn enqueue_read(&mut self, origin: Origin, mode: ReadMode) {
         let read_index = self.has_committed_in_term().then_some(self.commit_index);
-        let is_proven = mode == ReadMode::Lease && self.has_lease();
-        // A leader that was deposed does not know it: it must ask before it answers (dissertation §6.4).
-        let round = if self.rules.has(Rule::ReadIndex) && !is_proven { Round(self.round().0 + 1) } else { Round(0) };
+        let is_lease_read = mode == ReadMode::Lease && self.has_lease();
+        // A deposed leader may not know that it is deposed, so it must confirm its leadership before it answers
+        // (dissertation §6.4).
+        let round =
+            if self.rules.has(Rule::ReadIndex) && !is_lease_read { Round(self.round().0 + 1) } else { Round(0) };
         if let State::Leader(leadership) = &mut self.state {
             leadership.reads.push(PendingRead { origin, read_index, round });
         }
         if read_index.is_none() {
             self.event(Event::ReadWaiting(ReadBlock::NothingCommitted { term: self.current_term }));
         }
-        self.serve_reads();
+        self.confirm_reads();
     }
 
-    /// Begins a round; messages carry its number from now on.
+    /// Begins a round of heartbeats. Messages carry its number from here on.
     pub(super) fn begin_round(&mut self) {
-        // Enough for every heartbeat of an election timeout. Where reads begin more rounds than that, those that are not noted make
-        // the lease look older than it is; without the oldest, which has been answered, there would be none.
-        const KEPT: usize = 16;
+        // Enough for all heartbeats in one election timeout. If reads start more rounds than that, the newest are not
+        // recorded, which only makes the lease look older than it is. Dropping the oldest instead would end the lease,
+        // because that is the round that a quorum has answered.
+        const MAX_RECORDED_ROUNDS: usize = 16;
         let has_leases = self.options.lease_drift_permille.is_some();
         let State::Leader(leadership) = &mut self.state else { return };
         leadership.round.0 += 1;
-        if has_leases && leadership.rounds.len() < KEPT {
+        if has_leases && leadership.rounds.len() < MAX_RECORDED_ROUNDS {
             leadership.rounds.push_back((leadership.round, Ticks(0)));
         }
     }
@@ -271,7 +276,7 @@ impl Node {
         if let State::Leader(leadership) = &mut self.state {
             leadership.progress = progress;
         }
-        self.serve_reads();
+        self.confirm_reads();
     }
 
     fn has_read_from(&self, follower: NodeId) -> bool {
@@ -279,7 +284,7 @@ impl Node {
         leadership.reads.iter().any(|read| matches!(read.origin, Origin::Follower(id, _) if id == follower))
     }
 
-    /// A follower has answered a later round than before.
+    /// Called when a follower has answered a later round than before.
     pub(super) fn on_round_answered(&mut self) {
         let State::Leader(leadership) = &self.state else { return };
         if !leadership.rounds.is_empty() {
@@ -290,11 +295,11 @@ impl Node {
                 }
             }
         }
-        self.serve_reads();
+        self.confirm_reads();
     }
 
-    /// Answers the reads that wait for nothing more.
-    pub(super) fn serve_reads(&mut self) {
+    /// Confirms the reads whose round a quorum has answered.
+    pub(super) fn confirm_reads(&mut self) {
         let State::Leader(leadership) = &self.state else { return };
         if leadership.reads.is_empty() || !self.has_committed_in_term() {
             return;
@@ -307,11 +312,13 @@ impl Node {
             let read_index = read.read_index.unwrap_or(commit_index);
             highest = highest.max(Some(read_index));
             match read.origin {
-                Origin::Here(read) => self.reads.confirmed.push((read_index, read)),
+                Origin::Local(read) => self.reads.confirmed.push((read_index, read)),
                 Origin::Follower(follower, upto) => {
-                    // The round of this read may have left before the first commit of the term.
-                    let is_untold = read.read_index.is_none() && self.revision.0.sends_commit_index_for_reads();
-                    if let Some(peer) = self.progress_of(follower).filter(|_| is_untold).cloned() {
+                    // The heartbeats of this read's round may have been sent before the first commit of the term, with
+                    // an older commit index.
+                    let may_lack_commit_index =
+                        read.read_index.is_none() && self.revision.0.sends_commit_index_for_reads();
+                    if let Some(peer) = self.progress_of(follower).filter(|_| may_lack_commit_index).cloned() {
                         self.send_commit_index(&peer);
                     }
                     self.send(follower, Rpc::ReadIndexReply { upto, read_index });
@@ -332,37 +339,37 @@ impl Node {
         if id == self.id { Round(u64::MAX) } else { self.progress_of(id).map_or(Round(0), Progress::round) }
     }
 
-    /// Moves the reads that ended to where the driver finds them.
-    pub(super) fn hand_out_reads(&mut self, ended: &mut Vec<Read>) {
+    /// Moves the completed reads into the driver's list.
+    pub(super) fn emit_reads(&mut self, completed: &mut Vec<Read>) {
         let applied = self.last_applied;
-        core::mem::swap(ended, &mut self.reads.ended);
+        core::mem::swap(completed, &mut self.reads.completed);
         self.reads.expired.0.clear();
         if !self.has_reads() {
             return;
         }
         for (read_index, read) in self.reads.confirmed.extract_if(.., |(read_index, _)| *read_index <= applied) {
-            ended.push(Read { id: read.id, outcome: ReadOutcome::Servable { read_index } });
+            completed.push(Read { id: read.id, outcome: ReadOutcome::Servable { read_index } });
         }
         self.expire_reads();
         let outcome = ReadOutcome::Aborted(ReadAbort::LeaderChanged);
-        ended.extend(self.reads.expired.0.iter().map(|&id| Read { id, outcome }));
+        completed.extend(self.reads.expired.0.iter().map(|&id| Read { id, outcome }));
     }
 
     fn has_reads(&self) -> bool {
         self.reads.len() > 0 || matches!(&self.state, State::Leader(leadership) if !leadership.reads.is_empty())
     }
 
-    /// Lets time pass for the reads of this server's own clients.
+    /// Adds elapsed time to the reads of this server's own clients.
     pub(super) fn age_reads(&mut self, ticks: u64) {
         if !self.has_reads() || !self.revision.0.expires_reads() {
             return;
         }
-        let age = |read: &mut Waiting| read.idle.0.0 = read.idle.0.0.saturating_add(ticks);
-        self.reads.asked.iter_mut().for_each(age);
+        let age = |read: &mut LocalRead| read.idle.0.0 = read.idle.0.0.saturating_add(ticks);
+        self.reads.unconfirmed.iter_mut().for_each(age);
         self.reads.confirmed.iter_mut().for_each(|(_, read)| age(read));
         if let State::Leader(leadership) = &mut self.state {
             for pending in &mut leadership.reads {
-                if let Origin::Here(read) = &mut pending.origin {
+                if let Origin::Local(read) = &mut pending.origin {
                     age(read);
                 }
             }
@@ -372,64 +379,65 @@ impl Node {
     /// Moves the reads that have made no progress for too long to `expired`.
     fn expire_reads(&mut self) {
         let timeout = Ticks(READ_TIMEOUTS * self.options.election_timeout_max.0);
-        let Reads { asked, confirmed, expired, .. } = &mut self.reads;
-        let mut stays = |read: &Waiting| {
+        let Reads { unconfirmed, confirmed, expired, .. } = &mut self.reads;
+        let mut keep = |read: &LocalRead| {
             if read.idle.0 >= timeout {
                 expired.0.push(read.id);
             }
             read.idle.0 < timeout
         };
-        confirmed.retain(|(_, read)| stays(read));
-        // The oldest go first, so the others keep their positions.
-        asked.retain(&mut stays);
+        confirmed.retain(|(_, read)| keep(read));
+        // The oldest reads expire first, so the others keep their positions.
+        unconfirmed.retain(&mut keep);
         if let State::Leader(leadership) = &mut self.state {
             leadership.reads.retain(|pending| match &pending.origin {
-                Origin::Here(read) => stays(read),
+                Origin::Local(read) => keep(read),
                 Origin::Follower(..) => true,
             });
         }
     }
 
-    /// Gives up the reads that nobody will answer any more. Those stay that wait for something that is committed here; what was only
-    /// committed elsewhere may never come, as to a server that was removed.
-    pub(super) fn abandon_reads(&mut self) {
-        let aborted = |read: Waiting, why: ReadAbort| Read { id: read.id, outcome: ReadOutcome::Aborted(why) };
+    /// Aborts the reads that can no longer be answered. A read whose index this server knows to be committed is kept.
+    /// An index that is committed only elsewhere may never arrive, for example if this server was removed.
+    pub(super) fn abort_reads(&mut self) {
+        let aborted = |read: LocalRead, why: ReadAbort| Read { id: read.id, outcome: ReadOutcome::Aborted(why) };
         if let State::Leader(leadership) = &mut self.state {
             let own = leadership.reads.drain(..).filter_map(|read| match read.origin {
-                Origin::Here(read) => Some(aborted(read, ReadAbort::LeadershipLost)),
+                Origin::Local(read) => Some(aborted(read, ReadAbort::LeadershipLost)),
                 Origin::Follower(..) => None,
             });
-            self.reads.ended.extend(own);
+            self.reads.completed.extend(own);
         }
         let commit_index = self.commit_index;
         let confirmed = self.reads.confirmed.extract_if(.., |(read_index, _)| *read_index > commit_index);
-        let asked = confirmed.map(|(_, read)| read).chain(self.reads.asked.drain(..));
-        self.reads.ended.extend(asked.map(|read| aborted(read, ReadAbort::LeaderChanged)));
+        let unconfirmed = confirmed.map(|(_, read)| read).chain(self.reads.unconfirmed.drain(..));
+        self.reads.completed.extend(unconfirmed.map(|read| aborted(read, ReadAbort::LeaderChanged)));
         self.reads.outstanding = None;
     }
 }
 
-/// Between a follower and its leader.
+/// Follower reads: the `ReadIndex` exchange between a follower and its leader.
 impl Node {
-    /// Asks the leader about all reads at once, one question at a time.
-    pub(super) fn ask_leader(&mut self) {
+    /// Sends one `ReadIndex` request for all pending reads. At most one is outstanding at a time.
+    pub(super) fn request_read_index(&mut self) {
         let State::Follower { leader: Some(leader) } = self.state else { return };
-        if self.reads.asked.is_empty() || self.reads.outstanding.is_some() {
+        if self.reads.unconfirmed.is_empty() || self.reads.outstanding.is_some() {
             return;
         }
         let upto = self.reads.last_position;
         self.reads.outstanding = Some(upto);
-        self.reads.is_late = false;
+        self.reads.heartbeat_since_request = false;
         self.send(leader, Rpc::ReadIndex { upto });
     }
 
-    /// The leader lives; a question that it has not answered since it was last heard may be lost.
+    /// Called for each heartbeat. A request that is still unanswered at the second heartbeat may be lost, and is sent
+    /// again.
     pub(super) fn retry_reads(&mut self) {
         if self.reads.outstanding.is_some() {
-            if self.reads.is_late {
+            if self.reads.heartbeat_since_request {
                 self.reads.outstanding = None;
             }
-            self.reads.is_late = true;
+            self.reads.heartbeat_since_request = true;
         }
     }
 
@@ -448,13 +456,13 @@ impl Node {
         if leadership.reads.len() >= limit {
             return self.ignore(message, IgnoreReason::Busy);
         }
-        self.take_read(origin, ReadMode::ReadIndex);
+        self.enqueue_read(origin, ReadMode::ReadIndex);
     }
 
     pub(super) fn handle_read_index_reply(&mut self, message: &Message, upto: ReadPosition, read_index: LogIndex) {
         let is_from_leader = matches!(self.state, State::Follower { leader: Some(leader) } if leader == message.from);
         let reads = &mut self.reads;
-        let before_first = ReadPosition(reads.last_position.0 - reads.asked.len() as u64);
+        let before_first = ReadPosition(reads.last_position.0 - reads.unconfirmed.len() as u64);
         if !is_from_leader || upto > reads.last_position {
             return self.ignore(message, IgnoreReason::NotAsked);
         }
@@ -462,7 +470,7 @@ impl Node {
             return self.ignore(message, IgnoreReason::Outdated);
         }
         let answered = (upto.0 - before_first.0) as usize;
-        reads.confirmed.extend(reads.asked.drain(..answered).map(|read| (read_index, read)));
+        reads.confirmed.extend(reads.unconfirmed.drain(..answered).map(|read| (read_index, read)));
         reads.outstanding = reads.outstanding.filter(|&outstanding| outstanding > upto);
         self.event(Event::ReadsConfirmed { read_index, reads: answered as u32 });
     }

@@ -15,7 +15,7 @@ use crate::{
     Ticks,
 };
 
-/// What only a leader keeps.
+/// The state that only a leader has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Leadership {
     /// One per other member, in ascending order of their ids.
@@ -28,9 +28,10 @@ pub(super) struct Leadership {
     pub(super) rounds: VecDeque<(Round, Ticks)>,
     /// Reads that wait for a round, or for the first commit of the term, oldest first.
     pub(super) reads: Vec<PendingRead>,
-    /// The leadership transfer under way.
+    /// The leadership transfer in progress.
     pub(super) transfer: Option<Transfer>,
-    /// Whether somebody was asked to campaign in spite of all leases: then this leader has none for the rest of its term.
+    /// Whether this leader has sent `TimeoutNow`. That election bypasses leases, so the leader has no lease for the
+    /// rest of its term.
     pub(super) has_waived_lease: bool,
     pub(super) stalls: Unhashed<Stalls>,
 }
@@ -43,7 +44,7 @@ impl Node {
         let uncommitted_bytes = HashIfSome((!self.revision.0.bounds_backlog()).then(|| uncommitted.sum()));
         self.state = State::Leader(Leadership { uncommitted_bytes, ..Leadership::default() });
         self.step_down_cause.0 = None;
-        self.follow_configuration();
+        self.track_members();
         self.timers.heartbeat_left = self.options.heartbeat_interval;
     }
 
@@ -55,7 +56,7 @@ impl Node {
         self.log.append(entry);
         self.extend_backlog();
         let index = self.log.last_index();
-        self.durability.touch_log(index);
+        self.durability.mark_log_dirty(index);
         self.event(Event::EntriesAppended { first: index, last: index, term: self.current_term });
         if !self.rules.has(Rule::PersistLog) {
             self.maybe_commit();
@@ -63,8 +64,8 @@ impl Node {
         index
     }
 
-    /// Sends to every follower what it lacks, as far as its window allows. Called when output is taken, so that any
-    /// number of proposals in between travels in one message.
+    /// Sends every follower the entries that it lacks, as far as its window allows. It is called once per drain, so all
+    /// proposals since the last drain share one message.
     pub(super) fn replicate(&mut self) {
         self.advance_transfer();
         self.begin_round_for_reads();
@@ -73,13 +74,13 @@ impl Node {
         };
         let last_index = self.log.last_index();
         let mut progress = core::mem::take(&mut leadership.progress);
-        // Followers that stand at the same index get the same run.
-        let mut run = Run::default();
+        // Followers with the same `next_index` share one batch.
+        let mut batch = Batch::default();
         for peer in &mut progress {
             self.send_snapshot_if_needed(peer);
             match peer.state {
                 ProgressState::Probe if !peer.waiting => {
-                    self.send_entries(peer, &mut run);
+                    self.send_entries(peer, &mut batch);
                     peer.waiting = true;
                 }
                 ProgressState::Snapshot if !peer.waiting => self.send_snapshot_chunk(peer),
@@ -87,7 +88,7 @@ impl Node {
                 ProgressState::Replicate => {
                     let is_limited = self.rules.has(Rule::FlowControl);
                     while peer.next_index <= last_index && (!is_limited || peer.has_room(&self.options)) {
-                        self.send_entries(peer, &mut run);
+                        self.send_entries(peer, &mut batch);
                     }
                 }
             }
@@ -142,7 +143,7 @@ impl Node {
         self.repeat_timeout_now();
     }
 
-    /// The heartbeat of revisions that take a missing reply for a loss. `replicate` sends the entries again.
+    /// The heartbeat of revisions that treat a missing reply as a loss. `replicate` sends the entries again.
     fn resend_or_send_heartbeat(&mut self, peer: &mut Progress) {
         match peer.state {
             ProgressState::Probe => peer.waiting = false,
@@ -158,12 +159,12 @@ impl Node {
         }
     }
 
-    /// Sends a follower something that asks nothing of it but an answer.
+    /// Sends a follower a message without data, which it only has to answer.
     pub(super) fn send_heartbeat(&mut self, peer: &Progress) {
         if peer.state == ProgressState::Snapshot {
             return self.send_empty_chunk(peer);
         }
-        // Built on what is known to match, so a heartbeat that overtakes entries is not refused.
+        // It starts at `match_index`, so a heartbeat that overtakes entries is not rejected.
         self.send_empty_append(peer.id, peer.match_index);
     }
 
@@ -181,21 +182,21 @@ impl Node {
         self.send_append(to, prev_log_index.max(self.first_retained_index().prev()), Entries::default());
     }
 
-    fn send_entries(&mut self, peer: &mut Progress, run: &mut Run) {
+    fn send_entries(&mut self, peer: &mut Progress, batch: &mut Batch) {
         let first = peer.next_index;
-        if run.first != first {
+        if batch.first != first {
             let entries =
                 self.log_holding(first).run(first, self.options.max_append_entries, self.options.max_append_bytes);
-            *run = Run { first, bytes: entries.size(), entries };
+            *batch = Batch { first, bytes: entries.size(), entries };
         }
-        // A probe stays where it is until it is answered; the window moves ahead.
+        // While probing, `next_index` stays until there is a reply. While replicating, it advances at once.
         if peer.state == ProgressState::Replicate {
-            peer.sent(first.prev().plus(run.entries.len()), run.bytes);
+            peer.sent(first.prev().plus(batch.entries.len()), batch.bytes);
         }
-        self.send_append(peer.id, first.prev(), run.entries.clone());
+        self.send_append(peer.id, first.prev(), batch.entries.clone());
     }
 
-    /// The latest round, if this node leads.
+    /// The latest round of heartbeats; 0 unless this node is leader.
     pub(super) fn round(&self) -> Round {
         match &self.state {
             State::Leader(leadership) => leadership.round,
@@ -212,8 +213,9 @@ impl Node {
         self.send(to, Rpc::AppendEntries(append));
     }
 
-    /// Notes that a follower answered something that was sent after `round` began. `None`: there is no such follower.
-    pub(super) fn heard_from(&mut self, message: &Message, round: Round) -> Option<&mut Progress> {
+    /// Records a follower's reply to a request of `round`, and returns its progress. `None` if this node is not leader
+    /// or the sender is not a member.
+    pub(super) fn record_reply(&mut self, message: &Message, round: Round) -> Option<&mut Progress> {
         let State::Leader(leadership) = &mut self.state else {
             self.ignore(message, IgnoreReason::NotAsked);
             return None;
@@ -238,7 +240,7 @@ impl Node {
 
     pub(super) fn handle_append_reply(&mut self, message: &Message, outcome: AppendOutcome, round: Round) {
         let (last_index, latest_round, revision) = (self.log.last_index(), self.round(), self.revision());
-        let Some(peer) = self.heard_from(message, round) else { return };
+        let Some(peer) = self.record_reply(message, round) else { return };
         let follower = peer.id;
         match outcome {
             AppendOutcome::Accepted { match_index } => self.handle_match(message, match_index, round),
@@ -249,13 +251,13 @@ impl Node {
                 if revision.detects_lost_entries() && peer.rejected(prev_log_index, round, latest_round) {
                     return self.ignore(message, IgnoreReason::Impossible);
                 }
-                // A refusal that does not answer the present probe was overtaken by events.
-                let is_present = match peer.state {
+                // A rejection that does not answer the current probe is outdated.
+                let is_current = match peer.state {
                     ProgressState::Probe => prev_log_index.next() == peer.next_index,
                     ProgressState::Replicate => prev_log_index > peer.match_index,
                     ProgressState::Snapshot => false,
                 };
-                if !is_present {
+                if !is_current {
                     return self.ignore(message, IgnoreReason::Outdated);
                 }
                 let next_index = if self.rules.has(Rule::FastBackup) {
@@ -265,12 +267,12 @@ impl Node {
                 };
                 self.decrement_next_index(follower, next_index);
             }
-            // To something from an older term of this leader.
+            // A reply to a request from an earlier term of this leader.
             AppendOutcome::StaleTerm => self.ignore(message, IgnoreReason::Outdated),
         }
     }
 
-    /// A follower's durable log equals this one up to `match_index`.
+    /// Handles an acknowledgement: the follower's durable log equals the leader's up to `match_index`.
     pub(super) fn handle_match(&mut self, message: &Message, match_index: LogIndex, round: Round) {
         let (last_index, first_index) = (self.log.last_index(), self.first_retained_index());
         let State::Leader(leadership) = &mut self.state else { return };
@@ -282,31 +284,32 @@ impl Node {
         // Rejections may still follow a reply from before the probe, and each would send the whole window again.
         let predates_probe = match_index < peer.next_index && peer.moved_back_in.0.is_some_and(|moved| round <= moved);
         let was_waiting = peer.waiting;
-        let is_news = peer.acknowledged(match_index);
-        let is_found = match peer.state {
+        let has_advanced = peer.acknowledged(match_index);
+        let logs_match = match peer.state {
             ProgressState::Probe if predates_probe => {
                 peer.waiting = was_waiting;
                 false
             }
-            ProgressState::Probe => is_news || match_index.next() >= peer.next_index,
-            // The log can go on where the follower is, however it got there.
+            ProgressState::Probe => has_advanced || match_index.next() >= peer.next_index,
+            // The leader has the entries that the follower needs next, so replication can resume, however the follower
+            // caught up.
             ProgressState::Snapshot => peer.match_index.next() >= first_index,
             ProgressState::Replicate => false,
         };
-        let caught_up = peer.follow_catch_up(last_index, &self.options);
-        if is_found {
+        let caught_up = peer.update_catch_up(last_index, &self.options);
+        if logs_match {
             peer.replicate();
             self.event(Event::ProgressChanged { follower, state: ProgressState::Replicate });
         }
         if let Some(rounds) = caught_up {
             self.event(Event::CaughtUp { learner: follower, rounds });
         }
-        if is_news && match_index > self.commit_index {
+        if has_advanced && match_index > self.commit_index {
             self.maybe_commit();
         }
     }
 
-    /// The next index to try after a refusal, skipping all entries of the conflicting term at once (§5.3).
+    /// The next index to try after a rejection, skipping all entries of the conflicting term at once (§5.3).
     fn next_after_conflict(&self, prev: LogIndex, conflict_index: LogIndex, conflict_term: Option<Term>) -> LogIndex {
         let Some(term) = conflict_term else {
             return conflict_index.min(prev);
@@ -317,7 +320,8 @@ impl Node {
         let log = if searches_retained { self.log_holding(self.log.last_included_index()) } else { &self.log };
         let candidate = log.last_index_with_term_at_most(term, prev.prev());
         let after = candidate.next();
-        // With the same term the logs may meet right there; with a lower one only before the follower's run of the term.
+        // If the leader has that term, the logs may match right there. Otherwise they can match only before the
+        // follower's first entry of the term.
         if log.term_at(candidate) == Some(term) { after } else { after.min(conflict_index) }
     }
 
@@ -333,19 +337,19 @@ impl Node {
         peer.moved_back_in.0 = (!self.revision.0.resends_on_timeout()).then_some(leadership.round);
         let next_index = peer.next_index;
         if was == ProgressState::Probe && next_index >= before {
-            // It denies what it has acknowledged. The next heartbeat asks again.
+            // The follower rejects an entry that it has acknowledged. The next heartbeat asks again.
             peer.waiting = true;
             return;
         }
         if was == ProgressState::Replicate {
             self.event(Event::ProgressChanged { follower, state: ProgressState::Probe });
         } else {
-            self.note_repair();
+            self.reset_quorum_stall();
         }
         self.event(Event::NextIndexMovedBack { follower, next_index });
     }
 
-    /// Commits what a quorum holds (§5.3, §5.4.2).
+    /// Advances the commit index to the highest entry that a quorum stores (§5.3, §5.4.2).
     pub(super) fn maybe_commit(&mut self) {
         if !self.role().is_leader() {
             return;
@@ -361,11 +365,11 @@ impl Node {
             return self.event(Event::CommitBlocked(CommitBlock::OlderTerm { index, entry_term }));
         }
         self.commit_to(index);
-        self.serve_reads();
-        self.settle_configuration();
+        self.confirm_reads();
+        self.advance_configuration_change();
     }
 
-    /// Why the leader has not committed its next entry; `None` if there is none, or this node does not lead.
+    /// Why the leader has not committed its next entry; `None` if there is none, or this node is not leader.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -387,11 +391,13 @@ impl Node {
         if have < need {
             return Some(CommitBlock::NoQuorum { index, have, need });
         }
-        // Where fewer voters are left, a majority of them may hold what nobody has asked about since.
+        // After a voter is removed, a majority of the rest may already store the entry, although the commit index was
+        // not recomputed.
         (entry_term != self.current_term).then_some(CommitBlock::OlderTerm { index, entry_term })
     }
 
-    /// The voters that are not known to hold the entry at `index`, in ascending order; none unless this node leads.
+    /// The voters that are not known to hold the entry at `index`, in ascending order; empty unless this node is
+    /// leader.
     pub fn voters_lacking(&self, index: LogIndex) -> Vec<NodeId> {
         let mut voters = self.configuration().members();
         voters.retain(|&id| {
@@ -400,17 +406,17 @@ impl Node {
         voters
     }
 
-    /// Up to where a quorum is known to hold the leader's log.
+    /// The highest index that a quorum is known to store.
     pub(super) fn quorum_match_index(&self) -> LogIndex {
         LogIndex(self.configuration().reached(self.quorum_rule(), |id| self.match_index_of(id).0))
     }
 
-    /// Up to where a voter is known to hold the leader's log.
+    /// The highest index that a voter is known to store.
     pub(super) fn match_index_of(&self, id: NodeId) -> LogIndex {
         if id != self.id {
             return self.progress_of(id).map_or(LogIndex(0), |peer| peer.match_index);
         }
-        // The leader's own copy counts like any other: when it is durable.
+        // Like a follower's copy, the leader's own copy counts only once it is durable.
         if self.rules.has(Rule::PersistLog) { self.durability.last_index } else { self.log.last_index() }
     }
 
@@ -428,9 +434,9 @@ impl Node {
     }
 }
 
-/// A run of entries that was just sent to one follower and may suit the next.
+/// A batch of entries that was just sent to one follower and can be reused for the next.
 #[derive(Default)]
-struct Run {
+struct Batch {
     first: LogIndex,
     entries: Entries,
     bytes: usize,
@@ -440,7 +446,7 @@ struct Run {
 impl Node {
     pub(super) fn refuse_stale_leader(&mut self, message: &Message) {
         self.ignore(message, IgnoreReason::StaleTerm);
-        // The round belongs to a term that is over.
+        // The request's round belongs to an earlier term, so it is not echoed.
         let round = Round(0);
         let reply = match message.rpc {
             Rpc::InstallSnapshot(_) => Rpc::InstallSnapshotReply { outcome: SnapshotOutcome::StaleTerm, round },
@@ -449,7 +455,8 @@ impl Node {
         self.send(message.from, reply);
     }
 
-    /// Follows the leader of the current term; `false` if this node leads that term itself.
+    /// Accepts the sender as the leader of the current term. Returns `false` if this node is the leader of that term
+    /// itself.
     pub(super) fn accept_leader(&mut self, leader: NodeId, kind: MessageKind) -> bool {
         match self.state {
             // Two leaders in one term: this node must not follow the other (§5.2).
@@ -460,7 +467,7 @@ impl Node {
             State::Follower { leader: Some(known) } if known == leader => {}
             _ => self.become_follower(Some(leader), FollowerReason::LeaderHeard),
         }
-        self.heard_from_leader();
+        self.record_leader_contact();
         true
     }
 
@@ -480,41 +487,43 @@ impl Node {
         }
         let match_index = prev_log_index.plus(entries.len());
         let configuration = Arc::clone(self.configuration());
-        let is_news = self.store(prev_log_index, &entries);
-        self.note_configuration(&configuration);
+        let has_new_entries = self.store_entries(prev_log_index, &entries);
+        self.report_configuration_change(&configuration);
         self.event(Event::AppendAccepted { leader, match_index });
-        // The leader may have committed more than this message lets the follower verify.
+        // The leader's commit index may be beyond the entries that this message proves to match.
         let commit_index = leader_commit.min(match_index);
         if commit_index > self.commit_index {
             self.commit_to(commit_index);
         }
-        // An acknowledgement is a promise to remember, so it leaves after the entries are durable.
-        let mut gate = self.durability.hard_state_write;
+        // The leader relies on acknowledged entries surviving a crash, so the acknowledgement is sent only once they
+        // are durable.
+        let mut required_write = self.durability.hard_state_write;
         let accepted =
             |match_index| Rpc::AppendEntriesReply { outcome: AppendOutcome::Accepted { match_index }, round };
         let durable = if self.rules.has(Rule::PersistLog) { self.durability.last_index } else { match_index };
         let acknowledgeable = durable.min(self.backlog_limit());
         // On a slow link, the heartbeats are queued behind a window of new entries.
         let is_overdue = self.timers.own_silence.0 > self.options.heartbeat_interval;
-        let replies_now = !is_news || (is_overdue && self.revision.0.replies_when_overdue());
+        let replies_now = !has_new_entries || (is_overdue && self.revision.0.replies_when_overdue());
         if replies_now {
             self.timers.own_silence.0 = Ticks(0);
         }
         if replies_now && match_index > acknowledgeable {
-            // This reply does not wait, so that a slow follower is not taken for unreachable.
-            self.send_in_term(leader, self.current_term, accepted(acknowledgeable), gate);
-            // The acknowledgement of the entries is waiting already.
+            // This reply does not wait for the disk, so that a slow follower is not taken for unreachable.
+            self.send_in_term(leader, self.current_term, accepted(acknowledgeable), required_write);
+            // An acknowledgement of these entries is already held.
             if entries.is_empty() && self.revision.0.bounds_backlog() {
                 return;
             }
         }
         if match_index > durable {
-            gate = gate.max(self.durability.log_write());
+            required_write = required_write.max(self.durability.log_write());
         }
-        self.send_in_term(leader, self.current_term, accepted(match_index), gate);
+        self.send_in_term(leader, self.current_term, accepted(match_index), required_write);
     }
 
-    /// Whether entries that reach over the end of the snapshot hold its last one. What is committed never differs.
+    /// If the entries span the snapshot's last index, whether the entry there has the snapshot's term. It must, because
+    /// committed entries never differ.
     fn agrees_with_snapshot(&self, append: &AppendEntries) -> bool {
         let position = self.log.last_included_index().0.checked_sub(append.prev_log_index.next().0);
         let position = position.and_then(|position| usize::try_from(position).ok());
@@ -523,7 +532,8 @@ impl Node {
     }
 
     fn passes_consistency_check(&self, prev_log_index: LogIndex, prev_log_term: Term) -> bool {
-        // What a snapshot covers is committed, so it matches. What is not there at all cannot be built upon.
+        // Entries in the snapshot are committed, so they match the leader's. A missing entry fails the check even if
+        // the rule is off, because a log cannot have gaps.
         if prev_log_index < self.log.last_included_index() {
             return true;
         }
@@ -545,16 +555,18 @@ impl Node {
         self.send(leader, Rpc::AppendEntriesReply { outcome, round });
     }
 
-    /// Makes the log equal to the leader's from `prev_log_index` to the last of `entries` (§5.3). Whether it was not before.
-    fn store(&mut self, prev_log_index: LogIndex, run: &Entries) -> bool {
-        let entries = run.as_slice();
+    /// Makes the log equal to the leader's from `prev_log_index` to the last entry of `batch` (§5.3). Returns whether
+    /// any entry was new.
+    fn store_entries(&mut self, prev_log_index: LogIndex, batch: &Entries) -> bool {
+        let entries = batch.as_slice();
         let at = |position: usize| prev_log_index.next().plus(position);
         let is_known = |log: &crate::Log, position: usize| {
             at(position) <= log.last_included_index() || log.term_at(at(position)) == Some(entries[position].term)
         };
         let known = (0..entries.len()).take_while(|&position| is_known(&self.log, position)).count();
 
-        // Entries may be removed only where they conflict: a late, short message must not cut off what came after it.
+        // Entries may be removed only where they conflict: a delayed AppendEntries must not truncate entries that
+        // arrived after it was sent.
         if known < entries.len() || !self.rules.has(Rule::TruncateOnConflict) {
             self.truncate_from(at(known));
         }
@@ -563,9 +575,9 @@ impl Node {
         }
         self.log.append_all(&entries[known..]);
         self.extend_backlog();
-        self.durability.touch_log(at(known));
+        self.durability.mark_log_dirty(at(known));
         if known == 0 {
-            self.durability.offer_run(at(0), run);
+            self.durability.reuse_batch(at(0), batch);
         }
         self.event(Event::EntriesAppended {
             first: at(known),
@@ -582,13 +594,13 @@ impl Node {
         }
         self.log.truncate_after(first.prev());
         self.recount_backlog();
-        self.durability.touch_log(first);
+        self.durability.mark_log_dirty(first);
         self.withdraw_acknowledgements(first);
         self.event(Event::EntriesTruncated { first, last, committed: first <= self.commit_index });
     }
 
-    /// Withdraws acknowledgements that have not left yet, of entries that are gone.
+    /// Drops the held acknowledgements of entries that were removed from the log.
     pub(super) fn withdraw_acknowledgements(&mut self, first: LogIndex) {
-        self.gated.retain(|(_, message)| acknowledged_index(message) < first);
+        self.held_messages.retain(|(_, message)| acknowledged_index(message) < first);
     }
 }

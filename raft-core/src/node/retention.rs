@@ -1,9 +1,9 @@
 //! Compacted entries that stay in memory, because a follower may still need them.
 //!
-//! A healthy follower is often a few entries behind the commit index, a restarted one has missed some, and one that installs a
-//! snapshot needs every entry after it. Without these entries the first two would get the whole state, and the third one
-//! snapshot after another. A leader knows what its followers need. Any other server does not, and retains what it has
-//! compacted lately in case it is elected. Retained entries are not persisted.
+//! A healthy follower is often a few entries behind the commit index, a restarted one has missed some, and one that
+//! installs a snapshot needs every entry after it. Without retained entries, the first two would need a snapshot, and
+//! the third would need one snapshot after another. A leader knows what its followers need. Any other server does not,
+//! and retains what it has compacted recently in case it is elected. Retained entries are not persisted.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -12,10 +12,10 @@ use crate::node::State;
 use crate::revision::Unhashed;
 use crate::{Log, LogIndex, Node, Progress, ProgressState, Ticks};
 
-/// Minimum election timeouts for which entries are retained without word from a follower that needs them.
+/// The number of minimum election timeouts for which entries are retained for a silent follower.
 const RETENTION_TIMEOUTS: u64 = 12;
 
-/// The entries right before a server's log.
+/// The compacted entries that directly precede a server's log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Retained {
     /// Ends at the `last_included_index` of the server's log.
@@ -79,7 +79,7 @@ impl Node {
         self.trim_retained();
     }
 
-    /// Lets time pass for silent followers and for compactions.
+    /// Adds elapsed time to the followers' absence and to the age of each compaction.
     pub(super) fn age_retained(&mut self, ticks: u64) {
         let period = self.retention_period();
         if let State::Leader(leadership) = &mut self.state {
@@ -123,14 +123,14 @@ impl Node {
         let State::Leader(leadership) = &self.state else {
             return retained.compactions.0.front().map(|&(first, _)| first);
         };
-        let is_awaited = |peer: &Progress| {
+        let retains_for = |peer: &Progress| {
             if !self.revision.0.retains_through_outages() {
                 return peer.silence < self.options.election_timeout_min;
             }
             let is_restoring = peer.restoring.0 && peer.next_index >= retained.log.first_index();
             peer.absence.0 < self.retention_period() || is_restoring
         };
-        leadership.progress.iter().filter(|peer| is_awaited(peer) && !peer.has_lost_entries()).map(first_needed).min()
+        leadership.progress.iter().filter(|peer| retains_for(peer) && !peer.has_lost_entries()).map(first_needed).min()
     }
 
     pub(super) const fn retention_period(&self) -> Ticks {

@@ -1,4 +1,4 @@
-//! Snapshots: taken here, sent chunk by chunk, received and installed (§7).
+//! Snapshots: compacting the log, and sending, receiving and installing a snapshot in chunks (§7).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -11,7 +11,8 @@ use crate::{
     ProgressState, Round, Rpc, Rule, Snapshot, SnapshotOutcome, Term, Ticks,
 };
 
-/// The chunks of a leader's snapshot that have arrived, from the first on. Lost in a crash: the leader begins again.
+/// The chunks of a leader's snapshot that have arrived so far, in order. A crash loses them, and the leader starts
+/// again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Incoming {
     /// The leader's term: another leader's snapshot of the same index need not be the same bytes.
@@ -32,7 +33,7 @@ pub(super) struct Incoming {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum CompactError {
-    /// A snapshot can only show what was applied.
+    /// A snapshot can cover only applied entries.
     #[error("entry {index} is not applied yet, only {last_applied} is")]
     NotApplied {
         /// The index that was asked for.
@@ -40,14 +41,14 @@ pub enum CompactError {
         /// The highest index applied.
         last_applied: LogIndex,
     },
-    /// The log starts after it already.
+    /// The log is already compacted up to this index.
     #[error("the log is already compacted up to {last_included_index}")]
     AlreadyCompacted {
         /// Last index of the snapshot.
         last_included_index: LogIndex,
     },
-    /// A server that was added to the cluster has not yet got the entry that says who else belongs to it. Nobody could
-    /// start from such a snapshot.
+    /// A new server has not yet received the entry that names the cluster's voters. No server could start from such a
+    /// snapshot.
     #[error("no configuration is known as of entry {index}; wait for the entry that adds this server")]
     NoConfiguration {
         /// The index that was asked for.
@@ -107,13 +108,14 @@ impl Node {
         self.retain_through(index);
         self.log.start_after(&snapshot);
         self.snapshot = Some(snapshot);
-        self.durability.touch_snapshot(&self.log);
+        self.durability.mark_snapshot_dirty(&self.log);
         self.event(Event::LogCompacted { last_included_index: index });
         Ok(())
     }
 
-    /// Hands out a snapshot that came from a leader, once it is durable and everything handed out before is applied.
-    pub(super) fn hand_out_snapshot(&mut self) -> Option<Snapshot> {
+    /// Returns a snapshot from the leader for the driver to restore, once it is durable and all earlier batches are
+    /// applied.
+    pub(super) fn emit_snapshot(&mut self) -> Option<Snapshot> {
         let index = self.log.last_included_index();
         let is_due =
             self.applying < index && self.applying == self.last_applied && self.durability.is_snapshot_durable();
@@ -127,12 +129,13 @@ impl Node {
 
 /// The leader's side.
 impl Node {
-    /// Turns to the snapshot if what the follower needs next, or the entry before it, is neither in the log nor retained.
+    /// Switches to sending the snapshot if the follower's next entry, or the entry before it, is neither in the log nor
+    /// retained.
     pub(super) fn send_snapshot_if_needed(&mut self, peer: &mut Progress) {
         if peer.next_index >= self.first_retained_index() {
             return;
         }
-        // The one on its way goes on until it is installed, even if there is a newer one.
+        // A snapshot that is being sent is completed, even if there is a newer one.
         let has_installed = |sent: &Outgoing| sent.snapshot.last_included_index <= peer.match_index;
         if !peer.outgoing.as_deref().is_none_or(has_installed) {
             return;
@@ -155,7 +158,7 @@ impl Node {
         self.send_chunk(peer.id, outgoing, chunk, done);
     }
 
-    /// A heartbeat for a follower that gets a snapshot: its answer says what it has.
+    /// The heartbeat for a follower that is receiving a snapshot. Its reply says how many bytes it has.
     pub(super) fn send_empty_chunk(&mut self, peer: &Progress) {
         if let Some(outgoing) = &peer.outgoing {
             self.send_chunk(peer.id, outgoing, Payload::from([].as_slice()), false);
@@ -176,32 +179,34 @@ impl Node {
         self.send(to, Rpc::InstallSnapshot(install));
     }
 
-    /// Turns to the latest snapshot if the follower is silent and the entries after the one on its way are gone. A transfer
-    /// that has begun outlasts a short silence, or it might never end.
+    /// Switches to the latest snapshot if the follower is silent and the entries after the snapshot being sent are no
+    /// longer retained. A transfer that has begun survives a short silence, or it might never finish.
     pub(super) fn replace_abandoned_snapshot(&self, peer: &mut Progress) {
         let (Some(outgoing), Some(latest)) = (&peer.outgoing, &self.snapshot) else { return };
-        let patience = if outgoing.offset == 0 { self.options.election_timeout_min } else { self.retention_period() };
-        if peer.absence.0 >= patience && outgoing.snapshot.last_included_index.next() < self.first_retained_index() {
+        let max_absence =
+            if outgoing.offset == 0 { self.options.election_timeout_min } else { self.retention_period() };
+        if peer.absence.0 >= max_absence && outgoing.snapshot.last_included_index.next() < self.first_retained_index() {
             peer.send_snapshot(latest.clone());
-            // No data leaves until a reply shows that the first chunk is missing.
+            // No data is sent until a reply shows that the first chunk is missing.
             peer.waiting = true;
             peer.outgoing.iter_mut().for_each(|outgoing| outgoing.sent_in.0 = Some(Round(0)));
         }
     }
 
-    /// The heartbeat of revisions that take a missing reply for a loss: repeats a chunk that was not answered for an interval.
-    /// Turns to the latest snapshot if nothing has arrived and the entries after the older one are gone.
+    /// The heartbeat of revisions that treat a missing reply as a loss: it resends a chunk that was unanswered for an
+    /// interval. It switches to the latest snapshot if no chunk has arrived and the entries after the older snapshot
+    /// are no longer retained.
     pub(super) fn resend_chunk_on_timeout(&mut self, peer: &mut Progress) {
         let Some(outgoing) = &mut peer.outgoing else { return };
         if !peer.waiting || !outgoing.stalled {
             outgoing.stalled = peer.waiting;
             return self.send_heartbeat(peer);
         }
-        // The answer may have been lost, or the follower may have lost all that it had.
-        // A transfer that has begun goes on, or it would restart with each lost chunk and never end.
-        let is_untouched = outgoing.offset == 0;
+        // The reply may have been lost, or the follower may have lost all its chunks. A transfer that has begun
+        // continues, or it would restart with each lost chunk and never finish.
+        let is_unstarted = outgoing.offset == 0;
         let is_obsolete = outgoing.snapshot.last_included_index.next() < self.first_retained_index();
-        if let Some(newer) = self.snapshot.as_ref().filter(|_| is_untouched && is_obsolete) {
+        if let Some(newer) = self.snapshot.as_ref().filter(|_| is_unstarted && is_obsolete) {
             peer.send_snapshot(newer.clone());
         }
         peer.waiting = false;
@@ -209,7 +214,7 @@ impl Node {
 
     pub(super) fn handle_snapshot_reply(&mut self, message: &Message, outcome: SnapshotOutcome, round: Round) {
         let latest = self.snapshot.clone();
-        let Some(peer) = self.heard_from(message, round) else { return };
+        let Some(peer) = self.record_reply(message, round) else { return };
         match outcome {
             SnapshotOutcome::Installed { match_index } => self.handle_match(message, match_index, round),
             SnapshotOutcome::Received { last_included_index, next_offset } => {
@@ -223,7 +228,7 @@ impl Node {
                     return self.ignore(message, IgnoreReason::Impossible);
                 };
                 let is_progress = next > outgoing.offset;
-                // A request of a later round left after the chunk, so its reply says what the follower really has.
+                // A request of a later round was sent after the chunk, so its reply shows whether the chunk arrived.
                 let is_lost = match outgoing.sent_in.0 {
                     Some(sent_in) => !is_progress && round > sent_in,
                     None => next < outgoing.offset && outgoing.stalled,
@@ -233,13 +238,13 @@ impl Node {
                 }
                 (outgoing.offset, outgoing.stalled, peer.waiting) = (next, false, false);
                 if is_progress {
-                    self.note_repair();
+                    self.reset_quorum_stall();
                 } else if let Some(latest) = latest.filter(|_| next == 0 && outgoing.sent_in.0.is_some()) {
                     // The follower has nothing, so it gets the latest snapshot.
                     peer.send_snapshot(latest);
                 }
             }
-            // To something from an older term of this leader.
+            // A reply to a request from an earlier term of this leader.
             SnapshotOutcome::StaleTerm => self.ignore(message, IgnoreReason::Outdated),
         }
     }
@@ -256,9 +261,9 @@ impl Node {
         if install.data.is_empty() {
             self.retry_reads();
         }
-        // Late, or this server has caught up in another way. What is committed here is what the leader has, too.
+        // The snapshot is late, or this server has caught up in another way. Its committed entries match the leader's.
         if install.last_included_index <= self.commit_index {
-            // A newer one may be on its way.
+            // Keep the chunks of a newer snapshot, if one is being received.
             self.incoming.take_if(|incoming| incoming.last_included_index <= self.commit_index);
             self.ignore_kind(leader, MessageKind::InstallSnapshot, IgnoreReason::Outdated);
             // As with entries: a heartbeat reply does not wait for the disk.
@@ -268,10 +273,10 @@ impl Node {
             }
             return self.acknowledge_snapshot(leader, self.commit_index, round);
         }
-        let Some(data) = self.collect(&install) else {
-            let there = |incoming: &Incoming| (incoming.last_included_index, incoming.data.len() as u64);
+        let Some(data) = self.receive_chunk(&install) else {
+            let received = |incoming: &Incoming| (incoming.last_included_index, incoming.data.len() as u64);
             let (last_included_index, next_offset) =
-                self.incoming.as_ref().map_or((install.last_included_index, 0), there);
+                self.incoming.as_ref().map_or((install.last_included_index, 0), received);
             let outcome = SnapshotOutcome::Received { last_included_index, next_offset };
             return self.send(leader, Rpc::InstallSnapshotReply { outcome, round });
         };
@@ -280,15 +285,15 @@ impl Node {
         self.acknowledge_snapshot(leader, last_included_index, round);
     }
 
-    /// Adds a chunk to what has arrived; returns the whole when it is complete.
-    fn collect(&mut self, install: &InstallSnapshot) -> Option<Vec<u8>> {
+    /// Appends a chunk to those received. Returns the snapshot's data once it is complete.
+    fn receive_chunk(&mut self, install: &InstallSnapshot) -> Option<Vec<u8>> {
         let InstallSnapshot { last_included_index, last_included_term, offset, ref data, done, .. } = *install;
         let term = self.current_term;
         let is_same = |incoming: &Incoming| {
             (incoming.term, incoming.last_included_index, incoming.last_included_term)
                 == (term, last_included_index, last_included_term)
         };
-        // Within a term a leader turns only to newer snapshots, so a chunk of an older one is late.
+        // Within a term a leader switches only to newer snapshots, so a chunk of an older one is outdated.
         if self.incoming.as_ref().is_some_and(|it| it.term == term && it.last_included_index > last_included_index) {
             return None;
         }
@@ -309,41 +314,42 @@ impl Node {
         if done { self.incoming.take().map(|incoming| incoming.data) } else { None }
     }
 
-    /// Lets a snapshot, which reaches further than what is known to be committed, replace the beginning of the log.
+    /// Replaces the start of the log with a snapshot whose last index is beyond the commit index.
     fn install(&mut self, snapshot: Snapshot) {
         let (index, old_commit) = (snapshot.last_included_index, self.commit_index);
         let configuration = Arc::clone(self.configuration());
         let matches = self.log.term_at(index) == Some(snapshot.last_included_term);
-        // Entries after the snapshot that follow its last one may have been acknowledged (§7).
+        // If the log holds the snapshot's last entry, the entries after it may have been acknowledged and must be kept
+        // (§7).
         let kept_suffix = if matches && self.rules.has(Rule::RetainSuffix) {
             self.log.start_after(&snapshot)
         } else {
             let was_longer = self.log.last_index() > index;
             self.log.restart_after(&snapshot);
-            self.durability.forget_after(old_commit);
+            self.durability.invalidate_after(old_commit);
             self.withdraw_acknowledgements(index.next());
             if was_longer {
-                self.durability.touch_log(index.next());
+                self.durability.mark_log_dirty(index.next());
             }
             false
         };
         self.snapshot = Some(snapshot);
-        self.durability.touch_snapshot(&self.log);
+        self.durability.mark_snapshot_dirty(&self.log);
         self.discard_retained_entries();
         self.recount_backlog();
         self.commit_index = index;
         self.event(Event::SnapshotInstalled { last_included_index: index, kept_suffix });
         self.event(Event::CommitAdvanced { from: old_commit, to: index });
-        self.note_configuration(&configuration);
+        self.report_configuration_change(&configuration);
     }
 
-    /// Tells the leader up to where this server's state is its own, once that is durable.
+    /// Acknowledges that this server's state matches the leader's up to `match_index`, once that state is durable.
     fn acknowledge_snapshot(&mut self, leader: NodeId, match_index: LogIndex, round: Round) {
-        let mut gate = self.durability.hard_state_write;
+        let mut required_write = self.durability.hard_state_write;
         if self.rules.has(Rule::PersistLog) && match_index > self.durability.last_index {
-            gate = gate.max(self.durability.log_write());
+            required_write = required_write.max(self.durability.log_write());
         }
         let outcome = SnapshotOutcome::Installed { match_index };
-        self.send_in_term(leader, self.current_term, Rpc::InstallSnapshotReply { outcome, round }, gate);
+        self.send_in_term(leader, self.current_term, Rpc::InstallSnapshotReply { outcome, round }, required_write);
     }
 }

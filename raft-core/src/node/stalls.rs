@@ -1,6 +1,6 @@
 //! Check-quorum for storage: a leader whose heartbeats are answered can still be unable to serve clients.
 //!
-//! | stands still | although | for | then the leader |
+//! | stalled index | although | for | then the leader |
 //! |---|---|---|---|
 //! | the leader's durable index | the other voters have committed the entries | 1 minimum election timeout | transfers leadership |
 //! | the index that a quorum stores | some voter has stored the entries | 12 minimum election timeouts | steps down |
@@ -11,7 +11,7 @@
 use crate::node::State;
 use crate::{Event, FollowerReason, LogIndex, Node, Rule, Ticks};
 
-/// Minimum election timeouts for which a quorum may store nothing.
+/// The number of minimum election timeouts after which a leader steps down if its quorum has stored nothing.
 const COMMIT_TIMEOUTS: u64 = 12;
 
 /// Why check-quorum made a leader give up leadership; see [`Node::step_down_cause`].
@@ -39,7 +39,7 @@ struct Stall {
     index: LogIndex,
     /// The end of the log when `index` was first seen.
     target: LogIndex,
-    /// How long `index` has stood still since others reached `target`.
+    /// How long `index` has been unchanged since other servers reached `target`.
     ticks: Ticks,
 }
 
@@ -80,7 +80,7 @@ impl Node {
     /// Accounts for a heartbeat interval, and steps down if the quorum has stalled.
     pub(super) fn observe_stalls(&mut self) {
         if !self.rules.has(Rule::CheckQuorum) || !self.revision.0.checks_storage() {
-            return self.forget_stalls();
+            return self.reset_stalls();
         }
         let (own, quorum) = (self.match_index_of(self.id), self.quorum_match_index());
         let voters = self.progress().iter().filter(|peer| self.configuration().is_voter(peer.id));
@@ -88,7 +88,8 @@ impl Node {
         let (last_index, interval) = (self.log.last_index(), self.options.heartbeat_interval);
         let State::Leader(leadership) = &mut self.state else { return };
         let stalls = &mut leadership.stalls.0;
-        // Against the commit index, not against one voter: a successor must be electable without this disk storing a vote.
+        // Compare with the commit index, not with a single voter: a successor must be electable without this disk
+        // storing a vote.
         stalls.disk.observe(own, self.commit_index, last_index, interval);
         stalls.quorum.observe(quorum, furthest, last_index, interval);
         if stalls.quorum.ticks.0 >= COMMIT_TIMEOUTS * self.options.election_timeout_min.0 {
@@ -116,14 +117,15 @@ impl Node {
         }
     }
 
-    /// A follower is being repaired, which does not show in its `match_index` yet. A new leader would have to start over.
-    pub(super) fn note_repair(&mut self) {
+    /// Resets the quorum's stall timer: a follower is catching up, although its `match_index` does not show it yet. A
+    /// new leader would have to start over.
+    pub(super) fn reset_quorum_stall(&mut self) {
         if let State::Leader(leadership) = &mut self.state {
             leadership.stalls.0.quorum.ticks = Ticks(0);
         }
     }
 
-    fn forget_stalls(&mut self) {
+    fn reset_stalls(&mut self) {
         if let State::Leader(leadership) = &mut self.state {
             leadership.stalls.0 = Stalls::default();
         }

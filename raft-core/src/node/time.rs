@@ -2,10 +2,10 @@
 //!
 //! | timer | runs in | fires | then |
 //! |---|---|---|---|
-//! | election | every role but leader | after a random wait without a leader's message, a granted vote or a new campaign | campaign (§5.2) |
-//! | heartbeat | leader | every `heartbeat_interval` | an `AppendEntries` to everybody (§5.2) |
+//! | election | every role but leader | after a random timeout without a leader's message, a granted vote or a new election | start an election (§5.2) |
+//! | heartbeat | leader | every `heartbeat_interval` | an `AppendEntries` to every follower (§5.2) |
 //! | quorum | leader | when no quorum has answered for `election_timeout_min` | step down (dissertation §6.2) |
-//! | transfer | leader during a transfer | after `election_timeout_min` | stay, take proposals again (dissertation §3.10) |
+//! | transfer | leader during a transfer | after `election_timeout_min` | abort it and accept proposals again (dissertation §3.10) |
 //!
 //! With each heartbeat a leader also checks that its disk and its quorum store entries; see `stalls.rs`.
 
@@ -19,24 +19,24 @@ use crate::node::replication::Leadership;
 use crate::revision::Unhashed;
 use crate::{Event, Node, NodeId, Options, Rule, Rules, StepDownCause, Ticks};
 
-/// Counters of one node. Relative, so that two nodes that behave alike from here on are equal.
+/// The timers of one node. They hold durations, not deadlines, so that two nodes that will behave alike are equal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Timers {
-    /// Until the election timer fires; stands still while the node leads.
+    /// Ticks until the election timer fires. It is stopped while the node is leader.
     election_left: Ticks,
-    /// What `election_left` started from.
+    /// The value that `election_left` started from.
     election_timeout: Ticks,
-    /// The draw that is used for ever when timeouts are not redrawn.
+    /// The first timeout that was drawn. It is reused if the rule `redraw-timeout` is off.
     first_draw: Ticks,
-    /// Until the next heartbeat; runs only while the node leads.
+    /// Ticks until the next heartbeat. It runs only while the node is leader.
     pub(super) heartbeat_left: Ticks,
-    /// Since a leader was last heard; stops counting at `election_timeout_min`.
+    /// Ticks since this node last heard from a leader, capped at `election_timeout_min`.
     pub(super) leader_silence: Ticks,
-    /// Since this follower last replied without waiting for its disk; stops counting at `election_timeout_min`.
+    /// Ticks since this follower last replied without waiting for its disk, capped at `election_timeout_min`.
     pub(super) own_silence: Unhashed<Ticks>,
 }
 
-/// The timer that a user watches running out.
+/// The timer that is running in a node's current role, for display.
 ///
 /// ```
 /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -52,7 +52,7 @@ pub(super) struct Timers {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Time until the node campaigns.
+    /// Time until the node starts an election.
     Election {
         /// Ticks left.
         left: Ticks,
@@ -71,37 +71,38 @@ pub enum Timer {
 impl Timers {
     pub(super) fn new(options: &Options, rules: Rules, is_restart: bool, random: &mut Random) -> Self {
         let first_draw = draw(options, rules, random);
-        // Before the crash this server may have protected a leader that now answers reads from its lease.
-        let may_owe_a_lease = is_restart && options.lease_drift_permille.is_some();
+        // Before the crash this server may have acknowledged a leader whose lease relies on it not voting.
+        let lease_may_be_active = is_restart && options.lease_drift_permille.is_some();
         Self {
             election_left: first_draw,
             election_timeout: first_draw,
             first_draw,
             heartbeat_left: Ticks(0),
             own_silence: Unhashed(Ticks(0)),
-            // Otherwise nobody has been heard: the first candidate need not wait.
-            leader_silence: if may_owe_a_lease { Ticks(0) } else { options.election_timeout_min },
+            // Otherwise no leader has been heard, and the first candidate need not wait.
+            leader_silence: if lease_may_be_active { Ticks(0) } else { options.election_timeout_min },
         }
     }
 }
 
 impl Node {
-    /// Lets one tick pass.
+    /// Advances the clock by one tick.
     pub fn tick(&mut self) {
         self.advance(Ticks(1));
     }
 
-    /// Lets `ticks` pass, exactly as that many calls of [`Node::tick`] would, but only as much work as timers fire.
+    /// Advances the clock by `ticks`, exactly as that many calls of [`Node::tick`] would. The cost depends only on the
+    /// number of timers that fire.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
     /// # use raft_core::{Role, Ticks};
     /// # let mut cluster = Cluster::start(&[1, 2, 3]);
     /// let node = cluster.node(1);
-    /// let mut twin = node.clone();
+    /// let mut copy = node.clone();
     /// node.advance(Ticks(10));
-    /// (0..10).for_each(|_| twin.tick());
-    /// assert_eq!(*node, twin);
+    /// (0..10).for_each(|_| copy.tick());
+    /// assert_eq!(*node, copy);
     /// node.advance(node.ticks_until_deadline());
     /// assert_eq!(node.role(), Role::PreCandidate);
     /// ```
@@ -114,11 +115,11 @@ impl Node {
             }
             left -= next;
             self.count_down(next);
-            self.fire();
+            self.fire_timers();
         }
     }
 
-    /// Sends a leader's heartbeats now, as if its heartbeat timer had run out. Nobody else has that timer.
+    /// Sends a leader's heartbeats now, as if its heartbeat timer had expired. Other roles ignore the call.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -138,7 +139,7 @@ impl Node {
         }
     }
 
-    /// Ticks until something happens by itself. A driver may sleep that long and then [`Node::advance`] at once.
+    /// Ticks until the next timer fires. A driver may sleep that long and then call [`Node::advance`] once.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -156,12 +157,12 @@ impl Node {
             return self.timers.election_left;
         };
         let heartbeat_left = self.timers.heartbeat_left;
-        let quorum_left = if self.everybody_answers() { heartbeat_left } else { self.quorum_left() };
+        let quorum_left = if self.all_voters_replied_recently() { heartbeat_left } else { self.quorum_left() };
         let transfer_left = leadership.transfer.as_ref().map_or(heartbeat_left, |transfer| transfer.left);
         heartbeat_left.min(quorum_left).min(transfer_left)
     }
 
-    /// The timer that a user watches running out.
+    /// The timer that is running in the current role, for display.
     pub fn timer(&self) -> Timer {
         match &self.state {
             State::Leader(_) => {
@@ -171,7 +172,8 @@ impl Node {
         }
     }
 
-    /// How long a leader is still protected: one that was heard, or this node itself while a quorum answers.
+    /// How much longer this node assumes that there is a leader: one that it heard from, or itself while a quorum
+    /// replies.
     pub(super) fn lease_left(&self) -> Ticks {
         let silence = match &self.state {
             State::Leader(_) => self.quorum_silence(),
@@ -186,13 +188,13 @@ impl Node {
     }
 
     /// Resets the election timeout without an event, because this happens with every heartbeat.
-    pub(super) fn heard_from_leader(&mut self) {
+    pub(super) fn record_leader_contact(&mut self) {
         self.reset_election_timeout();
         self.timers.leader_silence = Ticks(0);
     }
 
     fn reset_election_timeout(&mut self) -> Ticks {
-        // Drawn anew for every wait, or two servers with equal draws would tie for ever (§5.2).
+        // Draw a new timeout at every reset, or two servers that drew equal ones would tie in every election (§5.2).
         let timeout = if self.rules.has(Rule::RedrawTimeout) {
             draw(&self.options, self.rules, &mut self.random)
         } else {
@@ -216,7 +218,7 @@ impl Node {
                 for peer in &mut leadership.progress {
                     peer.silence = Ticks((peer.silence.0 + ticks).min(cap));
                     if let Some(catch_up) = peer.catch_up.as_mut().filter(|_| peer.silence.0 == cap) {
-                        // Nobody knows whether it is still there to help a quorum.
+                        // A silent learner may be down, and then could not help a quorum.
                         catch_up.is_caught_up = false;
                     }
                     if let Some(catch_up) = peer.catch_up.as_mut().filter(|round| round.target > peer.match_index) {
@@ -235,7 +237,7 @@ impl Node {
         }
     }
 
-    fn fire(&mut self) {
+    fn fire_timers(&mut self) {
         if !self.role().is_leader() {
             return self.election_timeout();
         }
@@ -255,9 +257,9 @@ impl Node {
         self.transfer_if_disk_stalled();
     }
 
-    /// Whether every voter was heard so lately that the next heartbeat comes before any silence counts. Then a quorum was,
-    /// too, without a search for it.
-    fn everybody_answers(&self) -> bool {
+    /// Whether every voter replied so recently that none can time out before the next heartbeat. If so, the quorum
+    /// timer cannot fire first and need not be computed.
+    fn all_voters_replied_recently(&self) -> bool {
         let cap = self.options.election_timeout_min.0;
         let configuration = self.configuration();
         configuration.voters().iter().chain(configuration.voters_outgoing()).all(|&id| {
@@ -268,12 +270,12 @@ impl Node {
         })
     }
 
-    /// Until the leader must have heard from a quorum again.
+    /// Ticks until the leader steps down unless it hears from a quorum.
     fn quorum_left(&self) -> Ticks {
         if self.rules.has(Rule::CheckQuorum) { self.lease_left() } else { Ticks(u64::MAX) }
     }
 
-    /// Ticks since a quorum, the leader included, was heard.
+    /// Ticks since the leader last heard from a quorum, counting itself.
     fn quorum_silence(&self) -> Ticks {
         let cap = self.options.election_timeout_min.0;
         let freshness = self.configuration().reached(self.quorum_rule(), |id| match self.progress_of(id) {
@@ -291,7 +293,7 @@ fn draw(options: &Options, rules: Rules, random: &mut Random) -> Ticks {
     if !rules.has(Rule::RandomisedTimeout) {
         return Ticks(min);
     }
-    // The high part of a 32-bit draw times the spread: portable, and even enough for a wait.
+    // Multiply a 32-bit draw by the spread and keep the high bits. This is portable, and uniform enough for a timeout.
     Ticks(min + ((u64::from(random.next_u32()) * spread) >> 32))
 }
 

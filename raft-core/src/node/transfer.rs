@@ -1,17 +1,17 @@
-//! Handing leadership to a chosen server (dissertation §3.10).
+//! Leadership transfer to a chosen server (dissertation §3.10).
 
 use thiserror::Error;
 
 use crate::node::State;
 use crate::{Event, IgnoreReason, LogIndex, Message, Node, NodeId, Progress, Rpc, Ticks};
 
-/// A leadership transfer under way.
+/// The leadership transfer in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Transfer {
     pub(super) target: NodeId,
-    /// Until the leader gives it up.
+    /// Ticks until the leader aborts the transfer.
     pub(super) left: Ticks,
-    /// Whether the target was asked to campaign.
+    /// Whether the target has been sent `TimeoutNow`.
     is_requested: bool,
 }
 
@@ -28,26 +28,26 @@ pub(super) struct Transfer {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum TransferError {
-    /// Only the leader can hand over.
+    /// Only the leader can transfer leadership.
     #[error("this server is not the leader; ask the leader it names, or try another server")]
     NotLeader {
         /// The leader, if this server knows it.
         leader_hint: Option<NodeId>,
     },
-    /// The target leads already.
-    #[error("S{target} leads already")]
+    /// The target is already the leader.
+    #[error("S{target} is already the leader")]
     AlreadyLeader {
         /// The target.
         target: NodeId,
     },
     /// Only voters can lead.
-    #[error("S{target} is no voter; make it one first")]
+    #[error("S{target} is not a voter; promote it first")]
     NotAVoter {
         /// The target.
         target: NodeId,
     },
-    /// One at a time.
-    #[error("leadership is being handed to S{target}; wait until that has succeeded or failed")]
+    /// Another transfer is in progress.
+    #[error("a leadership transfer to S{target} is in progress; wait until it has ended")]
     TransferInProgress {
         /// The target of the other transfer.
         target: NodeId,
@@ -76,14 +76,14 @@ pub enum TransferBlock {
     LogBehind {
         /// The target.
         target: NodeId,
-        /// What it is known to hold.
+        /// The target's match index.
         match_index: LogIndex,
-        /// What it must hold.
+        /// The index that it must reach.
         last_index: LogIndex,
         /// Time left.
         left: Ticks,
     },
-    /// The target was asked to campaign and has not shown yet that it does.
+    /// The target was sent `TimeoutNow`, and the leader has not yet seen its election.
     NoElection {
         /// The target.
         target: NodeId,
@@ -93,8 +93,9 @@ pub enum TransferBlock {
 }
 
 impl Node {
-    /// Hands leadership to `target`: proposals are refused until it campaigns, which it is asked to as soon as its log is
-    /// complete. After the shortest election timeout the leader gives up and goes on.
+    /// Transfers leadership to `target`. The leader refuses proposals meanwhile, and sends `TimeoutNow` as soon as the
+    /// target's log is up to date. After the shortest election timeout it aborts the transfer and accepts proposals
+    /// again.
     ///
     /// A joint configuration stays in force meanwhile; whichever server leads afterwards completes the change.
     ///
@@ -110,7 +111,7 @@ impl Node {
     ///     cluster.node(1).advance(Ticks(50));
     ///     cluster.settle();
     /// }
-    /// assert!(cluster.node(1).role().is_leader());         // it has given up and goes on
+    /// assert!(cluster.node(1).role().is_leader());         // it has aborted the transfer
     /// cluster.node(1).propose("x".into())?;
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
@@ -135,7 +136,7 @@ impl Node {
         Ok(())
     }
 
-    /// What the transfer under way waits for; `None` without one.
+    /// What the transfer in progress waits for; `None` if there is none.
     ///
     /// ```
     /// # mod tour { include!(concat!(env!("CARGO_MANIFEST_DIR"), "/doc/tour.rs")); } use tour::Cluster;
@@ -164,7 +165,7 @@ impl Node {
         })
     }
 
-    /// Asks the target to campaign once its log is complete.
+    /// Sends `TimeoutNow` once the target's log is up to date.
     pub(super) fn advance_transfer(&mut self) {
         let Some(TransferBlock::LogBehind { target, match_index, last_index, .. }) = self.transfer_block() else {
             return;
@@ -177,15 +178,16 @@ impl Node {
         self.send(target, Rpc::TimeoutNow);
     }
 
-    /// The request or the campaign may have been lost.
+    /// Resends `TimeoutNow`, because it or the target's vote requests may have been lost.
     pub(super) fn repeat_timeout_now(&mut self) {
         if let Some(TransferBlock::NoElection { target, .. }) = self.transfer_block() {
             self.send(target, Rpc::TimeoutNow);
         }
     }
 
-    /// Whether the step from `C_old,new` to `C_new` must wait for the transfer. An entry appended after `TimeoutNow` would make the
-    /// other voters reject the target's log. A target that `C_new` removes is not waited for unless it was asked already.
+    /// Whether the step from `C_old,new` to `C_new` must wait for the transfer. An entry appended after `TimeoutNow`
+    /// would make the other voters reject the target's log. If `C_new` removes the target, the leader waits only if it
+    /// has already sent `TimeoutNow`.
     pub(super) fn transfer_defers_new_configuration(&self) -> bool {
         let defers = match self.transfer_block() {
             Some(TransferBlock::NoElection { .. }) => true,
@@ -195,8 +197,8 @@ impl Node {
         defers && self.revision.0.protects_transfers()
     }
 
-    /// A removed leader steps down before the target's last acknowledgement may arrive. An election is needed in any case, so
-    /// the target is asked to campaign.
+    /// A removed leader may step down before the target's last acknowledgement arrives. An election is needed in any
+    /// case, so it sends `TimeoutNow` anyway.
     pub(super) fn finish_transfer_before_leaving(&mut self) {
         if !self.revision.0.protects_transfers() {
             return;
@@ -226,7 +228,8 @@ impl Node {
     }
 
     pub(super) fn handle_timeout_now(&mut self, message: &Message) {
-        // Only the leader of the term can ask for this, whether it was heard in this term or not.
+        // Only the leader of the term can send this. It is accepted even if this node has not heard from that leader
+        // yet.
         if self.leader().is_some_and(|leader| leader != message.from) {
             return self.ignore(message, IgnoreReason::Impossible);
         }

@@ -1,4 +1,4 @@
-//! What can be seen of a node.
+//! Read-only accessors of a node.
 
 use alloc::sync::Arc;
 
@@ -16,7 +16,7 @@ impl Node {
         &self.options
     }
 
-    /// The safeguards that are on.
+    /// The rules that are on.
     pub const fn rules(&self) -> Rules {
         self.rules
     }
@@ -31,7 +31,7 @@ impl Node {
         self.current_term
     }
 
-    /// Who got this server's vote in the current term.
+    /// The candidate that got this server's vote in the current term.
     pub const fn voted_for(&self) -> Option<NodeId> {
         self.voted_for
     }
@@ -61,7 +61,7 @@ impl Node {
         self.durability.last_index
     }
 
-    /// The configuration that counts.
+    /// The current configuration: the latest one in the log, committed or not.
     pub fn configuration(&self) -> &Arc<Configuration> {
         self.log.configuration()
     }
@@ -85,7 +85,7 @@ impl Node {
         }
     }
 
-    /// What the leader knows about each other member, in ascending order; empty unless this server leads.
+    /// What the leader knows about each other member, in ascending order; empty unless this server is leader.
     pub fn progress(&self) -> &[Progress] {
         match &self.state {
             State::Leader(leadership) => &leadership.progress,
@@ -93,7 +93,8 @@ impl Node {
         }
     }
 
-    /// Whether this node leads and has committed an entry of its own term: until then it cannot know what is committed (§8).
+    /// Whether this node is leader and has committed an entry of its own term: until then it cannot know what is
+    /// committed (§8).
     pub fn has_committed_in_term(&self) -> bool {
         self.role().is_leader() && self.log.term_at(self.commit_index) == Some(self.current_term)
     }

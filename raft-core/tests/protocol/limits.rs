@@ -120,7 +120,7 @@ fn propose_errors() {
     for (error, text) in [
         (not_leader, "this server is not the leader; ask the leader it names, or try another server"),
         (too_large, "the command has 5 bytes, but at most 4 are allowed"),
-        (busy, "40 bytes wait to be committed, the limit is 30; try again when some are"),
+        (busy, "40 bytes are waiting to be committed or applied, and the limit is 30; try again later"),
     ] {
         assert_eq!(error.to_string(), text);
     }
