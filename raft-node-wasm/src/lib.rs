@@ -22,14 +22,14 @@ use log::JsEntry;
 use message::parse_message;
 use output::{JsReady, JsStatus};
 
-/// A node, and what it has handed to its driver so far.
+/// A node, and the output that its driver has received so far.
 #[wasm_bindgen]
 pub struct RawNode {
     node: Node,
-    /// The snapshot that the node restarted from, until the first `ready` hands it out.
+    /// The snapshot that the node restarted from, until the first `ready` returns it.
     restore: Option<Snapshot>,
     last_write: WriteNumber,
-    /// Highest index handed out to be applied.
+    /// Highest index given to the driver to apply.
     last_committed: LogIndex,
     last_read: ReadId,
 }

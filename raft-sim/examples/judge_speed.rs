@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
-use raft_sim::judge::{Act, DEFAULT_BUDGET, History, Model, Operation, Status, Value, Verdict};
+use raft_sim::consistency::{Act, DEFAULT_BUDGET, History, Model, Operation, Status, Value, Verdict};
 
 const OPERATIONS: u64 = 10_000;
 const CLIENTS: usize = 50;

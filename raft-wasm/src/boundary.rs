@@ -2,7 +2,7 @@
 
 use raft_sim::arguments::ArgumentError;
 use raft_sim::reasons;
-use raft_sim::told::Values;
+use raft_sim::values::Values;
 use raft_sim::{ErrorCode, SimError, Time, limits};
 use serde::Serialize;
 use serde_json::{Map, Value};

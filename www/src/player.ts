@@ -14,7 +14,7 @@ export interface Playable {
   seek(step: number): void;
   /** Moment of the next step, or -1 when nothing is scheduled. */
   readonly nextTimeMs: number;
-  /** Nothing is under way that one could watch; only timers run. */
+  /** Nothing visible is in progress; only timers run. */
   readonly quiet: boolean;
 }
 

@@ -8,7 +8,7 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
-use raft_sim::judge::{
+use raft_sim::consistency::{
     Counts, DEFAULT_BUDGET, Expected, Hint, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
 };
 use raft_sim::{ErrorCode, SimError, limits};

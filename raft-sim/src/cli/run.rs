@@ -157,7 +157,7 @@ fn json_report(lab: &Lab) -> Value {
                     json!({ "id": id, "step": found.step, "message": message })
                 })
                 .collect();
-            report["healthViolations"] = (world.lapses().iter())
+            report["healthViolations"] = (world.health_violations().iter())
                 .map(|found| json!({ "id": found.habit.id(), "timeMs": found.time.ms(), "message": found.fact }))
                 .collect();
         }
@@ -204,7 +204,7 @@ fn text_report(lab: &Lab) -> String {
             for found in timeline.world().violations().iter() {
                 _ = writeln!(out, "{} at step {}: {}", found.violation.invariant.id(), found.step, found.violation);
             }
-            for found in timeline.world().lapses() {
+            for found in timeline.world().health_violations() {
                 _ = writeln!(out, "{} at {}: {}", found.habit.id(), found.time, found.fact);
             }
         }

@@ -38,7 +38,7 @@ pub(super) struct Args {
 
 pub(super) fn run(args: &Args) -> CliResult {
     let &Args { style, seed, budget, .. } = args;
-    let chaos = Chaos::new(style, seed).with_dials(&args.trial.fault_rates()?).guided(args.trial.guided);
+    let chaos = Chaos::new(style, seed).with_fault_rates(&args.trial.fault_rates()?).guided(args.trial.guided);
     output::check(args.out.as_deref())?;
     let failure = Trial::of(chaos, &args.trial.without).failure();
     let failure = failure.ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;

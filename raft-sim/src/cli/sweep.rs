@@ -90,7 +90,7 @@ pub(super) struct TrialArgs {
 impl TrialArgs {
     pub(super) fn fault_rates(&self) -> Result<Dials, SimError> {
         let mut rates = Dials::default();
-        self.fault_rates.iter().try_for_each(|rate| rates.turn(rate))?;
+        self.fault_rates.iter().try_for_each(|rate| rates.set_from_str(rate))?;
         Ok(rates)
     }
 }

@@ -241,7 +241,7 @@ mod tests {
         Write { number: WriteNumber(number), hard_state: Some(hard_state), snapshot: None, append: Some(append) }
     }
 
-    /// A disk that holds entries of terms 1 1, with two writes on their way: 2 2 2 instead of the second, then 3.
+    /// A disk that holds entries of terms 1 1, with two pending writes: 2 2 2 instead of the second, then 3.
     fn busy() -> Disk {
         let persisted = Persisted::bootstrap(Configuration::of_voters([NodeId(1)]));
         let mut disk = Disk::new(persisted, (Time(0), Time(0)));

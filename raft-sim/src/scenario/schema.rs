@@ -124,7 +124,7 @@ fn read(path: &Path) -> Value {
 }
 
 /// Goal: the schema in the repository is the one that follows from the types.
-/// To write it anew: `UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib schema`.
+/// To regenerate it: `UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib schema`.
 #[test]
 fn the_published_schema_is_up_to_date() {
     let path = root().join("schemas/scenario.schema.json");
@@ -133,5 +133,5 @@ fn the_published_schema_is_up_to_date() {
         std::fs::create_dir_all(path.parent().expect("a folder")).expect("the folder can be made");
         std::fs::write(&path, format!("{schema:#}\n")).expect("the schema can be written");
     }
-    assert_eq!(read(&path), schema, "write it anew: UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib schema");
+    assert_eq!(read(&path), schema, "regenerate it: UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib schema");
 }

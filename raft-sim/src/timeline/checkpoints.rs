@@ -114,7 +114,7 @@ mod tests {
     fn steps_with_many_entries_have_nearer_checkpoints() {
         let run = burst(9, 3_000);
         let (mut entries, mut at_checkpoint, mut furthest) = (0, 0, 0);
-        run.retrace(|world, events| {
+        run.for_each_step(|world, events| {
             entries += events.iter().map(World::entries_in).sum::<u64>();
             if run.branch().checkpoints.before(world.steps()).steps() == world.steps() {
                 at_checkpoint = entries;
@@ -130,7 +130,7 @@ mod tests {
     fn messages_weigh_by_the_entries_they_carry() {
         let run = burst(3, 500);
         let mut weighed = Vec::new();
-        run.retrace(|_, events| {
+        run.for_each_step(|_, events| {
             for event in events {
                 if let EventKind::Sent(message) | EventKind::Delivered(message) = event.kind {
                     weighed.push((u64::from(message.entries), World::entries_in(event)));

@@ -10,7 +10,7 @@ impl Metrics {
     /// Measures a timeline's current branch from its start to the current moment, by replaying it.
     pub fn of(timeline: &Timeline, window: Time) -> MetricsReport {
         let mut metrics = Self::new(window);
-        timeline.retrace(|world, events| metrics.observe(world, events));
+        timeline.for_each_step(|world, events| metrics.observe(world, events));
         metrics.pass(timeline.shown());
         metrics.report()
     }
@@ -18,7 +18,7 @@ impl Metrics {
     /// As [`Metrics::of`], for servers of another design.
     pub fn of_other_design(timeline: &Timeline<ContrastWorld>, window: Time) -> MetricsReport {
         let mut metrics = Self::of_contrast(window);
-        timeline.retrace(|world, events| metrics.observe_contrast(world, events));
+        timeline.for_each_step(|world, events| metrics.observe_contrast(world, events));
         metrics.pass(timeline.shown());
         metrics.report()
     }

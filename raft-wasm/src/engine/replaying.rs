@@ -1,4 +1,4 @@
-//! A run on its way out of a text.
+//! Parses and replays a recording in batches.
 
 use std::mem::take;
 

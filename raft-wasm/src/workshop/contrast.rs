@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use raft_sim::contrast::{ContrastKind, ContrastServer, Happening};
+use raft_sim::baseline::{ContrastKind, ContrastServer, Happening};
 use raft_sim::{BranchId, ContrastWorld, Event, EventId, Metrics, Recording, Scenario, Status, Time, Timeline};
 use serde::Serialize;
 use tsify::Tsify;
@@ -261,7 +261,7 @@ fn view(timeline: &Timeline<ContrastWorld>) -> ContrastView {
             Status::Paused => "paused",
         },
         is_primary: server.is_primary(),
-        epoch: server.reign().map(|reign| reign.epoch as f64),
+        epoch: server.epoch().map(|reign| reign.epoch as f64),
         state: server.state().map(|(key, value)| (key.to_string(), value.to_string())).collect(),
     });
     let messages = world.messages().into_iter().map(|in_flight| ContrastMessageView {

@@ -2,7 +2,7 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "a text that may be missing comes from JavaScript by value")]
 
-use raft_sim::judge::{
+use raft_sim::consistency::{
     Act, DEFAULT_BUDGET, Expected, Hint, History, HistoryFile, Level, Location, Model, ReadOptions, Status, Value,
     Verdict, clients_of,
 };
@@ -255,7 +255,7 @@ impl Judging {
         let Some(&level) = levels.get(self.verdicts.len()) else { return false };
         let verdict = match &self.source {
             Source::File(file) => file.check(level, &self.verdicts, self.budget, &|_| {}),
-            Source::Recording { history, .. } => level.judge_after(&self.verdicts, history, self.budget),
+            Source::Recording { history, .. } => level.check_after(&self.verdicts, history, self.budget),
         };
         self.verdicts.push((level, verdict));
         true

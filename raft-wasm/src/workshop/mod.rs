@@ -25,7 +25,7 @@ pub use played::{Playing, scenario_runs};
 pub use shrink::Shrinking;
 pub use sweep::Sweeping;
 
-/// The style of trouble with a name.
+/// The style of chaos with this name.
 fn style(name: &str) -> Result<Style, SimError> {
     Style::named(name).ok_or_else(|| {
         let known: Vec<_> = Style::ALL.iter().map(|style| style.name()).collect();

@@ -72,7 +72,7 @@ impl Shrinking {
         }
         let rules = rules(&without).map_err(thrown)?;
         let dials = Dials::parse(dials).map_err(|error| thrown(error.at("dials")))?;
-        let chaos = Chaos::new(style, seed as u64).with_dials(&dials).guided(guided);
+        let chaos = Chaos::new(style, seed as u64).with_fault_rates(&dials).guided(guided);
         let trial = Trial::of(chaos, &rules);
         let mut trial = if diagnose { trial.diagnosed() } else { trial };
         let failure = trial.failure().ok_or_else(|| thrown(reasons::trial_passes(style.name(), seed)))?;

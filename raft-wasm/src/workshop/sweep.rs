@@ -1,4 +1,4 @@
-//! Sweeps: many clusters under random trouble.
+//! Sweeps: many clusters under random faults.
 
 use raft_sim::chaos::Dials;
 use raft_sim::limits;

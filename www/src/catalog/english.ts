@@ -93,7 +93,7 @@ export const ENGLISH = {
     notLeader: "this server is not the leader; ask the leader it names, or try another server",
     commandTooLarge: "the command has {bytes} bytes, but at most {limit} are allowed",
     transferInProgress: "a leadership transfer to S{target} is in progress; try again when it ends",
-    busy: "{bytes} bytes wait to be committed, the limit is {limit}; try again when some are",
+    busy: "{bytes} bytes are waiting to be committed or applied, and the limit is {limit}; try again later",
     alreadyLeader: "S{target} is already the leader",
     targetNotAVoter: "S{target} is not a voter; promote it first",
     knowsNoLeader: "this server knows no leader; try again after an election, or ask another server",

@@ -17,7 +17,7 @@ const MAX_TEXT = 8_192;
 const MAX_MS = 1e12;
 const MAX_LIST = 256;
 
-/** What an argument must be, as data: `details.wanted` of an error, from which other languages make their sentences. */
+/** The requirement on an argument, as data: `details.wanted` of an error. */
 export interface Wants {
   integer: { min: number; max: number };
   number: { min: number; max: number };
@@ -72,7 +72,7 @@ export function refuse(path: string, wanted: Wanted, value: unknown, name = valu
   throw new RaftError('invalidArgument', message, details);
 }
 
-/** Any value in a few words, for an error message. Never throws. */
+/** Describes any value in a few words, for an error message. Never throws. */
 export function describe(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return String(value);
@@ -90,10 +90,10 @@ export function integer(min: number, max = Number.MAX_SAFE_INTEGER): Check<numbe
   };
 }
 
-/** Number of a step, an event, an entry and the like: larger ones would begin at 0 again in the engine. */
+/** The number of a step, an event or an entry. Larger numbers would wrap around to 0 in the engine. */
 export const count = (min = 0): Check<number> => integer(min, 0xffff_ffff);
 
-/** A duration or a moment in simulated milliseconds; fractions are allowed. */
+/** A duration or a time in simulated milliseconds; fractions are allowed. */
 export const milliseconds: Check<number> = (value, path) => {
   if (typeof value !== 'number' || !(value >= 0 && value <= MAX_MS))
     refuse(path, { type: 'number', min: 0, max: MAX_MS }, value);
@@ -138,8 +138,8 @@ export const json: Check<string> = (value, path) => {
 const MAX_DEPTH = 64;
 
 /**
- * A copy of a document that JSON carries unchanged. `JSON.stringify` alone would turn NaN into `null`, which counts as absent,
- * and leave out what it does not know.
+ * A copy of a document that JSON carries unchanged. `JSON.stringify` alone would turn NaN into `null`, which counts as
+ * absent, and omit values that it cannot serialize.
  */
 export function data(value: unknown, path: string, depth = 0): unknown {
   if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return value;

@@ -89,7 +89,7 @@ export type RecordedCall = [method: string, ...args: unknown[]];
 /** `RaftError.details` when `code` is `panic`: enough to reproduce the panic. */
 export interface PanicDetails {
   seed: number | null;
-  /** How the cluster was made, then every call that changed it, oldest first. */
+  /** The call that created the cluster, then every call that changed it, oldest first. */
   recording: RecordedCall[];
   /** Calls left out from the middle of a very long recording. */
   omitted: number;

@@ -116,7 +116,7 @@ impl History {
         if !cfg!(feature = "judges") {
             return None;
         }
-        match level.judge(self, MAX_CONDITION_STEPS) {
+        match level.check(self, MAX_CONDITION_STEPS) {
             Verdict::Holds { .. } => Some(true),
             Verdict::Violated(_) => Some(false),
             Verdict::Exhausted { .. } => None,

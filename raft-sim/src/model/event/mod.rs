@@ -76,7 +76,7 @@ pub enum EventKind {
     Delivered(Envelope),
     /// A message was lost.
     Lost(Envelope, Loss),
-    /// A second copy of a message is on its way.
+    /// A second copy of a message is in flight.
     Duplicated(Envelope),
     /// A sync started. The value is the number of the last write that it covers.
     WriteStarted(u64),

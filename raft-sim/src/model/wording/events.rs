@@ -167,7 +167,7 @@ tables! {
         transferInProgress { target: NodeId }
             => "a leadership transfer to S{target} is in progress; try again when it ends";
         busy { bytes: usize, limit: usize }
-            => "{bytes} bytes wait to be committed, the limit is {limit}; try again when some are";
+            => "{bytes} bytes are waiting to be committed or applied, and the limit is {limit}; try again later";
         alreadyLeader { target: NodeId } => "S{target} is already the leader";
         targetNotAVoter { target: NodeId } => "S{target} is not a voter; promote it first";
         knowsNoLeader {} => "this server knows no leader; try again after an election, or ask another server";

@@ -34,7 +34,7 @@ impl Addressed for Message {
     }
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct InFlight<M = Message> {
     /// Its number.

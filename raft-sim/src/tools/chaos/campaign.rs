@@ -36,7 +36,7 @@ impl Bug {
     pub fn trial(self, chaos: Chaos) -> Trial {
         match self {
             Self::Rule(rule) => Trial::of(chaos, &[rule]),
-            Self::Sabotage(sabotage) => Trial::sabotaged(chaos, sabotage),
+            Self::Sabotage(sabotage) => Trial::with_injected_bug(chaos, sabotage),
         }
     }
 

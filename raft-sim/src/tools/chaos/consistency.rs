@@ -39,7 +39,7 @@ impl RecordedRun {
             (Level::MonotonicReads, &in_sessions),
             (Level::ReadYourWrites, &in_sessions),
         ] {
-            match level.judge(history, MAX_STEPS) {
+            match level.check(history, MAX_STEPS) {
                 Verdict::Holds { .. } => {}
                 Verdict::Violated(conflict) => return Err(Unhealthy::Unexplained { level, words: conflict.words }),
                 Verdict::Exhausted { .. } => self.leave_undecided(),

@@ -66,7 +66,7 @@ impl Drill {
             Self::Handover => harness.hand_over(),
             Self::SlowFollower => harness.slow_follower(),
         }
-        harness.conduct.lapses().to_vec()
+        harness.conduct.violations().to_vec()
     }
 
     fn cluster(self, seed: u64, stream: &mut Stream) -> ClusterConfig {
@@ -99,7 +99,7 @@ impl Harness {
     fn new(drill: Drill, seed: u64, rules: Rules) -> Self {
         let mut stream = Stream::new(seed, CONCERN + 1);
         let cluster = rules.off().fold(drill.cluster(seed, &mut stream), ClusterConfig::without);
-        let world = World::new(&Scenario::of_cluster(cluster)).expect("every drill is a valid cluster");
+        let world = World::new(&Scenario::of_cluster(cluster)).expect("every directed test has a valid cluster");
         Self { conduct: Conduct::new(&world), world, stream, now: Time(0), scratch: Vec::new() }
     }
 

@@ -50,7 +50,7 @@ impl Dials {
 
     /// Sets a rate.
     pub fn set(&mut self, kind: FaultKind, rate: u32) -> Result<(), SimError> {
-        let most = Self::most(kind).ok_or_else(|| reasons::fault_has_no_rate().at(kind.name()))?;
+        let most = Self::max_rate(kind).ok_or_else(|| reasons::fault_has_no_rate().at(kind.name()))?;
         if rate > most {
             return Err(reasons::outside_range(0, most, rate).at(kind.name()));
         }
@@ -61,7 +61,7 @@ impl Dials {
     /// Sets a rate from text: `crash=60` or `crash=off`.
     pub fn set_from_str(&mut self, text: &str) -> Result<(), SimError> {
         let (name, rate) = text.split_once('=').unwrap_or((text, ""));
-        let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::most(*kind).is_some());
+        let kind = FaultKind::ALL.iter().copied().find(|kind| kind.name() == name && Self::max_rate(*kind).is_some());
         let kind = kind.ok_or_else(|| {
             let known: Vec<_> = Self::kinds().map(FaultKind::name).collect();
             reasons::no_such_fault_rate(name, known.join(", "))
@@ -83,7 +83,7 @@ impl Dials {
 
     /// The kinds that can have a rate.
     pub fn kinds() -> impl Iterator<Item = FaultKind> {
-        FaultKind::ALL.iter().copied().filter(|kind| Self::most(*kind).is_some())
+        FaultKind::ALL.iter().copied().filter(|kind| Self::max_rate(*kind).is_some())
     }
 
     fn generates(&self, kind: FaultKind) -> bool {
@@ -252,7 +252,7 @@ mod tests {
         assert_eq!(serde_json::to_string(&dials).expect("numbers are JSON"), text);
         let mut turned = Dials::default();
         for one in ["drop=50", "crash=60", "partition=off"] {
-            turned.turn(one).expect("it is known");
+            turned.set_from_str(one).expect("it is known");
         }
         assert_eq!(turned, dials);
         let path = |text: &str| Dials::parse(text).expect_err("it is wrong").path;
@@ -262,7 +262,7 @@ mod tests {
         assert_eq!(path(r#"{"reorder":1}"#).as_deref(), Some("reorder"));
         assert_eq!(path("7"), None);
         for text in ["crash", "crash=", "crash=many", "crash=-1", "crush=1", "reorder=1"] {
-            assert!(Dials::default().turn(text).is_err(), "{text}");
+            assert!(Dials::default().set_from_str(text).is_err(), "{text}");
         }
         for kind in FaultKind::ALL {
             assert_eq!(serde_json::to_value(kind).expect("it has a name"), kind.name());
@@ -278,10 +278,10 @@ mod tests {
             dials.set(kind, rate).expect("it is in range");
             let trials = (0..6).flat_map(|seed| Style::ALL.iter().map(move |&style| (style, seed)));
             let counts = trials.map(|(style, seed)| {
-                let chaos = Chaos::new(style, seed).with_dials(&dials);
+                let chaos = Chaos::new(style, seed).with_fault_rates(&dials);
                 let span = chaos.mix().span_ms;
                 let mut trial = Trial::of(chaos, &[]);
-                trial.endure().unwrap_or_else(|problem| panic!("{} {seed}: {problem}", style.name()));
+                trial.run_faults().unwrap_or_else(|problem| panic!("{} {seed}: {problem}", style.name()));
                 (u64::from(trial.faults().get(&kind).copied().unwrap_or_default()), span)
             });
             counts.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1))
@@ -306,13 +306,13 @@ mod tests {
     fn dials_do_not_reshuffle() {
         let strikes = |seed: u64, dials: &str| -> Vec<(Time, Action)> {
             let dials = Dials::parse(dials).expect("they are known");
-            let mut chaos = Chaos::new(Style::Swarm, seed).with_dials(&dials);
+            let mut chaos = Chaos::new(Style::Swarm, seed).with_fault_rates(&dials);
             let world =
                 World::new(&crate::scenario::Scenario::of_cluster(ClusterConfig::of(5, 12))).expect("it is sound");
             let mut all = Vec::new();
             for _ in 0..400 {
                 let time = chaos.next_time();
-                all.extend(chaos.strike(&world).into_iter().map(|action| (time, action)));
+                all.extend(chaos.next_fault(&world).into_iter().map(|action| (time, action)));
             }
             let end = Time::of_ticks(1_000);
             all.retain(|(time, _)| *time < end);

@@ -54,7 +54,7 @@ impl Chaos {
             let seed = chaos.stream.between(0, MAX_SEED);
             chaos.stream = Stream::new(seed, mix::CONCERN + 4 + attempt);
         }
-        let actions = chaos.strike(world);
+        let actions = chaos.next_fault(world);
         let situations = look_ahead(world.clone(), &actions, (self.next_time(), chaos.next_time()));
         let new_situations = situations.beyond(seen);
         Candidate { chaos, actions, situations, new_situations }

@@ -241,12 +241,12 @@ impl RecordedRun {
         if let Some(found) = self.world.violations().get(0) {
             return Err(Unhealthy::Violation(found.violation.clone()));
         }
-        self.conduct.lapses().first().map_or(Ok(()), |lapse| Err(Unhealthy::Lapse(lapse.clone())))
+        self.conduct.violations().first().map_or(Ok(()), |lapse| Err(Unhealthy::Lapse(lapse.clone())))
     }
 
     /// Records the problems of the latest step, and fails if one is harm.
     fn tolerate(&self, tolerated: &mut Tolerated) -> Result<(), Unhealthy> {
-        let (listed, lapses) = (self.world.violations(), self.conduct.lapses());
+        let (listed, lapses) = (self.world.violations(), self.conduct.violations());
         let new = listed.range(tolerated.violations..listed.len()).map(|found| &found.violation);
         let new: Vec<_> = new.chain(self.world.unlisted_violations()).collect();
         let first = new.first().filter(|_| tolerated.violations == 0).map(|&found| Unhealthy::Violation(found.clone()));

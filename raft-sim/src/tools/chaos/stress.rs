@@ -170,7 +170,7 @@ fn demand(is_met: bool, otherwise: &str) -> Result<(), Problem> {
     if is_met { Ok(()) } else { Err(Problem(otherwise.into())) }
 }
 
-/// One campaign under way.
+/// A stress test in progress.
 struct Run {
     recorded: RecordedRun,
     stream: Stream,

@@ -108,7 +108,7 @@ impl Draw<'_> {
     }
 
     /// Rare, simple faults on a fast network with good disks, under which the health properties hold (see
-    /// [`crate::conduct`]).
+    /// [`crate::health`]).
     pub(super) fn calm(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
         cluster.servers = self.one_of(&[2, 3, 3, 4, 5]);
         let latency = self.one_of(&[1, 8]);

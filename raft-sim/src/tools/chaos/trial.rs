@@ -134,7 +134,7 @@ impl Trial {
 
     /// The whole trial: faults, then healing and progress.
     pub fn run(&mut self) -> Result<(), Unhealthy> {
-        self.endure()?;
+        self.run_faults()?;
         self.recover()
     }
 
@@ -168,6 +168,6 @@ impl Source for Chaos {
     }
 
     fn strike(&mut self, world: &World) -> Vec<Action> {
-        Self::strike(self, world)
+        Self::next_fault(self, world)
     }
 }

@@ -189,7 +189,7 @@ impl SweepResult {
     }
 
     fn run(style: Style, seed: u64, config: &SweepConfig, is_diagnosed: bool) -> (Self, Option<Diagnosis>) {
-        let chaos = Chaos::new(style, seed).with_dials(&config.dials).guided(config.guided);
+        let chaos = Chaos::new(style, seed).with_fault_rates(&config.dials).guided(config.guided);
         let chaos = if config.outsiders { chaos.with_permanent_outsiders() } else { chaos };
         let trial = Trial::of(chaos, &config.without);
         let mut trial = if is_diagnosed { trial.diagnosed() } else { trial };
@@ -220,12 +220,12 @@ impl SweepResult {
             problem: problem.as_ref().map(ToString::to_string),
             servers: world.config().total() as u64,
             actions: trial.actions().len() as u64,
-            harms: trial.harms(),
+            harms: trial.injected_faults(),
             faults: trial.faults().clone(),
             elections: trial.elections(),
             situations: trial.coverage().map(|coverage| coverage.situations().count() as u64),
             coverage: trial.coverage().cloned(),
-            stayed: trial.stays() > 0,
+            stayed: trial.stable_leader_checks() > 0,
             undecided: trial.is_undecided(),
             events: world.events(),
             steps: world.steps(),

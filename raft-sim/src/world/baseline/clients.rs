@@ -61,10 +61,10 @@ impl Service for ContrastWorld {
     /// The primary of the latest epoch, or the first running server in a design without a primary.
     fn server_for_clients(&mut self) -> Option<NodeId> {
         let mut running = self.servers.iter().filter(|server| server.status() == Status::Up);
-        let found = if self.servers.iter().all(|server| server.reign().is_none()) {
+        let found = if self.servers.iter().all(|server| server.epoch().is_none()) {
             running.next()
         } else {
-            running.filter(|server| server.is_primary()).max_by_key(|server| server.reign())
+            running.filter(|server| server.is_primary()).max_by_key(|server| server.epoch())
         };
         let found = found.map(|server| server.id);
         if found.is_none() {
@@ -88,7 +88,7 @@ impl Service for ContrastWorld {
         }
         if let Some(why) = refusal {
             self.event(Some(server), self.trigger, ContrastKind::Refused(why));
-            let known = self.server(server).reign().filter(|_| self.is_listening(server));
+            let known = self.server(server).epoch().filter(|_| self.is_listening(server));
             let leader = known.map(|reign| reign.primary);
             requests::reply(self, operation, number, Reply::Refused { leader });
         }

@@ -20,7 +20,7 @@ pub enum ContrastKind {
     Delivered(ContrastEnvelope),
     /// A message was lost.
     Lost(ContrastEnvelope, Loss),
-    /// A second copy of a message is on its way.
+    /// A second copy of a message is in flight.
     Duplicated(ContrastEnvelope),
     /// The user or the script performed an action, with its description.
     Acted(Box<str>),

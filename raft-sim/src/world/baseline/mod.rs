@@ -51,17 +51,22 @@ use crate::parts::transport::Transport;
 use crate::scenario::Scenario;
 use crate::world::metrics::Metrics;
 use crate::world::script_runner::{self, Cursor};
-pub use event::{ContrastEnvelope, ContrastKind, ContrastMessage, MessageName};
+pub use event::{
+    ContrastEnvelope as BaselineEnvelope, ContrastKind as BaselineEventKind, ContrastMessage as BaselineMessage,
+    MessageName,
+};
 use node::{Effects, Node};
-pub use node::{Happening, Refusal, Reign, Version};
+pub use node::{Happening as NodeEvent, Refusal, Reign as Epoch, Version};
 use tally::Freshness;
 pub use tally::{Tally, missed_writes};
 
-// Standard names for the items that were first released under the names on the left. Both work.
 #[doc(inline)]
+pub use self::{ContrastServer as BaselineServer, ContrastWorld as BaselineWorld};
+// The names under which these items were first released. They keep working.
+#[doc(no_inline)]
 pub use self::{
-    ContrastEnvelope as BaselineEnvelope, ContrastKind as BaselineEventKind, ContrastMessage as BaselineMessage,
-    ContrastServer as BaselineServer, ContrastWorld as BaselineWorld, Happening as NodeEvent, Reign as Epoch,
+    BaselineEnvelope as ContrastEnvelope, BaselineEventKind as ContrastKind, BaselineMessage as ContrastMessage,
+    Epoch as Reign, NodeEvent as Happening,
 };
 
 /// A cluster of a baseline design and its environment at one moment.

@@ -124,7 +124,7 @@ impl Condition {
                 total.is_some_and(|total| total.is_within(*at_least, *at_most))
             }
             Self::Lapse { habit } => {
-                world.lapses().iter().any(|lapse| habit.as_ref().is_none_or(|id| lapse.habit.id() == id))
+                world.health_violations().iter().any(|lapse| habit.as_ref().is_none_or(|id| lapse.habit.id() == id))
             }
             Self::Violation { invariant } => world
                 .violations()

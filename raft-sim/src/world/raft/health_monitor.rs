@@ -170,7 +170,7 @@ impl Conduct {
                     window.push(sent.index.next());
                 }
                 if window.len() > limit {
-                    let fact = format!("S{id} has {} messages on their way to S{}, not {limit}", window.len(), sent.to);
+                    let fact = format!("S{id} has {} messages in flight to S{}, not {limit}", window.len(), sent.to);
                     self.lapse(Habit::WindowKept, event.time, fact);
                 }
             }

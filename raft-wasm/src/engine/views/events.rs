@@ -1,6 +1,6 @@
-//! What happened and what is on its way, as plain objects.
+//! Events and messages in flight, as plain objects.
 
-use raft_sim::told::{Value, Values};
+use raft_sim::values::{Value, Values};
 use raft_sim::{Event, EventId, EventKind, Fact, KindName, Level, Time, Timeline, World};
 use serde::Serialize;
 use tsify::Tsify;
@@ -151,7 +151,7 @@ pub(crate) fn violations(world: &World) -> Vec<ViolationRecord> {
 
 pub(crate) fn markers(timeline: &Timeline, since: EventId, commits: bool, limit: usize) -> Vec<MarkerRecord> {
     use raft_core::Event as NodeEvent;
-    let views = timeline.landmarks(since, commits).take(limit).map(|(id, term, event)| {
+    let views = timeline.markers(since, commits).take(limit).map(|(id, term, event)| {
         let kind = match &event.kind {
             EventKind::Node(NodeEvent::BecameLeader { .. }) => "leader",
             EventKind::Node(NodeEvent::BecameCandidate { .. }) => "election",

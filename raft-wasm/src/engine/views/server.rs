@@ -1,7 +1,7 @@
 //! One server, its log and its disk, as plain objects.
 
 use raft_core::{Configuration, Entry, EntryKind, LogIndex, NodeId, ProgressState};
-use raft_sim::told::Values;
+use raft_sim::values::Values;
 use raft_sim::{RoleName, Server, Status, Time, World};
 use serde::{Serialize, Serializer};
 use tsify::Tsify;
@@ -149,7 +149,7 @@ pub(crate) struct ProgressView {
     catch_up: Option<CatchUpView>,
 }
 
-/// Bytes of a snapshot on its way.
+/// The progress of a snapshot transfer, in bytes.
 #[derive(Serialize)]
 struct SentView {
     sent: usize,

@@ -31,7 +31,7 @@ use crate::base::reasons;
 /// A history as it was read from a file.
 ///
 /// ```
-/// use raft_sim::judge::{DEFAULT_BUDGET, HistoryFile, Level, ReadOptions};
+/// use raft_sim::consistency::{DEFAULT_BUDGET, HistoryFile, Level, ReadOptions};
 ///
 /// let file = HistoryFile::parse("0 :invoke :read nil\n0 :ok :read 7", &ReadOptions::default())?;
 /// let verdict = file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {});

@@ -38,7 +38,7 @@ fn i17_a_match_index_that_shrinks() {
     assert_eq!(checker.found(), [Invariant::MatchMonotone]);
 }
 
-/// Goal (I18): a leader that has more messages on their way than the window allows is reported.
+/// Goal (I18): a leader that has more messages in flight than the window allows is reported.
 #[test]
 fn i18_a_window_that_is_too_large() {
     let flood = |is_limited: bool| -> Server {
