@@ -139,17 +139,17 @@ const MAX_DEPTH = 64;
 
 /**
  * A copy of a document that JSON carries unchanged. `JSON.stringify` alone would turn NaN into `null`, which counts as
- * absent, and omit values that it cannot serialize.
+ * absent, and omit values that it cannot serialize. `object` checks each object in it.
  */
-export function data(value: unknown, path: string, depth = 0): unknown {
+export function data(value: unknown, path: string, object = plain, depth = 0): unknown {
   if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return value;
   if (typeof value === 'string') return wellFormed(value, path);
   if (typeof value !== 'object') refuse(path, { type: 'json' }, value);
-  if (depth >= MAX_DEPTH) refuse(path, { type: 'depth', most: MAX_DEPTH }, value);
-  if (Array.isArray(value)) return Array.from(value, (item, i) => data(item, `${path}[${i}]`, depth + 1));
-  const fields = Object.entries(plain(value, path)).filter(([, field]) => field !== undefined);
+  if (depth > MAX_DEPTH) refuse(path, { type: 'depth', most: MAX_DEPTH }, value);
+  if (Array.isArray(value)) return Array.from(value, (item, i) => data(item, `${path}[${i}]`, object, depth + 1));
+  const fields = Object.entries(object(value, path)).filter(([, field]) => field !== undefined);
   return Object.fromEntries(
-    fields.map(([key, field]) => [wellFormed(key, path), data(field, `${path}.${key}`, depth + 1)]),
+    fields.map(([key, field]) => [wellFormed(key, path), data(field, `${path}.${key}`, object, depth + 1)]),
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster, type RaftError } from '../engine.js';
+import { document } from '../worker/shapes.js';
 import * as shapes from './shapes.js';
 
 const create = (config: object = {}) => Cluster.create({ servers: 3, seed: 1, ...config });
@@ -75,4 +76,12 @@ test('a stored action or condition is validated without a cluster of its own', a
   expect(shapes.condition({ type: 'leader', server: 9 })).toEqual({ type: 'leader', server: 9 });
   expect(() => shapes.condition({ type: 'all' })).toThrow('condition.conditions: this field is missing');
   expect(() => shapes.action({ type: 'partition', groups: 1 })).toThrow('action.groups: a list is needed');
+});
+
+test('the workshop takes an instance of a class as a document, and a cluster does not', async () => {
+  class Config {
+    servers = 3;
+  }
+  expect(document(new Config(), 'config')).toBe('{"servers":3}');
+  await expect(Cluster.create(new Config())).rejects.toMatchObject({ code: 'invalidArgument' });
 });

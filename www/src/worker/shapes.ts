@@ -98,7 +98,7 @@ export function failedTrial(value: unknown) {
 
 export const shrinking = is.object({ maxRuns: is.integer(0, 1_000_000) });
 
-/** A document as JSON text. */
+/** A document as JSON text. It may be an instance of a class. */
 export function document(value: unknown, path: string): string {
-  return text(typeof value === 'string' ? value : JSON.stringify(is.data(value, path)), path);
+  return text(typeof value === 'string' ? value : JSON.stringify(is.data(value, path, Object)), path);
 }
