@@ -136,7 +136,7 @@ fn commit_ahead_of_the_disk(revision: raft_core::Revision) -> Server {
     leader.step(accepted(2, 1, 1, 1));
     leader.step(accepted(3, 1, 1, 1));
     leader.slow_disk = true;
-    leader.propose("x").0.unwrap();
+    leader.propose("x").0.expect("the leader accepts a command");
     leader.step(accepted(2, 1, 1, 2));
     leader.step(accepted(3, 1, 1, 2));
     assert_eq!(leader.node().commit_index(), LogIndex(2));

@@ -27,7 +27,9 @@ fn with_small_limits() -> Cluster {
 }
 
 fn hang(cluster: &mut Cluster, ids: &[u64]) {
-    ids.iter().for_each(|&id| cluster.server_mut(id).slow_disk = true);
+    for &id in ids {
+        cluster.server_mut(id).slow_disk = true;
+    }
 }
 
 fn is_expired(server: &Server) -> bool {

@@ -138,8 +138,7 @@ impl Event {
                 FollowerReason::LeaderHeard | FollowerReason::VotesDenied => "§5.2",
             },
             NodeEvent::VoteDenied { reason, .. } => reason.section(),
-            NodeEvent::CommitBlocked(CommitBlock::NoQuorum { .. }) => "§5.3",
-            NodeEvent::CommitBlocked(_) => "§5.4.2",
+            NodeEvent::CommitBlocked(CommitBlock::OlderTerm { .. }) => "§5.4.2",
             NodeEvent::LogCompacted { .. }
             | NodeEvent::SnapshotReceived { .. }
             | NodeEvent::SnapshotInstalled { .. } => "§7",
@@ -158,6 +157,7 @@ impl Event {
             | NodeEvent::AppendRejected { .. }
             | NodeEvent::NextIndexMovedBack { .. }
             | NodeEvent::ProgressChanged { .. }
+            | NodeEvent::CommitBlocked(CommitBlock::NoQuorum { .. })
             | NodeEvent::CommitAdvanced { .. } => "§5.3",
         })
     }
