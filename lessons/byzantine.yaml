@@ -4,7 +4,7 @@ runs:
   main:
     steps:
       - &two-candidates
-        at: { line: 3, afterMs: 4 }
+        at: { line: timeout-s2, afterMs: 4 }
         claim: { type: all, conditions: [{ type: voted, server: 1, candidate: 1 }, { type: voted, server: 2, candidate: 2 }, { type: message, kind: RequestVote, from: 1, to: 3 }, { type: message, kind: RequestVote, from: 2, to: 3 }] }
         highlight: S3 RequestVote
         en: S1 and S2 cannot reach each other, and both ask S3 for its vote in term 1. Neither can check what S3 tells the other.
@@ -14,12 +14,12 @@ runs:
         highlight: votes RequestVoteReply
         en: S3 follows the protocol. It grants its vote to S1, which asked first, and refuses S2.
         zh: S3 遵守协议：把票投给先来的 S1，拒绝了 S2。
-      - at: { line: 4 }
+      - at: { line: after-timeout-s2 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: role, server: 2, role: candidate }] }
         highlight: S3 votes
         en: S1 wins. The two possible majorities, S1 with S3 and S2 with S3, share only S3. Having one leader depends entirely on that server's honesty.
         zh: S1 当选。两个可能的多数派是 S1 加 S3、S2 加 S3，交集只有 S3。Leader 是否唯一，完全取决于这一个节点是否诚实。
-      - at: { line: 7 }
+      - at: { line: end }
         predict:
           en: Suppose that one server may lie. Would five servers be enough to keep Raft safe?
           zh: 假如有一个节点可能说谎，用五个节点能保证 Raft 的安全性吗？
@@ -45,12 +45,12 @@ runs:
         highlight: S3 RequestVoteReply
         en: "S3 lies: it grants its one vote of term 1 to both candidates. Each reply looks perfectly valid. A server that can behave arbitrarily has a *Byzantine fault*."
         zh: S3 说谎了：它把任期 1 仅有的一票同时投给了两个 Candidate，每条响应看上去都完全合法。节点可能做出任意行为，这类故障叫*拜占庭故障*。
-      - at: { line: 4 }
+      - at: { line: after-timeout-s2 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 1 }, { type: violation, invariant: I1 }] }
         highlight: S1 S2
         en: S1 and S2 each count two votes out of three. Both followed the protocol, and both now lead term 1.
         zh: S1 和 S2 各得三票中的两票。它们都严格遵守了协议，却同时成了任期 1 的 Leader。
-      - at: { line: 7 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: operation, client: b, outcome: ok }, { type: state, server: 1, key: x, value: "1" }, { type: state, server: 2, key: x, value: "2" }] }
         highlight: "state #2"
         en: "S3 acknowledges both leaders' entries at index 2. Both clients are told OK, and the two honest servers disagree: S1 has x = 1, and S2 has x = 2."

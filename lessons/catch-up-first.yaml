@@ -4,12 +4,12 @@ runs:
   main:
     steps:
       - &one-down
-        at: { line: 9 }
+        at: { line: crash-s2 }
         claim: { type: all, conditions: [{ type: status, server: 2, status: crashed }, { type: committed, server: 1, index: 7 }, { type: log, server: 4, terms: [] }] }
         highlight: S2 S4
         en: Seven entries are committed, and S2 has crashed. S1 and S3 are still a majority of three. The operator wants to add S4, whose log is empty.
         zh: 已有 7 个条目提交，S2 宕机了，S1 和 S3 仍是三个节点中的多数派。运维想加入 S4，而它的日志是空的。
-      - at: { line: 11 }
+      - at: { line: add-learner-s4 }
         predict:
           en: What would be at risk if the empty S4 became a voter now?
           zh: 如果现在就给日志为空的 S4 投票权，会有什么风险？
@@ -23,12 +23,12 @@ runs:
         highlight: S4 S1#8
         en: "S1 refuses to make S4 a voter, so S4 is added as a *learner*: it receives entries but does not count. A majority is still two of three."
         zh: S1 拒绝直接给 S4 投票权，于是 S4 先作为 *Learner* 加入：只接收日志，不计入多数派。多数派仍是三个中的两个。
-      - at: { line: 13 }
+      - at: { line: after-a-writes-y-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: behind, server: 4, atLeast: 5 }, { type: committed, server: 1, index: 9 }] }
         highlight: "client:a #9 S4"
         en: Client a writes y = 1, and S1 and S3 commit it without delay. S4 is still copying the first entries over its slow link.
         zh: 客户端 a 写入 y = 1，S1 和 S3 很快就提交了。S4 还在通过较慢的链路复制最前面的条目。
-      - at: { line: 16 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: config, server: 4, voters: [ 1, 2, 3, 4 ] }, { type: committed, server: 4, index: 10 }] }
         highlight: "S4 #10"
         en: S4 has caught up, and entry 10 makes it a voter. A majority is now three of four, and S4 can acknowledge new entries at once.
@@ -40,17 +40,17 @@ runs:
   main/off:
     steps:
       - *one-down
-      - at: { line: 11 }
+      - at: { line: add-learner-s4 }
         claim: { type: all, conditions: [{ type: config, server: 1, voters: [ 1, 2, 3, 4 ] }, { type: log, server: 4, terms: [] }] }
         highlight: S4 S1#8
         en: S4 becomes a voter at once. A majority is now three of four, and with S2 down that means S1, S3 *and* S4.
         zh: S4 立刻获得投票权。多数派变为四个中的三个；S2 已宕机，所以 S1、S3 和 *S4* 缺一不可。
-      - at: { line: 13 }
+      - at: { line: after-a-writes-y-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: entry, server: 3, index: 9 }, { type: not, condition: { type: committed, server: 1, index: 8 } }, { type: behind, server: 4, atLeast: 5 }] }
         highlight: "client:a #9 S4"
         en: Client a writes y = 1. S1 and S3 store it, but S4 cannot accept entry 9 before it has entries 1 to 8. Nothing new commits.
         zh: 客户端 a 写入 y = 1，S1 和 S3 都已存下。但 S4 必须先拿到条目 1 到 8 才能接受条目 9，新条目一个也提交不了。
-      - at: { line: 14 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: behind, server: 4, atMost: 0 }, { type: not, condition: { type: violation } }] }
         highlight: client:a S4#9
         en: The write completes only when S4 has the whole log. No data was at risk, thanks to the election restriction. But with gigabytes to copy, writes would stop for minutes.

@@ -3,17 +3,17 @@ keywords: [crash after commit, commitIndex lost, acknowledged write, failover, �
 runs:
   main:
     steps:
-      - at: { line: 2, when: { type: all, conditions: [{ type: entry, server: 2, command: x=1 }, { type: entry, server: 3, command: x=1 }] }, afterMs: 8 }
+      - at: { line: a-writes-x-1, when: { type: all, conditions: [{ type: entry, server: 2, command: x=1 }, { type: entry, server: 3, command: x=1 }] }, afterMs: 8 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: not, condition: { type: committed, server: 1, index: 2 } }] }
         highlight: "#2 AppendEntriesReply"
         en: Client a writes x = 1. S2 and S3 have stored the entry, and their acknowledgments are on the way to S1.
         zh: 客户端 a 写入 x = 1。S2、S3 已保存这个条目，确认正在返回 S1 的路上。
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: status, server: 1, status: crashed }, { type: not, condition: { type: committed, server: 2, index: 2 } }, { type: not, condition: { type: committed, server: 3, index: 2 } }] }
         highlight: "client:a commit"
         en: S1 commits x = 1, answers the client and crashes. The followers would have learned of the commit from its next message. Their `commitIndex` is still 1.
         zh: S1 提交 x = 1，响应客户端，随即宕机。Follower 本该从它的下一条消息得知这次提交，现在它们的 `commitIndex` 还停在 1。
-      - at: { line: 5 }
+      - at: { line: s2-leads }
         predict:
           en: To S2 and S3, x = 1 looks uncommitted. What will the next leader do with it?
           zh: 在 S2、S3 看来，x = 1 尚未提交。下一任 Leader 会怎么处理它？
@@ -33,7 +33,7 @@ runs:
         highlight: "commit S2#2-3"
         en: The no-op reaches a majority and commits, and with it everything before it. S2 now knows what S1 knew, and applies x = 1.
         zh: no-op 复制到多数派后提交，之前的条目随之提交。S2 这才知道 S1 早已知道的事，并应用了 x = 1。
-      - at: { line: 8 }
+      - at: { line: a-op-ok }
         claim: { type: read, client: a, value: "1" }
         highlight: "client:a"
         en: Client a reads x from the new leader and gets 1. The answer that S1 gave before it crashed still holds.

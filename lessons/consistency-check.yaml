@@ -4,19 +4,19 @@ runs:
   main:
     steps:
       - &diverged
-        at: { line: 6, when: { type: committed, server: 3, index: 3 } }
+        at: { line: propose-x-3, when: { type: committed, server: 3, index: 3 } }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 1] }, { type: log, server: 3, terms: [1, 2, 2] }, { type: leader, server: 2, term: 2 }] }
         highlight: "#2-3"
         en: S1 was cut off while leading term 1, and appended two entries that never committed. The others elected S2 and committed different ones. Each entry is marked with the term that created it.
         zh: S1 在任期 1 担任 Leader 时被隔离，追加的两个条目一直没能提交。其他节点选出 S2，在相同位置提交了别的条目。每个条目都标有创建它的任期。
       - &guess
-        at: { line: 9 }
+        at: { line: s3-leads }
         claim: { type: all, conditions: [{ type: leader, server: 3, term: 3 }, { type: progress, leader: 3, follower: 1, nextIndex: 4 }] }
         highlight: progress S1
         en: S2 crashes, and S3 wins term 3. For each follower a leader keeps `nextIndex`, the next entry to send. S3 starts by assuming that every log matches its own, so it picks 4, its new no-op.
         zh: S2 宕机，S3 赢得任期 3。Leader 为每个 Follower 维护 `nextIndex`，即下一个要发送的条目。S3 先假定大家的日志都和自己一致，于是从 4（它的 no-op）开始。
       - &sent
-        at: { line: 10, when: { type: message, kind: AppendEntries, from: 3, to: 1 }, afterMs: 5 }
+        at: { line: heal, when: { type: message, kind: AppendEntries, from: 3, to: 1 }, afterMs: 5 }
         claim: { type: all, conditions: [{ type: message, kind: AppendEntries, from: 3, to: 1 }, { type: progress, leader: 3, follower: 1, nextIndex: 4 }, { type: log, server: 1, terms: [1, 1, 1] }] }
         highlight: "AppendEntries:S3>S1 S3#3 S1#3"
         en: The partition heals, and S3 sends entry 4 to S1. Every AppendEntries also names the entry just before the new ones, here `prevLogIndex` = 3 and `prevLogTerm` = 2.
@@ -54,17 +54,17 @@ runs:
       - *diverged
       - *guess
       - *sent
-      - at: { line: 11 }
+      - at: { line: s1-stores-4 }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 1, 3] }, { type: violation, invariant: I3 }] }
         highlight: "S1#2-4 S3#2-4"
         en: Without the check, S1 appends entry 4 behind its own old entries and reports success. The two logs end in the same entry but differ before it, and the leader cannot tell.
         zh: 没有一致性检查，S1 直接把条目 4 接在自己的旧条目后面，并报告成功。两份日志末尾相同，前面却不同，而 Leader 无从得知。
-      - at: { line: 12 }
+      - at: { line: after-s1-stores-4 }
         claim: { type: all, conditions: [{ type: state, server: 1, key: x, value: "2" }, { type: state, server: 3, key: x, value: "3" }] }
         highlight: state S1
         en: The leader says that entries 1 to 4 are committed, so S1 applies the ones that it has. It ends up with x = 2, while the other running servers have x = 3.
         zh: Leader 通知说条目 1 到 4 都已提交，S1 就应用了自己手里的那几条。结果它得到 x = 2，其他存活节点却是 x = 3。
-      - at: { line: 15 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: read, client: a, value: "2" }] }
         highlight: "client:a S1"
         en: Later S1 becomes leader, and client a reads x. It gets 2, from a write that no majority ever stored. The committed value is 3.

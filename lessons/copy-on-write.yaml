@@ -6,27 +6,27 @@ runs:
     label: { en: 500 ms snapshot, zh: 500 ms 的快照 }
     steps:
       - &begins
-        at: { line: 3, afterMs: 10 }
+        at: { line: snapshot-s1, afterMs: 10 }
         claim: { type: all, conditions: [{ type: state, server: 1, key: x, value: "1" }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: S1 chart:latency
         en: A write takes about 40 ms. S1 now starts a snapshot of its state, with x = 1. Writing it to disk will take 500 ms.
         zh: 一次写入大约需要 40 ms。S1 现在开始为当前状态（x = 1）生成快照，写盘要花 500 ms。
-      - at: { line: 4, afterMs: 15 }
+      - at: { line: b-writes-x-2, afterMs: 15 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: pending }, { type: entry, server: 1, command: x=2 }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: client:b S1 chart:latency
         en: "Nothing was copied at the start: the snapshot shares memory with the live state, as after `fork`. So S1 is free to replicate a new write, x = 2."
         zh: 开始时什么都没有复制：快照与当前状态共享内存，就像 `fork` 之后那样。所以 S1 可以照常复制新的写入 x = 2。
-      - at: { line: 5 }
+      - at: { line: after-b-writes-x-2 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: state, server: 1, key: x, value: "2" }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: client:b S1 chart:latency
         en: "S1 applies x = 2. Only now is something copied: the part of memory that holds x. The live state changes its copy, and the snapshot keeps the original."
         zh: S1 应用 x = 2。直到这时才发生复制，而且只复制 x 所在的那一块内存：当前状态改的是副本，快照保留原件。
-      - at: { line: 8 }
+      - at: { line: s1-has-snapshot }
         claim: { type: all, conditions: [{ type: snapshot, server: 1, index: 2 }, { type: metric, name: latencyMax, atMost: 50 }] }
         highlight: snapshot chart:latency
         en: "The snapshot is on disk, and the entries that it covers are gone. The latency stayed flat: no client noticed."
         zh: 快照已写入磁盘，它覆盖的条目也已删除。延迟曲线始终平稳，客户端毫无察觉。
-      - at: { line: 10 }
+      - at: { line: restart-s1 }
         predict:
           en: x changed to 2 while the snapshot was being written. Which value is in the snapshot?
           zh: 写快照的过程中 x 变成了 2。快照里的 x 是多少？
@@ -49,17 +49,17 @@ runs:
     view: metrics
     steps:
       - *begins
-      - at: { line: 5 }
+      - at: { line: after-b-writes-x-2 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: pending }, { type: not, condition: { type: entry, server: 1, command: x=2 } }] }
         highlight: client:b S1 chart:latency
         en: Without copy-on-write, S1 keeps the snapshot consistent by stopping all other work. Client b sent x = 2 100 ms ago, and it is not even in the log.
         zh: 没有写时复制，S1 只能停下其他所有工作来保证快照一致。客户端 b 在 100 ms 前发出的 x = 2，连日志都还没进。
-      - at: { line: 7 }
+      - at: { line: b-op-ok }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: snapshot, server: 1, index: 2 }] }
         highlight: client:b snapshot chart:latency
         en: The snapshot is done, and S1 works through the requests that queued up. Client b has waited more than 500 ms instead of 40.
         zh: 快照写完，S1 才开始处理积压的请求。客户端 b 等了 500 多 ms，而平时只要 40 ms。
-      - at: { line: 8 }
+      - at: { line: s1-has-snapshot }
         claim: { type: all, conditions: [{ type: metric, name: latencyMax, atLeast: 500 }, { type: state, server: 1, key: x, value: "2" }] }
         highlight: chart:latency
         en: No data is lost, but the chart shows a spike as high as the snapshot is long. It returns with every snapshot, and grows with the state.
@@ -72,22 +72,22 @@ runs:
     view: metrics
     steps:
       - &begins-slowly
-        at: { line: 3, afterMs: 10 }
+        at: { line: snapshot-s1, afterMs: 10 }
         claim: { type: all, conditions: [{ type: state, server: 1, key: x, value: "1" }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: S1 chart:latency
         en: A write takes about 40 ms. S1 now starts a snapshot of its state, with x = 1. Writing it to disk will take 1500 ms.
         zh: 一次写入大约需要 40 ms。S1 现在开始为当前状态（x = 1）生成快照，写盘要花 1500 ms。
-      - at: { line: 4, afterMs: 100 }
+      - at: { line: b-writes-x-2, afterMs: 100 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: client:b S1 chart:latency
         en: The snapshot will outlast the minimum election timeout of 1000 ms. But S1 keeps working, and commits x = 2 as fast as ever.
         zh: 这次快照比最短选举超时（1000 ms）还长。但 S1 照常工作，x = 2 和平时一样很快提交。
-      - at: { line: 6 }
+      - at: { line: after-timeout-s2 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: role, server: 2, role: follower }, { type: not, condition: { type: snapshot, server: 1, index: 1 } }] }
         highlight: S1 S2 chart:latency
         en: "Heartbeats keep flowing too. Even when S2's timer is forced to fire, it finds no support: the others know that the leader is alive."
         zh: 心跳也没有中断。即使强行触发 S2 的选举超时，它也得不到支持，因为其他节点知道 Leader 还活着。
-      - at: { line: 7 }
+      - at: { line: s1-has-snapshot }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: snapshot, server: 1, index: 2 }] }
         highlight: S1 snapshot chart:latency
         en: The snapshot is done, and S1 still leads term 1.
@@ -100,17 +100,17 @@ runs:
     view: metrics
     steps:
       - *begins-slowly
-      - at: { line: 5 }
+      - at: { line: timeout-s2 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: pending }, { type: role, server: 2, role: preCandidate }] }
         highlight: S1 S2 chart:latency
         en: S1 is blocked, and has sent no heartbeat for more than 1000 ms. To the followers that looks like a crash, and S2 times out.
         zh: S1 被阻塞，已经超过 1000 ms 没发心跳。在 Follower 看来这与宕机无异，S2 选举超时。
-      - at: { line: 6 }
+      - at: { line: after-timeout-s2 }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operation, client: b, outcome: pending }] }
         highlight: S2 client:b chart:latency
         en: S2 wins term 2. Client b is still waiting at S1 with its write of x = 2.
         zh: S2 当选任期 2 的 Leader。客户端 b 的 x = 2 还在 S1 那里等着。
-      - at: { line: 7 }
+      - at: { line: s1-has-snapshot }
         claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: operation, client: b, outcome: fail }, { type: snapshot, server: 1, index: 2 }] }
         highlight: S1 client:b chart:latency
         en: S1 finishes the snapshot, learns of term 2 and steps down. After 1.5 s of waiting, the write of client b fails.

@@ -10,12 +10,12 @@ runs:
         en: While S3 is cut off, S1 and S2 store x = 1. They are a majority, so the entry is committed and client a gets OK.
         zh: S3 被隔离期间，S1 和 S2 保存了 x = 1。它们构成多数派，条目提交，客户端 a 得到 OK。
       - &asks
-        at: { line: 6, afterMs: 10 }
+        at: { line: timeout-s3, afterMs: 10 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: role, server: 3, role: candidate }, { type: term, server: 3, term: 2 }, { type: log, server: 3, terms: [1] }] }
         highlight: "RequestVote:S3>S2 S3#1"
         en: S1 crashes, and the partition heals. S3 times out first and starts term 2. Its RequestVote describes its last entry, with `lastLogTerm` = 1 and `lastLogIndex` = 1.
         zh: S1 宕机，分区恢复。S3 最先超时，发起任期 2 的选举。它的 RequestVote 带着自己最后一个条目的信息：`lastLogTerm` = 1，`lastLogIndex` = 1。
-      - at: { line: 7 }
+      - at: { line: after-timeout-s3 }
         predict:
           en: S3 has the higher term, and S2 has not voted in it. Does S2 vote for S3?
           zh: S3 的任期更高，S2 在这个任期也还没投过票。S2 会投给 S3 吗？
@@ -34,7 +34,7 @@ runs:
         highlight: "votes S2#2"
         en: S2 times out and starts term 3. S3 makes the same comparison, finds S2's log more up to date, and votes for it. The new leader has x = 1.
         zh: S2 超时，发起任期 3 的选举。S3 做同样的比较，发现 S2 的日志更新，于是投票给它。新 Leader 持有 x = 1。
-      - at: { line: 11 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: read, client: a, value: "1" }, { type: entry, server: 3, index: 2, command: x=1 }] }
         highlight: "client:a #2"
         en: S2 copies the entry to S3, and client a reads back x = 1. The write has outlived the leader that accepted it.
@@ -52,12 +52,12 @@ runs:
         highlight: "votes #2"
         en: S2 votes without comparing logs, and S3 becomes leader. S3 has never seen x = 1, so it puts its own no-op at index 2.
         zh: S2 不比较日志就投了票，S3 当选 Leader。S3 从没见过 x = 1，于是把自己的 no-op 写在了索引 2 上。
-      - at: { line: 7 }
+      - at: { line: after-timeout-s3 }
         claim: { type: all, conditions: [{ type: log, server: 2, terms: [1, 2] }, { type: durable, server: 1, index: 2 }] }
         highlight: "#2"
         en: In a conflict the leader's log always wins. S2 deletes x = 1, a committed entry, and stores the no-op instead. The only copy left is on the crashed S1.
         zh: 日志冲突时总是以 Leader 为准。S2 删掉了已提交的 x = 1，换成 no-op。仅存的一份副本在已宕机的 S1 上。
-      - at: { line: 11 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: read, client: a }, { type: leader, server: 2 }, { type: state, server: 2, key: x }] }
         highlight: "client:a"
         en: Another election cannot bring the entry back. Client a, which was told OK, reads x and finds no value.

@@ -4,23 +4,23 @@ runs:
   main:
     steps:
       - &sent
-        at: { line: 3, afterMs: 10 }
+        at: { line: a-appends-x, afterMs: 10 }
         claim: { type: all, conditions: [{ type: entry, server: 1, index: 2 }, { type: operation, client: a, outcome: pending }] }
         highlight: client:a S1#2
         en: Client a appends € to x. Unlike setting a value, appending gives a different result if it is executed twice.
         zh: 客户端 a 向 x 追加一个 €。追加和赋值不同，执行两次，结果就不一样。
       - &unanswered
-        at: { line: 4 }
+        at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: state, server: 2, key: x, value: € }, { type: operation, client: a, outcome: unknown }] }
         highlight: client:a S2#2
         en: "The entry is committed, and S2 has applied it: x = €. But S1 crashes before it answers, so the client cannot know that."
         zh: 条目已经提交，S2 也已应用，x = €。但 S1 在响应之前宕机了，客户端无从得知。
-      - at: { line: 6 }
+      - at: { line: a-retries }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: log, server: 2, terms: [ 1, 1, 2, 2 ] }, { type: operation, client: a, outcome: pending }] }
         highlight: S2#2 S2#4
         en: "S2 becomes leader, and the client retries with the same client ID and serial number. S2 appends it like any request: the command is now in the log twice."
         zh: S2 当选，客户端带着相同的客户端 ID 和序列号重试。S2 照常追加，于是同一条命令在日志里出现了两次。
-      - at: { line: 7 }
+      - at: { line: a-op-ok }
         predict:
           en: Entry 4 is about to commit. What will x be?
           zh: 条目 4 即将提交，x 会是什么？
@@ -34,7 +34,7 @@ runs:
         highlight: S2#4 state client:a
         en: Entry 4 commits. The state machine keeps each client's latest serial number and result. It recognizes the duplicate, skips it and returns the saved result.
         zh: 条目 4 提交。状态机记录着每个客户端最新的序列号和结果，它认出这是重复请求，不再执行，直接返回上次的结果。
-      - at: { line: 11 }
+      - at: { line: b-op-ok }
         claim: { type: all, conditions: [{ type: read, client: b, value: € }, { type: agree }, { type: state, server: 1, key: x, value: € }] }
         highlight: client:b state
         en: S1 restarts and replays the log. It builds the same table of serial numbers, so it skips entry 4 too. Client b reads a single €.
@@ -47,17 +47,17 @@ runs:
     steps:
       - *sent
       - *unanswered
-      - at: { line: 6 }
+      - at: { line: a-retries }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: log, server: 2, terms: [ 1, 1, 2, 2 ] }] }
         highlight: S2#2 S2#4
         en: S2 becomes leader, and the client retries. Without client sessions, the retry looks like a new command.
         zh: S2 当选，客户端重试。没有客户端会话，这次重试看起来就是一条新命令。
-      - at: { line: 7 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: state, server: 2, key: x, value: €€ }, { type: operation, client: a, outcome: ok }, { type: violation, invariant: I30 }] }
         highlight: S2#4 state
         en: "Entry 4 commits and is executed again: x = €€. The client gets one OK and has no reason to suspect anything."
         zh: 条目 4 提交后又执行了一遍，x = €€。客户端只收到一次成功，不会察觉任何异常。
-      - at: { line: 11 }
+      - at: { line: b-op-ok }
         claim: { type: all, conditions: [{ type: read, client: b, value: €€ }, { type: agree }] }
         highlight: client:b state
         en: Client b reads €€, and all three servers agree on that wrong value. Had this been a payment, the customer would have paid twice.

@@ -4,13 +4,13 @@ runs:
   main:
     steps:
       - &diverged
-        at: { line: 63 }
+        at: { line: crash-s2 }
         claim: { type: all, conditions: [{ type: entry, server: 1, index: 31, command: lost=30 }, { type: entry, server: 3, index: 31, command: kept=29 }, { type: committed, server: 3, index: 31 }] }
         highlight: "S1#31 S3#31"
         en: While cut off, S1 appended 30 entries in term 1. The others committed 30 different entries in term 2, and then their leader, S2, crashed. The logs agree only at index 1.
         zh: S1 被隔离期间追加了 30 个任期 1 的条目。其余节点提交了另外 30 个任期 2 的条目，随后它们的 Leader S2 宕机。两边的日志只有索引 1 相同。
       - &guess
-        at: { line: 66 }
+        at: { line: heal }
         claim: { type: all, conditions: [{ type: leader, server: 3, term: 3 }, { type: progress, leader: 3, follower: 1, nextIndex: 32 }] }
         highlight: "progress S1#31"
         en: S3 wins term 3, and the network heals. A new leader assumes that every log matches its own, so its `nextIndex` for S1 starts at 32. The right value is 2.
@@ -20,7 +20,7 @@ runs:
         highlight: "AppendEntriesReply:S1>S3 S1#31"
         en: "S3 expects term 2 at index 31. S1 has term 1 there and rejects the request. Its reply adds a hint: the conflicting term, 1, and where that term begins in its log."
         zh: S3 要求索引 31 的任期是 2，S1 那里却是任期 1，于是拒绝。响应里附带了提示：冲突的任期是 1，以及这个任期在它日志中的起始位置。
-      - at: { line: 67 }
+      - at: { line: progress }
         predict:
           en: S3 learns that S1's log has term 1 all the way to index 31. Where should `nextIndex` go?
           zh: S3 得知 S1 的日志直到索引 31 都是任期 1。`nextIndex` 应该退到哪里？
@@ -48,7 +48,7 @@ runs:
     steps:
       - *diverged
       - *guess
-      - at: { line: 67 }
+      - at: { line: progress }
         claim: { type: progress, leader: 3, follower: 1, nextIndex: 31 }
         highlight: "progress S1#30"
         en: S1 rejects the request. Without a hint, S3 knows only that index 31 does not match. It lowers `nextIndex` by one, to 31, and tries index 30.

@@ -4,24 +4,24 @@ runs:
   main:
     steps:
       - &a
-        at: { line: 7, when: { type: log, server: 2, terms: [1, 2] } }
+        at: { line: propose-x-2, when: { type: log, server: 2, terms: [1, 2] } }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 2 }, { type: log, server: 1, terms: [1, 2] }, { type: log, server: 3, terms: [1] }] }
         highlight: "S1#2 S2#2"
         en: (a) Watch index 2. S1 leads term 2 and appends x = 2 there, but reaches only S2. Two copies of five are not enough to commit. As in the paper's figure, leaders add no no-op here.
         zh: (a) 请盯住索引 2。任期 2 的 Leader S1 在这里追加了 x = 2，但只复制给了 S2。两份副本不足以提交。与论文的图一致，这里的 Leader 不写 no-op。
       - &b
-        at: { line: 11 }
+        at: { line: propose-x-3 }
         claim: { type: all, conditions: [{ type: leader, server: 5, term: 3 }, { type: voted, server: 3, candidate: 5 }, { type: voted, server: 4, candidate: 5 }, { type: log, server: 5, terms: [1, 3] }] }
         highlight: "S5#2"
         en: (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, which never saw x = 2. It appends x = 3 at index 2, but is cut off before anyone gets a copy.
         zh: (b) S1 宕机。S3、S4 没见过 x = 2，S5 靠它们的票赢得任期 3。它在索引 2 上追加了 x = 3，但还没复制出去就被隔离了。
       - &c
-        at: { line: 18 }
+        at: { line: s3-has-2-entries }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 4 }, { type: status, server: 5, status: crashed }, { type: log, server: 2, terms: [1, 2] }, { type: log, server: 3, terms: [1, 2] }] }
         highlight: "S1#2 S2#2 S3#2"
         en: (c) S5 crashes. S1 restarts, wins term 4 and copies its old entry to S3. The entry keeps its original term, 2. Now three of the five servers store x = 2.
         zh: (c) S5 宕机。S1 重启后赢得任期 4，把那个旧条目复制给了 S3，条目的任期仍是原来的 2。现在五个节点中有三个保存着 x = 2。
-      - at: { line: 20 }
+      - at: { line: propose-x-4 }
         predict:
           en: A majority stores x = 2. Can it still be overwritten?
           zh: x = 2 已经保存在多数派上。它还可能被覆盖吗？
@@ -35,17 +35,17 @@ runs:
         highlight: "S1#2-3 S5#2"
         en: So S1 does *not* commit x = 2. A leader counts copies only for entries of its own term. S1 now has one, x = 4, but is cut off before it can replicate it.
         zh: 所以 S1 *不提交* x = 2。Leader 只对当前任期的条目按副本数提交。S1 现在有了这样一个条目 x = 4，但还没复制出去就被隔离了。
-      - at: { line: 25, when: { type: leader, server: 5, term: 5 } }
+      - at: { line: timeout-s5, when: { type: leader, server: 5, term: 5 } }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: voted, server: 2, candidate: 5 }, { type: voted, server: 3, candidate: 5 }, { type: log, server: 5, terms: [1, 3] }] }
         highlight: "votes S5#2 S2#2 S3#2"
         en: (d) S1 crashes, and S5 returns and wins term 5. Even S2 and S3 vote for it. Their logs end in term 2 and S5's in term 3, so S5 is more up to date.
         zh: (d) S1 宕机，S5 重启并赢得任期 5。连 S2 和 S3 也投了它：它们的日志以任期 2 结尾，S5 的以任期 3 结尾，S5 的日志更新。
-      - at: { line: 28 }
+      - at: { line: s1-has-3-entries }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 3, 5] }, { type: log, server: 2, terms: [1, 3, 5] }, { type: log, server: 3, terms: [1, 3, 5] }, { type: not, condition: { type: violation } }] }
         highlight: "#2"
         en: S5 overwrites index 2 everywhere, on the restarted S1 too. An entry that a majority stored is gone. No harm is done, because S1 never committed it, applied it or reported success.
         zh: S5 覆盖了所有节点的索引 2，重启后的 S1 也不例外。一个曾保存在多数派上的条目就这样消失了。但这没有危害：S1 从未提交、应用它，也没有报告过成功。
-      - at: { line: 29 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: committed, server: 5, index: 3, term: 5 }, { type: committed, server: 5, index: 2, term: 3 }] }
         highlight: "#2-3"
         en: (e) In the paper's other ending, S1 gets x = 4 onto a majority first. Those logs end in term 4, so S5 cannot win, and x = 2 commits along with x = 4. Here S5 has committed its old x = 3 the same way, along with x = 5.
@@ -64,12 +64,12 @@ runs:
         highlight: "S1#2 state"
         en: Without the rule, S1 counts three copies and commits x = 2. It applies the entry, and any client could now be told that x is 2.
         zh: 去掉这条规则后，S1 数到三份副本就提交了 x = 2，并应用到状态机。此时它已经可以告诉客户端 x 等于 2 了。
-      - at: { line: 25, when: { type: leader, server: 5, term: 5 } }
+      - at: { line: timeout-s5, when: { type: leader, server: 5, term: 5 } }
         claim: { type: all, conditions: [{ type: voted, server: 2, candidate: 5 }, { type: voted, server: 3, candidate: 5 }, { type: violation, invariant: I4 }] }
         highlight: "votes S5#2 S2#2 S3#2"
         en: (d) S1 crashes, and S5 returns and wins term 5. Its log ends in term 3, so even S2 and S3 vote for it. The new leader lacks a committed entry.
         zh: (d) S1 宕机，S5 重启并赢得任期 5。它的日志以任期 3 结尾，所以连 S2、S3 也投了它。新 Leader 缺少一个已提交的条目。
-      - at: { line: 28 }
+      - at: { line: s1-has-3-entries }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 3, 5] }, { type: log, server: 2, terms: [1, 3, 5] }, { type: violation, invariant: I5 }] }
         highlight: "#2"
         en: S5 overwrites index 2 everywhere. Two different commands have now been committed and applied at that index. Anyone who was told that x = 2 succeeded has lost that write.

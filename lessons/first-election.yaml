@@ -3,12 +3,12 @@ keywords: [leader election, RequestVote, candidate, term, election timeout, hear
 runs:
   main:
     steps:
-      - at: { line: 1 }
+      - at: { line: start }
         claim: { type: all, conditions: [{ type: roles, role: follower, atLeast: 5 }, { type: term, server: 5, term: 0 }] }
         highlight: timeouts
         en: Every server starts as a follower and waits to hear from a leader. How long it waits is its *election timeout*, which each draws at random between 150 and 300 ms.
         zh: 所有节点启动时都是 Follower，等着 Leader 的消息。最多等多久由*选举超时*决定，每个节点各自在 150 到 300 ms 之间随机取值。
-      - at: { line: 2, afterMs: 7 }
+      - at: { line: at-1-candidate, afterMs: 7 }
         claim: { type: all, conditions: [{ type: role, server: 5, role: candidate }, { type: term, server: 5, term: 1 }, { type: message, kind: RequestVote, atLeast: 4 }] }
         highlight: S5 RequestVote
         en: S5 times out first and becomes a *candidate*. It starts *term* 1, votes for itself and sends RequestVote to the others. Terms number the elections, and each has at most one winner.
@@ -18,7 +18,7 @@ runs:
         highlight: votes RequestVoteReply
         en: The others move to term 1, vote for S5 and restart their timers. A server has one vote per term, and records it on disk as `votedFor` before it replies.
         zh: 其他节点进入任期 1，投票给 S5，并重置各自的定时器。每个节点在一个任期内只有一票，响应之前要先把 `votedFor` 写入磁盘。
-      - at: { line: 3 }
+      - at: { line: leader-elected }
         predict:
           en: Four replies are on their way. How many must arrive before S5 is the leader?
           zh: 四张选票正在路上。S5 要收到几张才能成为 Leader？

@@ -4,22 +4,22 @@ runs:
   main:
     label: { en: A lagging follower, zh: 落后的 Follower }
     steps:
-      - at: { line: 4, afterMs: 30 }
+      - at: { line: w-writes-x-new, afterMs: 30 }
         claim: { type: all, conditions: [{ type: entry, server: 2, index: 3, command: x=new }, { type: log, server: 3, terms: [ 1, 1 ] }, { type: state, server: 3, key: x, value: old }] }
         highlight: "S3 #3"
         en: S3 is cut off with x = old, while client w writes x = new through S1 and S2. Four clients are about to read at S3.
         zh: S3 被隔开，停留在 x = old；客户端 w 正通过 S1 和 S2 写入 x = new。接下来有四个客户端向 S3 读。
-      - at: { line: 5 }
+      - at: { line: a-reads-x }
         claim: { type: all, conditions: [{ type: read, client: a, value: old }, { type: operation, client: w, outcome: ok, number: 2 }] }
         highlight: client:a S3
         en: 'The write has completed. Client a makes a *local read*: S3 answers "old" at once. It would keep doing so for as long as the partition lasts.'
         zh: 写入已经完成。客户端 a 做*本地读*，S3 立即返回 old。分区持续多久，它就会这样回答多久。
-      - at: { line: 7 }
+      - at: { line: w-reads-x }
         claim: { type: all, conditions: [{ type: read, client: b, value: old }, { type: operation, client: w, outcome: pending }] }
         highlight: client:b client:w
         en: A *session read* is never older than what that client has seen. Client b has seen nothing, so it gets "old". Client w wrote entry 3, which S3 lacks, so w waits.
         zh: "*会话读*不会比该客户端见过的更旧。b 什么都没见过，得到 old；w 写过条目 3，而 S3 还没有，所以 w 要等。"
-      - at: { line: 9 }
+      - at: { line: after-c-reads-x }
         predict:
           en: A new client, c, wants a linearizable read. Can S3 serve it now?
           zh: 新客户端 c 要求线性一致的读，S3 现在能回答吗？
@@ -55,7 +55,7 @@ runs:
         highlight: chart:throughput chart:latency
         en: "Each read waits for a round of heartbeats. It takes about as long as a write: one round trip, 40 ms."
         zh: 每次读都要等一轮心跳，耗时与写入相当，都是一次往返：40 ms。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 228, atMost: 228 }
         highlight: chart:throughput chart:latency
         en: In 2 s the clients complete 228 operations. Every read was linearizable. Compare that count with the other two read modes.
@@ -77,7 +77,7 @@ runs:
         highlight: chart:throughput chart:latency
         en: Most reads return at once. A read waits only if its server has not yet applied what the client has seen, such as its own last write.
         zh: 多数读请求立即返回。只有节点还没应用到客户端见过的位置（比如它刚完成的写入）时，才需要等待。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 791, atMost: 791 }
         highlight: chart:throughput chart:latency
         en: In 2 s the clients complete 791 operations, against 228 with ReadIndex. Reads may be stale, but never go backwards.
@@ -99,7 +99,7 @@ runs:
         highlight: chart:throughput chart:latency
         en: No read waits or causes a message between servers. Only the writes still take a round trip.
         zh: 读请求既不等待，也不产生节点间的消息，只有写入还需要一次往返。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 885, atMost: 885 }
         highlight: chart:throughput chart:latency
         en: In 2 s the clients complete 885 operations, against 791 with session reads. For that small gain, a client may miss even its own write.

@@ -4,7 +4,7 @@ runs:
   main:
     label: { en: 10 ms disk, zh: 10 ms 磁盘 }
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1 }] }
         highlight: durable
         en: S1 leads, and clients send 400 writes a second. Dotted entries are still waiting for the disk. A sync takes 10 ms, and about four new entries arrive in that time.
@@ -31,7 +31,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput matches the load, 400 writes a second. That is four times the number of syncs, and no queue builds up.
         zh: 吞吐量跟上了负载，每秒 400 个写入，是 fsync 次数的四倍，请求没有积压。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 780, atMost: 780 }, { type: operations, outcome: pending, atLeast: 1, atMost: 20 }] }
         view: metrics
         highlight: chart:throughput chart:latency
@@ -43,7 +43,7 @@ runs:
 
   main/off:
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 40 }] }
         highlight: durable
         en: Without group commit, every entry gets its own 10 ms sync. Four entries arrive for each one that is written, so dotted entries pile up in front of the disk.
@@ -54,7 +54,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is stuck at 100 writes a second, one per sync. The other 300 a second join the queue.
         zh: 吞吐量卡在每秒 100 个，一次 fsync 一个。每秒剩下的 300 个只能排队。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 195, atMost: 195 }, { type: operations, outcome: pending, atLeast: 590 }] }
         view: metrics
         highlight: chart:throughput chart:latency
@@ -67,7 +67,7 @@ runs:
   fast-disk:
     view: metrics
     steps:
-      - at: { line: 1, afterMs: 300 }
+      - at: { line: timeout-s1, afterMs: 300 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: operations, outcome: ok, atLeast: 540 }] }
         highlight: chart:latency chart:throughput
         en: "This disk syncs in 1 ms, so it can do 1,000 syncs a second. The load is higher too: 2,000 writes a second."
@@ -77,7 +77,7 @@ runs:
         highlight: chart:syncs chart:batches
         en: "Two entries arrive during each sync, so batches are smaller than on the 10 ms disk. Nobody tunes the batch size: it follows from the load and the disk."
         zh: 每次 fsync 期间到达 2 条日志，批量比 10 ms 磁盘的小。批量大小不用调，它由负载和磁盘速度自然决定。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 3960, atMost: 3960 }
         highlight: chart:throughput chart:latency
         en: "The cluster keeps up: 3,960 writes in two seconds, at about 4 ms each. The faster disk has cut the latency."
@@ -89,7 +89,7 @@ runs:
   fast-disk/off:
     view: metrics
     steps:
-      - at: { line: 1, afterMs: 300 }
+      - at: { line: timeout-s1, afterMs: 300 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 250 }] }
         highlight: chart:latency chart:throughput
         en: The disk syncs in 1 ms, but every entry gets its own sync. Clients send 2,000 writes a second, and the queue is already growing.
@@ -99,7 +99,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput levels off at 1,000 writes a second. A disk ten times as fast has a ceiling ten times as high.
         zh: 吞吐量停在每秒 1000 个。磁盘快了十倍，上限也高了十倍。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 1978, atMost: 1978 }, { type: operations, outcome: pending, atLeast: 1900 }] }
         highlight: chart:throughput chart:latency
         en: Half of the writes are still waiting, and latency has reached about one second, on a disk that needs 1 ms.
@@ -111,7 +111,7 @@ runs:
   slow-disk:
     view: metrics
     steps:
-      - at: { line: 1, afterMs: 500 }
+      - at: { line: timeout-s1, afterMs: 500 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: operations, outcome: ok, atLeast: 100 }] }
         highlight: chart:latency chart:throughput
         en: This disk needs 50 ms for a sync, so it does only 20 a second. Clients still send 400 writes a second.
@@ -121,7 +121,7 @@ runs:
         highlight: chart:syncs chart:batches
         en: A slower sync gives more entries time to arrive. Each sync now covers about 20 of them.
         zh: fsync 越慢，期间攒下的条目就越多。现在每次 fsync 写入约 20 条。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 720, atMost: 720 }
         highlight: chart:throughput chart:latency
         en: "Throughput still matches the load, with 720 writes done. The price is latency: the median is 81 ms, against 19 ms on the 10 ms disk."
@@ -133,7 +133,7 @@ runs:
   slow-disk/off:
     view: metrics
     steps:
-      - at: { line: 1, afterMs: 500 }
+      - at: { line: timeout-s1, afterMs: 500 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 100 }] }
         highlight: chart:latency chart:throughput
         en: Every entry gets its own 50 ms sync. Twenty new entries arrive while one is being written.
@@ -143,7 +143,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is 20 writes a second, a twentieth of the load.
         zh: 吞吐量只有每秒 20 个，是负载的二十分之一。
-      - at: { line: 2 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 36, atMost: 36 }, { type: operations, outcome: pending, atLeast: 700 }] }
         highlight: chart:throughput chart:latency
         en: After two seconds, 36 writes are done and more than 700 are waiting. With group commit, the same disks complete 720.

@@ -4,7 +4,7 @@ runs:
   main:
     steps:
       - &cut
-        at: { line: 2 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: S1
         en: S1 leads term 1 and is cut off from all four followers. Nothing tells it so. Its heartbeats just stop being answered.
@@ -29,7 +29,7 @@ runs:
         highlight: S3
         en: The followers miss the heartbeats and elect S3 in term 2. They would have done so whether or not S1 stepped down.
         zh: Follower 们收不到心跳，选出了任期 2 的 Leader S3。无论 S1 是否退位，这场选举都会发生。
-      - at: { line: 4 }
+      - at: { line: a-writes-x-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: fail }, { type: not, condition: { type: entry, server: 1, command: x=1 } }, { type: leader, server: 3, term: 2 }] }
         highlight: "client:a S1"
         en: Client a sends a write to S1 and is refused at once. It knows that nothing was written, and can try another server straight away.
@@ -46,7 +46,7 @@ runs:
         highlight: S1 S3
         en: The others elect S3 in term 2. Without check-quorum, S1 stays leader of term 1 and keeps sending heartbeats that never arrive.
         zh: 其余节点选出了任期 2 的 Leader S3。没有 Check-Quorum，S1 继续当着任期 1 的 Leader，不停发送永远到不了的心跳。
-      - at: { line: 4 }
+      - at: { line: a-writes-x-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: entry, server: 1, command: x=1 }, { type: not, condition: { type: committed, server: 1, index: 2 } }] }
         highlight: "client:a S1#2"
         en: Client a sends a write to S1, which accepts it. The entry can never reach a majority, so the client waits, although S3 could have served it.

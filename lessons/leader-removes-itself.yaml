@@ -3,12 +3,12 @@ keywords: [remove leader, leader not in configuration, decommission, 移除 Lead
 runs:
   main:
     steps:
-      - at: { line: 3, afterMs: 8 }
+      - at: { line: remove-s1, afterMs: 8 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: config, server: 1, voters: [ 2, 3 ] }] }
         highlight: S1#2
         en: S1 is asked to remove itself. It appends a configuration of only S2 and S3, and uses it at once, but keeps leading. S3 is cut off for the moment.
         zh: S1 收到移除自己的请求。它追加了只含 S2 和 S3 的配置并立即采用，但仍继续担任 Leader。S3 暂时失联。
-      - at: { line: 4 }
+      - at: { line: after-remove-s1 }
         predict:
           en: S2 is about to store the entry, so two servers will have it. Is it then committed?
           zh: S2 即将存下这个条目，届时有两个节点持有它。这算提交了吗？
@@ -22,7 +22,7 @@ runs:
         highlight: "#2 S3"
         en: S1 and S2 store the entry, yet it is not committed. S1 no longer counts itself, and a majority of S2 and S3 means both.
         zh: S1 和 S2 都存有这个条目，它却没有提交。S1 不再把自己计入多数派，而 S2、S3 的多数派就是它们两个。
-      - at: { line: 6 }
+      - at: { line: s1-is-follower }
         claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: committed, server: 1, index: 2 }, { type: entry, server: 3, index: 2 }] }
         highlight: "S1 #2"
         en: "The partition heals, S3 stores the entry, and it commits. Only now does S1 step down: S2 and S3 can carry on without it."

@@ -4,22 +4,22 @@ runs:
   main:
     view: diagram
     steps:
-      - at: { line: 2, afterMs: 10 }
+      - at: { line: a-writes-x-1, afterMs: 10 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: operation, client: a, outcome: pending }, { type: message, kind: AppendEntries, from: 1, to: 2 }] }
         highlight: AppendEntries
         en: S1 is the leader, and every message takes 20 ms. Client a writes x = 1. S1 needs nobody's permission to choose an index, so it sends the entry straight away.
         zh: S1 是 Leader，每条消息耗时 20 ms。客户端 a 写入 x = 1。条目放在哪个索引由 S1 说了算，所以它直接发出条目。
-      - at: { line: 4 }
+      - at: { line: after-a-writes-x-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: committed, server: 1, index: 2 }] }
         highlight: "#2 client:a"
         en: "The replies are back, and x = 1 is committed. With a leader in place, a write costs one round trip: 40 ms."
         zh: 响应返回，x = 1 提交。有 Leader 时，一次写入只需一次往返，即 40 ms。
-      - at: { line: 6, afterMs: 10 }
+      - at: { line: timeout-s2, afterMs: 10 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: role, server: 2, role: candidate }, { type: message, kind: RequestVote, from: 2, to: 3 }] }
         highlight: RequestVote
         en: S1 has crashed, so nobody has the right to append. S2 must first win that right from a majority. This is round one, like the prepare phase of Paxos.
         zh: S1 宕机后，谁都无权追加条目。S2 必须先从多数派那里争得这个权利。这是第一轮，相当于 Paxos 的 Prepare 阶段。
-      - at: { line: 8, afterMs: 10 }
+      - at: { line: b-writes-x-2, afterMs: 10 }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: not, condition: { type: committed, server: 2, index: 3 } }, { type: message, kind: AppendEntries, from: 2, to: 3 }] }
         highlight: "AppendEntries S2#3"
         en: After 40 ms S2 has the votes, but has committed nothing. Round two replicates its first entry, a no-op, like the accept phase of Paxos. Client b's x = 2 queues behind it.

@@ -5,24 +5,24 @@ runs:
     label: { en: Safe margin, zh: 余量充足 }
     steps:
       - &isolated
-        at: { line: 5 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: state, server: 3, key: x, value: old }] }
         highlight: S1
         en: A majority has just answered S1's heartbeat. They will elect nobody else for 1000 ms, the minimum election timeout. That promise is S1's *lease*. Then a partition isolates S1.
         zh: 多数派刚响应了 S1 的心跳，在最短选举超时（1000 ms）内不会再选别人。这个承诺就是 S1 的*租约*（lease）。随后 S1 被网络分区隔开。
       - &answered
-        at: { line: 7 }
+        at: { line: after-a-reads-x }
         claim: { type: all, conditions: [{ type: read, client: a, value: old }, { type: leader, server: 1, term: 1 }] }
         highlight: client:a S1
         en: 'Client a reads x. The lease is valid, so S1 answers "old" at once, with no messages. The answer is correct: no other leader can exist yet.'
         zh: 客户端 a 读 x。租约有效，S1 不发任何消息，直接返回 old。结果是对的：此时不可能有别的 Leader。
       - &replaced
-        at: { line: 9 }
+        at: { line: w-writes-x-new }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 2 }, { type: operation, client: w, outcome: pending }] }
         highlight: S1 S2
         en: 1000 ms have passed, S2 wins term 2, and client w writes x = new. But S1's clock runs 20% slow. By that clock, only about 860 ms have passed since the heartbeat.
         zh: 1000 ms 过去，S2 当选任期 2 的 Leader，客户端 w 写入 x = new。但 S1 的时钟慢了 20%，在它看来，那次心跳之后才过了约 860 ms。
-      - at: { line: 11 }
+      - at: { line: after-b-reads-x }
         predict:
           en: S2 is about to commit x = new. What keeps S1 from answering "old" after that?
           zh: S2 即将提交 x = new。此后靠什么阻止 S1 返回 old？
@@ -36,7 +36,7 @@ runs:
         highlight: client:b S1
         en: The write completes, and client b asks S1. S1 had shortened its lease to allow for 25% drift, so the lease has expired. S1 falls back to a round of heartbeats, and b waits.
         zh: 写入完成后，客户端 b 向 S1 读 x。S1 按 25% 的漂移上限缩短了租约，此时租约已过期。它只能改发一轮心跳来确认，b 继续等待。
-      - at: { line: 12 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: fail }, { type: role, server: 1, role: follower }, { type: not, condition: { type: violation } }] }
         highlight: client:b S1
         en: No heartbeat gets through, so S1 steps down and the read fails. Client b can retry at S2. Nobody has read a stale value.
@@ -50,12 +50,12 @@ runs:
       - *isolated
       - *answered
       - *replaced
-      - at: { line: 11 }
+      - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: operation, client: w, outcome: ok, number: 2 }, { type: read, client: b, value: old }, { type: violation, invariant: I29 }] }
         highlight: client:b S1
         en: This time S1 allows for only 1% drift, so it believes that its lease is still valid. Client b gets *old*, although the write of "new" has completed.
         zh: 这次 S1 只预留了 1% 的漂移余量，以为租约仍然有效。写入 new 已经完成，客户端 b 却读到了 *old*。
-      - at: { line: 12 }
+      - at: { line: end }
         view: history
         claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: read, client: b, value: old }, { type: violation, invariant: I29 }] }
         highlight: client:b
@@ -67,22 +67,22 @@ runs:
 
   no-lease:
     steps:
-      - at: { line: 5 }
+      - at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: state, server: 3, key: x, value: old }] }
         highlight: S1
         en: Leases are off. S1 has the same slow clock, and a partition isolates it just after a round of heartbeats.
         zh: 这次不启用租约。S1 的时钟同样偏慢，一轮心跳刚结束，它就被网络分区隔开。
-      - at: { line: 7 }
+      - at: { line: after-a-reads-x }
         claim: { type: operation, client: a, outcome: pending }
         highlight: client:a S1
         en: Client a reads x. A lease would have answered at once. Without one, S1 must first hear from a majority, so a waits.
         zh: 客户端 a 读 x。有租约时可以立即返回；没有租约，S1 必须先得到多数派的响应，a 只能等待。
-      - at: { line: 11 }
+      - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operation, client: w, outcome: ok, number: 2 }, { type: operation, client: b, outcome: pending }] }
         highlight: client:b S2
         en: S2 wins term 2 and commits x = new. Client b asks S1 and waits too. What the clock of S1 says makes no difference.
         zh: S2 当选任期 2 的 Leader 并提交了 x = new。客户端 b 向 S1 读，同样要等。S1 的时钟快慢与结果无关。
-      - at: { line: 12 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: fail }, { type: operation, client: b, outcome: fail }, { type: not, condition: { type: violation } }] }
         highlight: client:a client:b
         en: S1 steps down and both reads fail. A slow clock can delay the error, but it cannot cause a stale answer.

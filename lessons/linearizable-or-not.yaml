@@ -6,12 +6,12 @@ runs:
     label: { en: Four concurrent operations, zh: 四个并发操作 }
     steps:
       - &first-write
-        at: { line: 3 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: "1" }, { type: operation, client: w, outcome: ok }] }
         highlight: client:w S3
         en: "The history shows each operation as a bar from its call to its answer. So far there is one: w wrote x = 1. S3 is now cut off and keeps that value."
         zh: 历史图把每个操作画成一条从调用到返回的横条。目前只有一个：w 写入了 x = 1。S3 此刻被隔开，停留在这个值上。
-      - at: { line: 7, afterMs: 10 }
+      - at: { line: d-writes-x-3, afterMs: 10 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: operation, client: b, outcome: pending }, { type: operation, client: c, outcome: pending }, { type: operation, client: d, outcome: pending }] }
         highlight: client:a client:d
         en: "Four operations overlap: a writes 2, b and c read, and d writes 3. Each must appear to take effect at one instant within its bar, its *linearization point*."
@@ -44,7 +44,7 @@ runs:
     view: history
     steps:
       - *first-write
-      - at: { line: 5 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: state, server: 3, key: x, value: "1" }] }
         highlight: client:a
         en: Client a writes x = 2 and gets OK. Its bar has ended, so the write has taken effect by now.
@@ -62,7 +62,7 @@ runs:
     view: history
     steps:
       - *first-write
-      - at: { line: 5, afterMs: 20 }
+      - at: { line: b-reads-x, afterMs: 20 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: operation, client: b, outcome: pending }] }
         highlight: client:a client:b
         en: Client a writes x = 2. At the same time, b sends a local read to S3, so the two bars overlap.

@@ -3,17 +3,17 @@ keywords: [network blip, GC pause, zombie leader, stale leader, deposed leader, 
 runs:
   main:
     steps:
-      - at: { line: 3 }
+      - at: { line: partition }
         claim: { type: all, conditions: [{ type: status, server: 1, status: paused }, { type: term, server: 2, term: 1 }, { type: role, server: 2, role: follower }] }
         highlight: S1
         en: S1 leads term 1. It freezes and drops off the network. Its clock stops too, so it will not even know that time has passed.
         zh: 任期 1 的 Leader S1 突然停顿，并与网络断开。它的时钟也停了，所以连时间过去了多久都不知道。
-      - at: { line: 6 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operation, client: a, outcome: ok }, { type: committed, server: 2, index: 3 }] }
         highlight: "S2 S2#3"
         en: S2 and S3 cannot tell this from a crash. They elect S2 in term 2 and commit x = new for client a.
         zh: 在 S2、S3 看来，这与宕机没有区别。它们选出任期 2 的 Leader S2，并为客户端 a 提交了 x = new。
-      - at: { line: 9, afterMs: 8 }
+      - at: { line: b-writes-x-old, afterMs: 8 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 2 }, { type: entry, server: 1, command: x=old }, { type: operation, client: b, outcome: pending }] }
         highlight: "S1#2 AppendEntries:S1>S3"
         en: S1 comes back and carries on as leader of term 1. It accepts x = old from client b and sends the entry to S2 and S3.

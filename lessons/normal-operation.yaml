@@ -3,22 +3,22 @@ keywords: [log replication, AppendEntries, commit, commitIndex, apply, state mac
 runs:
   main:
     steps:
-      - at: { line: 2 }
+      - at: { line: set-latency-s1-s3 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: roles, role: follower, atLeast: 2 }, { type: log, server: 3, terms: [1] }] }
         highlight: "S1 #1"
         en: S1 is the leader, and S2 and S3 are its *followers*. Each log has one *entry* so far, a no-op. That is an empty entry, which every new leader starts with.
         zh: S1 是 Leader，S2 和 S3 是它的 *Follower*。每份日志目前只有一个*条目*：no-op，即每个新 Leader 上任时写入的空条目。
-      - at: { line: 3, afterMs: 10 }
+      - at: { line: a-writes-x-1, afterMs: 10 }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1] }, { type: message, kind: AppendEntries, atLeast: 2 }, { type: operation, client: a, outcome: pending }] }
         highlight: "client:a S1#2 AppendEntries"
         en: Client a asks the leader to set x = 1. S1 appends the command to its log at *index* 2 and sends it to both followers in an AppendEntries message. The client waits.
         zh: 客户端 a 请求 Leader 写入 x = 1。S1 把命令追加到日志的*索引* 2 处，再通过 AppendEntries 消息发给两个 Follower。客户端继续等待。
-      - at: { line: 4, afterMs: 10 }
+      - at: { line: s2-stores-x-1, afterMs: 10 }
         claim: { type: all, conditions: [{ type: durable, server: 2, index: 2 }, { type: log, server: 3, terms: [1] }, { type: message, kind: AppendEntriesReply, from: 2 }] }
         highlight: "S2#2 AppendEntriesReply:S2>S1"
         en: S2 writes the entry to its disk and replies. The entry is drawn dashed because it is not final yet. The link to S3 is slow, so its copy is still on the way.
         zh: S2 把条目写入磁盘，然后响应。条目画成虚线，表示还没有最终确定。通往 S3 的链路较慢，发给它的那份还在路上。
-      - at: { line: 5 }
+      - at: { line: s1-commits-2 }
         predict:
           en: S2's reply is about to arrive, but S3 does not have the entry. May S1 answer the client?
           zh: S2 的响应马上就到，但 S3 还没收到这个条目。S1 可以答复客户端吗？
@@ -37,7 +37,7 @@ runs:
         highlight: "AppendEntries:S1>S2 commit"
         en: The followers do not know that yet. Every AppendEntries carries the leader's `commitIndex`, the index of its last committed entry. These new ones say 2.
         zh: Follower 还不知道条目已经提交。每条 AppendEntries 都带着 Leader 的 `commitIndex`，即最后一个已提交条目的索引。刚发出的这一轮带的是 2。
-      - at: { line: 6 }
+      - at: { line: s2-applies-x-1 }
         claim: { type: all, conditions: [{ type: agree }, { type: state, server: 2, key: x, value: "1" }, { type: state, server: 3, key: x, value: "1" }] }
         highlight: "#2 state"
         en: Both followers learn of the commit and apply the entry too. Every server runs the same commands in the same order, so all three have x = 1.

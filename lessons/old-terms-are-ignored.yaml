@@ -4,17 +4,17 @@ runs:
   main:
     steps:
       - &cut
-        at: { line: 5 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: entry, server: 1, command: x=old }, { type: message, kind: AppendEntries, from: 1, to: 3 }] }
         highlight: "S1#2 AppendEntries:S1>S3"
         en: S1 leads term 1 and appends x = old, but is cut off. One AppendEntries, to S3, is held up in the network. S1's clock is slow, so it will not notice soon that it is alone.
         zh: 任期 1 的 Leader S1 追加了 x = old，随即被隔离。发给 S3 的那条 AppendEntries 滞留在网络中。S1 的时钟偏慢，短时间内察觉不到自己已失联。
-      - at: { line: 7, when: { type: entry, server: 3, command: x=new } }
+      - at: { line: b-writes-x-new, when: { type: entry, server: 3, command: x=new } }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: leader, server: 1, term: 1 }, { type: message, kind: AppendEntries, from: 1, to: 3 }] }
         highlight: "S3#2-3 AppendEntries:S1>S3"
         en: The others elect S2 in term 2, and client b writes x = new. S3 now has S2's entries at indexes 2 and 3. The old message is about to arrive.
         zh: 其余节点选出了任期 2 的 Leader S2，客户端 b 写入 x = new。S3 的索引 2、3 上现在是 S2 的条目。那条旧消息就要到了。
-      - at: { line: 8 }
+      - at: { line: deliver-append-entries-to-s3 }
         predict:
           en: The old AppendEntries wants x = old at index 2, and its previous entry matches. What does S3 do?
           zh: 旧的 AppendEntries 要把 x = old 写到索引 2，而且它的前一个条目能对上。S3 会怎么做？
@@ -29,7 +29,7 @@ runs:
         en: S3 is in term 2 and the message is from term 1, so S3 rejects it. Otherwise a former leader could overwrite x = new, which is committed.
         zh: S3 在任期 2，消息来自任期 1，所以被拒绝。否则，前任 Leader 就能覆盖已提交的 x = new。
       - &healed
-        at: { line: 9 }
+        at: { line: heal }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 2 }] }
         highlight: S1 S2
         en: The network heals. S1 still believes that it leads term 1. The next message that it receives will carry term 2.
@@ -46,7 +46,7 @@ runs:
   main/off:
     steps:
       - *cut
-      - at: { line: 8 }
+      - at: { line: deliver-append-entries-to-s3 }
         claim: { type: all, conditions: [{ type: log, server: 3, terms: [1, 2, 2] }, { type: operation, client: b, outcome: ok }, { type: violation, invariant: I22 }] }
         highlight: "S3#2-3"
         en: S2 leads term 2 and commits x = new, and S3 rejects the late message. But servers now adopt a higher term without resetting their role, so followers briefly took S1 for the leader of term 2.

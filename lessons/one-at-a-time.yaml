@@ -3,17 +3,17 @@ keywords: [single-server change, one at a time, AddServer, RemoveServer, add a s
 runs:
   main:
     steps:
-      - at: { line: 2, when: { type: committed, server: 4, index: 2 } }
+      - at: { line: add-learner-s4, when: { type: committed, server: 4, index: 2 } }
         claim: { type: all, conditions: [{ type: config, server: 1, voters: [1, 2, 3] }, { type: leader, server: 1, term: 1 }] }
         highlight: "S4 #2"
         en: S1, S2 and S3 are the voters. S4 has joined as a learner and has the whole log. The next step is to make it a voter, with no joint phase.
         zh: 投票成员是 S1、S2、S3。S4 已作为 Learner 加入并追上了日志。下一步不经过联合共识，直接让它成为投票成员。
-      - at: { line: 3 }
+      - at: { line: add-voter-s4 }
         claim: { type: all, conditions: [{ type: config, server: 1, voters: [1, 2, 3, 4] }, { type: config, server: 2, voters: [1, 2, 3] }, { type: not, condition: { type: committed, server: 1, index: 3 } }] }
         highlight: "S1#3"
         en: S1 appends the new configuration and uses it at once. For S1, a majority is now three of four. For the others it is still two of three.
         zh: S1 追加新配置并立即启用。对 S1 来说，多数派现在是四个中的三个；对其他节点来说，仍是三个中的两个。
-      - at: { line: 4, afterMs: 8 }
+      - at: { line: remove-s2, afterMs: 8 }
         predict:
           en: Could an old majority and a new majority have no server in common?
           zh: 旧配置的多数派和新配置的多数派，可能没有交集吗？
@@ -32,12 +32,12 @@ runs:
         highlight: "#3"
         en: Three of the four have acknowledged the entry, so it commits. The old configuration can no longer elect a leader, and the next change may begin.
         zh: 四个节点中已有三个确认，条目提交。旧配置再也选不出 Leader，下一次变更可以开始了。
-      - at: { line: 6, afterMs: 8 }
+      - at: { line: remove-s2-again, afterMs: 8 }
         claim: { type: all, conditions: [{ type: config, server: 1, voters: [1, 3, 4] }, { type: config, server: 3, voters: [1, 2, 3, 4] }] }
         highlight: "S2 S1#5"
         en: "After a write, S1 is asked again to remove S2, and now accepts. The same arithmetic applies: three of the old four and two of the new three must overlap."
         zh: 一次写入之后，S1 再次收到移除 S2 的请求，这回接受了。道理相同：旧的四个中取三个，新的三个中取两个，必有交集。
-      - at: { line: 8, when: { type: operation, client: a, outcome: ok } }
+      - at: { line: a-writes-x-2, when: { type: operation, client: a, outcome: ok } }
         claim: { type: all, conditions: [{ type: committed, server: 1, index: 6 }, { type: config, server: 3, voters: [1, 3, 4] }, { type: not, condition: { type: entry, server: 2, command: x=2 } }] }
         highlight: "#6 client:a"
         en: S2 is disconnected, and writes commit among S1, S3 and S4. Two single changes have replaced a server while the cluster kept running.

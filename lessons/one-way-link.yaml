@@ -5,7 +5,7 @@ runs:
     label: { en: Leader hears nobody, zh: Leader 收不到消息 }
     steps:
       - &cut
-        at: { line: 5, when: { type: message, kind: AppendEntries, from: 1 }, afterMs: 4 }
+        at: { line: cut-s5-s1, when: { type: message, kind: AppendEntries, from: 1 }, afterMs: 4 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: S1 AppendEntries
         en: Every link into S1 fails, but the links out of it still work. Its heartbeats reach the followers, and their replies are lost.
@@ -29,7 +29,7 @@ runs:
         highlight: S4
         en: Now the followers can time out. The four of them can talk to each other, and they elect S4 in term 2.
         zh: 这下 Follower 才有机会超时。它们四个彼此连通，选出了任期 2 的 Leader S4。
-      - at: { line: 7, when: { type: operation, client: a, outcome: ok } }
+      - at: { line: a-writes-x-1, when: { type: operation, client: a, outcome: ok } }
         claim: { type: all, conditions: [{ type: committed, server: 4, index: 3 }, { type: term, server: 1, term: 1 }] }
         highlight: "client:a #3"
         en: Client a's write commits without S1. S1 can still send, but its PreVote requests get no answers, so it never raises its term and disturbs nobody.
@@ -41,12 +41,12 @@ runs:
   main/off:
     steps:
       - *cut
-      - at: { line: 6 }
+      - at: { line: after-cut-s5-s1 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: timeouts S1
         en: Three seconds later, nothing has changed. Without check-quorum S1 stays leader, and each heartbeat resets the followers' election timers.
         zh: 三秒过去，毫无变化。没有 Check-Quorum，S1 一直是 Leader，它的每次心跳都会重置 Follower 的选举定时器。
-      - at: { line: 8 }
+      - at: { line: after-a-writes-x-1 }
         claim: { type: all, conditions: [{ type: entry, server: 2, index: 2, command: x=1 }, { type: entry, server: 3, index: 2, command: x=1 }, { type: entry, server: 4, index: 2, command: x=1 }, { type: entry, server: 5, index: 2, command: x=1 }, { type: not, condition: { type: committed, server: 1, index: 2 } }, { type: operation, client: a, outcome: pending }] }
         highlight: "#2 client:a"
         en: Client a writes x = 1, and all five servers store it. But S1 receives no acknowledgments, so it cannot commit the entry.
@@ -63,7 +63,7 @@ runs:
   flapping-link:
     steps:
       - &flap
-        at: { line: 2 }
+        at: { line: cut-s1-s5 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: role, server: 5, role: follower }] }
         highlight: S1-S5
         en: This time only the direction from S1 to S5 fails, on and off, for 600 ms at a time. S5 misses heartbeats that everyone else receives.
@@ -73,12 +73,12 @@ runs:
         highlight: S5 PreVoteReply
         en: S5 times out and sends PreVote. The others have just heard from the leader, so they say no. S5 stays in term 1.
         zh: S5 超时后发出 PreVote。其他节点刚收到过 Leader 的心跳，都不同意。S5 的任期仍是 1。
-      - at: { line: 3, when: { type: role, server: 5, role: follower } }
+      - at: { line: reconnect-s1-s5, when: { type: role, server: 5, role: follower } }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: term, server: 5, term: 1 }] }
         highlight: S1-S5
         en: The link comes back. S5 receives a heartbeat and follows S1 again, as if nothing had happened.
         zh: 链路恢复。S5 收到心跳，重新跟随 S1，就像什么都没发生过。
-      - at: { line: 5, when: { type: role, server: 5, role: follower } }
+      - at: { line: reconnect-s1-s5-again, when: { type: role, server: 5, role: follower } }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: term, server: 5, term: 1 }] }
         highlight: S1
         en: The link fails and recovers again, and S1 still leads term 1. The bad link affects only S5.
@@ -90,7 +90,7 @@ runs:
   flapping-link/off:
     steps:
       - *flap
-      - at: { line: 3 }
+      - at: { line: reconnect-s1-s5 }
         claim: { type: all, conditions: [{ type: term, server: 5, term: 3 }, { type: leader, server: 1, term: 1 }] }
         highlight: S5
         en: Without pre-vote, S5 has started two real elections and is in term 3. The others ignored its requests because they can hear S1. Now the link comes back.

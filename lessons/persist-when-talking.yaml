@@ -4,7 +4,7 @@ runs:
   main:
     steps:
       - &candidate
-        at: { line: 1, when: { type: role, server: 1, role: candidate }, afterMs: 0.5 }
+        at: { line: timeout-s1, when: { type: role, server: 1, role: candidate }, afterMs: 0.5 }
         claim: { type: all, conditions: [{ type: voted, server: 1, candidate: 1 }, { type: unsynced, server: 1 }, { type: message, kind: RequestVote, atLeast: 0, atMost: 0 }] }
         highlight: S1 votes
         en: S1 becomes a candidate, which changes both `currentTerm` and `votedFor`. One sync saves both. No RequestVote leaves until that sync is done.
@@ -34,7 +34,7 @@ runs:
         highlight: durable AppendEntriesReply
         en: "Each follower needed two syncs: one for the first entry, and one for the 15 that arrived while the disk was busy. Only now are those 15 acknowledged."
         zh: 每个 Follower 只做了两次 fsync：一次写第一条，一次写磁盘忙碌期间到达的另外 15 条。直到这时，这 15 条的确认才发出。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 864, atMost: 864 }, { type: metric, name: syncs, atLeast: 330, atMost: 330 }, { type: not, condition: { type: violation } }] }
         view: metrics
         highlight: chart:batches chart:syncs
@@ -58,7 +58,7 @@ runs:
         highlight: "durable #17"
         en: The last of the 16 clients gets its answer after 18 ms. With shared syncs it takes 4 ms.
         zh: 16 个客户端中的最后一个等了 18 ms 才收到响应，而合并 fsync 时只要 4 ms。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: ok, atLeast: 864, atMost: 864 }, { type: metric, name: syncs, atLeast: 2598, atMost: 2598 }] }
         view: metrics
         highlight: chart:batches chart:syncs

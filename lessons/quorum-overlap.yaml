@@ -3,7 +3,7 @@ keywords: [quorum, majority, quorum intersection, overlap, pigeonhole, 多数派
 runs:
   main:
     steps:
-      - at: { line: 2 }
+      - at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: committed, server: 5, index: 1 }] }
         highlight: S1 S2 S3
         en: A network fault, a *partition*, cuts S4 and S5 off. The leader, S1, still reaches S2 and S3. Any three of the five are a majority, also called a *quorum*.
@@ -13,12 +13,12 @@ runs:
         highlight: "client:a S1#2 S2#2 S3#2"
         en: S1 commits x = 1 with copies on S1, S2 and S3, and client a gets OK. S4 and S5 know nothing of it.
         zh: x = 1 保存到 S1、S2、S3 之后，S1 将它提交，客户端 a 得到 OK。S4 和 S5 对此一无所知。
-      - at: { line: 6 }
+      - at: { line: partition-again }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: not, condition: { type: leader } }] }
         highlight: S3 S4 S5
         en: Now the worst case. S1 crashes, and the partition shifts so that S2 is cut off instead. The only majority left is S3, S4 and S5.
         zh: 现在考虑最坏情况：S1 宕机，分区也变了，被隔开的换成了 S2。剩下唯一的多数派是 S3、S4、S5。
-      - at: { line: 8 }
+      - at: { line: after-timeout-s4 }
         predict:
           en: S4 times out first. Can the servers that never saw x = 1 elect a leader by themselves?
           zh: S4 最先超时。没见过 x = 1 的那些节点，能自己选出 Leader 吗？
@@ -37,7 +37,7 @@ runs:
         highlight: quorums S3
         en: S3 runs next and wins. S1, S2 and S3 committed the entry; S3, S4 and S5 elected the leader. Two groups of three among five servers *must* share a member.
         zh: 接着 S3 发起选举并当选。提交条目的是 S1、S2、S3，选出 Leader 的是 S3、S4、S5。从五个节点里取两组三个，*必然*有交集。
-      - at: { line: 10 }
+      - at: { line: s3-leads }
         claim: { type: all, conditions: [{ type: state, server: 4, key: x, value: "1" }, { type: state, server: 5, key: x, value: "1" }] }
         highlight: "S3#2 S4#2 S5#2"
         en: S3 copies x = 1 to S4 and S5. One shared server was enough to carry the write from the old majority to the new one.

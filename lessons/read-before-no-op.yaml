@@ -3,17 +3,17 @@ keywords: [read after election, new leader read, pending read, 新 Leader 读, �
 runs:
   main:
     steps:
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 2, command: x=1 }, { type: state, server: 2, key: x }] }
         highlight: client:a S2#2
         en: S1 commits x = 1, tells client a, and crashes. S2 and S3 store the entry, but have not heard that it is committed, so they have not applied it.
         zh: S1 提交 x = 1 并答复客户端 a 后宕机。S2 和 S3 存有这个条目，但还不知道它已提交，所以没有应用。
-      - at: { line: 5 }
+      - at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: log, server: 2, terms: [ 1, 1, 2 ] }, { type: not, condition: { type: committed, server: 2, index: 2 } }] }
         highlight: S2#2-3 commit
         en: S2 wins term 2 and appends a no-op, which a brief partition holds up. Its `commitIndex` is still 1, and its state has no x.
         zh: S2 当选任期 2 的 Leader 并追加 no-op，但短暂的网络分区耽误了复制。它的 `commitIndex` 仍是 1，状态机里还没有 x。
-      - at: { line: 6, afterMs: 150 }
+      - at: { line: b-reads-x, afterMs: 150 }
         predict:
           en: A client reads x. Suppose that a majority confirms S2 as leader. Is that enough to answer?
           zh: 有客户端来读 x。假设多数派确认了 S2 是 Leader，这样就可以回答了吗？
@@ -38,17 +38,17 @@ runs:
 
   main/off:
     steps:
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 1, command: x=1 }, { type: state, server: 2, key: x }] }
         highlight: client:a S2#1
         en: Leaders append no no-op here, so x = 1 is entry 1. S1 commits it, tells client a, and crashes before the followers learn that.
         zh: 这次 Leader 不追加 no-op，x = 1 是条目 1。S1 提交并答复客户端 a 后宕机，Follower 还不知道它已提交。
-      - at: { line: 6 }
+      - at: { line: b-reads-x }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operation, client: b, outcome: fail }, { type: not, condition: { type: committed, server: 2, index: 1 } }] }
         highlight: client:b S2 commit
         en: S2 wins term 2, with `commitIndex` 0. Client b reads x. Answering "not set" would miss a completed write, so S2 refuses.
         zh: S2 当选任期 2 的 Leader，`commitIndex` 为 0。客户端 b 读 x。回答“不存在”会漏掉已完成的写入，S2 只能拒绝。
-      - at: { line: 10 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: c, outcome: fail }, { type: not, condition: { type: committed, server: 2, index: 1 } }, { type: entry, server: 3, index: 1, command: x=1 }] }
         highlight: "client:c #1"
         en: The network is healthy again, but S2 has no entry of its own term to commit. Client c is refused too. Reads stay unavailable until somebody writes.

@@ -10,22 +10,22 @@ runs:
         highlight: "S1 #2"
         en: S1 leads, and x = 1 is committed at index 2. A message between servers takes 20 ms.
         zh: S1 是 Leader，x = 1 已在索引 2 提交。节点之间的消息单程需要 20 ms。
-      - at: { line: 4, afterMs: 8 }
+      - at: { line: a-reads-x, afterMs: 8 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: message, kind: AppendEntries, from: 1, to: 2 }, { type: committed, server: 1, index: 2 }] }
         highlight: client:a AppendEntries commit
         en: Client a reads x. S1 notes its `commitIndex`, 2, as the *read index*. Then it sends heartbeats to check that it is still the leader.
         zh: 客户端 a 读 x。S1 先记下当前的 `commitIndex`（2）作为 *read index*，再发一轮心跳，确认自己仍是 Leader。
-      - at: { line: 6 }
+      - at: { line: after-a-reads-x }
         claim: { type: all, conditions: [{ type: read, client: a, value: "1" }, { type: log, server: 1, terms: [ 1, 1 ] }] }
         highlight: client:a S1
         en: A majority has replied, so no newer leader existed when the read arrived. S1 has applied index 2, so it answers 1. That took 40 ms and no log entry.
         zh: 多数派已响应，说明读请求到达时还没有更新的 Leader。S1 已应用到索引 2，于是返回 1。全程 40 ms，没有写日志。
-      - at: { line: 9 }
+      - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: read, client: b, value: "1" }, { type: role, server: 3, role: follower }] }
         highlight: client:b S3
         en: Client b reads at follower S3. S3 asks S1 for a read index, waits until it has applied that index, and answers. That takes two round trips.
         zh: 客户端 b 向 Follower S3 读。S3 先向 S1 要一个 read index，等自己应用到该位置再回答，一共两次往返。
-      - at: { line: 12 }
+      - at: { line: after-c-reads-x }
         predict:
           en: S3 is about to be cut off. Can S1 still serve reads?
           zh: S3 即将失联，S1 还能处理读请求吗？
@@ -39,7 +39,7 @@ runs:
         highlight: client:c S1 S2
         en: S3 is partitioned away, and client c still gets its answer from S1. With S2's reply, S1 has a majority.
         zh: S3 被隔开，客户端 c 仍从 S1 读到了结果：S1 加上 S2 就是多数派。
-      - at: { line: 15 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: d, outcome: fail }, { type: role, server: 1, role: follower }] }
         highlight: client:d S1
         en: Now S1 reaches nobody. It cannot confirm its leadership, so it steps down, and the read of client d fails rather than risk a stale value.
@@ -51,12 +51,12 @@ runs:
   lease:
     steps:
       - *written
-      - at: { line: 5 }
+      - at: { line: after-a-reads-x }
         claim: { type: read, client: a, value: "1" }
         highlight: client:a S1
         en: Client a gets 1 at once, instead of after 40 ms. A majority answered a recent heartbeat, so S1 holds a lease and skips the round.
         zh: 客户端 a 立即读到 1，不必等 40 ms。多数派刚响应过心跳，S1 持有租约，省掉了这一轮确认。
-      - at: { line: 8 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: fail }, { type: role, server: 1, role: follower }] }
         highlight: client:b S1
         en: After 1.5 s behind a partition, the lease has expired and S1 has stepped down. It refuses the read of client b.
@@ -68,12 +68,12 @@ runs:
   local:
     steps:
       - *written
-      - at: { line: 5 }
+      - at: { line: after-a-reads-x }
         claim: { type: read, client: a, value: "1" }
         highlight: client:a S1
         en: Client a asks for a local read. S1 checks nothing and returns 1 from its own state at once.
         zh: 客户端 a 发起本地读。S1 不做任何确认，立即返回本地的值 1。
-      - at: { line: 8 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: read, client: b, value: "1" }, { type: role, server: 1, role: follower }] }
         highlight: client:b S1
         en: After 1.5 s behind a partition, S1 still answers 1. That happens to be right. Had S2 and S3 elected a leader and changed x, S1 would say the same.

@@ -4,7 +4,7 @@ runs:
   main:
     steps:
       - &equal-draws
-        at: { line: 1, afterMs: 200 }
+        at: { line: crash-s3, afterMs: 200 }
         claim: { type: all, conditions: [{ type: status, server: 3, status: crashed }, { type: roles, role: follower, atLeast: 2 }] }
         highlight: timeouts
         en: S3 is down, so a leader needs the votes of both S1 and S2. Each has drawn a timeout between 150 and 300 ms. By bad luck, both drew 246 ms.

@@ -4,7 +4,7 @@ runs:
   main:
     steps:
       - &cut
-        at: { line: 2 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: role, server: 5, role: follower }, { type: term, server: 5, term: 1 }] }
         highlight: S5
         en: S1 leads term 1, and S5 is cut off. The other four are a majority and carry on. S5 hears no more heartbeats, so it will time out.
@@ -14,7 +14,7 @@ runs:
         highlight: S5 PreVote
         en: S5 times out, but does not raise its term yet. It first sends PreVote, which asks "would you vote for me?" and changes nothing on any server.
         zh: S5 超时了，但先不增加任期，而是发出 PreVote，询问“如果我参选，你会投给我吗”。这个询问不改变任何节点的状态。
-      - at: { line: 3 }
+      - at: { line: after-partition }
         predict:
           en: S5 keeps timing out for two seconds, every 150 to 300 ms. Which term is it in then?
           zh: S5 每隔 150 到 300 ms 超时一次，持续两秒。之后它的任期是多少？
@@ -29,7 +29,7 @@ runs:
         highlight: S5
         en: Two seconds later S5 is still in term 1. It has asked again and again, but without a majority's consent it never starts a real election.
         zh: 两秒过去，S5 仍在任期 1。它问了一次又一次，但得不到多数派的同意，就不会发起正式选举。
-      - at: { line: 4, when: { type: role, server: 5, role: follower } }
+      - at: { line: heal, when: { type: role, server: 5, role: follower } }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: term, server: 5, term: 1 }] }
         highlight: S1 S5
         en: The network heals. S5 receives a heartbeat from term 1, which is its own term, and simply follows S1 again.
@@ -51,17 +51,17 @@ runs:
         highlight: S5 RequestVote
         en: Without pre-vote, S5 starts a real election and moves to term 2. Its requests reach nobody, so it will time out and try again.
         zh: 没有 Pre-Vote，S5 直接发起正式选举，进入任期 2。它的请求谁也收不到，只能超时后再来一次。
-      - at: { line: 3 }
+      - at: { line: after-partition }
         claim: { type: all, conditions: [{ type: term, server: 5, term: 10 }, { type: leader, server: 1, term: 1 }] }
         highlight: S5 S1
         en: After two seconds of failed elections S5 is in term 10. The rest of the cluster is healthy and still in term 1.
         zh: 两秒里选举接连失败，S5 的任期涨到了 10。集群的其余节点一切正常，仍在任期 1。
-      - at: { line: 4, when: { type: not, condition: { type: leader, server: 1 } } }
+      - at: { line: heal, when: { type: not, condition: { type: leader, server: 1 } } }
         claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: not, condition: { type: leader } }, { type: not, condition: { type: term, server: 1, term: 1 } }] }
         highlight: S1 S5
         en: The network heals, and S5 rejects S1's heartbeat with its higher term. A leader that sees a higher term must step down, so S1 does.
         zh: 网络恢复后，S5 拒绝了 S1 的心跳，响应里带着更高的任期。Leader 看到更高的任期必须退位，S1 也不例外。
-      - at: { line: 5 }
+      - at: { line: a-writes-x-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: fail }, { type: not, condition: { type: leader } }] }
         highlight: "client:a"
         en: Client a tries to write and is refused. All five servers are up and connected, but there is no leader until someone times out and wins.

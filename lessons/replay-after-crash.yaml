@@ -3,17 +3,17 @@ keywords: [crash recovery, log replay, restart, volatile state, persistent state
 runs:
   main:
     steps:
-      - at: { line: 3, afterMs: 180 }
+      - at: { line: a-writes-x-2, afterMs: 180 }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: "2" }, { type: durable, server: 3, index: 3 }, { type: agree }] }
         highlight: state S3
         en: Every server has the same log on disk, and has applied it to get x = 2. That value lives only in memory.
         zh: 每个节点的磁盘上都有同一份日志，应用之后得到 x = 2。这个值只存在于内存中。
-      - at: { line: 5, when: { type: operation, client: a, number: 3, outcome: ok } }
+      - at: { line: a-writes-x-3, when: { type: operation, client: a, number: 3, outcome: ok } }
         claim: { type: all, conditions: [{ type: status, server: 3, status: crashed }, { type: state, server: 1, key: x, value: "3" }, { type: durable, server: 3, index: 3 }] }
         highlight: "S3 #4"
         en: S3 crashes. S1 and S2 are still a majority, and they commit x = 3 without it. S3's first three entries are safe on its disk.
         zh: S3 宕机了。S1 和 S2 仍是多数派，照常提交了 x = 3。S3 的前三条日志还好好地在磁盘上。
-      - at: { line: 6, afterMs: 1 }
+      - at: { line: restart-s3, afterMs: 1 }
         predict:
           en: S3 is about to restart, with x = 1 and x = 2 in its log. What is its value of x right after the restart?
           zh: S3 即将重启，日志里有 x = 1 和 x = 2。刚重启时，它的 x 是多少？
@@ -28,12 +28,12 @@ runs:
         highlight: state S3#1-3
         en: S3 restarts with its log, but with an empty state. Its `commitIndex` is 0 again, so its entries are dashed and it applies none of them yet.
         zh: S3 重启后日志还在，状态却是空的。它的 `commitIndex` 回到了 0，所以条目都显示为虚线，一条也还不能应用。
-      - at: { line: 7 }
+      - at: { line: s3-applies-x-3 }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: "3" }, { type: committed, server: 3, index: 4 }, { type: agree }] }
         highlight: state S3#1-4
         en: S1 sends the one entry that S3 missed, along with its `commitIndex`. S3 *replays* its log from the start and arrives at x = 3, like the others.
         zh: S1 补发了 S3 缺的那一条，并带上自己的 `commitIndex`。S3 从头*重放*日志，和其他节点一样得到 x = 3。
-      - at: { line: 10 }
+      - at: { line: a-op-4-ok }
         claim: { type: all, conditions: [{ type: status, server: 2, status: crashed }, { type: operation, client: a, number: 4, outcome: ok }, { type: state, server: 3, key: x, value: "4" }] }
         highlight: S1#5 S3#5
         en: Now S2 crashes, and x = 4 commits on S1 and S3. Because S3 has the full log again, it can be part of a majority, or become the next leader.

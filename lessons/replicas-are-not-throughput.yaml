@@ -4,7 +4,7 @@ runs:
   main:
     label: { en: 5 servers, zh: 5 个节点 }
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 10 }, { type: unsynced, server: 5, atLeast: 10 }] }
         highlight: durable
         en: "Five servers, five disks. But the work is not divided: every entry goes to every server. Dotted entries are queuing for all five disks."
@@ -25,7 +25,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is 200 writes a second, the speed of one disk. The other half of the load queues up, so latency keeps rising.
         zh: 吞吐量是每秒 200 个，正好是一块磁盘的速度。另一半请求只能排队，延迟因此不断上升。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 593, atMost: 593 }
         view: metrics
         highlight: chart:throughput chart:perCommit
@@ -37,7 +37,7 @@ runs:
 
   one:
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 10 }] }
         highlight: durable
         en: "This is the baseline: one server, which is a majority by itself. An entry commits as soon as it is on that server's disk."
@@ -48,7 +48,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Each entry takes a 5 ms sync, so throughput is 200 writes a second. The rest of the load queues up.
         zh: 每条日志的 fsync 要 5 ms，所以吞吐量是每秒 200 个，其余的请求只能排队。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 595, atMost: 595 }
         view: metrics
         highlight: chart:latency chart:throughput
@@ -60,7 +60,7 @@ runs:
 
   three:
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 10 }, { type: unsynced, server: 3, atLeast: 10 }] }
         highlight: durable
         en: Three servers get the same 400 writes a second. Each must store every entry, so the same queue forms in front of all three disks.
@@ -71,7 +71,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is 200 writes a second, the same as with one server.
         zh: 吞吐量是每秒 200 个，和单个节点一样。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 593, atMost: 593 }
         view: metrics
         highlight: chart:throughput chart:perCommit
@@ -83,7 +83,7 @@ runs:
 
   seven:
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 10 }, { type: unsynced, server: 7, atLeast: 10 }] }
         highlight: durable
         en: Seven servers get the same 400 writes a second. Each must store every entry, so the same queue forms in front of all seven disks.
@@ -94,7 +94,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is 200 writes a second, the same as with one server.
         zh: 吞吐量是每秒 200 个，和单个节点一样。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 593, atMost: 593 }
         view: metrics
         highlight: chart:throughput chart:perCommit
@@ -106,7 +106,7 @@ runs:
 
   nine:
     steps:
-      - at: { line: 2 }
+      - at: { line: s1-commits-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 1, atLeast: 10 }, { type: unsynced, server: 9, atLeast: 10 }] }
         highlight: durable
         en: Nine servers get the same 400 writes a second. Each must store every entry, so the same queue forms in front of all nine disks.
@@ -117,7 +117,7 @@ runs:
         highlight: chart:latency chart:throughput
         en: Throughput is 200 writes a second, the same as with one server.
         zh: 吞吐量是每秒 200 个，和单个节点一样。
-      - at: { line: 3 }
+      - at: { line: end }
         claim: { type: operations, outcome: ok, atLeast: 593, atMost: 593 }
         view: metrics
         highlight: chart:throughput chart:perCommit

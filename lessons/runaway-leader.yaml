@@ -5,17 +5,17 @@ runs:
     label: { en: Slow follower, zh: 慢 Follower }
     steps:
       - &slow-disk
-        at: { line: 2, afterMs: 12 }
+        at: { line: set-disk-latency-s3, afterMs: 12 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: unsynced, server: 3 }] }
         highlight: S3 durable
         en: Clients send 400 writes a second. S3's disk has just become slow and manages only 50 a second. Its dotted entries are in memory, waiting for the disk.
         zh: 客户端每秒发来 400 个写入。S3 的磁盘刚刚变慢，每秒只能写 50 条。它那些点线框的条目还在内存里等待落盘。
-      - at: { line: 3 }
+      - at: { line: after-set-disk-latency-s3 }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 7, atMost: 8 }, { type: durable, server: 3, index: 80 }, { type: behind, server: 3, atLeast: 340 }] }
         highlight: S3#80 durable
         en: S1 allows each follower eight unacknowledged AppendEntries, one entry each here. S3 has 80 entries on disk and only eight waiting. S1 sends the next when S3 acknowledges one.
         zh: S1 对每个 Follower 最多保留 8 条未确认的 AppendEntries（这里每条只带一个条目）。S3 已落盘 80 条，等待落盘的只有 8 条。它每确认一条，S1 才再发一条。
-      - at: { line: 4 }
+      - at: { line: after-set-disk-latency-s3-again }
         predict:
           en: S1 sends to S3 only as fast as S3 can write. What throughput do clients get?
           zh: S1 只按 S3 的写盘速度给它发日志。客户端的吞吐量是多少？
@@ -30,7 +30,7 @@ runs:
         highlight: chart:throughput chart:logEntries
         en: Clients still get 400 writes a second from S1 and S2. S3 is about 700 entries behind, but those wait in S1's log, which stores them anyway, not in S3's memory.
         zh: 靠 S1 和 S2，客户端仍然每秒完成 400 个写入。S3 落后了约 700 条，但这些条目留在 S1 本来就要保存的日志里，不占 S3 的内存。
-      - at: { line: 6 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: behind, server: 3, atLeast: 0, atMost: 5 }, { type: not, condition: { type: violation } }] }
         view: metrics
         highlight: chart:logEntries
@@ -43,12 +43,12 @@ runs:
   main/off:
     steps:
       - *slow-disk
-      - at: { line: 3 }
+      - at: { line: after-set-disk-latency-s3 }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 345, atMost: 355 }, { type: durable, server: 3, index: 80 }] }
         highlight: S3#80 durable
         en: Without flow control, S1 ignores the window and sends every entry at once. S3 has 80 entries on disk, as it would with the window, and about 350 more in memory.
         zh: 没有流量控制，S1 不管窗口，每条日志都立刻发出。S3 落盘的仍然只有 80 条，内存里却多压了约 350 条。
-      - at: { line: 4 }
+      - at: { line: after-set-disk-latency-s3-again }
         claim: { type: all, conditions: [{ type: unsynced, server: 3, atLeast: 695, atMost: 705 }, { type: durable, server: 3, index: 130 }] }
         highlight: S3#130 durable
         en: A second later, S3's disk has reached entry 130, and about 700 are waiting. The queue grows by 350 a second. A real server would run out of memory, and clients would be one failure away from an outage.
@@ -60,18 +60,18 @@ runs:
   back-pressure:
     steps:
       - &cut-off
-        at: { line: 3, afterMs: 2 }
+        at: { line: a-writes-x-1, afterMs: 2 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: log, server: 1, terms: [1, 1] }, { type: operation, client: a, number: 1, outcome: pending }] }
         highlight: S1#2
         en: "S1 is cut off from both followers, but still leads: check-quorum is off here. It appends a's write, and cannot commit it."
         zh: S1 与两个 Follower 都断开了，但它仍是 Leader（这里关闭了 check-quorum）。它追加了 a 的写入，却无法提交。
       - &five-waiting
-        at: { line: 7 }
+        at: { line: a-writes-x-5 }
         claim: { type: all, conditions: [{ type: operations, outcome: pending, atLeast: 5, atMost: 5 }, { type: entry, server: 1, index: 6, command: x=5 }, { type: not, condition: { type: committed, server: 1, index: 2 } }] }
         highlight: S1#2-6
         en: More writes arrive. S1 now holds five uncommitted entries, and a request is waiting on each of them.
         zh: 写入还在不断到来。S1 已经积压了五条未提交的日志，每一条都有一个请求在等待。
-      - at: { line: 11 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: fail, atLeast: 3, atMost: 3 }, { type: operations, outcome: pending, atLeast: 5, atMost: 5 }, { type: log, server: 1, terms: [1, 1, 1, 1, 1, 1] }] }
         highlight: S1#2-6 client:a
         en: S1 has reached its limit on uncommitted bytes, set very low here. It refuses the next three writes at once, and its log stops growing. This is *back-pressure*.
@@ -84,7 +84,7 @@ runs:
     steps:
       - *cut-off
       - *five-waiting
-      - at: { line: 11 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operations, outcome: pending, atLeast: 8, atMost: 8 }, { type: entry, server: 1, index: 9, command: x=8 }] }
         highlight: S1#2-9 client:a
         en: With no limit, S1 accepts all eight writes, and would accept a million. None can commit. The client is told nothing, and can only wait for its requests to time out.

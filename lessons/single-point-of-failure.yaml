@@ -4,17 +4,17 @@ runs:
   main:
     label: { en: One server, zh: 单个节点 }
     steps:
-      - at: { line: 2 }
+      - at: { line: a-writes-x-1 }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: operation, client: a, outcome: ok }, { type: entry, server: 1, index: 2, command: x=1 }] }
         highlight: "client:a S1#2"
         en: S1 is the only server, so it is the *leader*, the one that takes requests. Client a writes x = 1. S1 records it in its *log*, an ordered list of commands on disk, and answers OK. (Ignore the no-op for now.)
         zh: S1 是唯一的节点，自然就是负责处理请求的 *Leader*。客户端 a 写入 x = 1，S1 把它记入*日志*（磁盘上按顺序排列的命令），然后返回 OK。（no-op 暂时不用管。）
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: durable, server: 1, index: 2 }] }
         highlight: S1 durable
         en: S1 crashes and loses everything in its memory. Its log, with x = 1 in it, is still on the disk.
         zh: S1 宕机，内存里的数据全部丢失。日志还在磁盘上，x = 1 也在其中。
-      - at: { line: 4 }
+      - at: { line: b-writes-x-2 }
         predict:
           en: The data is safe on disk. What happens when client b tries to write?
           zh: 数据还好好地在磁盘上。此时客户端 b 发起写入，结果会怎样？
@@ -28,7 +28,7 @@ runs:
         highlight: "client:b S1"
         en: Client b's write fails. One crash has stopped the whole service, which makes S1 a *single point of failure*.
         zh: 客户端 b 写入失败。一个节点宕机，整个服务就停了，这就是*单点故障*。
-      - at: { line: 6 }
+      - at: { line: b-writes-x-3 }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: state, server: 1, key: x, value: "3" }] }
         highlight: "client:b S1"
         en: S1 restarts, replays its log and accepts writes again. Clients had to wait for the repair, and a broken disk would have lost everything. Now compare the run with three servers.
@@ -39,12 +39,12 @@ runs:
 
   three-servers:
     steps:
-      - at: { line: 2, when: { type: operation, client: a, outcome: ok } }
+      - at: { line: a-writes-x-1, when: { type: operation, client: a, outcome: ok } }
         claim: { type: all, conditions: [{ type: leader, server: 1 }, { type: entry, server: 2, index: 2, command: x=1 }, { type: entry, server: 3, index: 2, command: x=1 }] }
         highlight: "client:a #2"
         en: Now there are three servers. The leader, S1, copies x = 1 to the logs of the other two, its *followers*, and then answers OK.
         zh: 现在有三个节点。Leader S1 先把 x = 1 复制到另外两个节点（*Follower*）的日志里，再返回 OK。
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: durable, server: 2, index: 2 }, { type: durable, server: 3, index: 2 }] }
         highlight: "S1 S2#2 S3#2"
         en: S1 crashes, just as before. This time two running servers still have x = 1.
@@ -54,7 +54,7 @@ runs:
         highlight: S2 votes
         en: The followers stop hearing from S1 and elect S2 as the new leader. It takes a fraction of a second, and no operator is involved.
         zh: Follower 收不到 S1 的消息，于是选出 S2 作为新 Leader。整个过程不到一秒，也不需要人工介入。
-      - at: { line: 5 }
+      - at: { line: b-op-ok }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: status, server: 1, status: crashed }, { type: state, server: 3, key: x, value: "2" }] }
         highlight: "client:b #4"
         en: Client b writes x = 2 and gets OK while S1 is still down. Two of three servers are a *majority*, and a majority is all that Raft needs.

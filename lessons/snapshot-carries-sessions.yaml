@@ -4,24 +4,24 @@ runs:
   main:
     steps:
       - &unanswered
-        at: { line: 4 }
+        at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: state, server: 2, key: x, value: € }, { type: state, server: 3, key: x, value: € }, { type: operation, client: a, outcome: unknown }] }
         highlight: "client:a #2"
         en: Client a appends € to x. The command is committed, and S2 and S3 apply it. S1 crashes before it answers, so the client will have to retry.
         zh: 客户端 a 向 x 追加 €。命令已提交，S2 和 S3 也已应用，但 S1 没来得及响应就宕机了，客户端只能稍后重试。
       - &restored
-        at: { line: 10 }
+        at: { line: restart-s3 }
         claim: { type: all, conditions: [{ type: log, server: 2, terms: [] }, { type: log, server: 3, terms: [] }, { type: state, server: 3, key: x, value: € }] }
         highlight: S2 S3 snapshot
         en: S2 and S3 take snapshots, crash and restart. The command is in neither log any more. All they know comes from their snapshots.
         zh: S2 和 S3 生成快照后宕机又重启。两份日志里都没有这条命令了，它们所知的一切都来自快照。
       - &retried
-        at: { line: 12 }
+        at: { line: a-retries }
         claim: { type: all, conditions: [{ type: leader, server: 3, term: 2 }, { type: entry, server: 3, index: 4 }, { type: operation, client: a, outcome: pending }] }
         highlight: client:a S3#4
         en: S3 becomes leader. Only now does the client retry, and S3 appends the command as entry 4.
         zh: S3 当选。客户端这时才重试，S3 把这条命令追加为条目 4。
-      - at: { line: 13 }
+      - at: { line: a-op-ok }
         predict:
           en: The original entry is gone. Will S3 execute entry 4?
           zh: 原来的条目已经不在了，S3 会执行条目 4 吗？
@@ -35,7 +35,7 @@ runs:
         highlight: client:a S3 state
         en: "The snapshot also holds each client's latest serial number and result. S3 recognizes the retry and answers without executing it: x stays €."
         zh: 快照里还存着每个客户端最新的序列号和结果。S3 认出这是重试，不再执行就直接响应，x 仍是 €。
-      - at: { line: 15 }
+      - at: { line: agree }
         claim: { type: all, conditions: [{ type: agree }, { type: state, server: 1, key: x, value: € }] }
         highlight: S1 state
         en: S1 restarts and replays its full log, with both copies. It skips the second too. Servers agree whether they recover from a log or a snapshot.
@@ -49,12 +49,12 @@ runs:
       - *unanswered
       - *restored
       - *retried
-      - at: { line: 13 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: €€ }, { type: violation, invariant: I30 }] }
         highlight: client:a S3 state
         en: "Without sessions, the snapshot says that x is €, but not which request made it so. S3 executes the retry: x = €€."
         zh: 没有会话，快照只记得 x 是 €，不记得是哪个请求写的。S3 又执行了一遍，x = €€。
-      - at: { line: 15 }
+      - at: { line: agree }
         claim: { type: all, conditions: [{ type: agree }, { type: state, server: 1, key: x, value: €€ }] }
         highlight: state
         en: Sessions are off everywhere, so all servers reach €€. The client appended once and was charged twice.

@@ -16,7 +16,7 @@ runs:
         highlight: snapshot chart:logBytes chart:snapshotBytes
         en: At entry 50, each server saves its table as a *snapshot* and deletes entries 1 to 50. Replaying them would only produce that same table.
         zh: 应用到条目 50 时，各节点把表存成*快照*，并删除条目 1 到 50。重放这些条目，得到的也不过是这张表。
-      - at: { line: 3 }
+      - at: { line: converged }
         predict:
           en: The writes continue on the same keys. How does the size of the snapshot change?
           zh: 继续写同样这几个键，快照的大小会怎么变？
@@ -30,12 +30,12 @@ runs:
         highlight: chart:logBytes chart:snapshotBytes
         en: After 182 entries and three snapshots, the log holds only 32. Its size rises and falls, while the snapshot stays about the same.
         zh: 写了 182 个条目、做了三次快照之后，日志里只剩 32 个条目。日志大小涨了又落，快照大小却基本不变。
-      - at: { line: 5 }
+      - at: { line: restart-s3 }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: "1" }, { type: committed, server: 3, index: 150 }, { type: not, condition: { type: committed, server: 3, index: 151 } }] }
         highlight: S3 snapshot chart:logBytes chart:snapshotBytes
         en: S3 crashes and restarts. It loads the snapshot and has the table as of entry 150, before it hears from any other server.
         zh: S3 宕机后重启。它加载快照，还没收到任何消息，就已恢复到条目 150 时的状态。
-      - at: { line: 6 }
+      - at: { line: converged-again }
         claim: { type: all, conditions: [{ type: agree }, { type: committed, server: 3, index: 182 }] }
         highlight: S3 chart:logBytes chart:snapshotBytes
         en: The leader tells S3 what is committed, and S3 replays just the last 32 entries. Its table now equals the others.
@@ -48,17 +48,17 @@ runs:
     view: metrics
     steps:
       - *overwritten
-      - at: { line: 3 }
+      - at: { line: converged }
         claim: { type: all, conditions: [{ type: entry, server: 1, index: 1 }, { type: committed, server: 1, index: 182 }] }
         highlight: chart:logBytes chart:stateBytes
         en: Without snapshots, every server keeps all 182 entries. The log has grown with each write, and the table has not.
         zh: 不做快照，每个节点都保留着全部 182 个条目。日志随每次写入增长，表却没有变大。
-      - at: { line: 5 }
+      - at: { line: restart-s3 }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x }, { type: not, condition: { type: committed, server: 3, index: 1 } }] }
         highlight: S3 chart:logBytes chart:stateBytes
         en: S3 crashes and restarts with an empty table. It has the whole log, but must wait for the leader to say how much is committed.
         zh: S3 宕机后重启，表是空的。日志虽然都在，但要等 Leader 告知提交到了哪里。
-      - at: { line: 6 }
+      - at: { line: converged-again }
         claim: { type: all, conditions: [{ type: agree }, { type: committed, server: 3, index: 182 }] }
         highlight: S3 chart:logBytes chart:stateBytes
         en: S3 replays all 182 entries to rebuild five keys. The result is the same as with a snapshot, but each restart takes more work than the last.

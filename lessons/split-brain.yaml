@@ -4,17 +4,17 @@ runs:
   main:
     steps:
       - &split
-        at: { line: 4 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: agree }, { type: state, server: 5, key: x, value: before }] }
         highlight: S1 S2
         en: All five servers have x = before. Then a partition leaves the leader, S1, with only S2. Neither side can tell whether the other has crashed or is just unreachable.
         zh: 五个节点上都是 x = before。随后发生网络分区，Leader S1 身边只剩 S2。两边都无法判断对方是宕机了，还是只是联系不上。
-      - at: { line: 5, when: { type: entry, server: 2, index: 3 } }
+      - at: { line: a-writes-x-minority, when: { type: entry, server: 2, index: 3 } }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: pending }, { type: not, condition: { type: committed, server: 1, index: 3 } }] }
         highlight: "client:a S1#3 S2#3"
         en: Client a writes x = minority through S1, which copies it to S2. Two copies of five are not a majority, so the entry stays uncommitted and the client waits.
         zh: 客户端 a 通过 S1 写入 x = minority，S1 把它复制给 S2。五个节点中只有两份副本，不够多数派，条目无法提交，客户端只能等待。
-      - at: { line: 6 }
+      - at: { line: s3-leads }
         predict:
           en: S1 is still running as leader. Can S3, S4 and S5 elect another one?
           zh: S1 仍在以 Leader 身份运行。S3、S4、S5 还能再选出一个 Leader 吗？
@@ -28,12 +28,12 @@ runs:
         highlight: S1 S5
         en: "The other three miss the heartbeats and elect S5. Now two servers act as leader: S1 in term 1 and S5 in term 2. If both could commit, that would be *split brain*."
         zh: 另外三个节点收不到心跳，选出了 S5。现在有两个 Leader：任期 1 的 S1 和任期 2 的 S5。如果两个都能提交，那就是*脑裂*。
-      - at: { line: 8 }
+      - at: { line: s3-commits-3 }
         claim: { type: all, conditions: [{ type: committed, server: 5, index: 3, term: 2 }, { type: not, condition: { type: committed, server: 1, index: 3 } }, { type: operation, client: a, outcome: pending }] }
         highlight: "#3"
         en: Only one of the two leaders can commit. S5 commits its no-op at index 3 with three copies. S1's entry at the same index is stuck at two, and client a is still waiting.
         zh: 两个 Leader 中只有一个能提交。S5 凭三份副本提交了索引 3 上的 no-op。S1 在同一位置的条目始终只有两份，客户端 a 还在等。
-      - at: { line: 10, when: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 2] }, { type: log, server: 2, terms: [1, 1, 2] }, { type: operation, client: a, outcome: fail }] } }
+      - at: { line: heal, when: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 2] }, { type: log, server: 2, terms: [1, 1, 2] }, { type: operation, client: a, outcome: fail }] } }
         claim: { type: all, conditions: [{ type: role, server: 1, role: follower }, { type: term, server: 1, term: 2 }, { type: state, server: 1, key: x, value: before }] }
         highlight: "client:a S1#3 S2#3"
         en: The partition heals. S1 sees the higher term and *steps down* to follower, and S5's entry replaces x = minority. Client a's write fails. It was never told OK, so no promise is broken.
@@ -45,17 +45,17 @@ runs:
   main/off:
     steps:
       - *split
-      - at: { line: 5, when: { type: committed, server: 1, index: 3 } }
+      - at: { line: a-writes-x-minority, when: { type: committed, server: 1, index: 3 } }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: state, server: 1, key: x, value: minority }, { type: log, server: 3, terms: [1, 1] }] }
         highlight: "client:a S1#3 S2#3"
         en: Here two servers count as a quorum. Client a writes x = minority, and S1 commits it with only S2's help. The client gets OK.
         zh: 这一次，两个节点就算 quorum。客户端 a 写入 x = minority，S1 只靠 S2 就完成了提交，客户端得到 OK。
-      - at: { line: 8 }
+      - at: { line: s3-commits-3 }
         claim: { type: all, conditions: [{ type: committed, server: 1, index: 3, term: 1 }, { type: committed, server: 5, index: 3, term: 2 }, { type: violation, invariant: I5 }] }
         highlight: "#3 state"
         en: "The other side elects S5, which commits a different entry at index 3. This is *split brain*: two leaders commit, and the two sides disagree about x."
         zh: 另一边选出 S5，它在索引 3 上提交了另一个条目。这就是*脑裂*：两个 Leader 都在提交，两边的 x 已经不一样了。
-      - at: { line: 10, when: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 2] }, { type: log, server: 2, terms: [1, 1, 2] }] } }
+      - at: { line: heal, when: { type: all, conditions: [{ type: log, server: 1, terms: [1, 1, 2] }, { type: log, server: 2, terms: [1, 1, 2] }] } }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: state, server: 1, key: x, value: minority }, { type: state, server: 5, key: x, value: before }] }
         highlight: "client:a #3 state"
         en: The partition heals, and S5 overwrites the entry. Client a was told OK, but its write is in no log, and the new leader has x = before. S1 and S2 have already applied it and cannot undo that.

@@ -3,7 +3,7 @@ keywords: [split vote, randomized election timeout, randomised timeout, tie, liv
 runs:
   main:
     steps:
-      - at: { line: 1 }
+      - at: { line: start }
         claim: { type: roles, role: follower, atLeast: 5 }
         highlight: timeouts S2 S3 S5
         en: "Each server draws an election timeout between 150 and 300 ms. Usually one is clearly first. This draw is unlucky: S5 has 164 ms, S3 has 166 and S2 has 177."
@@ -44,7 +44,7 @@ runs:
 
   main/off:
     steps:
-      - at: { line: 1 }
+      - at: { line: start }
         claim: { type: roles, role: follower, atLeast: 5 }
         highlight: timeouts
         en: Without randomness, all five servers have the same election timeout, 150 ms. They also started at the same time.

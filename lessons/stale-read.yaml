@@ -16,12 +16,12 @@ runs:
         en: S1 stalls, as in a long garbage collection. The other two stop hearing from it and elect S2 in term 2.
         zh: S1 卡住了，比如遇到一次很长的 GC。另外两个节点收不到心跳，选出 S2 作为任期 2 的 Leader。
       - &written
-        at: { line: 7 }
+        at: { line: resume-s1 }
         claim: { type: all, conditions: [{ type: roles, role: leader, atLeast: 2 }, { type: state, server: 2, key: x, value: new }] }
         highlight: "client:w S1"
         en: Client w writes x = new through S2 and gets OK. Then S1 resumes, behind a partition. It has never heard of term 2.
         zh: 客户端 w 通过 S2 写入 x = new，得到 OK。随后 S1 恢复运行，但被网络分区隔开，完全不知道任期 2。
-      - at: { line: 10 }
+      - at: { line: after-b-reads-x }
         predict:
           en: Client a now asks S1 for x. S1 believes that it is the leader. What should it do?
           zh: 客户端 a 现在向 S1 读 x，而 S1 仍认为自己是 Leader。它应该怎么做？
@@ -35,7 +35,7 @@ runs:
         highlight: "client:a client:b"
         en: Each leader sends a round of heartbeats before it answers. S2 reaches S3 and gives client b "new". S1 reaches nobody, so client a keeps waiting.
         zh: 两个 Leader 都先发一轮心跳再回答。S2 得到 S3 的响应，向客户端 b 返回 new；S1 联系不上任何节点，客户端 a 只能等待。
-      - at: { line: 14 }
+      - at: { line: a-op-ok }
         claim: { type: all, conditions: [{ type: read, client: a, value: new }, { type: role, server: 1, role: follower }] }
         highlight: "client:a"
         en: S1 steps down without answering. After the partition heals, client a asks again and gets "new". It was delayed, but it never saw an old value.
@@ -49,12 +49,12 @@ runs:
       - *leads
       - *replaced
       - *written
-      - at: { line: 10 }
+      - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: read, client: a, value: old }, { type: violation, invariant: I29 }] }
         highlight: "client:a S1"
         en: "Client a asks S1, which answers from its own state without checking: *old*. Client b asks S2 at the same time and gets \"new\"."
         zh: 客户端 a 向 S1 读 x。S1 不做确认，直接返回本地的值 *old*。同一时刻，客户端 b 从 S2 读到 new。
-      - at: { line: 14 }
+      - at: { line: a-op-ok }
         view: history
         claim: { type: all, conditions: [{ type: read, client: a, value: new }, { type: converged }] }
         highlight: "client:a"

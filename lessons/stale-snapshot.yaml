@@ -4,13 +4,13 @@ runs:
   main:
     steps:
       - &compacted
-        at: { line: 7 }
+        at: { line: snapshot-s1 }
         claim: { type: all, conditions: [{ type: snapshot, server: 1, index: 2 }, { type: entry, server: 1, index: 3, command: y=2 }, { type: log, server: 2, terms: [ 1 ] }, { type: log, server: 3, terms: [ 1, 1 ] }] }
         highlight: S1 S1-S2 snapshot
         en: S1's messages to S2 are delayed. S1 commits x = 1 with S3 and takes a snapshot up to entry 2. Entry 3, y = 2, does not reach S3.
         zh: S1 发往 S2 的消息被延迟。S1 靠 S3 提交了 x = 1，并生成了截至条目 2 的快照。条目 3（y = 2）没能到达 S3。
       - &sent
-        at: { line: 10, when: { type: message, kind: InstallSnapshot, from: 1, to: 2 } }
+        at: { line: deliver-append-entries-to-s2, when: { type: message, kind: InstallSnapshot, from: 1, to: 2 } }
         claim: { type: all, conditions: [{ type: message, kind: InstallSnapshot, from: 1, to: 2 }, { type: log, server: 2, terms: [ 1 ] }] }
         highlight: InstallSnapshot S2
         en: A heartbeat overtakes the delayed entries, and S2 replies that it lacks entry 2. S1 no longer has that entry in its log, so it sends the snapshot, which is delayed as well.
@@ -21,7 +21,7 @@ runs:
         highlight: "#3 client:b"
         en: The earlier AppendEntries arrive after all. S2 stores entries 2 and 3, so S1 commits y = 2 and tells client b. The snapshot is still on its way.
         zh: 先前的 AppendEntries 终于到达。S2 存下条目 2 和 3，S1 于是提交 y = 2 并答复客户端 b。快照还在路上。
-      - at: { line: 14 }
+      - at: { line: deliver-install-snapshot-to-s2 }
         predict:
           en: The snapshot ends at entry 2. What should S2 do with entry 3?
           zh: 快照止于条目 2。S2 该如何处理条目 3？
@@ -40,7 +40,7 @@ runs:
         highlight: S2#3 S3
         en: S1 crashes. S3 times out first, but S2 refuses it because S3 lacks entry 3. S2 becomes leader instead.
         zh: S1 宕机。S3 先超时，但它缺少条目 3，被 S2 拒绝。最后当选的是 S2。
-      - at: { line: 19 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: read, client: c, value: "2" }, { type: entry, server: 3, index: 3, command: y=2 }] }
         highlight: "client:c #3"
         en: S2 copies entry 3 to S3, and client c reads y = 2. The acknowledged write has survived.
@@ -54,7 +54,7 @@ runs:
       - *compacted
       - *sent
       - *overtaken
-      - at: { line: 14 }
+      - at: { line: deliver-install-snapshot-to-s2 }
         claim: { type: all, conditions: [{ type: snapshot, server: 2, index: 2 }, { type: log, server: 2, terms: [] }, { type: operation, client: b, outcome: ok }] }
         highlight: S2 S1#3
         en: The snapshot arrives, and S2 discards its whole log. Entry 3 is committed, but now only S1 stores it.
@@ -64,7 +64,7 @@ runs:
         highlight: "S3 #3"
         en: S1 crashes. S2 has no reason left to refuse S3, which becomes leader without y = 2 and puts its own no-op at index 3.
         zh: S1 宕机。S2 再没有理由拒绝 S3，于是缺少 y = 2 的 S3 当选，并在索引 3 写入了自己的 no-op。
-      - at: { line: 19 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: operation, client: b, outcome: ok }, { type: operation, client: c, outcome: ok }, { type: read, client: c }, { type: violation, invariant: I28 }] }
         highlight: client:b client:c
         en: Client c reads y and finds it not set. Client b was told that its write had succeeded, and that write is lost.

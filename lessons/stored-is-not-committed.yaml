@@ -5,24 +5,24 @@ runs:
     label: { en: It survives, zh: 条目保留 }
     steps:
       - &old
-        at: { line: 4 }
+        at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 1, command: x=old }, { type: log, server: 3, terms: [] }] }
         highlight: "S1#1 S2#1"
         en: S1 appends x = old in term 1, copies it only to S2, and crashes. As in Figure 8, leaders add no no-op here.
         zh: S1 在任期 1 追加了 x = old，只复制给 S2 就宕机了。与图 8 一样，这里的 Leader 不写 no-op。
       - &rival
-        at: { line: 8 }
+        at: { line: crash-s5 }
         claim: { type: all, conditions: [{ type: status, server: 5, status: crashed }, { type: durable, server: 5, index: 1 }, { type: term, server: 3, term: 2 }, { type: log, server: 3, terms: [] }] }
         highlight: "S5#1"
         en: S5 wins term 2 with the votes of S3 and S4. It appends x = rival at the same index, and crashes before anyone gets a copy.
         zh: S5 靠 S3、S4 的票赢得任期 2，在同一个索引上追加了 x = rival，还没复制出去就宕机了。
       - &stored
-        at: { line: 14 }
+        at: { line: crash-s1-again }
         claim: { type: all, conditions: [{ type: durable, server: 1, index: 1 }, { type: entry, server: 2, index: 1, command: x=old }, { type: entry, server: 3, index: 1, command: x=old }, { type: not, condition: { type: committed, server: 2, index: 1 } }, { type: status, server: 1, status: crashed }] }
         highlight: "S1#1 S2#1 S3#1"
         en: S1 returns, wins term 3, copies x = old to S3 and crashes again. The entry is on three of five disks. It was never committed, because it is not from S1's current term.
         zh: S1 重启后赢得任期 3，把 x = old 复制给 S3，然后再次宕机。这个条目已在五块磁盘中的三块上，但它不属于 S1 的当前任期，所以从未提交。
-      - at: { line: 16, when: { type: leader, server: 2, term: 4 } }
+      - at: { line: timeout-s2, when: { type: leader, server: 2, term: 4 } }
         predict:
           en: x = old is on a majority of disks. What will happen to it?
           zh: x = old 已经在多数派的磁盘上。它的结局会是什么？
@@ -37,12 +37,12 @@ runs:
         highlight: "S2 S2#1"
         en: In this ending S5 stays down, and S2 wins term 4. S2 has x = old, and a leader never deletes its own entries.
         zh: 在这个结局里，S5 没有及时重启，S2 赢得任期 4。S2 保存着 x = old，而 Leader 从不删除自己的条目。
-      - at: { line: 18 }
+      - at: { line: s2-commits-2 }
         claim: { type: all, conditions: [{ type: committed, server: 2, index: 2 }, { type: entry, server: 4, index: 1, command: x=old }] }
         highlight: "S2#1-2"
         en: S2 commits x = new in its own term, and x = old commits along with it. Only from this moment is x = old safe.
         zh: S2 提交了当前任期的 x = new，x = old 随之提交。从这一刻起，x = old 才真正安全。
-      - at: { line: 19, when: { type: entry, server: 5, index: 1, command: x=old } }
+      - at: { line: restart-s5, when: { type: entry, server: 5, index: 1, command: x=old } }
         claim: { type: all, conditions: [{ type: not, condition: { type: entry, server: 5, command: x=rival } }, { type: not, condition: { type: violation } }] }
         highlight: "S5#1"
         en: S5 restarts too late to be elected, and its x = rival is overwritten. In the other ending, S5 comes back first.
@@ -56,7 +56,7 @@ runs:
       - *old
       - *rival
       - *stored
-      - at: { line: 18, when: { type: leader, server: 5, term: 4 } }
+      - at: { line: timeout-s5, when: { type: leader, server: 5, term: 4 } }
         claim: { type: all, conditions: [{ type: voted, server: 2, candidate: 5 }, { type: voted, server: 3, candidate: 5 }, { type: entry, server: 5, index: 1, command: x=rival }] }
         highlight: "votes S5#1"
         en: In this ending S5 restarts and times out first. Its log ends in term 2, and those of S2 and S3 in term 1. Even they vote for it, and it wins term 4.

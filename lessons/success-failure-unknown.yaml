@@ -5,12 +5,12 @@ runs:
     label: { en: Write survives, zh: 写入生效 }
     steps:
       - &definite
-        at: { line: 4 }
+        at: { line: after-b-writes-y-1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: operation, client: b, outcome: fail }, { type: state, server: 1, key: x, value: "1" }, { type: state, server: 1, key: y }] }
         highlight: client:a client:b
         en: Two clients have definite answers. The leader committed x = 1 and told a OK. Follower S2 refused the write of b without appending it, so y = 1 will never take effect.
         zh: 两个客户端都得到了确定的结果：Leader 提交了 x = 1，告诉 a 成功；Follower S2 直接拒绝了 b，没有写日志，y = 1 永远不会生效。
-      - at: { line: 6 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 3, command: z=1 }, { type: operation, client: c, outcome: pending }] }
         highlight: "client:c #3"
         en: Client c writes z = 1. S1 sends the entry to the followers, then crashes before it can answer.
@@ -20,7 +20,7 @@ runs:
         highlight: "client:c #3"
         en: "After 1000 ms, client c gives up: the outcome is *unknown*. You can see z = 1 in every log, uncommitted. The client sees only silence."
         zh: 等了 1000 ms，客户端 c 放弃了，*结果未知*。你能看到 z = 1 在每份日志里，尚未提交；客户端却什么也看不到。
-      - at: { line: 9 }
+      - at: { line: converged }
         predict:
           en: Client c has given up. Can z = 1 still take effect?
           zh: 客户端 c 已经放弃，z = 1 还可能生效吗？
@@ -41,7 +41,7 @@ runs:
   lost:
     steps:
       - *definite
-      - at: { line: 7 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: log, server: 2, terms: [ 1, 1 ] }, { type: operation, client: c, outcome: pending }] }
         highlight: client:c S1#3
         en: Client c writes z = 1. This time a partition keeps the entry from leaving S1, and then S1 crashes.
@@ -51,7 +51,7 @@ runs:
         highlight: client:c S1#3
         en: "Client c times out. It has seen exactly what it saw in the other run: one request, and no answer."
         zh: 客户端 c 超时。它看到的和另一种情形完全一样：发出请求，没有响应。
-      - at: { line: 11 }
+      - at: { line: converged }
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [ 1, 1, 2 ] }, { type: state, server: 1, key: z }, { type: operation, client: c, outcome: unknown }] }
         highlight: S1#3 client:c
         en: S2 becomes leader without the entry. When S1 restarts, S2's no-op overwrites z = 1. This write never takes effect.

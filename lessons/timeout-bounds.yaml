@@ -4,12 +4,12 @@ runs:
   main:
     label: { en: 150–300 ms, zh: 150 到 300 ms }
     steps:
-      - at: { line: 2, afterMs: 150 }
+      - at: { line: a-writes-x-1, afterMs: 150 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: timeouts
         en: S1 sends a heartbeat every 50 ms, and a message takes 10 to 20 ms. Timeouts are drawn from 150 to 300 ms, so one late or lost heartbeat does not start an election.
         zh: S1 每 50 ms 发一次心跳，消息在路上要 10 到 20 ms。选举超时在 150 到 300 ms 之间随机取值，所以偶尔一次心跳迟到或丢失不会引发选举。
-      - at: { line: 4 }
+      - at: { line: after-crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: S1 timeouts
         en: S1 crashed 100 ms ago, and nobody has reacted. To a follower, a dead leader and a slow network look the same. It can only wait for its timeout.
@@ -29,7 +29,7 @@ runs:
         highlight: S5 S3 RequestVote
         en: S5 times out 180 ms after the crash, and S3 just after it. The range is much wider than the network latency, so S2 and S4 are still followers and have votes to give.
         zh: 宕机 180 ms 后 S5 超时，S3 紧随其后。超时的取值范围远大于网络延迟，所以 S2 和 S4 仍是 Follower，手里还有票。
-      - at: { line: 5 }
+      - at: { line: after-crash-s1-again }
         claim: { type: all, conditions: [{ type: leader, server: 5, term: 2 }, { type: roles, role: follower, atLeast: 3 }] }
         view: metrics
         highlight: S5 chart:elections chart:downtime
@@ -41,17 +41,17 @@ runs:
 
   too-long:
     steps:
-      - at: { line: 2, afterMs: 150 }
+      - at: { line: a-writes-x-1, afterMs: 150 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: timeouts
         en: Timeouts are ten times as long here, 1,500 to 3,000 ms. While S1 is healthy this costs nothing, and false alarms are very unlikely.
         zh: 这里的选举超时是原来的十倍，1500 到 3000 ms。S1 正常时这没有任何代价，也几乎不会误判。
-      - at: { line: 4 }
+      - at: { line: after-crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: roles, role: follower, atLeast: 4 }] }
         highlight: S1 timeouts
         en: S1 crashed 1.2 s ago. Four healthy servers could elect a leader in one round trip, but all are still waiting. No write can commit.
         zh: S1 已经宕机 1.2 秒。四个正常的节点只需一次往返就能选出 Leader，却都还在等待，任何写入都无法提交。
-      - at: { line: 5 }
+      - at: { line: leader-elected }
         claim: { type: leader, server: 5, term: 2 }
         view: metrics
         highlight: S5 chart:elections chart:downtime
@@ -73,7 +73,7 @@ runs:
         highlight: votes
         en: All five become candidates before the first RequestVote arrives. Each has voted for itself, so nobody can win term 1.
         zh: 第一条 RequestVote 还没送达，五个节点就都成了 Candidate。每个节点都投了自己，任期 1 不可能有人当选。
-      - at: { line: 1 }
+      - at: { line: end }
         claim: { type: all, conditions: [{ type: not, condition: { type: leader } }, { type: term, server: 1, term: 6 }, { type: term, server: 5, term: 6 }] }
         view: metrics
         highlight: chart:downtime chart:elections
@@ -85,7 +85,7 @@ runs:
 
   too-short:
     steps:
-      - at: { line: 2 }
+      - at: { line: leader-elected }
         claim: { type: leader, server: 1, term: 1 }
         highlight: S1 timeouts
         en: S1 wins term 1. Timeouts are only 41 to 60 ms here, while a message takes anything from 5 to 60 ms.
@@ -100,7 +100,7 @@ runs:
         highlight: S1
         en: S1 sees the higher term and steps down. Nothing has failed, yet the cluster has lost its leader.
         zh: S1 看到更高的任期，只好退位。没有发生任何故障，集群却失去了 Leader。
-      - at: { line: 3 }
+      - at: { line: after-leader-elected }
         claim: { type: all, conditions: [{ type: not, condition: { type: leader, server: 1, term: 1 } }, { type: not, condition: { type: violation } }] }
         view: metrics
         highlight: chart:downtime chart:elections

@@ -6,12 +6,12 @@ runs:
     view: metrics
     steps:
       - &busy
-        at: { line: 1, when: { type: committed, server: 1, index: 90 } }
+        at: { line: timeout-s1, when: { type: committed, server: 1, index: 90 } }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: operations, outcome: ok, atLeast: 89 }] }
         highlight: "S1 chart:throughput"
         en: S1 is the leader, and clients send 100 writes a second. S1 needs to be shut down for maintenance.
         zh: S1 是 Leader，客户端每秒发来 100 次写入。现在需要停掉 S1 做维护。
-      - at: { line: 2 }
+      - at: { line: transfer-to-s2 }
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: behind, server: 2, atLeast: 1 }] }
         highlight: "S2 chart:throughput"
         en: S1 is told to hand over to S2. It stops accepting writes and first lets S2 catch up, so that no voter can find S2's log out of date.
@@ -48,7 +48,7 @@ runs:
     view: metrics
     steps:
       - *busy
-      - at: { line: 2 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: operations, outcome: unknown, atLeast: 2, atMost: 2 }] }
         highlight: "S1 chart:throughput"
         en: This time S1 is simply stopped. Two writes were in progress, and their clients cannot know whether they took effect.

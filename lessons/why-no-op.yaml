@@ -3,17 +3,17 @@ keywords: [no-op, noop, no op, empty entry, blank entry, new leader, 空日志, 
 runs:
   main:
     steps:
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 2, command: x=1 }, { type: not, condition: { type: committed, server: 2, index: 2 } }] }
         highlight: "client:a S2#2 S3#2"
         en: S1 commits x = 1, tells client a, and crashes before telling anyone else. S2 and S3 store the entry but do not know that it is committed.
         zh: S1 提交了 x = 1 并答复客户端 a，还没来得及通知其他节点就宕机了。S2 和 S3 保存着这个条目，却不知道它已经提交。
-      - at: { line: 4, when: { type: voted, server: 3, candidate: 2 }, afterMs: 10 }
+      - at: { line: timeout-s2, when: { type: voted, server: 3, candidate: 2 }, afterMs: 10 }
         claim: { type: all, conditions: [{ type: role, server: 2, role: candidate }, { type: term, server: 2, term: 2 }, { type: not, condition: { type: committed, server: 2, index: 2 } }] }
         highlight: "S2#2 commit"
         en: S2 is about to win term 2. It *has* x = 1, but its `commitIndex` does not cover the entry, so it has not applied it.
         zh: S2 即将赢得任期 2。它*持有* x = 1，但 `commitIndex` 还没到这个条目，所以也没有应用它。
-      - at: { line: 5 }
+      - at: { line: b-reads-x }
         predict:
           en: Every server stores x = 1. May the new leader commit it because a majority has it?
           zh: 每个节点都保存着 x = 1。新 Leader 能因为它已在多数派上就提交它吗？
@@ -43,22 +43,22 @@ runs:
 
   main/off:
     steps:
-      - at: { line: 3 }
+      - at: { line: crash-s1 }
         claim: { type: all, conditions: [{ type: operation, client: a, outcome: ok }, { type: status, server: 1, status: crashed }, { type: entry, server: 2, index: 1, command: x=1 }, { type: not, condition: { type: committed, server: 2, index: 1 } }] }
         highlight: "client:a S2#1 S3#1"
         en: In this run leaders append no no-op. S1 commits x = 1, tells client a, and crashes before telling anyone else.
         zh: 这一次 Leader 不写 no-op。S1 提交了 x = 1 并答复客户端 a，还没来得及通知其他节点就宕机了。
-      - at: { line: 5 }
+      - at: { line: b-reads-x }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operation, client: b, outcome: fail }, { type: state, server: 2, key: x }] }
         highlight: "client:b S2#1"
         en: S2 wins term 2 but cannot commit x = 1, an entry of term 1. Client b asks for x. Answering "no value" would miss an acknowledged write, so S2 refuses.
         zh: S2 赢得任期 2，却不能提交任期 1 的 x = 1。客户端 b 来读 x。回答“没有值”会漏掉一次已确认的写入，所以 S2 只能拒绝。
-      - at: { line: 6 }
+      - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: leader, server: 2 }, { type: not, condition: { type: committed, server: 2, index: 1 } }] }
         highlight: "#1 commit"
         en: A second later nothing has changed. The leader is healthy and has a majority, yet it can serve no reads. Heartbeats do not help, because they add no entry.
         zh: 一秒过去，毫无变化。Leader 运行正常，也有多数派支持，却处理不了任何读请求。心跳帮不上忙，因为心跳不产生条目。
-      - at: { line: 8, when: { type: operation, client: b, outcome: ok } }
+      - at: { line: b-reads-x-again, when: { type: operation, client: b, outcome: ok } }
         claim: { type: all, conditions: [{ type: committed, server: 2, index: 2, term: 2 }, { type: read, client: b, value: "1" }] }
         highlight: "S2#1-2 client:b client:c"
         en: Client c happens to write y. That entry is from term 2, so it commits, and x = 1 with it. Only now can client b read x. Had nobody written, reads would have failed indefinitely.

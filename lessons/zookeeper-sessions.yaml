@@ -5,18 +5,18 @@ runs:
     view: history
     steps:
       - &ordered
-        at: { line: 3 }
+        at: { line: partition }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x, value: "4" }, { type: operation, client: one, outcome: ok }] }
         highlight: "S3 #2"
         en: "ZooKeeper has *linearizable writes*: the leader orders them and numbers each with a *zxid*. Here Raft's log index plays that role. x = 4 has zxid 2. Now S3 is cut off."
         zh: ZooKeeper 的*写入是线性一致的*：Leader 为写入排序，并用 *zxid* 编号。这里用 Raft 的日志索引充当 zxid，x = 4 的 zxid 是 2。现在 S3 被隔开。
       - &stale
-        at: { line: 5 }
+        at: { line: two-reads-x }
         claim: { type: all, conditions: [{ type: operation, client: one, outcome: ok, number: 2 }, { type: read, client: two, value: "4" }, { type: state, server: 1, key: x, value: "5" }] }
         highlight: "client:two S3 #3"
         en: "Client one writes x = 5 and gets zxid 3. Client two then reads 4 from S3. ZooKeeper allows this stale read: any replica answers by itself, so reads scale."
         zh: 客户端 one 写入 x = 5，得到 zxid 3。随后客户端 two 从 S3 读到 4。ZooKeeper 允许这种过期读：每个副本独立回答，读吞吐才能扩展。
-      - at: { line: 7 }
+      - at: { line: after-one-reads-x }
         predict:
           en: Client one, which wrote 5, now reads at S3. What happens?
           zh: 刚写入 5 的客户端 one 也向 S3 读，会怎样？
@@ -31,7 +31,7 @@ runs:
         highlight: client:one S3
         en: "Client one reads at S3 too, and sends its last zxid, 3. S3 has reached only 2, so the read waits. This keeps *FIFO client order*: a client's operations take effect in the order it sent them."
         zh: 客户端 one 也向 S3 读，并带上自己见过的 zxid 3。S3 只应用到 2，读请求只能等待。这就是*客户端 FIFO 顺序*：同一客户端的操作按发出的顺序生效。
-      - at: { line: 9, afterMs: 50 }
+      - at: { line: two-reads-x-again, afterMs: 50 }
         claim: { type: all, conditions: [{ type: operation, client: two, outcome: ok, number: 2 }, { type: operation, client: two, outcome: pending }] }
         highlight: client:two S3
         en: Client two needs the latest value, so it calls `sync`. That raises its zxid to the leader's, 3. Its next read at S3 now waits as well.
@@ -50,12 +50,12 @@ runs:
     steps:
       - *ordered
       - *stale
-      - at: { line: 7 }
+      - at: { line: after-one-reads-x }
         claim: { type: all, conditions: [{ type: read, client: one, value: "4" }, { type: operation, client: one, outcome: ok, number: 2 }] }
         highlight: client:one S3
         en: Client one reads at S3, which ignores the client's zxid and answers *4*. The client has just written 5, so FIFO client order is broken.
         zh: 客户端 one 向 S3 读。S3 不检查客户端的 zxid，直接返回 *4*。它刚刚才写入 5，客户端 FIFO 顺序被破坏了。
-      - at: { line: 9, afterMs: 50 }
+      - at: { line: two-reads-x-again, afterMs: 50 }
         claim: { type: all, conditions: [{ type: operation, client: two, outcome: ok, number: 3 }, { type: read, client: two, value: "4" }] }
         highlight: client:two S3
         en: Client two calls `sync` and reads again, and still gets 4. No client has a way to be sure that S3 shows a completed write.

@@ -1,7 +1,9 @@
 // Reads the YAML files of lessons/, for scripts and for the bundler.
 
 import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { parse } from 'yaml';
+import { withLineNumbers } from './lesson-anchors.mjs';
 import { at } from './paths.mjs';
 
 /**
@@ -12,11 +14,20 @@ import { at } from './paths.mjs';
 const parseYaml = (text) => parse(text, { merge: true, maxAliasCount: -1 });
 
 /**
- * The contents of `lessons/<name>.yaml`.
+ * The contents of `lessons/<name>.yaml`. In a lesson, the names of script steps become their numbers.
  *
  * @param {string} name
  */
-export const readLesson = (name) => parseYaml(readFileSync(at('lessons', `${name}.yaml`), 'utf8'));
+export function readLesson(name) {
+  const contents = parseYaml(readFileSync(at('lessons', `${name}.yaml`), 'utf8'));
+  if (!contents?.runs) return contents;
+  const scenario = JSON.parse(readFileSync(at('scenarios', `${name}.json`), 'utf8'));
+  try {
+    return withLineNumbers(contents, scenario);
+  } catch (cause) {
+    throw new Error(`lessons/${name}.yaml: ${cause.message}`, { cause });
+  }
+}
 
 /**
  * Makes a YAML file a module.
@@ -27,6 +38,11 @@ export const lessonFiles = {
   name: 'lesson-files',
   transform: {
     filter: { id: /\.yaml$/ },
-    handler: (text) => ({ code: `export default ${JSON.stringify(parseYaml(text))}`, map: { mappings: '' } }),
+    handler(_, id) {
+      const name = relative(at('lessons'), id).replace(/\.yaml$/, '');
+      const contents = readLesson(name);
+      if (contents?.runs) this.addWatchFile(at('scenarios', `${name}.json`));
+      return { code: `export default ${JSON.stringify(contents)}`, map: { mappings: '' } };
+    },
   },
 };

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../../scripts/lib/course.mjs';
+import { withLineNumbers } from '../../../scripts/lib/lesson-anchors.mjs';
 import { readLesson } from '../../../scripts/lib/lesson-files.mjs';
 import type { LessonRun, Step } from '../model/lesson.js';
 import { lessonFor } from '../state/lessons.js';
@@ -97,4 +98,21 @@ test.each([
   expect(levels.filter(({ verdict }) => verdict === 'violated').map(({ level }) => level)).toEqual(violated);
   workshop.dispose();
   cluster.dispose();
+});
+
+test('a step finds its script step by name, in the script of its own run', () => {
+  const lessonAt = (line: unknown) => ({
+    runs: { main: { steps: [{ at: { line } }] }, 'late/off': { steps: [{ at: { line } }] } },
+  });
+  const scenario = {
+    script: [{ name: 'crash' }, { name: 'twice' }, { name: 'twice' }],
+    variants: [{ id: 'late', script: [{}, {}, { name: 'crash' }] }],
+  };
+  const { runs } = withLineNumbers(lessonAt('crash'), scenario);
+  expect(Object.values(runs).map(({ steps }) => steps[0]?.at.line)).toEqual([1, 3]);
+  expect(() => withLineNumbers(lessonAt('crush'), scenario)).toThrow(
+    'main: step 1: no script step has the name "crush"; the names are: crash',
+  );
+  expect(() => withLineNumbers(lessonAt(1), scenario)).toThrow('no script step has the name 1');
+  expect(() => withLineNumbers(lessonAt('twice'), scenario)).toThrow('several script steps have the name "twice"');
 });

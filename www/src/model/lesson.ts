@@ -42,7 +42,7 @@ export interface Step extends Bilingual {
 
 /** Where a step is. From the previous step on, the run waits for each of these in this order. */
 export interface Anchor {
-  /** This many lines of the script have been carried out. */
+  /** This many steps of the script have been executed. A lesson's file has the `name` of the last of them instead. */
   line?: number;
   when?: Condition;
   afterMs?: number;
