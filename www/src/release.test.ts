@@ -63,3 +63,9 @@ test('`eager`, `completeEngine` and `isEngineComplete` still work', async () => 
   expect(cluster.runUntil({ type: 'leader' }).held).toBe(true);
   cluster.dispose();
 });
+
+test('the error for a number outside its range gives the range', async () => {
+  using cluster = await engine.Cluster.create({ servers: 3, seed: 1 });
+  const details = { path: 'action.server', wanted: { type: 'integer', min: 1, max: 25 }, got: '99' };
+  expect(() => cluster.crash(99)).toThrow(expect.objectContaining({ code: 'invalidArgument', details }));
+});

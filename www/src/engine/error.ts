@@ -33,7 +33,14 @@ export class RaftError extends Error {
 }
 
 export const errorFrom = (failure: Failure): RaftError =>
-  new RaftError(failure.code, failure.message, failure.details, failure);
+  new RaftError(failure.code, failure.message, detailsOf(failure), failure);
+
+/** Programs read the range of a refused number from `details`, whichever side has checked it. */
+function detailsOf({ code, details, reason, args }: Failure): unknown {
+  if (code !== 'invalidArgument' || !args || (reason !== 'outsideRange' && reason !== 'needsCount')) return details;
+  const wanted = { type: 'integer', min: Number(args.min ?? 0), max: Number(args.max) };
+  return { wanted, got: args.got, ...Object(details) };
+}
 
 /** Any thrown value as plain data. */
 export function failureOf(error: unknown): Failure {
