@@ -117,6 +117,12 @@ impl Node {
         }
     }
 
+    /// Whether this server handed over because of its disk, and that disk has not even stored the successor's term.
+    pub(super) fn is_disk_still_stalled(&self) -> bool {
+        self.step_down_cause.0 == Some(StepDownCause::SlowDisk)
+            && self.durability.hard_state_write > self.durability.persisted
+    }
+
     /// Resets the quorum's stall timer: a follower is catching up, although its `match_index` does not show it yet. A
     /// new leader would have to start over.
     pub(super) fn reset_quorum_stall(&mut self) {

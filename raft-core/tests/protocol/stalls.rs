@@ -48,6 +48,15 @@ fn a_leader_whose_disk_hangs_applies_nothing_and_hands_over() {
     assert_eq!(cluster.node(1).step_down_cause(), Some(StepDownCause::SlowDisk));
     assert_eq!(cluster.server(3).commands(), ["a"]);
     assert!(cluster.server(1).commands().is_empty());
+
+    // It takes no more entries until its disk responds, and then catches up.
+    cluster.propose(3, "b");
+    cluster.run(200);
+    assert_eq!(cluster.node(1).log().last_index(), index);
+    cluster.server_mut(1).slow_disk = false;
+    cluster.act(1, Server::sync_all);
+    cluster.run(200);
+    assert_eq!(cluster.server(1).commands(), ["a", "b"]);
 }
 
 /// Goal: no successor could be elected in time without the slow disk's vote, so the leader stays and serves slowly.
