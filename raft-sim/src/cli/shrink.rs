@@ -38,9 +38,15 @@ pub(super) struct Args {
 
 pub(super) fn run(args: &Args) -> CliResult {
     let &Args { style, seed, budget, .. } = args;
-    let chaos = Chaos::new(style, seed).with_fault_rates(&args.trial.fault_rates()?).guided(args.trial.guided);
+    let rates = args.trial.fault_rates()?;
+    let chaos = || Chaos::new(style, seed).with_fault_rates(&rates).guided(args.trial.guided);
     output::check(args.out.as_deref())?;
-    let failure = Trial::of(chaos, &args.trial.without).failure();
+    // The seed may come from a sweep of an earlier release.
+    let failure = Trial::of(chaos(), &args.trial.without).failure().or_else(|| {
+        let failure = Trial::of_version_2(chaos(), &args.trial.without).failure()?;
+        eprintln!("this seed fails only with the servers of scenario version 2; the result has that version");
+        Some(failure)
+    });
     let failure = failure.ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
     let before = failure.len();
     let mut shrinker = Shrinker::new(failure);

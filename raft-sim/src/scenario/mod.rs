@@ -25,7 +25,7 @@ use crate::scenario::expected_violation::Breaks;
 use crate::scenario::script::{ScriptStep, Text};
 
 /// The version of new scenarios. All earlier ones are read, too.
-const VERSION: u32 = 3;
+pub(crate) const VERSION: u32 = 3;
 
 /// A cluster and a script of actions and expectations. It is only data: nothing in it is executed as code.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -35,6 +35,8 @@ pub struct Failure {
 /// The cluster that a list of actions runs against, and the checks to apply.
 #[derive(Clone, Debug)]
 pub(crate) struct Case {
+    /// The scenario version.
+    pub(crate) version: u32,
     pub(crate) cluster: ClusterConfig,
     /// When the phase of faults ends.
     pub(crate) end: Time,
@@ -69,7 +71,8 @@ impl Source for Listed<'_> {
 impl Case {
     /// Does these actions; what went wrong then, if anything. Actions that are refused are left out.
     pub(crate) fn fails(&self, actions: &[(Time, Action)]) -> Option<Failure> {
-        let world = World::new(&Scenario::of_cluster(self.cluster.clone())).ok()?;
+        let world =
+            World::new(&Scenario { version: self.version, ..Scenario::of_cluster(self.cluster.clone()) }).ok()?;
         let mut run = RecordedRun::new(world, self.habits.clone());
         if let Some(sabotage) = self.sabotage {
             run.inject_bug(sabotage);
@@ -190,6 +193,7 @@ impl Failure {
             rule,
             breaks: rule.and_then(|_| Breaks::parse(property).ok()),
             script: lines,
+            version: self.case.version,
             ..Scenario::of_cluster(self.case.cluster.clone())
         }
     }
@@ -218,6 +222,7 @@ mod tests {
         actions.push((1_501, Action::Restart { server: 4 }));
         let actions: Vec<_> = actions.into_iter().map(|(ms, action)| (Time(ms * 1_000), action)).collect();
         let case = Case {
+            version: crate::scenario::VERSION,
             cluster: ClusterConfig { servers: 3, spares: 1, seed: Some(1), ..ClusterConfig::default() },
             end: Time(3_000_000),
             recovers: false,

@@ -10,8 +10,8 @@ use crate::base::time::Time;
 use crate::check::health::Habit;
 use crate::model::action::Action;
 use crate::model::rules::RuleName;
-use crate::scenario::Scenario;
 use crate::scenario::script::{ScriptStep, Text};
+use crate::scenario::{Scenario, VERSION};
 use crate::world::raft::World;
 
 /// A chaos trial: one cluster under random faults, followed by recovery.
@@ -22,6 +22,8 @@ pub struct Trial {
     sabotage: Option<Sabotage>,
     without: Vec<RuleName>,
     is_diagnosed: bool,
+    /// The scenario version, which selects the behaviour of the servers.
+    version: u32,
 }
 
 impl Trial {
@@ -42,12 +44,21 @@ impl Trial {
 
     /// The trial for this chaos, with some rules switched off.
     pub fn of(chaos: Chaos, rules: &[RuleName]) -> Self {
+        Self::of_version(VERSION, chaos, rules)
+    }
+
+    /// The same with the servers of version 2 scenarios, for a seed that was noted with those.
+    pub fn of_version_2(chaos: Chaos, rules: &[RuleName]) -> Self {
+        Self::of_version(2, chaos, rules)
+    }
+
+    fn of_version(version: u32, chaos: Chaos, rules: &[RuleName]) -> Self {
         let habits = chaos.habits();
         let chaos = chaos.without(rules);
-        let world =
-            World::new(&Scenario::of_cluster(chaos.cluster().clone())).expect("every mix draws a valid cluster");
+        let scenario = Scenario { version, ..Scenario::of_cluster(chaos.cluster().clone()) };
+        let world = World::new(&scenario).expect("every mix draws a valid cluster");
         let run = RecordedRun::new(world, habits.clone());
-        Self { run, chaos, habits, sabotage: None, without: rules.to_vec(), is_diagnosed: false }
+        Self { run, chaos, habits, sabotage: None, without: rules.to_vec(), is_diagnosed: false, version }
     }
 
     /// The same trial, but [`Self::failure`] goes on after a violation until harm follows or the trial ends. It returns the
@@ -128,6 +139,7 @@ impl Trial {
             id: format!("seed-{}", self.world().seed()),
             title: Text { en: format!("Seed {}", self.world().seed()), zh: None },
             script: self.actions().iter().map(line).collect(),
+            version: self.version,
             ..Scenario::of_cluster(self.chaos.cluster().clone())
         }
     }
@@ -144,7 +156,16 @@ impl Trial {
         let (cluster, recovery, habits) =
             (self.chaos.cluster().clone(), self.chaos.recovery().clone(), self.habits.clone());
         let diagnosed_without = self.is_diagnosed.then(|| self.without.clone());
-        let case = Case { cluster, end, recovers: true, recovery, habits, sabotage: self.sabotage, diagnosed_without };
+        let case = Case {
+            version: self.version,
+            cluster,
+            end,
+            recovers: true,
+            recovery,
+            habits,
+            sabotage: self.sabotage,
+            diagnosed_without,
+        };
         case.run(&mut self.run, &mut self.chaos)
     }
 

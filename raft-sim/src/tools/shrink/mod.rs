@@ -8,7 +8,7 @@
 //! use raft_sim::shrink::Shrinker;
 //! use raft_sim::RuleName;
 //!
-//! let mut trial = Trial::without(Style::Swarm, 1, &[RuleName::Majority]);
+//! let mut trial = Trial::without(Style::Swarm, 2, &[RuleName::Majority]);
 //! let failure = trial.failure().expect("half is not a majority");
 //! let mut shrinker = Shrinker::new(failure);
 //! while !shrinker.is_over() && shrinker.attempts() < 400 {
