@@ -12,8 +12,8 @@ use std::time::{Duration, Instant};
 
 /// Goal: what was acknowledged to a client is there after any crash, on every server.
 ///
-/// Method: clients write without a pause while the leader is killed, started again when the others have compacted what it
-/// lacks, and then all servers are killed at once. At the end each server is asked alone.
+/// Method: clients write without a pause while the leader is killed, all servers restart when the others have compacted what
+/// it lacks, and then all servers are killed at once. At the end each server is asked alone.
 #[test]
 fn nothing_acknowledged_is_lost_by_kill_9() {
     let mut cluster = Cluster::new("kill_9", 3);
@@ -46,7 +46,11 @@ fn nothing_acknowledged_is_lost_by_kill_9() {
         cluster.kill(&[leader]);
         // Half a hundred applied entries make a snapshot.
         wait_for_more(70);
-        cluster.start(leader);
+        // The others retain compacted entries for a short absence, but only in memory.
+        cluster.kill(&[1, 2, 3]);
+        for id in 1..=3 {
+            cluster.start(id);
+        }
         cluster.wait_for_snapshot(leader);
         wait_for_more(20);
         cluster.kill(&[1, 2, 3]);

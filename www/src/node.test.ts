@@ -59,9 +59,9 @@ class Group {
     this.settle();
   }
 
-  /** Keeps S1 leading for longer than an election timeout, so that it sends an isolated follower its snapshot. */
+  /** Keeps S1 leading for longer than it retains entries, so that it sends an isolated follower its snapshot. */
   outwaitIsolated(): void {
-    for (let i = 0; i < 4; i++) this.heartbeat(1);
+    for (let i = 0; i < 40; i++) this.heartbeat(1);
   }
 
   settle(): void {
