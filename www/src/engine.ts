@@ -1,5 +1,6 @@
 // Headless clusters, for a page, a worker or Node.
 
+export { MESSAGE_KINDS } from './catalog/names.js';
 export type { EventData, Fact, ReadBlock, Refusal } from './catalog/types.js';
 export { MAX_SERVERS } from './engine/arguments.js';
 export { Client, type Consistency } from './engine/client.js';
@@ -28,7 +29,6 @@ export type { EngineSource } from './engine/instance.js';
 export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
 export type { ActOutcome } from './engine/outcome.js';
 export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
-export { MESSAGE_KINDS } from './engine/shapes.js';
 export type {
   EventKind,
   EventView,

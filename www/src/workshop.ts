@@ -34,10 +34,10 @@ import type {
 } from './worker/protocol.js';
 import * as shapes from './worker/shapes.js';
 
+export { LEVELS } from './catalog/names.js';
 export { RaftError } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
 export type { WasmSource } from './engine/module.js';
-export { LEVELS } from './engine/shapes.js';
 export type {
   Bounds,
   Candidacy,

@@ -6,8 +6,11 @@ mod node;
 use std::fmt::Write as _;
 use std::path::Path;
 
+use crate::check::consistency::Level;
 use crate::check::invariants::Invariant;
 use crate::check::metrics::MetricName;
+use crate::model::action::KindName;
+use crate::model::rules::RuleName;
 use crate::model::values::{Form, STATES};
 use crate::model::wording::{CATALOG, Row, Shape, Table};
 
@@ -125,6 +128,13 @@ fn names() -> String {
         json(node::ERROR_CODES),
         node::EVENT_TYPES.join("' | '")
     );
+    for (doc, name, list) in [
+        ("The rules that can be switched off.", "RULE_NAMES", json(RuleName::ALL)),
+        ("The kinds of message.", "MESSAGE_KINDS", json(&raft_core::MessageKind::ALL.map(KindName::from))),
+        ("Levels of consistency, from strong to weak. The first implies all others.", "LEVELS", json(&Level::ALL)),
+    ] {
+        _ = writeln!(out, "\n/** {doc} */\nexport const {name} = {list} as const;");
+    }
     out
 }
 

@@ -51,3 +51,12 @@ export const NODE_ERROR_CODES: readonly string[] = ["invalidArgument","notLeader
 
 /** The kinds of event that a `RaftNode` reports. */
 export type NodeEventType = 'electionTimeout' | 'electionTimeoutDrawn' | 'becameFollower' | 'becamePreCandidate' | 'becameCandidate' | 'becameLeader' | 'voteGranted' | 'voteDenied' | 'voteCounted' | 'entriesAppended' | 'entriesTruncated' | 'appendAccepted' | 'appendRejected' | 'nextIndexMovedBack' | 'progressChanged' | 'commitAdvanced' | 'commitBlocked' | 'logCompacted' | 'snapshotReceived' | 'snapshotInstalled' | 'configurationChanged' | 'caughtUp' | 'transferStarted' | 'transferRequested' | 'transferAborted' | 'readWaiting' | 'readsConfirmed' | 'messageIgnored';
+
+/** The rules that can be switched off. */
+export const RULE_NAMES = ["persistVote","persistTerm","persistLog","majority","randomisedTimeout","redrawTimeout","stepDownOnHigherTerm","preVote","checkQuorum","voteStickiness","consistencyCheck","fastBackup","truncateOnConflict","electionRestriction","commitCurrentTermOnly","noOp","flowControl","readIndex","retainSuffix","jointConsensus","noOpBeforeConfig","catchUpBeforeVote","honestNodes","copyOnWrite","groupCommit","clientSessions","sessionGuarantee"] as const;
+
+/** The kinds of message. */
+export const MESSAGE_KINDS = ["RequestVote","RequestVoteReply","PreVote","PreVoteReply","AppendEntries","AppendEntriesReply","InstallSnapshot","InstallSnapshotReply","TimeoutNow","ReadIndex","ReadIndexReply"] as const;
+
+/** Levels of consistency, from strong to weak. The first implies all others. */
+export const LEVELS = ["linearizable","sequential","monotonic-reads","monotonic-writes","read-your-writes","writes-follow-reads"] as const;

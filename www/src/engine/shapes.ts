@@ -1,63 +1,10 @@
-import type { Action, Condition, Glue, KindName, Level, RuleName } from '../generated/glue.js';
+import { MESSAGE_KINDS, RULE_NAMES } from '../catalog/names.js';
+import type { Action, Condition, Glue, RuleName } from '../generated/glue.js';
 import * as is from './arguments.js';
 import { errorFrom, isErrorShape, RaftError } from './error.js';
 import { messageSelector, type ServerRef, serverId } from './references.js';
 
 // The checks of arguments that are no documents. Rust validates actions, conditions and configurations.
-
-export const RULE_NAMES = [
-  'persistVote',
-  'persistTerm',
-  'persistLog',
-  'majority',
-  'randomisedTimeout',
-  'redrawTimeout',
-  'stepDownOnHigherTerm',
-  'preVote',
-  'checkQuorum',
-  'voteStickiness',
-  'consistencyCheck',
-  'fastBackup',
-  'truncateOnConflict',
-  'electionRestriction',
-  'commitCurrentTermOnly',
-  'noOp',
-  'flowControl',
-  'readIndex',
-  'retainSuffix',
-  'jointConsensus',
-  'noOpBeforeConfig',
-  'catchUpBeforeVote',
-  'honestNodes',
-  'copyOnWrite',
-  'groupCommit',
-  'clientSessions',
-  'sessionGuarantee',
-] as const satisfies readonly RuleName[];
-
-export const MESSAGE_KINDS = [
-  'RequestVote',
-  'RequestVoteReply',
-  'PreVote',
-  'PreVoteReply',
-  'AppendEntries',
-  'AppendEntriesReply',
-  'InstallSnapshot',
-  'InstallSnapshotReply',
-  'TimeoutNow',
-  'ReadIndex',
-  'ReadIndexReply',
-] as const satisfies readonly KindName[];
-
-/** Levels of consistency, from strong to weak. The first implies all others. */
-export const LEVELS = [
-  'linearizable',
-  'sequential',
-  'monotonic-reads',
-  'monotonic-writes',
-  'read-your-writes',
-  'writes-follow-reads',
-] as const satisfies readonly Level[];
 
 export const id = is.count();
 export const server = is.integer(1, is.MAX_SERVERS);

@@ -1,5 +1,5 @@
+import { RULE_NAMES } from '../catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../engine/error.js';
-import { RULE_NAMES } from '../engine/shapes.js';
 import { closestName } from '../engine/spelling.js';
 import type { RuleName } from '../engine.js';
 import { type TEXT_FORM, textError } from './reasons.js';

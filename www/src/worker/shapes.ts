@@ -1,8 +1,9 @@
 // The shapes of what the workshop is asked for. Rust checks the meaning of documents.
 
+import { LEVELS } from '../catalog/names.js';
 import * as is from '../engine/arguments.js';
 import { EXPORT_FORMATS } from '../engine/export.js';
-import { LEVELS, rule } from '../engine/shapes.js';
+import { rule } from '../engine/shapes.js';
 import type { Level, Style } from '../generated/workshop-glue.js';
 import type { HistoryInput } from './protocol.js';
 
