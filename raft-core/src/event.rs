@@ -349,7 +349,7 @@ pub enum IgnoreReason {
     NotLeader,
     /// It claims leadership of a term in which this server is the leader.
     LeadsItself,
-    /// The limit on pending reads has been reached.
+    /// The limit on pending reads has been reached, or it carries entries for a server whose disk has stalled.
     Busy,
     /// No correct server can have sent it. A follower that rejects entries it has acknowledged is such a case; see
     /// [`Progress::has_lost_entries`](crate::Progress::has_lost_entries).
@@ -513,7 +513,7 @@ impl fmt::Display for IgnoreReason {
             Self::NotAVoter => "this server is not a voter",
             Self::NotLeader => "only a leader can answer it",
             Self::LeadsItself => "this server is the leader of that term",
-            Self::Busy => "too many reads are pending",
+            Self::Busy => "too many reads or disk writes are pending",
             Self::Impossible => "no correct server can have sent it",
         })
     }

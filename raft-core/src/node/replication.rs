@@ -481,12 +481,13 @@ impl Node {
         let AppendEntries { prev_log_index, prev_log_term, leader_commit, entries, round } = append;
         if entries.is_empty() {
             self.retry_reads();
+        } else if self.is_disk_still_stalled() {
+            // More entries would only wait in memory. The leader sends them again once this server replies.
+            return self.ignore_kind(leader, MessageKind::AppendEntries, IgnoreReason::Busy);
         }
         if !self.passes_consistency_check(prev_log_index, prev_log_term) {
             return self.reject_append(leader, prev_log_index, prev_log_term, round);
         }
-        // More entries would only wait in memory. The leader sends them again once this server replies.
-        let entries = if self.is_disk_still_stalled() { Entries::default() } else { entries };
         let match_index = prev_log_index.plus(entries.len());
         let configuration = Arc::clone(self.configuration());
         let has_new_entries = self.store_entries(prev_log_index, &entries);

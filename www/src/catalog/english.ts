@@ -123,7 +123,7 @@ export const ENGLISH = {
     notAVoter: "this server is not a voter",
     notLeader: "only a leader can answer it",
     leadsItself: "this server is the leader of that term",
-    busy: "too many reads are pending",
+    busy: "too many reads or disk writes are pending",
     impossible: "a correct server cannot send it",
   },
   LossReason: {

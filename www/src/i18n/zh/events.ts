@@ -233,7 +233,7 @@ const IGNORED: Record<IgnoreReason, string> = {
   notAVoter: '本节点不是投票成员',
   notLeader: '只有 Leader 能处理',
   leadsItself: '本节点就是该任期的 Leader',
-  busy: '等待中的读请求过多',
+  busy: '等待中的读请求或写盘操作过多',
   impossible: '正确的节点不会发出这样的消息',
 };
 
