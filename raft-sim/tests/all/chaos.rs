@@ -236,6 +236,12 @@ fn each_leaving_leader_gets_a_write_without_the_no_op() {
     survives(Style::Full, 11_539..11_540);
 }
 
+/// Goal: if the old leader steps down just after the healing, the majority still has ten election timeouts to replace it.
+#[test]
+fn a_leader_that_steps_down_after_the_healing_does_not_shorten_the_deadline() {
+    survives(Style::LateMessages, 11_741..11_742);
+}
+
 /// Goal: 5,000 seeds of each style, more than a run of all tests has time for.
 #[test]
 #[ignore = "takes minutes"]

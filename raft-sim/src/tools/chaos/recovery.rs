@@ -237,15 +237,23 @@ impl RecordedRun {
                 .all(|node| node.current_term() <= leader.current_term())
                 .then(|| (leader.id(), leader.current_term()))
         };
-        self.expect(|world| leader_inside(world).is_some(), Unhealthy::NoLeader)?;
-        // Wait until the whole majority has heard from the leader and older messages are gone.
         let timeout = Time::of_ticks(self.world().config().options().election_timeout_max.0);
         let wait = |run: &mut Self, timeouts: u64| {
             let end = run.world().now().after(Time(timeout.0 * timeouts)).after(Time(1));
             run.run_before(end).map(|()| end)
         };
-        wait(self, 3)?;
-        let Some((leader, term)) = leader_inside(self.world()) else { return Err(Unhealthy::NoLeader) };
+        // A leader from before the healing may be about to step down. Its successor has the same deadline.
+        let deadline = self.world().now().after(self.timeout());
+        let (leader, term) = loop {
+            if !self.run_until(deadline, |world| leader_inside(world).is_some())? {
+                return Err(Unhealthy::NoLeader);
+            }
+            // Wait until the whole majority has heard from the leader and older messages are gone.
+            wait(self, 3)?;
+            if let Some(found) = leader_inside(self.world()) {
+                break found;
+            }
+        };
         let is_steady = recovery.keeps_leader && !self.knows_higher(term) && self.is_settled(leader);
         let deposed = Unhealthy::Deposed { leader: leader.0, term: term.0 };
         let stays = |world: &World| leader_inside(world) == Some((leader, term));
