@@ -70,7 +70,8 @@ async function deploy({ folder }: StaticHost, name: string): Promise<void> {
   const assets = readdirSync(join(folder, 'assets'));
   const chunks = new Set(assets.map((file) => /(-[\w-]{8})(\.[A-Z])?\.js$/.exec(file)?.[1]));
   for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-    if (!/\.(js|html)$/.test(file)) continue;
+    // The browser may look for an update at any time, and must not find a worker that is only half replaced.
+    if (!/\.(js|html)$/.test(file) || file === 'sw.js') continue;
     const text = readFileSync(join(folder, file), 'utf8');
     rmSync(join(folder, file));
     writeFileSync(join(folder, rename(file)), rename(text).replace(/<body[^>]*>/, `<body data-build="${name}">`));
