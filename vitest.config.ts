@@ -15,7 +15,7 @@ const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
     name,
     root: 'www',
     include: ['e2e/**/*.spec.ts'],
-    // One server and one browser for all files.
+    // One server and one Chromium for all files. Firefox is started for each file.
     environment: './e2e/environment.ts',
     environmentOptions: { browser },
     isolate: false,

@@ -24,6 +24,8 @@ declare global {
   var browserName: BrowserName;
   /** Starts what is shared when the first file asks for it. */
   var shared: () => Promise<Shared>;
+  /** Closes what is shared, so that the next file starts it again. */
+  var closeShared: () => Promise<void>;
 }
 
 /** The site's policy would forbid what runner.html is for, so a host must leave that page to its own. */
@@ -63,10 +65,11 @@ export default {
       started ??= start(browser);
       return started;
     };
-    return {
-      async teardown() {
-        await (await started)?.close();
-      },
+    global.closeShared = async () => {
+      const running = started;
+      started = undefined;
+      await (await running)?.close();
     };
+    return { teardown: global.closeShared };
   },
 } satisfies Environment;

@@ -2,7 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
-import { afterEach, beforeAll } from 'vitest';
+import { afterAll, afterEach, beforeAll } from 'vitest';
 
 export interface Visit {
   page: Page;
@@ -48,6 +48,8 @@ export function useSite(): Site {
     for (const report of reports.splice(0)) if (error) error.message += `\n${await report()}`;
     await (await shared()).home.tidy(hasFailed);
   });
+  // A tab that crashes closes Firefox, which would fail the tests of all later files.
+  if (browserName === 'firefox') afterAll(closeShared);
   return site;
 }
 
