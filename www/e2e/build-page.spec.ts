@@ -146,6 +146,10 @@ test('completion knows ctx, the fields of messages and their types', async () =>
     await page.locator('.cm-tooltip-autocomplete [aria-selected="true"]', { hasText: option }).click();
     await page.keyboard.press('End');
   }
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await page.locator('#tab-brief:focus').waitFor();
   expect((await shownCode(page)).split('\n').map((line) => line.trim())).toEqual([
     '// mine',
     'this.ctx.setTimer',
@@ -153,11 +157,6 @@ test('completion knows ctx, the fields of messages and their types', async () =>
     "message.type === 'InstallSnapshotReply'",
     "this.ctx.send(from, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted: voteGranted })",
   ]);
-  await page.focus('.cm-content');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Tab');
-  await page.locator('#tab-brief:focus').waitFor();
   expect(problems).toEqual([]);
 });
 

@@ -7,6 +7,7 @@ import type { RaftPlayground } from '../src/raft-playground.js';
 import type { PlaygroundEvents } from '../src/state/run-monitor.js';
 import { faults } from './axe.js';
 import { useSite, type VisitOptions } from './harness.js';
+import { tap } from './pointing.js';
 
 const site = useSite();
 
@@ -42,7 +43,7 @@ async function open(
   { hash = '', file = OWN, ...options }: VisitOptions & { hash?: string; file?: string } = {},
 ) {
   const { page, problems } = await site.visit('about:blank', { viewport: { width: 1366, height: 660 }, ...options });
-  const body = `<!doctype html><html lang="en" style="color-scheme: light dark"><meta charset="utf-8"><title>Class</title>
+  const body = `<!doctype html><html lang="en" style="color-scheme: light dark; background: Canvas"><meta charset="utf-8"><title>Class</title>
     <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
     <script type="module" src="raft-playground.js"></script>
     <main><h1>Class</h1><raft-playground ${attributes}></raft-playground></main>`;
@@ -73,7 +74,12 @@ async function pressWithKeyboard(target: Locator): Promise<void> {
   const { keyboard } = target.page();
   for (let tabs = 0; tabs < 80; tabs++) {
     if (await target.evaluate((node) => node.matches(':focus'))) return keyboard.press('Enter');
-    await keyboard.press('Tab');
+    // In Firefox, Tab leaves the page after its last control.
+    const isBehind = await target.evaluate((node) => {
+      const focused = (node.getRootNode() as ShadowRoot).activeElement;
+      return focused !== null && (node.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
+    });
+    await keyboard.press(isBehind ? 'Shift+Tab' : 'Tab');
   }
   throw new Error(`Tab never reaches ${target}`);
 }
@@ -114,11 +120,11 @@ test('two leaders are elected by keyboard, and a wrong answer can be corrected',
 test('on a phone, in Chinese, a tap on a server narrows the moves, and S3 is elected', async () => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
   const { page, problems } = await open('challenge="elect-s3" lang="zh"', phone);
-  await page.locator('[data-server="2"]').tap();
+  await tap(page.locator('[data-server="2"]'));
   expect(await offered(page)).toEqual(['触发 S2 的选举超时']);
   expect(await faults(page)).toEqual([]);
   for (const name of ['触发 S2 的选举超时', '继续运行', '触发 S3 的选举超时', '继续运行'])
-    await button(page, name).tap();
+    await tap(button(page, name));
   expect(await verdict(page)).toContain('挑战成功');
   const box = await page.locator('.verdict-title').boundingBox();
   expect(box && box.y >= 0 && box.y + box.height <= 845).toBe(true);

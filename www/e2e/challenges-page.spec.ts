@@ -124,7 +124,8 @@ test('an exercise is marked after the answer, explains each vote, and opens its 
   for (const server of ['S1', 'S2']) await question(server).getByRole('button', { name: 'Yes' }).click();
   await question('S1').getByRole('button', { name: 'No' }).click({ force: true });
   expect(await question('S1').innerText()).toContain('The answer is No. S1 can get 2 votes and needs 3');
-  expect(await question('S1').locator('li').allInnerTexts()).toContain(
+  // Firefox 153 crashes when WebDriver reads these items with `allInnerTexts`.
+  expect((await question('S1').innerText()).split('\n')).toContain(
     'S2 votes no: same last term, but the candidate’s log is shorter',
   );
   expect(await question('S2').getAttribute('data-mark')).toBe('right');
