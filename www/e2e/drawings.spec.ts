@@ -49,6 +49,7 @@ test('in the Sandbox a click on an entry draws its copies', { tags: 'quick' }, a
     it.refresh();
   });
   await drawn(page);
+  await page.locator('.log-cell').first().scrollIntoViewIfNeeded();
   const ring = await ringOf(page);
   expect(await drawing.count()).toBe(0);
   await page.locator('.log-cell').first().click();
