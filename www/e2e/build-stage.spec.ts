@@ -106,6 +106,30 @@ test('the cluster takes actions at the shown time, and needs no wasm', { tags: '
   expect(problems).toEqual([]);
 });
 
+test('a link is cut from its menu, and the labels of many terms do not overlap', async () => {
+  const viewport = { width: 1366, height: 660 };
+  const { page, problems } = await visitBuild(site, { source: solution(1), stage: 1 }, { viewport });
+  await page.locator('#run').click();
+  await server(page, 1).waitFor();
+  await seek(page, 500);
+  await expect.poll(() => leaders(page)).toEqual([1]);
+  const [a, b] = [await server(page, 1).boundingBox(), await server(page, 2).boundingBox()];
+  if (!a || !b) throw new Error('the servers are not drawn');
+  // S1 and S2 then depose each other through S3, in one term after another.
+  await page.mouse.click((a.x + b.x + b.width) / 2, (a.y + b.y + b.height) / 2);
+  await changing(page, () => pane(page).locator('[data-item="cut"]').click());
+  await expect.poll(() => pane(page).locator('.link.cut').count()).toBe(1);
+
+  const labels = await pane(page)
+    .locator('.term-labels text')
+    .evaluateAll((all) => all.map((label) => label.getBoundingClientRect().toJSON() as DOMRect));
+  const shown = labels.filter(({ width }) => width > 0);
+  expect(labels.length).toBeGreaterThan(5);
+  expect(shown.length).toBeGreaterThan(0);
+  expect(shown.filter(({ right }, i) => right > (shown[i + 1]?.left ?? Infinity))).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
 test('playback continues past the end of what was recorded', async () => {
   const { page } = await run(solution(1), 1);
   await seek(page, 3_000);

@@ -110,7 +110,7 @@ export class TransportView extends View {
     const long = spans.filter(({ fromMs, toMs }) => toMs - fromMs > end * 0.05);
     return html`
       <svg class="term-labels" aria-hidden="true">
-        ${long.map(({ term, fromMs }) => svg`<text x="${(fromMs / end) * 100}%" dx="4" y="10">${this.t.termShort(term)}</text>`)}
+        ${long.map(({ term, fromMs, toMs }) => svg`<text class=${toMs - fromMs < end * 0.14 ? 'short' : ''} x="${(fromMs / end) * 100}%" dx="4" y="10">${this.t.termShort(term)}</text>`)}
       </svg>
     `;
   }
