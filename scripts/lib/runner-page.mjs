@@ -3,22 +3,37 @@
 import { createHash } from 'node:crypto';
 import { at } from './paths.mjs';
 
-/** The worker's first message is its script. In the URL, that script would be repeated in every line of every stack. */
-const BOOTSTRAP = 'onmessage=e=>{onmessage=null;(0,eval)(e.data);onmessage(e);postMessage(0)}';
+/**
+ * The worker reports that it has loaded, receives its script, and reports that it has run it. In the URL, that script would be
+ * repeated in every line of every stack.
+ */
+const BOOTSTRAP = 'onmessage=e=>{onmessage=null;(0,eval)(e.data);onmessage(e);postMessage(0)};postMessage(0)';
 
-/** Starts one worker for the page around it, and hands it that page's port. Errors after its start are the learner's. */
+/** In a frame that has just loaded, Chromium sometimes fails to load a worker, even from a `data:` URL. */
+const LOAD_ATTEMPTS = 3;
+
+/**
+ * Starts one worker for the page around it, and hands it that page's port. A port can be transferred only once, so that waits
+ * until the worker has loaded. Errors after its start are the learner's.
+ */
 const RELAY = `let worker;
 onmessage = ({ source, origin, data, ports }) => {
   if (source !== parent || origin !== location.origin || worker) return;
   const fail = () => parent.postMessage('failed', origin);
-  try {
-    worker = new Worker('data:text/javascript,${BOOTSTRAP}');
-    worker.onerror = fail;
-    worker.onmessage = () => (worker.onerror = null);
-    worker.postMessage(data, [...ports]);
-  } catch {
-    fail();
-  }
+  const start = (attempt) => {
+    try {
+      worker = new Worker('data:text/javascript,${BOOTSTRAP}');
+    } catch {
+      return fail();
+    }
+    worker.onerror = () => (attempt < ${LOAD_ATTEMPTS} ? start(attempt + 1) : fail());
+    worker.onmessage = () => {
+      worker.onerror = fail;
+      worker.onmessage = () => (worker.onerror = null);
+      worker.postMessage(data, [...ports]);
+    };
+  };
+  start(1);
 };
 onpagehide = () => worker?.terminate();
 document.documentElement.dataset.relay = 'ready';`;

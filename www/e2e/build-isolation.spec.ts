@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { POLICY } from '../../scripts/lib/policy.mjs';
 import { solution } from '../src/grader/testing/sources.js';
+import { runTests } from './build-page.js';
 import { consoleLines, visitBuild } from './build-stage.js';
 import { useSite } from './harness.js';
 import { startStaticHost } from './static-host.js';
@@ -150,6 +151,27 @@ test('a host that sends the policy of the site with runner.html gets a message',
   const { page } = await visitBuild(site, { source: solution(1), stage: 1, url: host.url });
   await page.locator('#test').click();
   await expect.poll(() => page.locator('.failure').innerText()).toContain('runner.html did not load or was blocked');
+});
+
+/** Runs the tests of a correct node on a page where the first `count` workers of each frame fail to load. */
+async function testWithFailedLoads(count: number): Promise<string> {
+  const { page } = await visitBuild(site, { source: solution(1), stage: 1 });
+  await page.addInitScript((left) => {
+    globalThis.Worker = class extends Worker {
+      constructor(url: string | URL) {
+        super(left-- > 0 ? 'data:text/javascript;base64,!' : url);
+      }
+    };
+  }, count);
+  return runTests(page);
+}
+
+test('a worker that fails to load is started again', { tags: 'quick' }, async () => {
+  expect(await testWithFailedLoads(2)).toContain('Stage 1 passed');
+});
+
+test('a worker that never loads gets a message', async () => {
+  expect(await testWithFailedLoads(Number.MAX_SAFE_INTEGER)).toContain('Your code could not be started');
 });
 
 test('Stop ends a loop that the guard does not see', async () => {
