@@ -84,7 +84,7 @@ function reporter(page: Page, problems: string[]): () => Promise<string> {
   page.on('request', (request) => awaited.add(request.url()));
   page.on('requestfinished', (request) => awaited.delete(request.url()));
   return async () => {
-    const said = page.locator('.notice, .fatal:not([hidden])').allTextContents().catch(String);
+    const said = page.locator('.notice, .fatal:not([hidden]), .card.failure').allTextContents().catch(String);
     const says = await Promise.race([said, setTimeout(5_000, 'it does not answer')]);
     return JSON.stringify({ page: page.url().slice(0, 200), problems, awaited: [...awaited], says });
   };

@@ -1,6 +1,7 @@
 // A debugger for the workers of a page, over the protocol that Chrome's developer tools use.
 
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 import type { Paused } from './debugger.js';
 
 export interface WorkerDebugger {
@@ -31,27 +32,22 @@ export async function debugWorker(
   });
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
-  const attached = new Promise<string>((resolve) =>
-    cdp.on(
-      'Target.attachedToTarget',
-      ({ sessionId, targetInfo }) => targetInfo.type === 'worker' && resolve(sessionId),
-    ),
-  );
+  let sessionId = '';
+  cdp.on('Target.attachedToTarget', (event) => {
+    if (event.targetInfo.type === 'worker') sessionId ||= event.sessionId;
+  });
   await start();
-  const sessionId = await attached;
+  await expect.poll(() => sessionId, { message: 'the page starts a worker' }).not.toBe('');
 
   const urls = new Map<string, string>();
   const answers: ((message: { result: Record<string, unknown>; error?: { message: string } }) => void)[] = [];
   const pauses: Paused[] = [];
-  let onPause = () => {};
   cdp.on('Target.receivedMessageFromTarget', (event) => {
     if (event.sessionId !== sessionId) return;
     const message = JSON.parse(event.message);
     answers[message.id]?.(message);
     if (message.method === 'Debugger.scriptParsed') urls.set(message.params.scriptId, message.params.url);
-    if (message.method !== 'Debugger.paused') return;
-    pauses.push(message.params);
-    onPause();
+    if (message.method === 'Debugger.paused') pauses.push(message.params);
   });
 
   const tools: WorkerDebugger = {
@@ -64,10 +60,7 @@ export async function debugWorker(
           .catch(reject);
       }),
     async nextPause() {
-      if (pauses.length === 0)
-        await new Promise<void>((resolve) => {
-          onPause = resolve;
-        });
+      await expect.poll(() => pauses.length, { message: 'the debugger pauses' }).toBeGreaterThan(0);
       const paused = pauses.shift() as Paused;
       const { location, functionName } = paused.callFrames[0] as Paused['callFrames'][number];
       return { ...paused, url: urls.get(location.scriptId) ?? '', line: location.lineNumber + 1, name: functionName };
