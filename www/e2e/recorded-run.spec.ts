@@ -7,7 +7,7 @@ import { Cluster } from '../src/engine.js';
 import { record } from '../src/recorded/record.js';
 import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
-import { stored } from './kept.js';
+import { keeps } from './kept.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -97,13 +97,18 @@ test.each([
 test('one that was loaded is there again after a reload', async () => {
   const { page, problems } = await site.visit('#servers=5&seed=11');
   const element = await ready(page);
+  await keeps(page);
+  // The reload may come before the timed write, and Chromium loses most writes of a file that start at `pagehide`.
+  await page.evaluate(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (value) {
+      if (window.event?.type !== 'beforeunload') throw new DOMException('lost', 'AbortError');
+      return put.call(this, value);
+    };
+  });
   await drop(element, text);
   const title = () => element.locator('[part="title"]').textContent();
   await expect.poll(title).toBe(`Title ${MARKUP}`);
-  // A write that starts only when the page unloads is sometimes lost.
-  const since = await page.evaluate(() => Date.now());
-  await openPanel(element, 'diagram');
-  await expect.poll(async () => (await stored(page)).some(({ at }) => at > since)).toBe(true);
   await page.reload();
   await expect.poll(title).toBe(`Title ${MARKUP}`);
   expect(problems).toEqual([]);

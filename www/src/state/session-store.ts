@@ -18,6 +18,11 @@ const LONGEST_REST_MS = 10_000;
 const PATIENCE_MS = 4_000;
 /** After a reload, the previous page may still hold the tab's lock for this long. */
 const HANDOVER_MS = 400;
+/**
+ * Chromium often loses a large session, or one with a file, if its write starts only at `pagehide`.
+ * `beforeunload` comes early enough, but phones do not always send it.
+ */
+const LEAVING = ['beforeunload', 'pagehide'];
 
 interface Stored extends Session {
   /** The author's draft as JSON, because cloning the objects of a long script is slow. */
@@ -53,7 +58,7 @@ export class SessionStore {
     this.#key = key;
     this.#cameFrom = cameFrom;
     this.#read = read;
-    addEventListener('pagehide', this.#onLeave);
+    for (const type of LEAVING) addEventListener(type, this.#onLeave);
     document.addEventListener('visibilitychange', this.#onHide);
   }
 
@@ -105,7 +110,7 @@ export class SessionStore {
   dispose(): void {
     this.#isOver = true;
     this.#settle();
-    removeEventListener('pagehide', this.#onLeave);
+    for (const type of LEAVING) removeEventListener(type, this.#onLeave);
     document.removeEventListener('visibilitychange', this.#onHide);
     this.#db?.close();
   }
