@@ -183,7 +183,8 @@ test('looking back changes nothing, and no key or method goes past the last move
   });
   await expect.poll(() => element.evaluate((node: RaftPlayground) => node.playing)).toBe(false);
   await expect.poll(() => page.locator('[data-server="2"]').getAttribute('aria-label')).toContain('candidate');
-  expect([await clock(page), await element.evaluate((node: RaftPlayground) => node.cluster)]).toEqual([end, null]);
+  await expect.poll(() => clock(page)).toBe(end);
+  expect(await element.evaluate((node: RaftPlayground) => node.cluster)).toBeNull();
 
   await page.getByRole('slider').press('Home');
   await click(page, 'Let it play');
