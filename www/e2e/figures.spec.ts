@@ -179,12 +179,13 @@ test('Open leads to the same moment at home, and without a home there is no link
       figure('id="c" show="logs" home="javascript:alert(1)"'),
   );
   const [a, b, c] = [await ready(page, '#a'), await ready(page, '#b'), await ready(page, '#c')];
-  expect(await b.locator('.open').getAttribute('href')).toContain(`${new URL('/raft/', site.url)}#v1:`);
-  const href = (await a.locator('.open').getAttribute('href')) ?? '';
-  expect(href).toContain(`${site.url}index.html#v1:`);
+  // A link is compressed after its figure is drawn.
+  const hrefOf = async (element: Locator) => (await element.locator('.open').getAttribute('href')) ?? '';
+  await expect.poll(() => hrefOf(b)).toContain(`${new URL('/raft/', site.url)}#v1:`);
+  await expect.poll(() => hrefOf(a)).toContain(`${site.url}index.html#v1:`);
   expect(await c.locator('.open').count()).toBe(0);
   const { hash, step } = await position(a);
-  await page.goto(href);
+  await page.goto(await hrefOf(a));
   expect(await position(await ready(page, '#playground'))).toMatchObject({ hash, step });
   expect(problems).toEqual([]);
 
