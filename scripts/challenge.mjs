@@ -16,13 +16,13 @@ if (names.length === 0) {
   process.exit(2);
 }
 const sources = ['challenge', 'engine', 'lessons/describe.ts', 'model/reasons.ts', 'state/lesson-story.ts'];
-const inputs = ['lessons', 'scenarios', ...sources.map((name) => `www/src/${name}`)];
+const inputs = ['content/lessons', 'scenarios', ...sources.map((name) => `www/src/${name}`)];
 const { checkText } = await loadTool('challenge-tool', 'www/src/challenge/tool.ts', inputs);
 for (const name of names) {
   const isFile = /\.(ya?ml|json)$/i.test(name);
   const file = isFile
     ? resolve(process.env.INIT_CWD ?? '.', name)
-    : at('challenges', `${name.replace(/^task-/, 'tasks/')}.yaml`);
+    : at('content/challenges', `${name.replace(/^task-/, 'tasks/')}.yaml`);
   /** @type {string[]} */
   let problems = [];
   try {

@@ -1,4 +1,4 @@
-// The briefs of build/briefs/ for the Build page. `import briefs from 'build-briefs'` has them as lit templates, with the
+// The briefs of content/briefs/ for the Build page. `import briefs from 'build-briefs'` has them as lit templates, with the
 // rules and the lessons that a brief or a failure can name.
 
 import { readFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ type BriefFile = Record<'name' | 'title' | 'summary' | 'brief', Text> & {
 };
 
 const MODULE = 'build-briefs';
-const FILES = [1, 2, 3, 4].map((stage) => `build/briefs/stage-${stage}.yaml`);
+const FILES = [1, 2, 3, 4].map((stage) => `content/briefs/stage-${stage}.yaml`);
 const SENTENCES = { en: english, zh: chinese };
 
 hljs.registerLanguage('javascript', javascript);

@@ -16,15 +16,15 @@ const LEVELS = ['easy', 'medium', 'hard'];
 /** @param {string} name */
 function read(name) {
   try {
-    return parseYaml(readFileSync(at('challenges', name), 'utf8'));
+    return parseYaml(readFileSync(at('content/challenges', name), 'utf8'));
   } catch (cause) {
-    throw new Error(`challenges/${name}: ${/** @type {Error} */ (cause).message}`, { cause });
+    throw new Error(`content/challenges/${name}: ${/** @type {Error} */ (cause).message}`, { cause });
   }
 }
 
 /** @returns {Puzzle[]} By level, and within a level by the length of the solution. */
 export function readPuzzles() {
-  return (existsSync(at('challenges')) ? readdirSync(at('challenges')) : [])
+  return (existsSync(at('content/challenges')) ? readdirSync(at('content/challenges')) : [])
     .filter((name) => name.endsWith('.yaml'))
     .sort()
     .map(read)
@@ -36,7 +36,7 @@ export function readPuzzles() {
  * @returns {Heading | null}
  */
 export const readTask = (lesson) =>
-  existsSync(at('challenges/tasks', `${lesson}.yaml`)) ? read(`tasks/${lesson}.yaml`) : null;
+  existsSync(at('content/challenges/tasks', `${lesson}.yaml`)) ? read(`tasks/${lesson}.yaml`) : null;
 
 /**
  * @param {Language} language

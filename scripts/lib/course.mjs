@@ -1,4 +1,4 @@
-// The curriculum, the glossary and the phrasings of lessons/course/, for the scripts that build pages.
+// The curriculum, the glossary and the phrasings of content/lessons/course/, for the scripts that build pages.
 
 import { readFileSync } from 'node:fs';
 import { readLesson } from './lesson-files.mjs';

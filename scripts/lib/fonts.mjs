@@ -24,7 +24,7 @@ const FONTS = {
   'serif-italic': { file: SERIF_ITALIC, wght: WEIGHTS, features: FOR_TEXT },
 };
 /** Where the words of the pages are. */
-const WORDS = ['www', 'scenarios', 'lessons', 'challenges', 'build'];
+const WORDS = ['www', 'scenarios', 'content', 'build'];
 const WRITTEN = /\.(ts|html|css|json|yaml|svg)$/;
 
 /** Printable ASCII, and what else stands in the pages; of that a font takes what it has. */

@@ -52,7 +52,7 @@ export const recordBuiltIns = () =>
     let recorder;
     let count = 0;
     for (const name of names) {
-      const print = fingerprint([`scenarios/${name}.json`, `lessons/${name}.yaml`], [common]);
+      const print = fingerprint([`scenarios/${name}.json`, `content/lessons/${name}.yaml`], [common]);
       if (isCurrent(`recorded-${name}`, print, [join(FOLDER, name)])) continue;
       recorder ??= await loadRecorder();
       await recordScenario(recorder, name);

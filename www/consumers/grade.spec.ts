@@ -10,7 +10,7 @@ import { readFailureFile } from '../app/build/read-failure-file.js';
 import { replay } from '../src/grader/replay.js';
 import { Project } from './project.js';
 
-const solution = (stage: number) => readFileSync(at(`build/solutions/stage-${stage}.js`), 'utf8');
+const solution = (stage: number) => readFileSync(at(`content/solutions/stage-${stage}.js`), 'utf8');
 const example = (language: string, text: string) =>
   blocksOf('docs/build.md').find((block) => block.language === language && block.code.includes(text))?.code ?? '';
 /** The solution of stage 1, with a statement at the start of `onMessage`. */
@@ -148,7 +148,7 @@ test('wrong arguments of the entry point throw a TypeError', () => {
 test.for(['5.9.3', '7.0.2'])('TypeScript %s checks nodes in JSDoc and in TypeScript', async (version) => {
   const typed = await Project.with([`typescript@${version}`], 'learner');
   folder = typed.folder;
-  cpSync(at('build/solutions'), folder, { recursive: true });
+  cpSync(at('content/solutions'), folder, { recursive: true });
   cpSync(typed.at('node_modules/raft-playground/build/starter.js'), typed.at('starter.js'));
   write('my-raft.ts', example('ts', 'RaftServer'));
   expect(await typed.tool('tsc')).toBe('');

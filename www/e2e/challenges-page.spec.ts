@@ -95,7 +95,7 @@ test("an author's file opens and survives a reload, and a broken one names its l
   const { page } = await site.visit('challenges.html');
   const open = (text: string) =>
     page.setInputFiles('.own input', { name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
-  const file = readFileSync(at('challenges', `${puzzle.id}.yaml`), 'utf8');
+  const file = readFileSync(at('content/challenges', `${puzzle.id}.yaml`), 'utf8');
   await open('#'.repeat(100_001));
   await page.getByText('mine.yaml is larger than 100 kB').waitFor();
 

@@ -17,7 +17,7 @@ interface Brief {
 }
 
 const root = new URL('../../', import.meta.url);
-const read = (stage: number): Brief => parse(readFileSync(new URL(`build/briefs/stage-${stage}.yaml`, root), 'utf8'));
+const read = (stage: number): Brief => parse(readFileSync(new URL(`content/briefs/stage-${stage}.yaml`, root), 'utf8'));
 const textsOf = ({ name, title, summary, brief, hints }: Brief) => [name, title, summary, brief, ...hints];
 const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, group = '']) => group);
 const linksOf = (text: string) => found(text, /\]\(([^)]*)\)/g).sort();
@@ -36,7 +36,7 @@ describe.each([1, 2, 3, 4])('stage %i', (stage) => {
       const [kind, id = ''] = link.split(':');
       return kind === 'rule'
         ? RULES.includes(id)
-        : kind === 'lesson' && existsSync(new URL(`lessons/${id}.yaml`, root));
+        : kind === 'lesson' && existsSync(new URL(`content/lessons/${id}.yaml`, root));
     };
     expect(links.filter((link) => !exists(link))).toEqual([]);
     for (const list of [brief.lessons, brief.rules, brief.hints]) expect(list).not.toEqual([]);

@@ -24,7 +24,7 @@ export interface PlacedLesson {
 
 export function placedLessons(): PlacedLesson[] {
   const { core, chapters, deeper } = readCurriculum();
-  const hasText = (id: string) => existsSync(at('lessons', `${id}.yaml`));
+  const hasText = (id: string) => existsSync(at('content/lessons', `${id}.yaml`));
   const ids = chapters.flatMap(({ lessons }) => lessons).filter(hasText);
   const scenarios = new Map<string | undefined, Scenario>(
     ids.map((id) => [id, JSON.parse(readFileSync(at('scenarios', `${id}.json`), 'utf8'))]),

@@ -17,7 +17,7 @@ export function exploredScenario(base: Scenario, { run = 'main', sliders }: Expl
   };
   for (const pointer of sliders.flatMap(({ set }) => set))
     if (typeof valueAt(scenario, pointer) !== 'number')
-      throw new Error(`lessons/${id}.yaml: a slider sets ${pointer}, which is not a number in its scenario`);
+      throw new Error(`content/lessons/${id}.yaml: a slider sets ${pointer}, which is not a number in its scenario`);
   return scenario;
 }
 

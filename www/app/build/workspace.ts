@@ -13,7 +13,7 @@ export const FILE_NAME = 'my-raft.js';
 const MAX_KB = 500;
 /** A failure file has the source, escaped, and a trial. */
 const MAX_FILE_BYTES = 4_000_000;
-const SOLUTIONS = import.meta.glob<string>('../../../build/solutions/*.js', { query: '?raw', import: 'default' });
+const SOLUTIONS = import.meta.glob<string>('../../../content/solutions/*.js', { query: '?raw', import: 'default' });
 
 export type Preview = { source: string } & (
   | { kind: 'link'; code: string }
@@ -89,7 +89,7 @@ export class Workspace {
   }
 
   async showSolution(stage: Stage): Promise<void> {
-    const source = await SOLUTIONS[`../../../build/solutions/stage-${stage}.js`]?.().catch(() => undefined);
+    const source = await SOLUTIONS[`../../../content/solutions/stage-${stage}.js`]?.().catch(() => undefined);
     if (source === undefined) this.#refuse((t) => t.notLoaded);
     else this.show({ kind: 'solution', stage, source });
   }

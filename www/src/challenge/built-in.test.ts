@@ -10,12 +10,12 @@ import { checkedChallenge } from './shape.js';
 const root = new URL('../../../', import.meta.url);
 const namesIn = (folder: string) =>
   readdirSync(new URL(folder, root)).flatMap((name) => (name.endsWith('.yaml') ? [name.slice(0, -5)] : []));
-const textOf = (id: string) => readFileSync(new URL(`challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
+const textOf = (id: string) => readFileSync(new URL(`content/challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
 
-const lessons = namesIn('lessons');
-const puzzles = namesIn('challenges');
-const ids = [...puzzles, ...namesIn('challenges/tasks').map((name) => `task-${name}`)];
-const parsed = import.meta.glob('../../../challenges/**/*.yaml', { eager: true, import: 'default' });
+const lessons = namesIn('content/lessons');
+const puzzles = namesIn('content/challenges');
+const ids = [...puzzles, ...namesIn('content/challenges/tasks').map((name) => `task-${name}`)];
+const parsed = import.meta.glob('../../../content/challenges/**/*.yaml', { eager: true, import: 'default' });
 const challenges = Object.values(parsed).map(checkedChallenge);
 
 test.for(ids)('%s is solved by its solution, and neither by waiting nor with its rule on', async (id) => {
@@ -25,7 +25,7 @@ test.for(ids)('%s is solved by its solution, and neither by waiting nor with its
 });
 
 test('every lesson has a task, and there are at least 15 puzzles', () => {
-  expect(namesIn('challenges/tasks')).toEqual(lessons);
+  expect(namesIn('content/challenges/tasks')).toEqual(lessons);
   expect(puzzles.length).toBeGreaterThanOrEqual(15);
 });
 

@@ -33,7 +33,7 @@ type Run = Omit<LessonRun, 'steps'> & { steps: [Step, Step, Step, Step, Step] };
 test('every row of the curriculum has one scenario and one lesson', () => {
   expect(IDS).toHaveLength(82);
   expect(namesIn('scenarios', '.json')).toEqual(IDS.toSorted());
-  expect(namesIn('lessons', '.yaml')).toEqual(IDS.toSorted());
+  expect(namesIn('content/lessons', '.yaml')).toEqual(IDS.toSorted());
 });
 
 test.each(IDS)('%s: each step is reached in order and in time, its claim holds, and a takeaway follows', async (id) => {

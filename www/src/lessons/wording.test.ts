@@ -44,8 +44,8 @@ test.each<[RegExp, string]>([
   [/\p{Script=Han} OK\b/u, '成功, as the stage does'],
 ])('Chinese lessons do not write %s but %s', (avoided) => {
   const files = [
-    ...IDS.flatMap((id) => [`lessons/${id}.yaml`, `scenarios/${id}.json`]),
-    'lessons/course/glossary.yaml',
+    ...IDS.flatMap((id) => [`content/lessons/${id}.yaml`, `scenarios/${id}.json`]),
+    'content/lessons/course/glossary.yaml',
   ];
   expect(
     files.filter((file) => avoided.test(readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8'))),

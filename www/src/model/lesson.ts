@@ -7,7 +7,7 @@ export interface Bilingual {
   zh: string;
 }
 
-/** The teaching text of a built-in scenario: `lessons/<id>.yaml`. The title and the question are the scenario's. */
+/** The teaching text of a built-in scenario: `content/lessons/<id>.yaml`. The title and the question are the scenario's. */
 export interface Lesson {
   /** Terms and synonyms for the search, in either language. */
   keywords: string[];

@@ -1,7 +1,7 @@
 import { part } from './failure.js';
 
 /** Each built-in challenge is fetched on first use. */
-const FILES = import.meta.glob<unknown>('../../../challenges/**/*.yaml', { import: 'default' });
+const FILES = import.meta.glob<unknown>('../../../content/challenges/**/*.yaml', { import: 'default' });
 
 const idOf = (path: string): string => path.replace(/^.*\/challenges\/|\.yaml$/g, '').replace('tasks/', 'task-');
 

@@ -9,7 +9,7 @@ const FILES = import.meta.glob<string>(['../../../scenarios/*.json', '!../../../
   import: 'default',
 });
 
-const LESSONS = import.meta.glob<Lesson>('../../../lessons/*.yaml', { import: 'default' });
+const LESSONS = import.meta.glob<Lesson>('../../../content/lessons/*.yaml', { import: 'default' });
 
 /** The scenarios of designs other than Raft, which `<raft-contrast>` shows. */
 const BASELINES = ['async-primary', 'read-write-quorums', 'write-all'];
@@ -37,7 +37,7 @@ export async function baselineJson(name: string): Promise<string> {
 
 /** The lesson of a built-in scenario. */
 export async function lessonOf(name: string): Promise<Lesson | null> {
-  const loader = LESSONS[`../../../lessons/${name}.yaml`];
+  const loader = LESSONS[`../../../content/lessons/${name}.yaml`];
   return loader ? part(loader()) : null;
 }
 

@@ -24,7 +24,7 @@ test('every rule of Figures 2 and 13 has a test', () => {
 
 test('every test names a lesson that exists, and has its texts in both languages', () => {
   for (const { title, lesson } of ALL) {
-    expect(existsSync(new URL(`../../../../lessons/${lesson}.yaml`, import.meta.url)), lesson).toBe(true);
+    expect(existsSync(new URL(`../../../../content/lessons/${lesson}.yaml`, import.meta.url)), lesson).toBe(true);
     expect(title.en).not.toMatch(/\p{Script=Han}/u);
     expect(title.zh).toMatch(/\p{Script=Han}/u);
   }

@@ -5,11 +5,11 @@ import type { Stage } from '../types.js';
 
 export const STAGES: readonly Stage[] = [1, 2, 3, 4];
 
-const read = (path: string): string => readFileSync(new URL(`../../../../build/${path}`, import.meta.url), 'utf8');
+const read = (path: string): string => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
 
-export const STARTER = read('starter.js');
+export const STARTER = read('build/starter.js');
 
-export const solution = (stage: Stage): string => read(`solutions/stage-${stage}.js`);
+export const solution = (stage: Stage): string => read(`content/solutions/stage-${stage}.js`);
 
 /** Replaces the first `find` after the start of `method`. */
 export type Edit = [method: string, find: string, replacement: string];
