@@ -175,6 +175,6 @@ test('a paused tab is shown as not responding, and does not hold up a reset', { 
 });
 
 test('the script example runs in Node.js against the built package', { tags: 'quick' }, () => {
-  const script = fileURLToPath(new URL('../../examples/three-nodes.mjs', import.meta.url));
+  const script = fileURLToPath(new URL('../../docs/examples/three-nodes.mjs', import.meta.url));
   expect(execFileSync(process.execPath, [script], { encoding: 'utf8' })).toContain('S3 applied: hello world');
 });

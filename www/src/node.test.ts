@@ -104,7 +104,7 @@ describe('the examples', () => {
   }
 
   test('three nodes in one script apply the same commands', async () => {
-    const [leader, ...applied] = await run(read('examples/three-nodes.mjs'));
+    const [leader, ...applied] = await run(read('docs/examples/three-nodes.mjs'));
     expect(leader).toMatch(/^S[123] is the leader$/);
     expect(applied).toEqual([1, 2, 3].map((id) => `S${id} applied: hello world`));
   });

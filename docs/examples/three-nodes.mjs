@@ -1,4 +1,4 @@
-// Three Raft nodes in one process. After `npm run build`: node examples/three-nodes.mjs
+// Three Raft nodes in one process. After `npm run build`: node docs/examples/three-nodes.mjs
 
 import { RaftNode } from 'raft-playground/node';
 
