@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
-import { corePlaces } from './scripts/lib/core-places.mjs';
-import { lessonFiles } from './scripts/lib/lesson-files.mjs';
-import { scenarioTitles } from './scripts/lib/scenario-titles.mjs';
+import { corePlaces } from './tools/scripts/build/core-places.mjs';
+import { lessonFiles } from './tools/scripts/site/lesson-files.mjs';
+import { scenarioTitles } from './tools/scripts/site/scenario-titles.mjs';
 
 /** How long a browser test waits for something. `E2E_TIMEOUT` shortens it while failures are expected. */
 const WAIT_MS = Number(process.env.E2E_TIMEOUT ?? 30_000);

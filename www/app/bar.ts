@@ -1,4 +1,4 @@
-// The behaviour of the site bar, whose markup comes from scripts/lib/page.mjs.
+// The behaviour of the site bar, whose markup comes from tools/scripts/site/page.mjs.
 
 import type { Language } from '../src/i18n/index.js';
 import { followElements } from './console.js';

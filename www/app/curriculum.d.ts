@@ -1,4 +1,4 @@
 declare module '*/curriculum.yaml' {
-  const curriculum: import('../../scripts/lib/course.mjs').Curriculum;
+  const curriculum: import('../../tools/scripts/site/course.mjs').Curriculum;
   export default curriculum;
 }

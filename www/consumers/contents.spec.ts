@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { dist, root } from '../../scripts/lib/paths.mjs';
+import { dist, root } from '../../tools/scripts/build/paths.mjs';
 import { RaftContrast } from '../src/raft-contrast.js';
 import { RaftPlayground } from '../src/raft-playground.js';
 import { Project } from './project.js';

@@ -4,7 +4,7 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { root, target } from '../../scripts/lib/paths.mjs';
+import { root, target } from '../../tools/scripts/build/paths.mjs';
 import { expectFiguresToPlay, serve, visit } from './browser.js';
 import { Project } from './project.js';
 

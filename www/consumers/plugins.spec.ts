@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { blocksOf } from '../../scripts/docs/source.mjs';
+import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { serve, visit } from './browser.js';
 import { Project } from './project.js';

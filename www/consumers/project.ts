@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { cp, mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inject, onTestFinished } from 'vitest';
-import { CommandFailed, run } from '../../scripts/lib/run.mjs';
+import { CommandFailed, run } from '../../tools/scripts/build/run.mjs';
 
 /** Nothing tells the tools that they run inside a test. They send no telemetry and look for no updates. */
 const ENV = {

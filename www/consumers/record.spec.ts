@@ -2,7 +2,7 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
-import { raftSim } from '../../scripts/lib/paths.mjs';
+import { raftSim } from '../../tools/scripts/build/paths.mjs';
 import { serve, visit } from './browser.js';
 import { Project } from './project.js';
 

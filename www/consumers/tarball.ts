@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { run } from '../../scripts/lib/run.mjs';
+import { run } from '../../tools/scripts/build/run.mjs';
 
 declare module 'vitest' {
   interface ProvidedContext {

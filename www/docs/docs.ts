@@ -1,4 +1,4 @@
-// The script of the manual's pages: the search dialog. scripts/docs/layout.mjs has the markup.
+// The script of the manual's pages: the search dialog. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
 import type { Hit } from './search.js';

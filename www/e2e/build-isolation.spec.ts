@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { POLICY } from '../../scripts/lib/policy.mjs';
+import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import { solution } from '../src/grader/testing/sources.js';
 import { runTests } from './build-page.js';
 import { consoleLines, visitBuild } from './build-stage.js';

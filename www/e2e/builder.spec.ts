@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import MarkdownIt from 'markdown-it';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { root } from '../../scripts/lib/paths.mjs';
+import { root } from '../../tools/scripts/build/paths.mjs';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
 import { live, openPanel, position, ready, tabTo, wasmOf } from './element.js';

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { readPuzzles, readTask } from '../../scripts/lib/challenge-index.mjs';
-import { learnPath } from '../../scripts/lib/page.mjs';
-import { at } from '../../scripts/lib/paths.mjs';
-import { POLICY } from '../../scripts/lib/policy.mjs';
+import { at } from '../../tools/scripts/build/paths.mjs';
+import { readPuzzles, readTask } from '../../tools/scripts/site/challenge-index.mjs';
+import { learnPath } from '../../tools/scripts/site/page.mjs';
+import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import { challengeHash } from '../app/challenges/address.js';
 import { checkedChallenge, decodeMoves, encodeMoves } from '../src/challenge/index.js';
 import { plainText } from '../src/model/lesson.js';

@@ -4,7 +4,7 @@ import { copyFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { dist } from '../../scripts/lib/paths.mjs';
+import { dist } from '../../tools/scripts/build/paths.mjs';
 import type { RaftConsole } from '../src/devtools.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { useSite } from './harness.js';

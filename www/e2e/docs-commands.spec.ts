@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { blocksOf, EXAMPLE_FILES } from '../../scripts/docs/source.mjs';
-import { raftSim, root } from '../../scripts/lib/paths.mjs';
+import { raftSim, root } from '../../tools/scripts/build/paths.mjs';
+import { blocksOf, EXAMPLE_FILES } from '../../tools/scripts/docs/source.mjs';
 
 const env = { ...process.env, NO_COLOR: '1', PATH: dirname(raftSim) + delimiter + process.env.PATH };
 const shell = (command: string, cwd: string) =>

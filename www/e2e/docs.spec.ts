@@ -3,8 +3,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linksOf } from '../../scripts/docs/source.mjs';
-import { at, dist } from '../../scripts/lib/paths.mjs';
+import { at, dist } from '../../tools/scripts/build/paths.mjs';
+import { linksOf } from '../../tools/scripts/docs/source.mjs';
 import * as build from '../src/build.js';
 import { INVARIANTS } from '../src/catalog/names.js';
 import * as engine from '../src/engine.js';

@@ -4,9 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Connect } from 'vite';
 import type { Environment } from 'vitest/runtime';
-import { dist } from '../../scripts/lib/paths.mjs';
-import { POLICY } from '../../scripts/lib/policy.mjs';
-import { serveSite } from '../../scripts/lib/site.mjs';
+import { dist } from '../../tools/scripts/build/paths.mjs';
+import { serveSite } from '../../tools/scripts/build/site.mjs';
+import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import { Home } from './home.js';
 import { type BrowserName, type Launched, launch } from './launch.js';
 

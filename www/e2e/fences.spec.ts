@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { POLICY } from '../../scripts/lib/policy.mjs';
+import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import { useSite, type Visit } from './harness.js';
 
 type Figure = HTMLElementTagNameMap['raft-playground'];

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { readCurriculum } from '../../scripts/lib/course.mjs';
+import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { faults } from './axe.js';
 import { live, position, ready, wasmOf } from './element.js';
 import { useSite } from './harness.js';

@@ -1,7 +1,7 @@
 // The browsers that the tests run in.
 
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, firefox } from 'playwright-core';
-import { findBrowser } from '../../scripts/lib/browsers.mjs';
+import { findBrowser } from '../../tools/scripts/checks/browsers.mjs';
 
 export type BrowserName = 'chromium' | 'firefox';
 

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { readCurriculum } from '../../scripts/lib/course.mjs';
-import { readLesson } from '../../scripts/lib/lesson-files.mjs';
-import { learnPath } from '../../scripts/lib/page.mjs';
+import { readCurriculum } from '../../tools/scripts/site/course.mjs';
+import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
+import { learnPath } from '../../tools/scripts/site/page.mjs';
 import { WORDS } from '../app/lesson/words.js';
 import type { Language } from '../src/i18n/index.js';
 import type { Scenario } from '../src/model/index.js';

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { dist, root } from '../../scripts/lib/paths.mjs';
+import { dist, root } from '../../tools/scripts/build/paths.mjs';
 
 /** Runs a module in a Node of its own, with nothing of a browser in it; resolves to what it printed. */
 async function inNode(code: string): Promise<string> {

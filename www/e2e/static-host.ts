@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { dist } from '../../scripts/lib/paths.mjs';
+import { dist } from '../../tools/scripts/build/paths.mjs';
 
 const BASE = '/~someone/raft/';
 const TYPES: Record<string, string> = {

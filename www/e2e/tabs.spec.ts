@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { findBrowser } from '../../scripts/lib/browsers.mjs';
+import { findBrowser } from '../../tools/scripts/checks/browsers.mjs';
 import { faults } from './axe.js';
 import { useSite } from './harness.js';
 

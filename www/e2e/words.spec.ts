@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { readCurriculum } from '../../scripts/lib/course.mjs';
+import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import barStrings from '../app/bar-strings.json';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';

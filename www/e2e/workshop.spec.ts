@@ -4,8 +4,8 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { JSHandle, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { busyHistory } from '../../scripts/lib/histories.mjs';
-import { raftSim, root } from '../../scripts/lib/paths.mjs';
+import { raftSim, root } from '../../tools/scripts/build/paths.mjs';
+import { busyHistory } from '../../tools/scripts/checks/histories.mjs';
 import { ready } from './element.js';
 import { useSite } from './harness.js';
 

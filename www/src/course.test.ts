@@ -1,8 +1,8 @@
 // The curriculum, the glossary and the links to its terms.
 
 import { expect, test } from 'vitest';
-import { readCurriculum, readGlossary } from '../../scripts/lib/course.mjs';
-import { linkTerms } from '../../scripts/lib/term-links.mjs';
+import { readCurriculum, readGlossary } from '../../tools/scripts/site/course.mjs';
+import { linkTerms } from '../../tools/scripts/site/term-links.mjs';
 
 const { core, chapters, deeper } = readCurriculum();
 const lessons = chapters.flatMap((chapter) => chapter.lessons);

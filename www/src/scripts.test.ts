@@ -17,12 +17,14 @@ function packagesOf(module: URL, seen = new Set<string>()): string[] {
 }
 
 test.each(['start', 'test', 'build', 'dev', 'bench', 'format', 'prepare'])(
-  'scripts/%s.mjs starts in a fresh clone',
+  'tools/scripts/%s.mjs starts in a fresh clone',
   (name) => {
-    expect(packagesOf(new URL(`scripts/${name}.mjs`, ROOT))).toEqual([]);
+    expect(packagesOf(new URL(`tools/scripts/${name}.mjs`, ROOT))).toEqual([]);
   },
 );
 
 test('the check sees a package behind another module', () => {
-  expect(packagesOf(new URL('scripts/lib/course.mjs', ROOT))).toContain('yaml in scripts/lib/lesson-files.mjs');
+  expect(packagesOf(new URL('tools/scripts/site/course.mjs', ROOT))).toContain(
+    'yaml in tools/scripts/site/lesson-files.mjs',
+  );
 });

@@ -1,8 +1,8 @@
 // The search of the site bar, over the real lessons.
 
 import { expect, test } from 'vitest';
-import { readCurriculum, readPhrasings } from '../../scripts/lib/course.mjs';
-import { searchEntries } from '../../scripts/lib/search-entries.mjs';
+import { readCurriculum, readPhrasings } from '../../tools/scripts/site/course.mjs';
+import { searchEntries } from '../../tools/scripts/site/search-entries.mjs';
 import { createSearch } from '../app/search/search.js';
 import { tokenize } from '../app/search/tokenize.js';
 

@@ -1,4 +1,4 @@
-// The workflows, the check of types in scripts/, the late debug engine of `npm start`, and the supported browsers.
+// The workflows, the check of types in tools/scripts/, the late debug engine of `npm start`, and the supported browsers.
 
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,11 +8,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { DwarfEngine } from '../../scripts/lib/dwarf-engine.mjs';
-import { LateDebugEngine } from '../../scripts/lib/late-debug-engine.mjs';
-import { at } from '../../scripts/lib/paths.mjs';
-import { errorsOutside } from '../../scripts/lib/script-types.mjs';
-import { SUPPORTED_BROWSERS } from '../../scripts/lib/supported-browsers.mjs';
+import { DwarfEngine } from '../../tools/scripts/build/dwarf-engine.mjs';
+import { LateDebugEngine } from '../../tools/scripts/build/late-debug-engine.mjs';
+import { at } from '../../tools/scripts/build/paths.mjs';
+import { SUPPORTED_BROWSERS } from '../../tools/scripts/build/supported-browsers.mjs';
+import { errorsOutside } from '../../tools/scripts/checks/script-types.mjs';
 
 const read = (path: string) => readFileSync(at(path), 'utf8');
 

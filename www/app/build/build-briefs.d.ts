@@ -1,4 +1,4 @@
-// Made by scripts/lib/build-briefs.ts.
+// Made by tools/scripts/site/build-briefs.ts.
 declare module 'build-briefs' {
   type Markup = import('lit').TemplateResult;
 

@@ -1,4 +1,4 @@
-// The list of the built-in challenges, which scripts/lib/challenge-index.mjs makes, and the user's way through it.
+// The list of the built-in challenges, which tools/scripts/site/challenge-index.mjs makes, and the user's way through it.
 
 import type { Language } from '../../src/i18n/index.js';
 import { finished } from '../progress.js';

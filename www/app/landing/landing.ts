@@ -1,4 +1,4 @@
-// The behaviour of the landing page, whose markup comes from scripts/lib/landing-page.mjs.
+// The behaviour of the landing page, whose markup comes from tools/scripts/site/landing-page.mjs.
 
 import recordings from 'landing-recordings';
 import type { Language } from '../../src/i18n/index.js';

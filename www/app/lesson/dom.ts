@@ -1,4 +1,4 @@
-// Access to the markup that scripts/lib/lesson-pages/ writes.
+// Access to the markup that tools/scripts/site/lesson-pages/ writes.
 
 import type { Language } from '../../src/i18n/index.js';
 import { WORDS } from './words.js';

@@ -6,7 +6,7 @@ import { BuildCache, type BuildFile } from './build-cache.js';
 import { ALL_PARTS, type Part, partOf, type StoreRequest } from './parts.js';
 import { Pins } from './pins.js';
 
-/** Set by scripts/lib/service-worker.mjs. */
+/** Set by tools/scripts/build/service-worker.mjs. */
 declare const BUILD: { id: string; files: BuildFile[] };
 
 // TypeScript's libraries for workers and for the DOM exclude each other, so these are the parts in use.

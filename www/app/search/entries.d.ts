@@ -1,4 +1,4 @@
-/** Made by scripts/lib/search-entries.mjs. */
+/** Made by tools/scripts/site/search-entries.mjs. */
 declare module 'search-entries' {
   const entries: import('./search.js').Entry[];
   export default entries;

@@ -10,7 +10,8 @@ import { checkedChallenge } from './shape.js';
 const root = new URL('../../../', import.meta.url);
 const namesIn = (folder: string) =>
   readdirSync(new URL(folder, root)).flatMap((name) => (name.endsWith('.yaml') ? [name.slice(0, -5)] : []));
-const textOf = (id: string) => readFileSync(new URL(`content/challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
+const textOf = (id: string) =>
+  readFileSync(new URL(`content/challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
 
 const lessons = namesIn('content/lessons');
 const puzzles = namesIn('content/challenges');

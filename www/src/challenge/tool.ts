@@ -1,4 +1,4 @@
-// What `npm run challenge` does, once scripts/challenge.mjs has bundled it.
+// What `npm run challenge` does, once tools/scripts/challenge.mjs has bundled it.
 
 import { parse } from 'yaml';
 import { Attempt } from './attempt.js';

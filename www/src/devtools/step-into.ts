@@ -32,7 +32,7 @@ export interface NodeVariables {
   progress: { server: number; nextIndex: number; matchIndex: number }[];
 }
 
-/** The exports of raft-wasm/src/engine/debug/mod.rs, and the globals of xtask/src/instrument.rs. */
+/** The exports of raft-wasm/src/engine/debug/mod.rs, and the globals of tools/xtask/src/instrument.rs. */
 interface DebugGlue extends Pick<Glue, 'Replaying'> {
   debugSelect(simulation: Simulation): void;
   debugMemory(): WebAssembly.Memory;

@@ -14,7 +14,7 @@ export type PackageFile = URL | Uint8Array<ArrayBuffer>;
 
 /**
  * The file as the application's bundler has provided it, if that bundler cannot follow `new URL(…, import.meta.url)`.
- * The build replaces each call with an import: see `scripts/lib/bundlers.mjs`.
+ * The build replaces each call with an import: see `tools/scripts/build/package/bundlers.mjs`.
  */
 export async function fromBundler(_name: 'engine' | 'workshop' | 'node' | 'worker'): Promise<PackageFile | undefined> {
   return undefined;

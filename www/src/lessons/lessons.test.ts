@@ -2,9 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readCurriculum } from '../../../scripts/lib/course.mjs';
-import { withLineNumbers } from '../../../scripts/lib/lesson-anchors.mjs';
-import { readLesson } from '../../../scripts/lib/lesson-files.mjs';
+import { readCurriculum } from '../../../tools/scripts/site/course.mjs';
+import { withLineNumbers } from '../../../tools/scripts/site/lesson-anchors.mjs';
+import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { en } from '../i18n/en/index.js';
 import { appearance, countBits } from '../model/index.js';
 import { type LessonRun, type Step, versusOf } from '../model/lesson.js';

@@ -1,4 +1,4 @@
-// What `npm run lesson` does, once scripts/lesson.mjs has bundled it.
+// What `npm run lesson` does, once tools/scripts/lesson.mjs has bundled it.
 
 import type { Scenario } from '../model/index.js';
 import { openRun, runsOf } from './check.js';

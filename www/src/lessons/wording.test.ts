@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readCurriculum } from '../../../scripts/lib/course.mjs';
-import { readLesson } from '../../../scripts/lib/lesson-files.mjs';
+import { readCurriculum } from '../../../tools/scripts/site/course.mjs';
+import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import type { Lesson, Prediction } from '../model/lesson.js';
 
 const IDS: string[] = readCurriculum().chapters.flatMap(({ lessons }) => lessons);

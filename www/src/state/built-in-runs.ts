@@ -1,4 +1,4 @@
-// The recorded runs of the built-in scenarios. scripts/lib/recorded-runs.mjs writes their modules.
+// The recorded runs of the built-in scenarios. tools/scripts/build/recorded-runs.mjs writes their modules.
 
 import { hasOnlyOptions } from '../element/fences.js';
 import { type Columns, fromColumns } from '../recorded/columns.js';

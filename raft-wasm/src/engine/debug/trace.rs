@@ -1,6 +1,6 @@
 //! Records which handlers of `raft-core` a step calls, and with which input.
 //!
-//! Nothing in Rust calls the observers: xtask/src/instrument.rs inserts a call of `observe_x` before each call of `Node::x`
+//! Nothing in Rust calls the observers: tools/xtask/src/instrument.rs inserts a call of `observe_x` before each call of `Node::x`
 //! from outside the core. So an observer has the parameters of its method, and must not drop them.
 #![allow(
     clippy::no_mangle_with_rust_abi,

@@ -1,4 +1,4 @@
-// The lines of raft-core that decide something. The build finds their numbers: see scripts/lib/core-places.mjs.
+// The lines of raft-core that decide something. The build finds their numbers: see tools/scripts/build/core-places.mjs.
 
 /** By file of raft-core/src: a function, and a text that exactly one line of that function contains. */
 export const ANCHORS = {

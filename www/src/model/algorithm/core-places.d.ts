@@ -1,4 +1,4 @@
-// The modules of scripts/lib/core-places.mjs.
+// The modules of tools/scripts/build/core-places.mjs.
 
 declare module 'core-places:lines' {
   const lines: Record<import('./anchors.js').Place, { file: string; line: number }>;

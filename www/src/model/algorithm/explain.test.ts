@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { findAnchor } from '../../../../scripts/lib/core-places.mjs';
+import { findAnchor } from '../../../../tools/scripts/build/core-places.mjs';
 import { attach } from '../../devtools.js';
 import { Cluster, type EventView, type Scenario } from '../../engine.js';
 import { ANCHORS, type Place } from './anchors.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { readLesson } from '../../../../scripts/lib/lesson-files.mjs';
+import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { RULE_NAMES } from '../../catalog/names.js';
 import { Cluster, type EventView } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';

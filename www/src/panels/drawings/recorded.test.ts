@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readLesson } from '../../../../scripts/lib/lesson-files.mjs';
+import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { parseHighlight, targetsOf } from '../../model/highlight.js';
 import type { Lesson } from '../../model/lesson.js';
 import { recordFigure } from '../../record-figure.js';

@@ -1,0 +1,154 @@
+// The built site in headless Chromium: the first load, the frame rate with 300 messages in flight, and how soon a click is answered.
+
+import { loadavg } from 'node:os';
+import { chromium } from 'playwright-core';
+import { buildSite, serveSite } from './build/site.mjs';
+import { main } from './build/step.mjs';
+import { ensureBrowser, findBrowser } from './checks/browsers.mjs';
+import { filesOf } from './checks/first-load.mjs';
+
+const PLAYED_MS = 5_000;
+const CLICKS = 5;
+
+/** Nine servers with so much latency that about 300 messages are in flight. */
+const BUSY = {
+  servers: 9,
+  seed: 1,
+  options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 },
+  network: { latencyMs: [370, 390] },
+};
+
+/** What is clicked while the busy cluster plays. */
+const BUTTONS = {
+  'play or pause': '[data-do="play"]',
+  write: '[data-do="write"]',
+  'Rules tab': '[data-panel="rules"]',
+  'Inspect tab': '[data-panel="inspect"]',
+};
+
+/** @param {number[]} values @param {number} q */
+const quantile = (values, q) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * q)].toFixed(1);
+
+/** @param {import('playwright-core').Page} page @param {string} url */
+async function firstLoad(page, url) {
+  await page.goto(`${url}#sandbox`, { waitUntil: 'networkidle' });
+  await page.waitForFunction(() => document.querySelector('raft-playground').cluster);
+  const files = await filesOf(page, url);
+  const packed = files.reduce((sum, file) => sum + file.packed, 0);
+  console.log(`First load of the Sandbox: ${files.length} files, ${(packed / 1000).toFixed(0)} kB gzipped.`);
+}
+
+/** A page with one figure, far below its first screen. */
+const FIGURE_PAGE = `<!doctype html><link rel="icon" href="data:,"><script type="module" src="raft-playground.js"></script>
+  <raft-playground scenario="split-brain" show="ring logs caption" style="margin-top: 3000px"></raft-playground>`;
+
+/** @param {import('playwright-core').Page} page @param {string} url */
+async function figureLoad(page, url) {
+  const packed = async () => {
+    await page.waitForLoadState('networkidle');
+    const files = await filesOf(page, url, ['figure.html']);
+    return `${(files.reduce((sum, file) => sum + file.packed, 0) / 1000).toFixed(1)} kB in ${files.length} files`;
+  };
+  await page.goto(`${url}figure.html`);
+  const before = await packed();
+  await page.locator('raft-playground').scrollIntoViewIfNeeded();
+  await page.locator('.caption, .opening').waitFor();
+  console.log(`A figure, gzipped: ${before} before it nears the viewport, and ${await packed()} when it is live.`);
+}
+
+/**
+ * Counts rounds of requests, from the page itself until the figure is drawn. All responses are held until the page has been
+ * quiet for a second, and then released together.
+ *
+ * @param {import('playwright-core').Browser} browser @param {string} url @param {string} attributes
+ */
+async function rounds(browser, url, attributes) {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  /** @type {import('playwright-core').Route[]} */
+  const held = [];
+  await page.route('**/*', (route) => void held.push(route));
+  const body = FIGURE_PAGE.replace(/(?<=<raft-playground )[^>]*/, attributes);
+  await page.route('**/figure.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${url}figure.html`, { waitUntil: 'commit' });
+  let count = 1;
+  let wasm = 0;
+  for (;;) {
+    for (let seen = -1; seen !== held.length; await page.waitForTimeout(1_000)) seen = held.length;
+    if (await page.locator('.caption, .opening').count()) break;
+    if (held.length > 0) count++;
+    if (held.some((route) => route.request().url().endsWith('.wasm'))) wasm = count;
+    await Promise.all(held.splice(0).map((route) => route.continue()));
+  }
+  console.log(`${attributes}: ${count} rounds of requests; ${wasm ? `the wasm is in round ${wasm}` : 'no wasm'}.`);
+  await page.close();
+}
+
+/** @param {import('playwright-core').Page} page */
+async function frames(page) {
+  const { messages, gaps } = await page.evaluate(
+    async ([cluster, playedMs]) => {
+      const element = document.querySelector('raft-playground');
+      const ready = new Promise((resolve) => element.addEventListener('ready', resolve, { once: true }));
+      element.load({ version: 3, id: 'busy', title: { en: 'Busy' }, cluster, script: [] });
+      await ready;
+      element.cluster.timeout(1);
+      element.cluster.advance(5_000);
+      element.play();
+      const frame = () => new Promise(requestAnimationFrame);
+      for (let i = 0; i < 30; i++) await frame();
+      const times = [await frame()];
+      while (times.at(-1) - times[0] < playedMs) times.push(await frame());
+      return {
+        messages: element.cluster.frame().header.messages,
+        gaps: times.slice(1).map((time, i) => time - times[i]),
+      };
+    },
+    [BUSY, PLAYED_MS],
+  );
+  const fps = (1000 * gaps.length) / gaps.reduce((a, b) => a + b);
+  console.log(
+    `9 servers, ${messages} messages in flight: ${fps.toFixed(0)} fps; 95% of frames within ${quantile(gaps, 0.95)} ms.`,
+  );
+}
+
+/** From the click until the frame after it has been painted. @param {import('playwright-core').Page} page */
+async function clicks(page) {
+  console.log('\n| click | median ms | worst ms |\n|---|---|---|');
+  for (const [name, selector] of Object.entries(BUTTONS)) {
+    const times = [];
+    for (let i = 0; i < CLICKS; i++) {
+      await page.evaluate(() => {
+        document.querySelector('raft-playground').play();
+        globalThis.answered = new Promise((resolve) => {
+          const onClick = ({ timeStamp }) =>
+            requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - timeStamp)));
+          addEventListener('click', onClick, { once: true });
+        });
+      });
+      await page.locator(selector).click();
+      times.push(await page.evaluate(() => globalThis.answered));
+    }
+    console.log(`| ${name} | ${quantile(times, 0.5)} | ${quantile(times, 1)} |`);
+  }
+}
+
+main(async () => {
+  await buildSite();
+  await ensureBrowser('chromium');
+  const site = await serveSite({ port: 0, pages: { 'figure.html': FIGURE_PAGE } });
+  const args = ['--no-sandbox', '--disable-gpu'];
+  const browser = await chromium.launch({ executablePath: findBrowser('chromium'), args });
+  console.log(`\nChromium ${browser.version()}, headless, no GPU; load of the machine ${loadavg()[0].toFixed(1)}\n`);
+  try {
+    const page = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 1366, height: 660 } });
+    await figureLoad(page, site.url);
+    for (const source of ['scenario="split-brain"', 'source="elect S1"', 'scenario="split-brain" recorded'])
+      await rounds(browser, site.url, `${source} show="ring logs caption"`);
+    await firstLoad(page, site.url);
+    await frames(page);
+    await clicks(page);
+  } finally {
+    await browser.close();
+    await site.close();
+  }
+});

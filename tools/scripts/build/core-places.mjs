@@ -1,0 +1,55 @@
+// The modules `core-places:lines` and `core-places:excerpts`: where the anchors are in the source of raft-core.
+
+import { readFileSync } from 'node:fs';
+import { ANCHORS } from '../../../www/src/model/algorithm/anchors.js';
+import { at } from './paths.mjs';
+
+const MODULE = /^\0?core-places:(lines|excerpts)$/;
+/** The most lines of an excerpt before and after its own. */
+const CONTEXT = 3;
+
+/**
+ * Finds the one line of a function that contains a text. The excerpt stays inside the function.
+ * @param {string} source Formatted by rustfmt.
+ * @param {string} name
+ * @param {string} text
+ * @returns {{ line: number, firstLine: number, lines: string[] }}
+ */
+export function findAnchor(source, name, text) {
+  const lines = source.split(/\r?\n/);
+  const head = new RegExp(`^( *)(?:pub\\S* )?(?:const )?fn ${name}[(<]`);
+  /** @type {(test: (line: string, index: number) => boolean, what: string) => number} */
+  const only = (test, what) => {
+    const found = lines.flatMap((line, index) => (test(line, index) ? [index] : []));
+    if (found.length === 1) return Number(found[0]);
+    throw new Error(`${what} occurs ${found.length} times in raft-core: update www/src/model/algorithm/anchors.ts`);
+  };
+  const start = only((line) => head.test(line), `fn ${name}`);
+  const end = lines.indexOf(`${head.exec(lines[start] ?? '')?.[1]}}`, start);
+  const index = only(
+    (line, index) => index > start && index < end && line.includes(text) && !line.trim().startsWith('//'),
+    `"${text}" of fn ${name}`,
+  );
+  const first = Math.max(start, index - CONTEXT);
+  return { line: index + 1, firstLine: first + 1, lines: lines.slice(first, Math.min(end, index + CONTEXT) + 1) };
+}
+
+/** @type {import('vite').Plugin} */
+export const corePlaces = {
+  name: 'core-places',
+  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
+  load(id) {
+    const part = MODULE.exec(id)?.[1];
+    if (!part) return null;
+    const places = Object.entries(ANCHORS).flatMap(([name, anchors]) => {
+      const file = `raft-core/src/${name}`;
+      this.addWatchFile(at(file));
+      const source = readFileSync(at(file), 'utf8');
+      return Object.entries(anchors).map(([place, [inFunction, text]]) => {
+        const { line, ...excerpt } = findAnchor(source, inFunction, text);
+        return [place, part === 'lines' ? { file, line } : excerpt];
+      });
+    });
+    return `export default ${JSON.stringify(Object.fromEntries(places))}`;
+  },
+};

@@ -1,0 +1,33 @@
+// What makes the built site an npm package. It is added to dist/ after `buildSite`.
+
+import { join } from 'node:path';
+import { writeBundlerModules } from './package/bundlers.mjs';
+import { writeContents } from './package/contents.mjs';
+import { writeDeclarations } from './package/declarations.mjs';
+import { writeManifest } from './package/manifest.mjs';
+import { dist } from './paths.mjs';
+import { fingerprint, isCurrent, remember } from './stamp.mjs';
+import { step } from './step.mjs';
+
+/** The sources are not among them: when they change, the site's build empties dist/. */
+const INPUTS = [
+  'tools/scripts/build/package.mjs',
+  'tools/scripts/build/package',
+  'tools/tsconfig.types.json',
+  'Cargo.lock',
+  'LICENSE-MIT',
+];
+
+export const buildPackage = () =>
+  step('package', async (note) => {
+    const print = fingerprint(INPUTS);
+    if (isCurrent('package', print, [join(dist, 'copied-files.json')])) return note('ready');
+    writeBundlerModules();
+    // It imports an npm package, which a fresh clone has only after the set-up.
+    const { writeLicenses } = await import('./package/licenses.mjs');
+    writeLicenses();
+    await writeDeclarations(await writeManifest());
+    writeContents();
+    remember('package', print);
+    note('types, manifest and licences added to dist/');
+  });

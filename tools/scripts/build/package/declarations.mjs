@@ -1,0 +1,60 @@
+// Type declarations for the entry points, in dist/types/. They import nothing from outside the package.
+
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { at, dist, target } from '../paths.mjs';
+import { runTool } from '../run.mjs';
+import { elementTypes, reactTypes } from './element-types.mjs';
+
+const ENTRIES = [
+  'raft-playground',
+  'raft-contrast',
+  'engine',
+  'workshop',
+  'devtools',
+  'node',
+  'build',
+  'remark',
+  'markdown-it',
+];
+/** `Symbol.dispose` is declared there, and an application's `lib` may be older. */
+const PREAMBLE = '/// <reference lib="esnext.disposable" />\n';
+const IMPORT = /(?:^(?:import|export)\b[^;'"]*?\bfrom |^import |\bimport\()['"]([^'"]+)['"]/gm;
+
+/** @param {import('./manifest.mjs').Element[]} elements */
+export async function writeDeclarations(elements) {
+  const emitted = join(target, 'types');
+  rmSync(emitted, { recursive: true, force: true });
+  await runTool('tsc', ['-p', 'tools/tsconfig.types.json', '--outDir', emitted], { from: 'typescript' });
+
+  // tsc declares every module. Only those that the public types refer to are kept.
+  const reached = new Set(ENTRIES);
+  for (const module of reached) {
+    // The declarations of the wasm glue are inputs, which tsc does not copy.
+    const file = [emitted, at()].map((folder) => join(folder, 'www/src', `${module}.d.ts`)).find(existsSync);
+    if (!file) throw new Error(`tsc has not declared www/src/${module}`);
+    const element = elements.find(({ tagName }) => tagName === module);
+    let text = readFileSync(file, 'utf8');
+    if (element) text += elementTypes(element);
+    for (const [, specifier] of text.matchAll(IMPORT)) {
+      if (!specifier.startsWith('.')) {
+        throw new Error(
+          `the public types reach www/src/${module}.ts, which imports ${specifier}: users do not have it`,
+        );
+      }
+      reached.add(posix.join(posix.dirname(module), specifier).replace(/\.js$/, ''));
+    }
+    write(module, ENTRIES.includes(module) ? PREAMBLE + text : text);
+  }
+  write('react', reactTypes(elements));
+}
+
+/**
+ * @param {string} module
+ * @param {string} text
+ */
+function write(module, text) {
+  const file = join(dist, 'types', `${module}.d.ts`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}

@@ -1,0 +1,81 @@
+// The site: everything under www/ bundled into dist/.
+
+import { join } from 'node:path';
+import { siteUrl } from '../site/page.mjs';
+import { buildDocs } from './docs.mjs';
+import { buildFonts } from './fonts.mjs';
+import { dist, root } from './paths.mjs';
+import { recordBuiltIns } from './recorded-runs.mjs';
+import { runTool } from './run.mjs';
+import { writeServiceWorker } from './service-worker.mjs';
+import { fingerprint, isCurrent, remember } from './stamp.mjs';
+import { step } from './step.mjs';
+
+const INPUTS = [
+  'www',
+  'www/src/generated',
+  'scenarios',
+  'content',
+  'build',
+  'schemas',
+  'vite.config.ts',
+  'tools/scripts/build',
+  'tools/scripts/site',
+  'tsconfig.json',
+  'package.json',
+  'package-lock.json',
+];
+
+export async function buildSite() {
+  await buildFonts();
+  await recordBuiltIns();
+  await bundle();
+  await buildDocs();
+  await step('service worker', () => writeServiceWorker());
+}
+
+const bundle = () =>
+  step('site', async (note) => {
+    const print = fingerprint(INPUTS, [siteUrl()]);
+    if (isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')])) return note('ready');
+    await runTool('vite', ['build', '--logLevel', 'warn']);
+    remember('site', print);
+    note('built into dist/');
+  });
+
+/**
+ * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name, and `middleware` sees each request first.
+ *
+ * @param {{
+ *   port: number, base?: string, host?: string, headers?: Record<string, string>, pages?: Record<string, string>,
+ *   middleware?: import('vite').Connect.NextHandleFunction,
+ * }} options
+ * @returns {Promise<{ url: string, close(): Promise<void> }>}
+ */
+export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {}, pages = {}, middleware }) {
+  const { preview } = await import('vite');
+  const server = await preview({
+    root: join(root, 'www'),
+    configFile: join(root, 'vite.config.ts'),
+    base,
+    logLevel: 'silent',
+    plugins: [
+      {
+        name: 'extra-pages',
+        configurePreviewServer({ middlewares }) {
+          if (middleware) middlewares.use(middleware);
+          for (const [name, html] of Object.entries(pages))
+            middlewares.use(base + name, (_, response) =>
+              response.writeHead(200, { ...headers, 'Content-Type': 'text/html' }).end(html),
+            );
+        },
+      },
+    ],
+    preview: { port, host, strictPort: port !== 0, headers, open: false },
+  });
+  // Clients close what they no longer need. If the server did, a request that is just on its way would be lost: browsers
+  // send it again, the clients of Node and of Playwright do not.
+  Object.assign(server.httpServer, { keepAliveTimeout: 0 });
+  const address = server.httpServer.address();
+  return { url: `http://localhost:${address.port}${base}`, close: () => server.close() };
+}

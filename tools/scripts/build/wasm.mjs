@@ -1,0 +1,256 @@
+// The engine and the workshop: Rust to wasm, wasm to glue, glue and optimised wasm to www/src/generated.
+
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { generated, root, target } from './paths.mjs';
+import { ask, run, runTool } from './run.mjs';
+import { fingerprint, isCurrent, remember } from './stamp.mjs';
+import { step, together } from './step.mjs';
+import { TRIPLE } from './wasm-toolchain.mjs';
+
+const INPUTS = [
+  'Cargo.toml',
+  'Cargo.lock',
+  'raft-core/Cargo.toml',
+  'raft-core/src',
+  'raft-sim/Cargo.toml',
+  'raft-sim/src',
+  'raft-wasm/Cargo.toml',
+  'raft-wasm/src',
+  'raft-node-wasm/Cargo.toml',
+  'raft-node-wasm/src',
+  'tools/xtask',
+  'tools/scripts/build/wasm.mjs',
+  'tools/scripts/build/wasm-toolchain.mjs',
+];
+
+/**
+ * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; the cargo profile and the
+ * wasm-opt passes say whether it is to be small or fast. A quick build uses `quickFeatures`, if given, instead of `features`.
+ *
+ * In the workshop there is an engine, too: one with the judges of histories, for the few clusters that need them.
+ */
+export const MODULES = [
+  {
+    name: 'engine',
+    crate: 'raft-wasm',
+    profile: 'engine',
+    // What is inlined where it is called from stands among what it does not resemble, and no longer packs well.
+    passes: ['-Oz', '--one-caller-inline-max-function-size=30'],
+    features: 'engine',
+    quickFeatures: 'engine,workshop',
+    stem: 'raft_wasm',
+    glue: 'glue',
+  },
+  {
+    name: 'workshop',
+    crate: 'raft-wasm',
+    profile: 'release',
+    // The compiler has made it fast: after higher levels, which take much longer, simulator and explorer ran no faster.
+    passes: ['-O1'],
+    features: 'engine,workshop',
+    stem: 'raft_workshop',
+    glue: 'workshop-glue',
+  },
+  {
+    name: 'node',
+    crate: 'raft-node-wasm',
+    profile: 'node',
+    passes: ['-Oz', '--one-caller-inline-max-function-size=30'],
+    features: '',
+    stem: 'raft_node',
+    glue: 'node-glue',
+  },
+];
+
+/** The engine for a browser's debugger. Visitors download it only when they step into Rust. */
+export const DEBUG = { name: 'debug', stem: 'raft_debug', glue: 'debug-glue' };
+
+/**
+ * Optimised code has no call stack to speak of and loses half its lines. The other two crates are unoptimised because that
+ * compiles fastest. These are overrides of the `quick` profile: a profile of its own would compile every dependency again.
+ *
+ * @param {'line-tables-only' | 'full'} debugInfo
+ */
+const debugOverrides = (debugInfo) =>
+  [
+    'raft-core.opt-level=0',
+    `raft-core.debug="${debugInfo}"`,
+    'raft-sim.opt-level=0',
+    'raft-wasm.opt-level=0',
+    'raft-wasm.strip=false',
+  ].flatMap((setting) => ['--config', `profile.quick.package.${setting}`]);
+
+const outputsOf = ({ stem, glue }) => [`${stem}_bg.wasm`, `${stem}.d.ts`, `${glue}.js`, `${glue}.d.ts`];
+
+/** Paths of this machine that panic messages would otherwise carry, and what stands there instead. */
+function remapping(toolchain) {
+  const pairs = [[root, '/raft-playground']];
+  const registry = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'registry/src');
+  if (existsSync(registry)) {
+    for (const name of readdirSync(registry)) pairs.push([join(registry, name), '/crates']);
+  }
+  const sysroot = ask(toolchain.env.RUSTC ?? 'rustc', ['--print', 'sysroot']);
+  pairs.push([join(sysroot, 'lib/rustlib/src/rust'), '/rust']);
+  return pairs.map(([from, to]) => `--remap-path-prefix=${from}=${to}`);
+}
+
+/**
+ * The arguments and environment with which `cargo <subcommand>` builds for wasm.
+ *
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {BuildOptions & { debug?: boolean }} [options] `debug`: for the debug module.
+ */
+export function wasmCargo(toolchain, { quick = false, debug = false } = {}) {
+  const user = (process.env.RUSTFLAGS ?? '').split(' ').filter(Boolean);
+  // Nothing recurses deeply; the default stack of 1 MiB would be most of what a small cluster needs.
+  // Less optimised code has larger stack frames.
+  const stack = quick || debug ? [] : ['-C', 'link-arg=-zstack-size=262144'];
+  const flags = [...user, ...toolchain.rustflags, ...stack, ...(quick ? [] : remapping(toolchain))];
+  return {
+    args: ['--target', TRIPLE, '--target-dir', toolchain.targetDir, ...toolchain.args],
+    env: { ...toolchain.env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') },
+  };
+}
+
+/** Downloads the crates first: their place on disk must be known before the build can hide it. */
+export const fetchCrates = () =>
+  step('Rust crates', async (note) => {
+    await run('cargo', ['fetch']);
+    note('ready');
+  });
+
+/**
+ * @typedef {object} BuildOptions
+ * @property {boolean} [quick] Build with the `quick` profile and without wasm-opt, and compile only once: the engine is then a
+ *   copy of the workshop, which contains it. Runs are the same, and the modules are larger and slower.
+ * @property {boolean} [withoutDebug] Leave the debug engine to a later `buildDebugModule`.
+ */
+
+/**
+ * Builds every module.
+ *
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {BuildOptions} [options]
+ */
+export async function buildWasm(toolchain, { quick = false, withoutDebug = false } = {}) {
+  const print = printOf(toolchain, quick);
+  const builds = MODULES.map((module) => () => buildModule(toolchain, module, print, quick));
+  const inTurn = async () => {
+    for (const build of builds) await build();
+  };
+  // Link-time optimisation keeps one core busy per module. Quick builds use all cores, but not all the time, so xtask is
+  // compiled beside them.
+  const needsXtask = !MODULES.every(({ name }) => isCurrent(name, print, []));
+  await together(...(quick ? [inTurn] : builds), async () => needsXtask && run('cargo', ['build', ...XTASK]));
+  if (!withoutDebug) await buildDebugModule(toolchain, quick);
+}
+
+const printOf = (toolchain, quick) => fingerprint(INPUTS, [toolchain.kind, toolchain.version, quick]);
+
+const buildModule = (toolchain, module, print, quick) =>
+  step(`${module.name} (wasm)`, async (note) => {
+    const { name, crate, passes, stem, glue } = module;
+    const features = (quick && module.quickFeatures) || module.features;
+    const profile = quick ? 'quick' : module.profile;
+    const outputs = outputsOf(module);
+    const published = outputs.map((name) => join(generated, name));
+    const sizes = () => (quick ? 'quick profile' : sizeOf(join(generated, `${stem}_bg.wasm`)));
+    if (isCurrent(name, print, published)) return note(`ready, ${sizes()}`);
+
+    const { args, env } = wasmCargo(toolchain, { quick });
+    const chosen = ['--no-default-features', '--features', features];
+    await run(toolchain.cargo, ['build', '--profile', profile, '-p', crate, ...chosen, ...args], { env });
+
+    const built = join(toolchain.targetDir, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
+    const draft = join(target, 'glue', name);
+    rmSync(draft, { recursive: true, force: true });
+    await xtask('bindgen', built, draft, stem, glue);
+
+    const wasm = join(draft, `${stem}_bg.wasm`);
+    if (!quick) await runTool('wasm-opt', [...passes, wasm, '-o', wasm], { from: 'binaryen' });
+
+    mkdirSync(generated, { recursive: true });
+    for (const file of outputs) publish(join(draft, file), join(generated, file));
+    remember(name, print);
+    note(`built, ${sizes()}`);
+  });
+
+const DEBUG_OUTPUTS = [`${DEBUG.stem}_bg.wasm`, `${DEBUG.stem}_bg.wasm.map`, `${DEBUG.glue}.js`, `${DEBUG.glue}.d.ts`];
+
+/**
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {boolean} quick
+ */
+export function isDebugModuleCurrent(toolchain, quick) {
+  const published = DEBUG_OUTPUTS.map((file) => join(generated, file));
+  return isCurrent(DEBUG.name, printOf(toolchain, quick), published);
+}
+
+/**
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {boolean} quick
+ */
+export const buildDebugModule = (toolchain, quick) =>
+  step('debug engine (wasm)', async (note) => {
+    const { name } = DEBUG;
+    const print = printOf(toolchain, quick);
+    if (isDebugModuleCurrent(toolchain, quick)) return note('ready');
+
+    const draft = join(target, 'glue', name);
+    await compileDebugModule(toolchain, draft, { quick, dwarf: false });
+    for (const file of DEBUG_OUTPUTS) publish(join(draft, file), join(generated, file));
+    remember(name, print);
+    note('built');
+  });
+
+/** Where the debug engine with DWARF is. It names paths of this machine, so it stays out of www/src/generated and dist/. */
+export const DWARF_FOLDER = join(target, 'glue', 'dwarf');
+
+/**
+ * The debug engine with the types and variables of `raft-core`. It is a quick build, whose source paths are not remapped: a
+ * debugger finds the files in this checkout.
+ *
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ */
+export const buildDwarfModule = (toolchain) =>
+  step('debug engine with DWARF', async (note) => {
+    const print = printOf(toolchain, true);
+    const outputs = DEBUG_OUTPUTS.map((file) => join(DWARF_FOLDER, file));
+    if (isCurrent('dwarf', print, outputs)) return note('ready');
+    await compileDebugModule(toolchain, DWARF_FOLDER, { quick: true, dwarf: true });
+    remember('dwarf', print);
+    note('built');
+  });
+
+/**
+ * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
+ * @param {string} folder Receives the module, its map and its glue.
+ * @param {{ quick: boolean, dwarf: boolean }} options
+ */
+async function compileDebugModule(toolchain, folder, { quick, dwarf }) {
+  const { args, env } = wasmCargo(toolchain, { quick, debug: true });
+  const overrides = debugOverrides(dwarf ? 'full' : 'line-tables-only');
+  const chosen = ['-p', 'raft-wasm', '--no-default-features', '--features', 'debug'];
+  await run(toolchain.cargo, ['build', '--profile', 'quick', ...overrides, ...chosen, ...args], { env });
+  const built = join(toolchain.targetDir, TRIPLE, 'quick', 'raft_wasm.wasm');
+  await xtask(dwarf ? 'bindgen-dwarf' : 'bindgen-debug', built, folder, DEBUG.stem, DEBUG.glue);
+}
+
+const XTASK = ['--profile', 'xtask', '-p', 'xtask'];
+const xtask = (...args) => run('cargo', ['run', ...XTASK, '--', ...args]);
+
+/** "812 kB, 240 kB gz": as a file, and as it travels. */
+export function sizeOf(file) {
+  const bytes = readFileSync(file);
+  const kilobytes = (length) => `${(length / 1000).toFixed(0)} kB`;
+  return `${kilobytes(bytes.length)}, ${kilobytes(gzipSync(bytes, { level: 9 }).length)} gz`;
+}
+
+/** Copies a file only when it differs, so that a watching dev server reloads for a reason. */
+function publish(from, to) {
+  if (existsSync(to) && readFileSync(from).equals(readFileSync(to))) return;
+  copyFileSync(from, to);
+}

@@ -1,0 +1,42 @@
+// npm run challenge -- ID|FILE…: plays challenges, prints the state after each move, and lists what is wrong.
+// `--quiet` prints only what is wrong. `--moves=LIST` plays these moves instead of the solution, and `--rule-on` plays with the missing rule.
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { loadTool } from './build/node-tool.mjs';
+import { at } from './build/paths.mjs';
+
+const { values, positionals: names } = parseArgs({
+  allowPositionals: true,
+  options: { quiet: { type: 'boolean' }, moves: { type: 'string' }, 'rule-on': { type: 'boolean' } },
+});
+if (names.length === 0) {
+  console.error('usage: npm run challenge -- ID|FILE… [--quiet] [--moves=LIST] [--rule-on]');
+  process.exit(2);
+}
+const sources = ['challenge', 'engine', 'lessons/describe.ts', 'model/reasons.ts', 'state/lesson-story.ts'];
+const inputs = ['content/lessons', 'scenarios', ...sources.map((name) => `www/src/${name}`)];
+const { checkText } = await loadTool('challenge-tool', 'www/src/challenge/tool.ts', inputs);
+for (const name of names) {
+  const isFile = /\.(ya?ml|json)$/i.test(name);
+  const file = isFile
+    ? resolve(process.env.INIT_CWD ?? '.', name)
+    : at('content/challenges', `${name.replace(/^task-/, 'tasks/')}.yaml`);
+  /** @type {string[]} */
+  let problems = [];
+  try {
+    if (!values.quiet) console.log(`\n##### ${name}`);
+    problems = await checkText(readFileSync(file, 'utf8'), {
+      builtIn: isFile ? undefined : name,
+      moves: values.moves,
+      ruleOn: values['rule-on'],
+      log: values.quiet ? undefined : console.log,
+    });
+  } catch (error) {
+    problems = [error instanceof Error ? error.message : String(error)];
+  }
+  for (const problem of problems) console.log(`✗ ${name}: ${problem}`);
+  if (problems.length > 0) process.exitCode = 1;
+  else if (values.moves === undefined && !values['rule-on']) console.log(`✓ ${name}`);
+}

@@ -1,0 +1,179 @@
+// Checks of the Rust crates.
+
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { at, raftSim, target } from '../build/paths.mjs';
+import { ask, run } from '../build/run.mjs';
+import { step } from '../build/step.mjs';
+import { wasmCargo } from '../build/wasm.mjs';
+
+/** The commit whose public API later versions keep. */
+const RELEASE = '4b4f5f8';
+
+/** The published libraries. */
+const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
+
+/**
+ * The packages with native tests. The full tier adds the differential tests, which compile tikv's `raft`.
+ *
+ * @param {boolean} full
+ */
+const tested = (full) => (full ? [...LIBRARIES, '-p', 'raft-bench'] : LIBRARIES);
+
+const DENY = ['--', '-D', 'warnings'];
+
+export const lockFile = () => run('cargo', ['metadata', '--locked', '--format-version=1']).then(() => undefined);
+
+export const format = () => run('cargo', ['fmt', '--all', '--check']);
+
+/** @param {boolean} full */
+export const clippyHost = (full) => run('cargo', ['clippy', ...tested(full), '--all-targets', ...DENY]);
+
+/**
+ * Clippy looks at `xtask` while that is built the way that the modules need it: otherwise its many dependencies would be
+ * gone through once more, for this alone.
+ */
+export const clippyXtask = () =>
+  run('cargo', ['rustc', '--profile', 'xtask', '-p', 'xtask', ...DENY], {
+    env: { RUSTC_WORKSPACE_WRAPPER: 'clippy-driver' },
+  });
+
+/**
+ * Debian's clippy may be newer than the one that judges the rest: its newest pedantic lints are not ours yet.
+ *
+ * @param {import('../build/wasm-toolchain.mjs').WasmToolchain} toolchain
+ */
+export function clippyWasm(toolchain) {
+  const { args, env } = wasmCargo(toolchain, { quick: true });
+  const [program, deny] =
+    toolchain.kind === 'debian' ? ['/usr/bin/cargo-clippy', [...DENY, '-A', 'clippy::pedantic']] : ['cargo', DENY];
+  const packages = ['-p', 'raft-wasm', '-p', 'raft-node-wasm', '-p', 'raft-sim'];
+  return run(program, ['clippy', ...packages, '--profile', 'quick', ...args, ...deny], { env });
+}
+
+const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;
+
+/** Transcripts that differ fail; they are accepted by `cargo insta review`, never by a test run. */
+const REVIEWED = { env: { INSTA_UPDATE: 'no' } };
+
+/**
+ * Slow tests are marked `#[ignore = "full tier"]`.
+ *
+ * @param {boolean} full
+ */
+export function tests(full) {
+  const args = hasNextest()
+    ? [
+        'nextest',
+        'run',
+        ...tested(full),
+        '--no-fail-fast',
+        '--status-level=fail',
+        ...(full ? ['--run-ignored=all'] : []),
+      ]
+    : [
+        'test',
+        ...tested(full),
+        '--no-fail-fast',
+        '--lib',
+        '--bins',
+        '--tests',
+        '--examples',
+        ...(full ? ['--', '--include-ignored'] : []),
+      ];
+  return run('cargo', args, REVIEWED);
+}
+
+/**
+ * The program `raft-sim` with the features that the tests give it: after them there is nothing left to build.
+ *
+ * @param {boolean} full
+ */
+export const buildRaftSim = (full) =>
+  step('program raft-sim', async (note) => {
+    await run('cargo', ['test', ...tested(full), '--no-run', '--test', 'all']);
+    note('ready');
+  });
+
+/** Runs `raft-sim sweep`, which fails if any trial does, and resolves to its summary. `tests` has built the program. */
+async function sweep(name, ...args) {
+  const file = (ending) => join(target, `sweep-${name}.${ending}`);
+  await run(raftSim, ['sweep', '--jobs', '2', '--out', file('jsonl'), '--summary', file('json'), ...args]);
+  return JSON.parse(readFileSync(file('json'), 'utf8'));
+}
+
+/**
+ * Clusters under every fault at once, in which each kind of fault occurs often enough.
+ *
+ * @param {number} seeds
+ */
+export async function chaos(seeds) {
+  const { trials, harms, undecided, trialsWith } = await sweep('full', '--seeds', `0..${seeds}`, '--style', 'full');
+  const counts = Object.values(trialsWith);
+  assert.equal(counts.length, 14, 'every kind of fault occurs');
+  assert.ok(Math.min(...counts) >= trials / 20, `a kind of fault is too rare: ${JSON.stringify(trialsWith)}`);
+  assert.ok(harms >= 20 * trials, `${harms} faults in ${trials} runs are too few`);
+  assert.ok(undecided <= Math.ceil(trials / 1000), `${undecided} histories are undecided`);
+}
+
+/** Leaders that are watched while some servers stay away for good keep their office, in at least a thousand runs. */
+export async function outsiders() {
+  const { stayed } = await sweep('outsiders', '--seeds', '10000..12500', '--style', 'full', '--outsiders');
+  assert.ok(stayed >= 1000, `only ${stayed} leaders were watched`);
+}
+
+/**
+ * With the packages of `tests`: others would choose other features, and everything would be built again.
+ *
+ * @param {boolean} full
+ */
+export const docTests = (full) => run('cargo', ['test', ...tested(full), '--doc']);
+
+export const documentation = () =>
+  run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: '-D warnings' } });
+
+export const hasSemverChecks = () => ask('cargo', ['semver-checks', '--version']) !== undefined;
+
+export const semver = () =>
+  run('cargo', ['semver-checks', ...LIBRARIES, '--baseline-rev', RELEASE, '--release-type', 'minor']);
+
+/**
+ * The fuzz targets live outside of the workspace, because running them takes a nightly compiler. They build with any. A
+ * check links nothing, so the fuzzer's own C++ need not be compiled: it is said to be there already.
+ */
+export async function fuzzTargets() {
+  for (const crate of ['raft-core', 'raft-sim']) {
+    await run(
+      'cargo',
+      ['check', '--locked', '--manifest-path', at(`${crate}/fuzz/Cargo.toml`), '--target-dir', join(target, 'fuzz')],
+      { env: { CUSTOM_LIBFUZZER_PATH: join(target, 'fuzz/never-linked.a') } },
+    );
+  }
+}
+
+/** The peer of the linearizability benchmark is outside of the workspace, so the other lints do not see it. */
+export async function lintBenchmarkPeer() {
+  const manifest = ['--manifest-path', at('tools/bench/porcupine/Cargo.toml')];
+  await run('cargo', ['fmt', ...manifest, '--check']);
+  await run('cargo', ['clippy', '--locked', ...manifest, '--target-dir', join(target, 'porcupine'), ...DENY]);
+}
+
+/** Links raft-core, with every feature, into a program that cannot also hold the standard library. */
+export async function noStd() {
+  const options = ['--all-features', '--profile', 'xtask', '--message-format=json', '-q'];
+  const messages = await run('cargo', ['build', '-p', 'raft-core', ...options]);
+  const library = messages
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line))
+    .filter((message) => message.reason === 'compiler-artifact' && message.target.name === 'raft_core')
+    .flatMap((message) => message.filenames)
+    .find((name) => name.endsWith('.rlib'));
+  mkdirSync(join(target, 'no-std'), { recursive: true });
+  await run('rustc', [
+    ...['--edition=2024', '--crate-type=staticlib', '-C', 'panic=abort'],
+    ...['--extern', `raft_core=${library}`, '-L', `dependency=${join(dirname(library), 'deps')}`],
+    ...['-o', join(target, 'no-std/proof.a'), at('tools/scripts/checks/no-std-proof.rs')],
+  ]);
+}

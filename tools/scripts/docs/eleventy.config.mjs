@@ -1,0 +1,85 @@
+// Eleventy builds the manual into dist/docs/. docs/writing-docs.md describes the conventions.
+
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { build } from 'vite';
+import { at } from '../build/paths.mjs';
+import { CSS_TARGET } from '../build/supported-browsers.mjs';
+import { withRecordings } from '../site/site-figures.mjs';
+import { layout } from './layout.mjs';
+import { createMarkdown } from './markdown.mjs';
+import { manualPages } from './pages.mjs';
+import { apiReferences } from './reference/api.mjs';
+import { rulesReference } from './reference/rules.mjs';
+import { scenarioReference } from './reference/scenario.mjs';
+import { tokensReference } from './reference/tokens.mjs';
+import { sectionsOf } from './sections.mjs';
+
+/** The text after the marker is for readers on a code host. */
+const GENERATED = /^<!-- generated: (.+?) -->$[\s\S]*/m;
+
+/** @param {import('@11ty/eleventy/UserConfig').default} eleventy */
+export default async function configure(eleventy) {
+  const pages = manualPages();
+  const texts = await withReferences(pages.map(({ source }) => readFileSync(at(source), 'utf8')));
+
+  eleventy.setLibrary('md', createMarkdown(pages));
+  eleventy.addTemplate('_includes/page.11ty.js', { render: (data) => withRecordings(layout({ ...data, pages })) });
+  // Some pages lie outside docs/, so all are added by name.
+  eleventy.ignores.add('docs/*.md');
+  pages.forEach((entry, index) => {
+    const data = { entry, permalink: entry.file, layout: 'page.11ty.js', tags: 'manual' };
+    eleventy.addTemplate(`pages/${posix.basename(entry.file, '.html')}.md`, texts[index], data);
+  });
+  eleventy.addTemplate('search.11ty.js', {
+    data: { permalink: 'search.json', eleventyImport: { collections: ['manual'] } },
+    render: ({ collections }) => JSON.stringify(collections.manual.flatMap(searchEntries)),
+  });
+  eleventy.addPassthroughCopy('docs/**/*.{png,svg,jpg,webp}');
+  eleventy.on('eleventy.before', bundleAssets);
+  return { dir: { input: 'docs', output: 'dist/docs' }, markdownTemplateEngine: false };
+}
+
+/** @param {string[]} texts */
+async function withReferences(texts) {
+  const entries = texts.flatMap((text) => GENERATED.exec(text)?.[1].match(/(?<=^api ).*/) ?? []);
+  const references = new Map([
+    ['scenario', scenarioReference()],
+    ['tokens', tokensReference()],
+    ['rules', await rulesReference()],
+    ...Object.entries(apiReferences(entries)).map(([entry, text]) => [`api ${entry}`, text]),
+  ]);
+  return texts.map((text) =>
+    text.replace(GENERATED, (_, name) => {
+      if (!references.has(name)) throw new Error(`there is no generated reference "${name}"`);
+      return references.get(name);
+    }),
+  );
+}
+
+/** @returns {import('../../../www/docs/search.js').Section[]} */
+const searchEntries = ({ data: { entry }, content }) =>
+  sectionsOf(content).map(({ level, id, heading, text }) => ({
+    url: level === 1 ? entry.file : `${entry.file}#${id}`,
+    page: entry.title,
+    heading,
+    text,
+  }));
+
+const bundleAssets = () =>
+  build({
+    configFile: false,
+    root: at('www/docs'),
+    base: './',
+    logLevel: 'warn',
+    build: {
+      outDir: at('dist/docs'),
+      emptyOutDir: false,
+      modulePreload: false,
+      cssTarget: CSS_TARGET,
+      rolldownOptions: {
+        input: at('www/docs/docs.ts'),
+        output: { entryFileNames: '[name].js', assetFileNames: '[name][extname]', chunkFileNames: '[name]-[hash].js' },
+      },
+    },
+  });

@@ -1,0 +1,76 @@
+// The HTML around a page of the manual.
+
+import { escapeHtml, pageHead, siteBar } from '../site/page.mjs';
+import { sectionsOf } from './sections.mjs';
+
+/** @typedef {import('./pages.mjs').ManualPage} ManualPage */
+
+/** @param {{ entry: ManualPage, pages: ManualPage[], content: string }} data */
+export function layout({ entry, pages, content }) {
+  const title = `${entry.title} · Raft playground`;
+  return `<!doctype html>
+<html lang="en">
+<head>
+${pageHead({ root: '../', path: `docs/${entry.file}`, title, description: entry.description })}
+<link rel="stylesheet" href="docs.css" />
+<script type="module" src="docs.js"></script>
+${figureTags(content)}
+</head>
+<body>
+<a class="skip" href="#content">Skip to the content</a>
+${siteBar({ root: '../', current: 'docs' })}
+<div class="manual">
+<nav class="sidebar" aria-label="Manual">
+<button type="button" id="open-pages" popovertarget="pages">Pages</button>
+<button type="button" id="open-search" aria-keyshortcuts="/">Search <kbd aria-hidden="true">/</kbd></button>
+<div id="pages" popover>${navigation(entry, pages)}</div>
+</nav>
+<main id="content">
+${content}
+</main>
+${tableOfContents(content)}
+</div>
+<dialog id="search-dialog" aria-label="Search the manual">
+<div class="search-bar">
+<input type="search" aria-label="Search the manual" placeholder="Search the manual" autocomplete="off" autocapitalize="off" spellcheck="false" />
+<button type="button">Close</button>
+</div>
+<p role="status"></p>
+<ol></ol>
+</dialog>
+</body>
+</html>
+`;
+}
+
+/** Only a page with a figure loads the element. @param {string} content */
+function figureTags(content) {
+  const tags = [];
+  if (content.includes('<raft-playground')) {
+    tags.push('<link rel="stylesheet" href="../raft-playground.css" />');
+    tags.push('<script type="module" src="../raft-playground.js"></script>');
+  }
+  if (content.includes('<raft-contrast')) tags.push('<script type="module" src="../raft-contrast.js"></script>');
+  return tags.join('\n');
+}
+
+/** @param {ManualPage} current @param {ManualPage[]} pages */
+function navigation(current, pages) {
+  const link = (/** @type {ManualPage} */ { file, title }) =>
+    `<li><a href="${file}"${file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(title)}</a></li>`;
+  return [...new Set(pages.map(({ group }) => group))]
+    .map((group) => {
+      const links = pages.filter((page) => page.group === group).map(link);
+      return `${group && `<p>${escapeHtml(group)}</p>`}<ul>${links.join('')}</ul>`;
+    })
+    .join('\n');
+}
+
+/** @param {string} content */
+function tableOfContents(content) {
+  const items = sectionsOf(content)
+    .filter(({ level }) => level > 1)
+    .map(({ level, id, heading }) => `<li class="level-${level}"><a href="#${id}">${escapeHtml(heading)}</a></li>`);
+  if (items.length < 2) return '';
+  return `<nav class="contents" aria-label="On this page"><p>On this page</p><ul>${items.join('')}</ul></nav>`;
+}

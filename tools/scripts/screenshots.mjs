@@ -1,0 +1,112 @@
+// npm run screenshots: the pictures of the README and of the documents, taken from the built site.
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { chromium } from 'playwright-core';
+import { root } from './build/paths.mjs';
+import { setUp } from './build/setup.mjs';
+import { buildSite, serveSite } from './build/site.mjs';
+import { main, step } from './build/step.mjs';
+import { ensureBrowser, findBrowser } from './checks/browsers.mjs';
+import { saveArticlePosters } from './site/article-posters.mjs';
+import { screenshotDevtools } from './site/devtools-screenshot.mjs';
+import { screenshotSocialImage } from './site/social-image.mjs';
+
+const OUT = join(root, 'docs');
+
+/** The README's picture. */
+const LESSON = 'learn/stale-read.html#rule=off&step=4';
+/** The picture of the Sandbox. */
+const STORY = '#scenario=stale-read&rule=off';
+
+/** Panels that a document of the same name tells of, and how each is brought to show something. */
+const PANELS = {
+  author: async (playground) => {
+    await playground.locator('[data-do="record"]').click();
+    await playground.evaluate((element) => {
+      const { cluster } = element;
+      cluster.runUntil({ type: 'leader' });
+      cluster.client('a').put('x', '1');
+      cluster.advance(120);
+      cluster.crash(cluster.view().servers.find(({ role }) => role === 'leader').id);
+      cluster.advance(400);
+      element.refresh();
+    });
+    await playground.locator('[data-do="bar-stop"]').click();
+    await playground.locator('[data-do="save-scenario"]:enabled').waitFor();
+  },
+  chaos: async (playground) => {
+    await playground.locator('.panel.chaos [name="style"]').selectOption('late-messages');
+    await playground.locator('.panel.chaos [name="count"]').fill('12');
+    await playground.locator('[data-do="start-chaos"]').click();
+    await playground.locator('.panel.chaos .lab-verdict').waitFor();
+    await playground.locator('tr:has-text("write was lost") [data-do="shrink"]').first().click();
+    await playground.locator('[data-do="open-found"]').waitFor();
+  },
+  explorer: async (playground) => {
+    await playground.locator('.panel.explorer [name="servers"]').fill('4');
+    await playground.locator('.panel.explorer [name="proposals"]').fill('0');
+    await playground.locator('.panel.explorer [name="promise"]').selectOption('I1');
+    await playground.locator('[data-do="start-explorer"]').click();
+    await playground.locator('.panel.explorer .lab-verdict').waitFor();
+  },
+};
+/** What must be off for something to be found. */
+const RULES_OFF = { chaos: ['truncateOnConflict'], explorer: ['majority', 'persistVote'] };
+
+main(async () => {
+  await setUp({ quick: true });
+  await buildSite();
+  await ensureBrowser('chromium');
+  await step('pictures', async (note) => {
+    mkdirSync(OUT, { recursive: true });
+    const site = await serveSite({ port: 0 });
+    const browser = await chromium.launch({
+      executablePath: findBrowser('chromium'),
+      args: ['--no-sandbox', '--disable-gpu'],
+    });
+    for (const colorScheme of /** @type {const} */ (['light', 'dark'])) {
+      const page = await browser.newPage({
+        colorScheme,
+        viewport: { width: 1366, height: 720 },
+        deviceScaleFactor: 1.5,
+      });
+      await page.goto(`${site.url}${LESSON}`);
+      await page.locator('.run-status .violated').waitFor();
+      await page.waitForTimeout(800);
+      await page.screenshot({ path: join(OUT, `lesson-${colorScheme}.png`) });
+      await page.goto(`${site.url}${STORY}`);
+      await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
+      await page.evaluate(() => {
+        const { cluster } = document.querySelector('raft-playground');
+        cluster.runUntil({ type: 'violation' });
+        cluster.advance(110);
+      });
+      await page.waitForTimeout(500);
+      await page.screenshot({ path: join(OUT, `playground-${colorScheme}.png`) });
+    }
+    for (const [panel, prepare] of Object.entries(PANELS)) {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
+      await page.goto(`${site.url}#servers=5&seed=11&lab/${panel}`);
+      await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
+      const playground = page.locator('raft-playground');
+      await playground.evaluate((element, rules) => {
+        element.pause();
+        for (const rule of rules) element.cluster.act({ type: 'setRule', rule, on: false });
+        element.refresh();
+      }, RULES_OFF[panel] ?? []);
+      await prepare(playground);
+      const found = playground.locator('.found').first();
+      if (await found.count()) await found.scrollIntoViewIfNeeded();
+      await playground.locator('.panels').screenshot({ path: join(OUT, `panel-${panel}.png`) });
+    }
+    await screenshotSocialImage(browser, site.url);
+    await saveArticlePosters(browser, site.url);
+    await browser.close();
+    await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
+    await site.close();
+    note(
+      `a lesson, the Sandbox, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
+    );
+  });
+});

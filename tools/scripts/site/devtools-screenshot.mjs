@@ -1,0 +1,85 @@
+// The picture of docs/devtools.md: Chrome's developer tools, paused in the handler of RequestVote.
+//
+// Chromium serves its DevTools front end on its debugging port. A second tab opens it and uses it by keyboard.
+
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { chromium } from 'playwright-core';
+import { findBrowser } from '../checks/browsers.mjs';
+
+const WATCHED = ['raft.input()', 'raft.node()'];
+
+/** The front end keeps its settings in localStorage. */
+const SETTINGS = {
+  'watch-expressions': WATCHED,
+  'sources-panel-split-view-state': { vertical: { size: 660 } },
+  'sources-panel-navigator-split-view-state': { vertical: { size: 0, showMode: 'OnlyMain' } },
+};
+
+/**
+ * @param {string} siteUrl
+ * @param {string} path The PNG file to write.
+ */
+export async function screenshotDevtools(siteUrl, path) {
+  const port = await freePort();
+  const origin = `http://127.0.0.1:${port}`;
+  const browser = await chromium.launch({
+    executablePath: findBrowser('chromium'),
+    args: ['--no-sandbox', `--remote-debugging-port=${port}`, `--remote-allow-origins=${origin}`],
+  });
+  try {
+    const page = await browser.newPage({ reducedMotion: 'reduce' });
+    await page.goto(`${siteUrl}#servers=3&seed=4`);
+    await page.waitForFunction(() => globalThis.raft?.help);
+    const { targetInfo } = await (await page.context().newCDPSession(page)).send('Target.getTargetInfo');
+
+    const tools = await browser.newPage({ viewport: { width: 1440, height: 960 }, colorScheme: 'light' });
+    await tools.addInitScript((settings) => {
+      for (const [name, value] of Object.entries(settings)) localStorage.setItem(name, JSON.stringify(value));
+    }, SETTINGS);
+    const socket = `127.0.0.1:${port}/devtools/page/${targetInfo.targetId}`;
+    await tools.goto(`${origin}/devtools/devtools_app.html?ws=${socket}&panel=console`);
+    // The front end is attached once it shows what the page logs.
+    await page.evaluate(() => raft.help());
+    await tools.getByText('This list.').waitFor();
+
+    await page.evaluate(() => {
+      raft.cluster.runUntil({ type: 'leader' });
+      void raft.stepInto(raft.last('voteGranted'));
+    });
+    await tools.getByText('Debugger paused').waitFor();
+    await stepIntoHandler(tools);
+    for (const pane of ['Watch', 'Breakpoints', 'Scope']) await tools.getByText(pane, { exact: true }).click();
+    for (const expression of WATCHED) {
+      await tools.locator('.watch-expression-title', { hasText: expression }).filter({ hasText: 'Object' }).click();
+      await tools.keyboard.press('ArrowRight');
+    }
+    await tools.getByText('votedFor', { exact: true }).filter({ visible: true }).waitFor();
+    await tools.screenshot({ path });
+  } finally {
+    await browser.close();
+  }
+}
+
+/**
+ * Steps from the pause to the handler, as the document says.
+ *
+ * @param {import('playwright-core').Page} tools
+ */
+async function stepIntoHandler(tools) {
+  for (let press = 0; press < 3; press++) {
+    await tools.keyboard.press('F11');
+    // A key that is pressed before the next pause is shown is lost, and two pauses can look alike.
+    await tools.waitForTimeout(4_000);
+  }
+  await tools.locator('.cm-executionLine', { hasText: 'fn handle_request_vote' }).waitFor();
+}
+
+/** @returns {Promise<number>} */
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return port;
+}

@@ -1,0 +1,50 @@
+// The lessons that have a text, each with its place in the course.
+
+import { existsSync, readFileSync } from 'node:fs';
+import type { Scenario } from '../../../../www/src/model/index.js';
+import type { Bilingual, Lesson } from '../../../../www/src/model/lesson.js';
+import { at } from '../../build/paths.mjs';
+import { type Heading, type Puzzle, readPuzzles, readTask } from '../challenge-index.mjs';
+import { readCurriculum } from '../course.mjs';
+import { readLesson } from '../lesson-files.mjs';
+
+export interface PlacedLesson {
+  scenario: Scenario;
+  lesson: Lesson;
+  chapter: Bilingual;
+  /** For a lesson of the core path, counted from 1. */
+  core: { number: number; of: number } | null;
+  /** For any other lesson: the core lesson that it belongs to. */
+  parent: Scenario | null;
+  deeper: Scenario[];
+  next: Scenario | null;
+  task: Heading | null;
+  puzzles: Puzzle[];
+}
+
+export function placedLessons(): PlacedLesson[] {
+  const { core, chapters, deeper } = readCurriculum();
+  const hasText = (id: string) => existsSync(at('content/lessons', `${id}.yaml`));
+  const ids = chapters.flatMap(({ lessons }) => lessons).filter(hasText);
+  const scenarios = new Map<string | undefined, Scenario>(
+    ids.map((id) => [id, JSON.parse(readFileSync(at('scenarios', `${id}.json`), 'utf8'))]),
+  );
+  const puzzles = readPuzzles();
+  return chapters.flatMap((chapter) =>
+    chapter.lessons.filter(hasText).map((id) => {
+      const isCore = core.includes(id);
+      const path = isCore ? core.filter(hasText) : ids;
+      return {
+        scenario: scenarios.get(id) as Scenario,
+        lesson: readLesson(id),
+        chapter,
+        core: isCore ? { number: core.indexOf(id) + 1, of: core.length } : null,
+        parent: scenarios.get(core.find((parent) => deeper[parent]?.includes(id))) ?? null,
+        deeper: (deeper[id] ?? []).flatMap((other) => scenarios.get(other) ?? []),
+        next: scenarios.get(path[path.indexOf(id) + 1]) ?? null,
+        task: readTask(id),
+        puzzles: puzzles.filter(({ lessons }) => lessons?.includes(id)),
+      };
+    }),
+  );
+}

@@ -1,0 +1,265 @@
+// The HTML of a lesson. It holds the text of every run; www/app/lesson/ shows it one step at a time.
+
+import { challengeHash } from '../../../../www/app/challenges/address.js';
+import { sandboxHash } from '../../../../www/app/lesson/address.js';
+import { type LessonWords, WORDS } from '../../../../www/app/lesson/words.js';
+import { en } from '../../../../www/src/i18n/en/index.js';
+import type { Language } from '../../../../www/src/i18n/index.js';
+import { zh } from '../../../../www/src/i18n/zh/index.js';
+import type { RuleName, Scenario, Words } from '../../../../www/src/model/index.js';
+import {
+  type Exploration,
+  type LessonRun,
+  type Prediction,
+  plainText,
+  versusOf,
+} from '../../../../www/src/model/lesson.js';
+import type { Term } from '../course.mjs';
+import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';
+import type { PlacedLesson } from './course.js';
+import { exploredScenario } from './explored.js';
+import { inlineHtml, withTerms } from './text.js';
+
+/** Paths from the site's root. */
+export interface Assets {
+  script: string;
+  styles: string;
+  element(tag: string): string;
+}
+
+interface Context extends PlacedLesson {
+  t: LessonWords;
+  root: string;
+  ruleName(rule: RuleName): string;
+  /** Text that may not contain links or markup. */
+  plain(text: Words): string;
+  rich(text: Words): string;
+  /** A `rich` for texts that follow the lesson's question in this order. It also links terms. */
+  reading(texts: Words[]): (text: Words) => string;
+}
+
+export function lessonPage(placed: PlacedLesson, language: Language, assets: Assets, glossary: Term[]): string {
+  const { scenario, lesson } = placed;
+  const root = language === 'zh' ? '../../' : '../';
+  const source = (text: Words) => text[language] ?? text.en;
+  const t = WORDS[language];
+  const question = scenario.question ?? scenario.title;
+  const context: Context = {
+    ...placed,
+    t,
+    root,
+    ruleName: { en, zh }[language].ruleName,
+    plain: (text) => escapeHtml(plainText(source(text))),
+    rich: (text) => inlineHtml(source(text)),
+    reading(texts) {
+      const html = withTerms([question, ...texts].map(source), glossary, language);
+      return (text) => html.get(source(text)) ?? inlineHtml(source(text));
+    },
+  };
+  const tag = scenario.cluster.design ? 'raft-contrast' : 'raft-playground';
+  const page = {
+    root,
+    language,
+    path: learnPath(scenario.id, language),
+    title: `${source(scenario.title)} · ${t.site}`,
+    description: plainText(source(question)),
+  };
+  return `<!doctype html>
+<html lang="${LANGUAGE_TAGS[language]}">
+<head>
+${pageHead(page)}
+<link rel="stylesheet" href="${root}${assets.styles}" />
+<script type="module" src="${root}${assets.element(tag)}"></script>
+<script type="module" src="${root}${assets.script}"></script>
+</head>
+<body>
+<a class="skip" href="#lesson">${t.skip}</a>
+${siteBar({ root, language, current: 'learn' })}
+<main id="lesson" data-lesson="${scenario.id}">
+<div class="reading">
+<header>
+<p class="place">${place(context)}</p>
+<h1>${context.plain(scenario.title)}</h1>
+${chips(context)}
+${ruleSwitch(context)}
+</header>
+<div class="text">
+<p class="failure">${t.cannotRun}</p>
+<p class="question">${context.reading([])(question)}</p>
+${runKeys(placed)
+  .map((key) => runSection(context, key))
+  .join('\n')}
+${lesson.explore ? exploration(context, lesson.explore) : ''}
+${outcomes(context)}
+${ending(context)}
+</div>
+</div>
+<div class="controls">
+<p class="left-story" hidden><span>${t.leftStory}</span> <button type="button">${t.backToStory}</button></p>
+<button type="button" class="back" aria-disabled="true">${t.back}</button>
+<button type="button" class="next">${t.start}</button>
+<a class="sandbox" href="${root}index.html${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
+<p class="announcer" role="status"></p>
+</div>
+${scenario.cluster.design ? '' : `<button type="button" class="show-algorithm" aria-pressed="false">${t.algorithm}</button>`}
+<${tag} layout="lesson"${lesson.introductory ? ' class="introductory"' : ''} scenario="${scenario.id}" show="${`ring logs ${lesson.runs.main?.view ?? ''}`.trim()}" loading="eager"></${tag}>
+</main>
+</body>
+</html>
+`;
+}
+
+function runKeys({ scenario: { variants = [] }, lesson }: PlacedLesson): string[] {
+  const names = ['main', ...variants.map(({ id }) => id)];
+  return names.flatMap((name) => [name, `${name}/off`]).filter((key) => key in lesson.runs);
+}
+
+const challengeUrl = ({ root }: Context, id: string): string => `${root}challenges.html${challengeHash(id)}`;
+
+const lessonLink = ({ plain }: Context, { id, title }: Scenario, attributes = ''): string =>
+  `<a href="${id}.html"${attributes}>${plain(title)}</a>`;
+
+function place({ t, root, plain, chapter, core, parent }: Context): string {
+  const parts = [`<a href="${root}index.html${core ? '' : '#chapters'}">${plain(chapter)}</a>`];
+  if (core) parts.push(t.lessonOf(core.number, core.of));
+  // A title is "term: question?".
+  if (parent) parts.push(t.deeperInto(`<a href="${parent.id}.html">${plain(parent.title).split(/[:：]/)[0]}</a>`));
+  return parts.join(' · ');
+}
+
+function variantTitle({ t, plain, scenario, lesson }: Context, name: string): string {
+  const title = scenario.variants?.find(({ id }) => id === name)?.title ?? lesson.runs.main?.label;
+  return title ? plain(title) : t.story;
+}
+
+function chips(context: Context): string {
+  const { t, lesson } = context;
+  const chip = (data: string, title: string, pressed = false) =>
+    `<button type="button" ${data} aria-pressed="${pressed}">${title}</button>`;
+  const all = runKeys(context)
+    .filter((key) => !key.endsWith('/off'))
+    .map((name) => chip(`data-variant="${name}"`, variantTitle(context, name), name === 'main'));
+  if (lesson.explore) all.push(chip('data-explore', t.explore));
+  return all.length > 1 ? `<div class="chips" role="group" aria-label="${t.cases}">${all.join('')}</div>` : '';
+}
+
+const ruleOf = ({ scenario }: Context, name: string): RuleName | undefined =>
+  scenario.variants?.find(({ id }) => id === name)?.rule ?? scenario.rule;
+
+function ruleSwitch(context: Context): string {
+  const { t, ruleName, lesson } = context;
+  if (!Object.keys(lesson.runs).some((key) => key.endsWith('/off'))) return '';
+  const rule = ruleOf(context, 'main');
+  return `<div class="rule" role="group" aria-labelledby="rule-name"${rule ? '' : ' hidden'}>
+<span id="rule-name">${rule ? escapeHtml(ruleName(rule)) : ''}</span>
+<button type="button" data-rule="on" aria-pressed="true">${t.on}</button><button type="button" data-rule="off" aria-pressed="false">${t.off}</button>
+</div>`;
+}
+
+function runSection(context: Context, key: string): string {
+  const { t, lesson, scenario } = context;
+  const { steps, view, takeaway } = lesson.runs[key] as LessonRun;
+  const rich = context.reading([...steps, takeaway]);
+  const [name = 'main', off] = key.split('/');
+  const rule = ruleOf(context, name);
+  const ruleName = rule ? escapeHtml(context.ruleName(rule)) : '';
+  const heading = [scenario.variants?.length && variantTitle(context, name), rule && t.withRule(ruleName, !off)];
+  const items = steps.map(
+    (step, i) => `<li data-view="${step.view ?? view ?? ''}">
+${step.predict ? prediction(context, step.predict) : ''}
+<div class="step"><button type="button" aria-label="${t.step(i + 1)}">${i + 1}</button><p>${rich(step)}</p></div>
+</li>`,
+  );
+  return `<section class="run" data-run="${key}" data-versus="${versusOf(lesson, key) ?? ''}" data-view="${view ?? ''}" data-rule-name="${ruleName}">
+<h2>${heading.filter(Boolean).join(' · ') || t.steps}</h2>
+<ol>
+${items.join('\n')}
+</ol>
+<div class="takeaway"><h3>${t.takeaway}</h3><p>${rich(takeaway)}</p></div>
+</section>`;
+}
+
+function prediction({ t, plain, rich }: Context, predict: Prediction): string {
+  const options = predict.options.map(
+    (option) => `<button type="button"${option.correct ? ' data-correct' : ''}>${plain(option)}</button>`,
+  );
+  const correct = predict.options.find((option) => option.correct) ?? predict;
+  return `<div class="prediction">
+<p class="asked"><b>${t.predict}</b> ${rich(predict)}</p>
+<div class="options">${options.join('')}</div>
+<p class="answer"><b>${t.answer(plain(correct))}</b></p>
+<p class="reason"><b class="verdict"></b> ${rich(predict.reason)}</p>
+</div>`;
+}
+
+function exploration({ t, plain, scenario, lesson }: Context, explore: Exploration): string {
+  const { run = 'main', sliders, readouts } = explore;
+  // The changed run is shown with the view, the charts and the read and write sets of the last step.
+  const charts = lesson.runs[run]?.steps.at(-1)?.highlight?.match(/chart:\w+|\boverlap\b/g) ?? [];
+  const data = escapeHtml(JSON.stringify(exploredScenario(scenario, explore)));
+  const inputs = sliders.map(
+    (slider, i) => `<div class="slider">
+<label for="slider-${i}">${plain(slider)}</label><span class="value"></span>
+<input id="slider-${i}" type="range" min="${slider.min}" max="${slider.max}" step="${slider.step}" data-unit="${escapeHtml(slider.unit ?? '')}" data-set="${escapeHtml(slider.set.join(' '))}" />
+</div>`,
+  );
+  const values = readouts.map((name) => `<div><dt>${t.readouts[name]}</dt><dd data-readout="${name}">–</dd></div>`);
+  return `<section class="exploration" data-explores="${run}" data-charts="${charts.join(' ')}" data-scenario="${data}" hidden>
+<h2>${t.explore}</h2>
+${inputs.join('\n')}
+<div aria-live="polite" aria-atomic="true"><p class="refusal" hidden></p><dl>${values.join('')}</dl></div>
+</section>`;
+}
+
+function incident({ t, rich, lesson }: Context): string {
+  if (!lesson.incident) return '';
+  const { sources, omitted, remedy } = lesson.incident;
+  const links = sources.map(
+    ({ title, url }) => `<li><a href="${escapeHtml(url)}" lang="en">${escapeHtml(title)}</a></li>`,
+  );
+  return `<h2>${t.sources}</h2>
+<ul class="sources">${links.join('')}</ul>
+<h2>${t.omitted}</h2>
+<p>${rich(omitted)}</p>
+<h2>${t.remedy}</h2>
+<p>${rich(remedy)}</p>`;
+}
+
+/** The script fills it with the two runs that the learner has compared. */
+function outcomes({ t }: Context): string {
+  return `<button type="button" class="skip-ahead" hidden>${t.skipToOutcomes}</button>
+<section class="outcomes" aria-label="${t.outcomes}" tabindex="0"></section>`;
+}
+
+function task(context: Context): string {
+  const { t, plain, rich, task } = context;
+  if (!task) return '';
+  return `<div class="task">
+<h2>${t.task(plain(task.title))}</h2>
+<p>${rich(task.brief)}</p>
+<a class="try-it" href="${challengeUrl(context, task.id)}">${t.openTask}</a>
+</div>`;
+}
+
+function puzzles(context: Context): string {
+  const { t, plain, puzzles } = context;
+  const items = puzzles.map(({ id, title }) => `<li><a href="${challengeUrl(context, id)}">${plain(title)}</a></li>`);
+  return items.length > 0 ? `<h2>${t.puzzles}</h2>\n<ul class="puzzles">\n${items.join('\n')}\n</ul>` : '';
+}
+
+function ending(context: Context): string {
+  const { t, root, lesson, deeper, next } = context;
+  const more = deeper.map((other) => `<li>${lessonLink(context, other)}</li>`).join('\n');
+  return `<div class="ending">
+${task(context)}
+<div class="invitations">
+<button type="button" data-variant hidden></button>
+${lesson.explore ? `<button type="button" data-explore>${t.explore}</button>` : ''}
+</div>
+${incident(context)}
+<h2>${next ? t.nextLesson : t.whatNext}</h2>
+<p>${next ? lessonLink(context, next, ' class="onward" rel="next"') : `<a class="onward" href="${root}index.html#chapters">${t.allLessons}</a>`}</p>
+${puzzles(context)}
+${more && `<h2>${t.goDeeper}</h2>\n<ul>\n${more}\n</ul>`}
+</div>`;
+}

@@ -1,0 +1,34 @@
+// A lesson's text as HTML.
+
+import type { Language } from '../../../../www/src/i18n/index.js';
+import { DISSERTATION, PAPER } from '../../../../www/src/model/citations.js';
+import { plainText } from '../../../../www/src/model/lesson.js';
+import type { Term } from '../course.mjs';
+import { escapeHtml } from '../page.mjs';
+import { linkTerms } from '../term-links.mjs';
+
+const CITATION = /(dissertation |博士论文 ?)?(?:§ ?|Figure |图 ?)\d+(?:\.\d+)*/g;
+
+const markup = (text: string): string =>
+  escapeHtml(text).replace(/`([^`]+)`|\*([^*]+)\*/g, (_, code, emphasis) =>
+    code ? `<code>${code}</code>` : `<em>${emphasis}</em>`,
+  );
+
+/** Renders `code` and *emphasis*, and links citations. */
+export const inlineHtml = (text: string): string =>
+  markup(text).replace(
+    CITATION,
+    (citation, dissertation) => `<a class="citation" href="${dissertation ? DISSERTATION : PAPER}">${citation}</a>`,
+  );
+
+/** The HTML of texts that are read in this order, by text. The first use of each term links to the glossary. */
+export function withTerms(texts: string[], glossary: Term[], language: Language): Map<string, string> {
+  const link = (text: string, term: Term) =>
+    `<a class="term" href="glossary.html#${term.id}" title="${escapeHtml(plainText(term[language].text))}">${markup(text)}</a>`;
+  return new Map(
+    linkTerms(texts, glossary, language).map((parts, i) => [
+      texts[i] as string,
+      parts.map(({ text, term }) => (term ? link(text, term) : inlineHtml(text))).join(''),
+    ]),
+  );
+}

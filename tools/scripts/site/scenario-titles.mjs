@@ -1,0 +1,22 @@
+// `import titles from 'scenario-titles:en'`: the titles of the built-in scenarios in one language, by name.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { at } from '../build/paths.mjs';
+
+const MODULE = /^\0?scenario-titles:(\w+)$/;
+
+function titlesIn(language) {
+  const names = readdirSync(at('scenarios')).filter((name) => /^(?!expected-hashes).*\.json$/.test(name));
+  const title = (name) => JSON.parse(readFileSync(at('scenarios', name), 'utf8')).title;
+  return Object.fromEntries(names.sort().map((name) => [name.replace('.json', ''), title(name)[language]]));
+}
+
+/** A page fetches the words of the languages that it is read in. */
+export const scenarioTitles = {
+  name: 'scenario-titles',
+  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
+  load: (id) => {
+    const language = MODULE.exec(id)?.[1];
+    return language ? `export default ${JSON.stringify(titlesIn(language))}` : null;
+  },
+};

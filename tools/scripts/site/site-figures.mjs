@@ -1,0 +1,63 @@
+// Records the figures of the site's own pages. During development they have no recording, and play with the engine.
+
+import { loadRecorder } from '../build/recorded-runs.mjs';
+
+/** A start tag, and the child script that may follow it. */
+const FIGURE = /<raft-playground((?:\s+[\w-]+(?:="[^"]*")?)*)>(\s*<script type="[^"]*">([\s\S]*?)<\/script>)?/g;
+const ATTRIBUTE = /([\w-]+)(?:="([^"]*)")?/g;
+/** @type {Record<string, string>} */
+const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', '#10': '\n' };
+const LANDING = 'landing-recordings';
+
+/** @type {ReturnType<typeof loadRecorder> | undefined} */
+let loading;
+const recorder = () => (loading ??= loadRecorder());
+
+/**
+ * Gives a recording to each figure that has a scenario in place and the attribute `recorded` without a value.
+ *
+ * @param {string} html
+ */
+export async function withRecordings(html) {
+  let result = html;
+  for (const [figure, written = '', child = '', script] of html.matchAll(FIGURE)) {
+    const found = [...written.matchAll(ATTRIBUTE)];
+    const attributes = Object.fromEntries(
+      found.map(([, name, value = '']) => [
+        name,
+        value.replace(/&(amp|lt|gt|quot|#10);/g, (entity, key) => ENTITIES[key] ?? entity),
+      ]),
+    );
+    const source = attributes.source ?? script;
+    if (attributes.recorded !== '' || source === undefined) continue;
+    const { recordFigure, toDataUrl } = await recorder();
+    const url = await toDataUrl(await recordFigure({ ...attributes, source }, { allEvents: false }));
+    const others = found.flatMap(([text, name]) => (name === 'recorded' ? [] : text));
+    result = result.replace(figure, () => `<raft-playground ${others.join(' ')} recorded="${url}">${child}`);
+  }
+  return result;
+}
+
+/**
+ * Applies `withRecordings` to the hand-written pages. The module `landing-recordings` has the URLs of the landing figure's
+ * recordings, which are files because the Sandbox shares that page.
+ *
+ * @param {Record<string, string>} landingStories The figure's text, by language.
+ * @returns {import('vite').Plugin}
+ */
+export const siteFigures = (landingStories) => ({
+  name: 'site-figures',
+  transformIndexHtml: (html, { server }) => (server ? html : withRecordings(html)),
+  resolveId: (id) => (id === LANDING ? `\0${LANDING}` : null),
+  async load(id) {
+    if (id !== `\0${LANDING}`) return null;
+    if (this.environment.mode !== 'build') return 'export default {};';
+    const urls = [];
+    for (const [language, text] of Object.entries(landingStories)) {
+      const source = await (await recorder()).recordFigure({ source: text }, { allEvents: false });
+      const file = this.emitFile({ type: 'asset', name: `landing-${language}.json`, source });
+      urls.push(`${language}: import.meta.ROLLUP_FILE_URL_${file}`);
+    }
+    return `export default { ${urls.join(', ')} };`;
+  },
+});

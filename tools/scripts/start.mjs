@@ -1,0 +1,34 @@
+// npm start: sets up what is missing, builds what has changed, serves the site, and then builds the debug engine.
+// With `-- --dwarf` the debug engine keeps its DWARF, so that Chrome's DWARF extension can show local variables.
+
+import { DwarfEngine } from './build/dwarf-engine.mjs';
+import { LateDebugEngine } from './build/late-debug-engine.mjs';
+import { setUp } from './build/setup.mjs';
+import { buildSite, serveSite } from './build/site.mjs';
+import { Missing, main } from './build/step.mjs';
+import { buildDebugModule, buildDwarfModule, DWARF_FOLDER, isDebugModuleCurrent } from './build/wasm.mjs';
+
+const port = Number(process.env.PORT ?? 4173);
+
+main(async () => {
+  const toolchain = await setUp({ quick: true, withoutDebug: true });
+  const debugEngine = isDebugModuleCurrent(toolchain, true) ? null : new LateDebugEngine();
+  const dwarfEngine = process.argv.includes('--dwarf') ? new DwarfEngine() : null;
+  debugEngine?.writePlaceholders();
+  await buildSite();
+  try {
+    const { url } = await serveSite({
+      port,
+      host: process.env.HOST,
+      middleware: (dwarfEngine ?? debugEngine)?.middleware,
+    });
+    console.log(url);
+  } catch (error) {
+    if (!/already in use/.test(error.message)) throw error;
+    throw new Missing(
+      `Port ${port} is in use: stop what listens there or choose another one, as in \`PORT=8080 npm start\`.`,
+    );
+  }
+  await debugEngine?.complete(() => buildDebugModule(toolchain, true));
+  await dwarfEngine?.complete(() => buildDwarfModule(toolchain), DWARF_FOLDER);
+});

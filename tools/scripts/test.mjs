@@ -1,0 +1,109 @@
+// npm test: sets up what is missing, then runs the quick tier. `npm run test:full` runs every check there is.
+//
+// `node tools/scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, package, firefox. `--full` selects the full tier.
+// Browser tests start after the last compiler has ended, so that they never compete for the processor.
+// The last line counts the tests, each other check as one: "412 passed, 0 failed".
+
+import { buildPackage } from './build/package.mjs';
+import { installPackages } from './build/packages.mjs';
+import { ensureRustComponents, requireNode, requireRust } from './build/prerequisites.mjs';
+import { buildSite } from './build/site.mjs';
+import { explanation, together } from './build/step.mjs';
+import { buildWasm, fetchCrates } from './build/wasm.mjs';
+import { wasmToolchain } from './build/wasm-toolchain.mjs';
+import { ensureBrowser } from './checks/browsers.mjs';
+import * as rust from './checks/rust-checks.mjs';
+import { scriptTypes } from './checks/script-types.mjs';
+import { Tally } from './checks/tally.mjs';
+import * as web from './checks/web-checks.mjs';
+
+const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e', 'package'];
+const GROUPS = [...QUICK_GROUPS, 'firefox'];
+const full = process.argv.includes('--full');
+const asked = process.argv.slice(2).filter((argument) => argument !== '--full');
+const chosen = asked.length > 0 ? asked : full ? GROUPS : QUICK_GROUPS;
+/** @param {string[]} groups */
+const wanted = (...groups) => groups.some((group) => chosen.includes(group));
+
+const tally = new Tally();
+
+/** @typedef {import('./build/wasm-toolchain.mjs').WasmToolchain} WasmToolchain */
+
+/** @param {WasmToolchain} toolchain */
+async function lint(toolchain) {
+  await tally.check('Cargo.lock is up to date', rust.lockFile);
+  await tally.check('cargo fmt', rust.format);
+  await tally.check('biome', web.lint);
+  await tally.check('clippy', () => rust.clippyHost(full));
+  await tally.check('clippy for xtask', rust.clippyXtask);
+  await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+  if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
+}
+
+async function native() {
+  await tally.check('Rust tests', () => rust.tests(full));
+  await tally.check('Rust doc tests', () => rust.docTests(full));
+  await tally.check('raft-core without std', rust.noStd);
+  await tally.check('chaos', () => rust.chaos(full ? 10_000 : 300));
+  if (!full) return;
+  await tally.check('leaders stay without the others', rust.outsiders);
+  await tally.check('Rust documentation', rust.documentation);
+  await tally.check('fuzz targets', rust.fuzzTargets);
+  if (rust.hasSemverChecks()) await tally.check('Rust API against the last release', rust.semver);
+  else console.log('- Rust API against the last release: skipped, cargo-semver-checks is not installed');
+}
+
+async function scripts() {
+  await tally.check('TypeScript types', web.types);
+  await tally.check('types in tools/scripts/ and bin/', scriptTypes);
+  await tally.check('unit tests', () => web.unitTests(full));
+}
+
+async function browsers() {
+  // Some tests compare the page with the command-line program.
+  if (wanted('e2e', 'firefox') || (full && wanted('package'))) await rust.buildRaftSim(full);
+  if (wanted('e2e', 'package')) await ensureBrowser('chromium');
+  if (wanted('e2e')) await tally.check('end-to-end tests in Chromium', () => web.inChromium(full));
+  if (wanted('package')) await tally.check('the package in other projects', () => web.inConsumers(full));
+  if (wanted('firefox')) {
+    await ensureBrowser('firefox');
+    await tally.check('end-to-end tests in Firefox', web.inFirefox);
+  }
+}
+
+async function checks() {
+  requireNode();
+  requireRust();
+  await ensureRustComponents();
+  const toolchain = await wasmToolchain();
+  await fetchCrates();
+  const needsBrowser = wanted('e2e', 'package', 'firefox');
+  // Compilers and bundlers often keep only one core busy, so two lines of work run side by side.
+  await together(
+    async () => wanted('rust') && native(),
+    async () => {
+      await installPackages();
+      if (wanted('web') || needsBrowser) await buildWasm(toolchain, { quick: !full });
+      if (wanted('lint')) await lint(toolchain);
+      if (needsBrowser) await buildSite().then(buildPackage);
+      if (wanted('web')) await scripts();
+    },
+  );
+  if (needsBrowser) await browsers();
+}
+
+const unknown = chosen.filter((group) => !GROUPS.includes(group));
+if (unknown.length > 0) {
+  console.error(`there is no group of checks named ${unknown.join(', ')}: choose among ${GROUPS.join(', ')}`);
+  process.exit(2);
+}
+
+try {
+  await checks();
+} catch (error) {
+  // Without what could not be set up, the checks that follow would only fail for the same reason.
+  console.log(explanation(error));
+  tally.failed += 1;
+}
+console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
+process.exitCode = tally.failed > 0 ? 1 : 0;
