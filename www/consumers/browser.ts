@@ -76,7 +76,11 @@ export async function expectFiguresToPlay(page: Page): Promise<void> {
 export async function expectAppToWork(url: string): Promise<void> {
   const { page, problems } = await visit(url);
   await expectFiguresToPlay(page);
-  expect(await page.evaluate('useLibrary()')).toEqual({ hasLeader: true, role: 'follower', verdict: 'violated' });
+  await expect(page.evaluate('useLibrary()')).resolves.toEqual({
+    hasLeader: true,
+    role: 'follower',
+    verdict: 'violated',
+  });
   await expect.poll(() => page.workers().length, { timeout: 30_000 }).toBe(1);
   expect(problems).toEqual([]);
 }

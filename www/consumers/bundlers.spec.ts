@@ -46,7 +46,7 @@ test('esbuild: one classic script, split modules, and a bundle for Node', async 
   await expectAppToWork(await serve(await addPage(project, 'split', 'module')));
   await bundle('--outfile=server.cjs', '--platform=node', '--target=node20');
   const code = "require('./server.cjs'); useLibrary().then(({ verdict }) => console.log(verdict))";
-  expect(await project.run(process.execPath, ['--input-type=commonjs', '--eval', code])).toBe('violated\n');
+  await expect(project.run(process.execPath, ['--input-type=commonjs', '--eval', code])).resolves.toBe('violated\n');
 });
 
 test('Astro: dev and build', async () => {

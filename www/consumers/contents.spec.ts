@@ -86,13 +86,13 @@ describe('installed', () => {
 test.for(['5.9.3', '7.0.2'])('strict TypeScript %s accepts correct use, and refuses wrong use', async (version) => {
   const typed = ['@types/react@19.3.4', '@types/markdown-it@14.2.0', 'unified@11.0.5'];
   const project = await Project.with([`typescript@${version}`, ...typed], 'typescript');
-  expect(await project.tool('tsc')).toBe('');
-  expect(await project.tool('tsc', '--module', 'preserve', '--moduleResolution', 'bundler')).toBe('');
+  await expect(project.tool('tsc')).resolves.toBe('');
+  await expect(project.tool('tsc', '--module', 'preserve', '--moduleResolution', 'bundler')).resolves.toBe('');
 });
 
 test('publint and arethetypeswrong find nothing', async () => {
   const project = await Project.with(['publint@0.3.25', '@arethetypeswrong/cli@0.18.5']);
-  expect(await project.tool('publint', inject('tarball'), '--strict')).toContain('All good');
+  await expect(project.tool('publint', inject('tarball'), '--strict')).resolves.toContain('All good');
   const files = ['raft_node_bg.wasm', 'raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft-playground.css'];
   const report = await project.tool(
     'attw',

@@ -32,10 +32,10 @@ describe('script tag', { tags: 'quick' }, () => {
     await expectFiguresToPlay(page);
     await page.waitForLoadState('networkidle');
     expect(problems).toEqual([]);
-    expect(await page.locator('raft-playground a[href]').count()).toBe(0);
+    await expect.poll(() => page.locator('raft-playground a[href]').count()).toBe(0);
     const files = await readdir(project.at('static/raft'), { recursive: true });
     expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types/.test(file))).toEqual([]);
-    expect(await read('static/raft/raft-playground.js')).not.toContain('sourceMappingURL');
+    await expect(read('static/raft/raft-playground.js')).resolves.not.toContain('sourceMappingURL');
   });
 
   test("a blog that serves the package's dist/ opens the links of its figures", async () => {
@@ -58,7 +58,7 @@ describe('script tag', { tags: 'quick' }, () => {
     const targets = await page
       .locator('.site-bar a')
       .evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href));
-    for (const target of targets) expect((await fetch(target)).status, target).toBe(200);
+    for (const target of targets) await expect(fetch(target), target).resolves.toHaveProperty('status', 200);
     expect(problems).toEqual([]);
   });
 
@@ -101,13 +101,13 @@ test('stepInto needs --debug and says so, and an update keeps the debug engine',
     });
   await expect(stepInto()).rejects.toThrow('npx raft-playground copy DIR --debug');
 
-  expect(await copy('debugged/raft', '--debug')).toContain('with the debug engine');
-  expect(await stepInto()).toBe('voteGranted');
-  expect(await read('debugged/raft/raft_debug_bg.wasm.map')).toContain('fn handle_request_vote');
-  expect(await copy('debugged/raft')).toContain('with the debug engine');
+  await expect(copy('debugged/raft', '--debug')).resolves.toContain('with the debug engine');
+  await expect(stepInto()).resolves.toBe('voteGranted');
+  await expect(read('debugged/raft/raft_debug_bg.wasm.map')).resolves.toContain('fn handle_request_vote');
+  await expect(copy('debugged/raft')).resolves.toContain('with the debug engine');
   // The pause is shown in the TypeScript source.
-  expect(await read('debugged/raft/devtools.js')).toContain('sourceMappingURL=devtools.js.map');
-  expect(await read('debugged/raft/devtools.js.map')).toContain('createConsole');
+  await expect(read('debugged/raft/devtools.js')).resolves.toContain('sourceMappingURL=devtools.js.map');
+  await expect(read('debugged/raft/devtools.js.map')).resolves.toContain('createConsole');
 });
 
 test('an update replaces the files of an earlier version, and leaves all others', async () => {
@@ -119,17 +119,17 @@ test('an update replaces the files of an earlier version, and leaves all others'
   await copy('update');
   await writeFile(project.at('update/home.json'), '{ "home": "/sandbox/" }');
   await copy('update');
-  expect(await read('update/home.json')).toContain('/sandbox/');
-  expect(await read('update/raft-playground.js')).toContain('RaftPlayground');
-  expect(await read('update/assets/mine.js')).toBe('mine');
+  await expect(read('update/home.json')).resolves.toContain('/sandbox/');
+  await expect(read('update/raft-playground.js')).resolves.toContain('RaftPlayground');
+  await expect(read('update/assets/mine.js')).resolves.toBe('mine');
 });
 
 test("a file of the user's with the same name stops the copy before it writes anything", async () => {
   await mkdir(project.at('taken'));
   await writeFile(project.at('taken/embed.html'), 'mine');
   await expect(copy('taken')).rejects.toThrow(/exit code 1\n.*nothing was copied.*\n.*taken.embed\.html/);
-  expect(await readdir(project.at('taken'))).toEqual(['embed.html']);
-  expect(await read('taken/embed.html')).toBe('mine');
+  await expect(readdir(project.at('taken'))).resolves.toEqual(['embed.html']);
+  await expect(read('taken/embed.html')).resolves.toBe('mine');
 });
 
 test.for([

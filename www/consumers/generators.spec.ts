@@ -51,8 +51,8 @@ async function expectPostToWork(url: string): Promise<void> {
   const opened = await visit(url);
   await expectPostToPlay(opened, 2);
   await expectLinkToMoveFigure(opened.page);
-  expect(await opened.page.getByText('The rest of the post.').isVisible()).toBe(true);
-  expect(await opened.page.locator('pre:visible').count()).toBe(0);
+  await expect.poll(() => opened.page.getByText('The rest of the post.').isVisible()).toBe(true);
+  await expect.poll(() => opened.page.locator('pre:visible').count()).toBe(0);
 }
 
 test('Hexo', async () => {
@@ -107,9 +107,13 @@ test('MkDocs Material with instant navigation', async () => {
   const loadedAt = await page.evaluate(() => performance.timeOrigin);
   await page.getByRole('link', { name: 'Read', exact: true }).click();
   await expectPostToPlay(opened, 2);
-  expect(await page.getByRole('link', { name: 'the crash' }).getAttribute('href')).toBe(`${url}post/#crash:2`);
+  await expect
+    .poll(() => page.getByRole('link', { name: 'the crash' }).getAttribute('href'))
+    .toBe(`${url}post/#crash:2`);
   await expectLinkToMoveFigure(page);
-  expect(await page.evaluate(() => performance.timeOrigin), 'no page was loaded anew').toBe(loadedAt);
+  await expect
+    .poll(() => page.evaluate(() => performance.timeOrigin), { message: 'no page was loaded anew' })
+    .toBe(loadedAt);
 });
 
 test('Pandoc', async () => {
@@ -128,7 +132,7 @@ test('Pandoc', async () => {
   await project.run('sh', ['-c', command]);
   const { page } = await visit(url);
   await page.getByRole('alert').getByText('Markdown has put').waitFor();
-  expect(await page.getByText('Still here.').isVisible()).toBe(true);
+  await expect.poll(() => page.getByText('Still here.').isVisible()).toBe(true);
 });
 
 test('reveal.js', { tags: 'quick' }, async () => {
@@ -148,8 +152,10 @@ test('reveal.js', { tags: 'quick' }, async () => {
   await expectPostToPlay(opened, 2, { away: turn('ArrowRight'), back: turn('ArrowLeft') });
   await expectLinkToMoveFigure(page);
   await page.locator('#crash .seek').press('ArrowRight');
-  expect(await page.evaluate('Reveal.getIndices().h')).toBe(0);
-  expect(await page.locator('#crash').evaluate((figure) => getComputedStyle(figure).colorScheme)).toBe('dark');
+  await expect.poll(() => page.evaluate('Reveal.getIndices().h')).toBe(0);
+  await expect
+    .poll(() => page.locator('#crash').evaluate((figure) => getComputedStyle(figure).colorScheme))
+    .toBe('dark');
 });
 
 test('Astro without the plugin, with its client-side router', async () => {

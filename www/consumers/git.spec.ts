@@ -19,7 +19,7 @@ test('`npm install` of a git URL builds a working package', { timeout: 3_600_000
   await project.run('npm', ['install', '--no-audit', `git+${pathToFileURL(root)}`], { CARGO_TARGET_DIR });
 
   const code = "await import('./main.js'); console.log((await useLibrary()).verdict)";
-  expect(await project.run(process.execPath, ['--input-type=module', '--eval', code])).toBe('violated\n');
+  await expect(project.run(process.execPath, ['--input-type=module', '--eval', code])).resolves.toBe('violated\n');
 
   await project.tool('raft-playground', 'copy', 'public');
   await cp(project.at('index.html'), project.at('public/index.html'));

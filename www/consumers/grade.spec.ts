@@ -151,7 +151,7 @@ test.for(['5.9.3', '7.0.2'])('TypeScript %s checks nodes in JSDoc and in TypeScr
   cpSync(at('content/solutions'), folder, { recursive: true });
   cpSync(typed.at('node_modules/raft-playground/build/starter.js'), typed.at('starter.js'));
   write('my-raft.ts', example('ts', 'RaftServer'));
-  expect(await typed.tool('tsc')).toBe('');
+  await expect(typed.tool('tsc')).resolves.toBe('');
   // The compiled node loads and sets its timer, so it gets further than the starter.
   const { tests } = JSON.parse(command('grade out/my-raft.js --stage 1 --json').stdout);
   expect(tests[0].status).toBe('passed');

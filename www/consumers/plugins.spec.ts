@@ -101,7 +101,7 @@ async function expectPostToWork(url: string, { hasRouter = true } = {}): Promise
   await page.getByRole('link', { name: 'Away', exact: true }).click();
   await page.getByRole('link', { name: 'Back', exact: true }).click();
   await expectFigures(page);
-  expect(await page.evaluate('window.isSameDocument === true')).toBe(hasRouter);
+  await expect.poll(() => page.evaluate('window.isSameDocument === true')).toBe(hasRouter);
   expect(wasm).toEqual([]);
 
   // The bundler has kept the engine too.
@@ -118,9 +118,13 @@ async function expectFigures(page: Page): Promise<void> {
   const caption = figure.locator('[part~="caption"]');
   await figure.scrollIntoViewIfNeeded();
   await figure.locator('[part~="node"]').first().waitFor();
-  expect(await figure.getAttribute('source')).toBe(SOURCE);
-  expect(await figure.evaluate(({ moments }: RaftPlayground) => moments.map(({ text }) => text))).toEqual(CAPTIONS);
-  expect(await figure.evaluate((element) => element.querySelector('pre')?.textContent)).toContain(CAPTIONS[0]);
+  await expect.poll(() => figure.getAttribute('source')).toBe(SOURCE);
+  await expect
+    .poll(() => figure.evaluate(({ moments }: RaftPlayground) => moments.map(({ text }) => text)))
+    .toEqual(CAPTIONS);
+  await expect
+    .poll(() => figure.evaluate((element) => element.querySelector('pre')?.textContent))
+    .toContain(CAPTIONS[0]);
 
   await figure.evaluate((element: RaftPlayground) => element.goTo(1));
   await figure.locator('[data-do="play"]').click();
@@ -133,8 +137,8 @@ async function expectFigures(page: Page): Promise<void> {
   const builtIn = page.locator('li raft-playground#built-in');
   await builtIn.scrollIntoViewIfNeeded();
   await page.waitForFunction((element) => (element as RaftPlayground).moments?.length, await builtIn.elementHandle());
-  expect(await builtIn.getAttribute('controls')).toBe('none');
-  expect(await builtIn.evaluate((element) => element.matches('[compare][loop][rest]'))).toBe(true);
-  expect((await builtIn.boundingBox())?.height).toBe(320);
-  expect(await page.locator('pre', { hasText: 'const stays' }).isVisible()).toBe(true);
+  await expect.poll(() => builtIn.getAttribute('controls')).toBe('none');
+  await expect.poll(() => builtIn.evaluate((element) => element.matches('[compare][loop][rest]'))).toBe(true);
+  await expect.poll(async () => (await builtIn.boundingBox())?.height).toBe(320);
+  await expect.poll(() => page.locator('pre', { hasText: 'const stays' }).isVisible()).toBe(true);
 }

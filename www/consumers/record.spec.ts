@@ -62,16 +62,18 @@ test('both plugins and `record` write figures that need no engine', { tags: 'qui
     await figure.scrollIntoViewIfNeeded();
     // The figure rests on its only caption.
     await figure.locator('[part~="caption"]').getByText('<i>S1</i> commits "{{ x }}".').waitFor();
-    expect(await figure.getAttribute('source')).toBe(TEXT);
-    expect(await figure.evaluate((element) => element.textContent?.trim())).toBe(TEXT);
+    await expect.poll(() => figure.getAttribute('source')).toBe(TEXT);
+    await expect.poll(() => figure.evaluate((element) => element.textContent?.trim())).toBe(TEXT);
   }
-  expect(await page.evaluate('performance.getEntries().some(({ name }) => name.endsWith(".wasm"))')).toBe(false);
+  await expect
+    .poll(() => page.evaluate('performance.getEntries().some(({ name }) => name.endsWith(".wasm"))'))
+    .toBe(false);
   expect(problems).toEqual([]);
 });
 
 test.for(['remark', 'markdown-it'])('%s names the line of a mistake in a quotation, with CRLF', async (plugin) => {
   const lines = ['```raft', 'elect S1', '```', '', '> ~~~raft title="x"', '> elect S1', '>', '> crsh S1', '> ~~~'];
-  expect(await render(plugin, lines.join('\r\n'))).toBe(
+  await expect(render(plugin, lines.join('\r\n'))).resolves.toBe(
     'RaftError 8 post.md:8: there is no command "crsh"; did you mean "crash"?\n',
   );
 });
@@ -85,9 +87,9 @@ test.for(['remark', 'markdown-it'])('%s leaves other blocks alone', async (plugi
 test('raft-sim runs what `compile` prints', async () => {
   await writeFile(project.at('utf16.raft'), `\ufeff${TEXT}`, 'utf16le');
   const json = await command('compile', 'write.raft');
-  expect(await command('compile', 'utf16.raft')).toBe(json);
+  await expect(command('compile', 'utf16.raft')).resolves.toBe(json);
   await writeFile(project.at('write.json'), json);
-  expect(await project.run(raftSim, ['run', 'write.json', '--transcript'])).toMatch(
+  await expect(project.run(raftSim, ['run', 'write.json', '--transcript'])).resolves.toMatch(
     /S1 wins the election.*write to x succeeded/s,
   );
 });
@@ -106,5 +108,5 @@ test.for([
   await writeFile(project.at('wrong.raft'), 'servers 3\nelcet S1');
   await writeFile(project.at('fenced.md'), 'A post.\n\n```raft\nelect S1\n```');
   await expect(command(...args)).rejects.toThrow(new RegExp(`exit code ${code}\nraft-playground: ${message}`));
-  expect(await readFile(project.at('write.raft'), 'utf8')).toBe(TEXT);
+  await expect(readFile(project.at('write.raft'), 'utf8')).resolves.toBe(TEXT);
 });

@@ -34,11 +34,11 @@ test('it is as light or dark as the page around it, unless it has a theme', { ta
   const [light, dark] = ['rgb(255, 255, 255)', 'rgb(26, 29, 35)'];
   const { page, element } = await embed();
   const paper = () => element.locator('.side').evaluate((node) => getComputedStyle(node).backgroundColor);
-  expect(await paper()).toBe(light);
+  await expect.poll(paper).toBe(light);
   await page.addStyleTag({ content: 'body { color-scheme: dark }' });
-  expect(await paper()).toBe(dark);
+  await expect.poll(paper).toBe(dark);
   await element.evaluate((node) => node.setAttribute('theme', 'light'));
-  expect(await paper()).toBe(light);
+  await expect.poll(paper).toBe(light);
 });
 
 test('how the page sets its own text moves no word of it', async () => {

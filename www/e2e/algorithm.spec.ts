@@ -36,10 +36,10 @@ test('a lesson loads the panel when it is opened, and shows the deciding rule wi
     expect(height, part).toBeGreaterThan(100);
     expect(y + height, part).toBeLessThan(660);
   }
-  expect(await element.locator('details[open]').getAttribute('data-rule-group')).toBe('requestVote');
-  expect(await element.locator('[data-link="lesson"]').getAttribute('href')).toBe(
-    `${site.url}learn/election-restriction.html`,
-  );
+  await expect.poll(() => element.locator('details[open]').getAttribute('data-rule-group')).toBe('requestVote');
+  await expect
+    .poll(() => element.locator('[data-link="lesson"]').getAttribute('href'))
+    .toBe(`${site.url}learn/election-restriction.html`);
   expect(problems).toEqual([]);
 });
 
@@ -54,18 +54,18 @@ test('the Sandbox runs until a rule decides, says when it does not, and has the 
   };
   await runUntil('leaders', 'commitOwnTerm');
   await expect.poll(() => text(element.locator('.notice'))).toContain('The rule decides at step');
-  expect(await text(decided(element))).toContain('entry 2 has term 2 < currentTerm 4');
-  expect(await faultsIn(element.locator('.panel.algorithm'))).toEqual([]);
+  await expect.poll(() => text(decided(element))).toContain('entry 2 has term 2 < currentTerm 4');
+  await expect.poll(() => faultsIn(element.locator('.panel.algorithm'))).toEqual([]);
 
   const before = await position(element);
   await runUntil('installSnapshot', 'restore');
   await expect.poll(() => text(element.locator('.notice')), { timeout: 30_000 }).toContain('does not decide');
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
 
   await decided(element).getByRole('switch').click();
   await expect.poll(() => text(decided(element))).toContain('commitIndex 0 → 2');
-  expect(await text(element.locator('[data-step-rule="commitOwnTerm"]'))).toContain('Switched off');
-  expect(await element.locator('.headline .modified').isVisible()).toBe(true);
+  await expect.poll(() => text(element.locator('[data-step-rule="commitOwnTerm"]'))).toContain('Switched off');
+  await expect.poll(() => element.locator('.headline .modified').isVisible()).toBe(true);
 
   await page.keyboard.press('c');
   await expect.poll(() => text(element.locator('.this-step'))).toContain('belongs to the simulator');
@@ -82,6 +82,6 @@ test('a figure shows the rule of its caption, in its language and without a way 
   });
   const element = await ready(page);
   await expect.poll(() => text(decided(element))).toContain('条目 3 的任期 1 ≠ prevLogTerm 2');
-  expect(await element.getByRole('switch').count()).toBe(0);
+  await expect.poll(() => element.getByRole('switch').count()).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -54,16 +54,17 @@ for (const viewport of [
     await page.goto(new URL('blog-post.html', site.url).href);
     const height = () => page.evaluate(() => document.documentElement.scrollHeight);
     const before = await height();
-    expect(await page.locator('raft-playground').count()).toBe(FIGURES.length);
+    await expect.poll(() => page.locator('raft-playground').count()).toBe(FIGURES.length);
     for (const id of FIGURES) {
       await figure(page, id);
       // Only the chart and the fenced block need the engine, and a figure loads before it is in view.
-      if (id === 'stale') expect(await wasmOf(page)).not.toContainEqual(expect.stringContaining('raft_wasm'));
+      if (id === 'stale')
+        await expect.poll(() => wasmOf(page)).not.toContainEqual(expect.stringContaining('raft_wasm'));
     }
     await drawn(page);
-    expect(await page.evaluate('noted')).toEqual({ shift: 0, errors: [] });
-    expect(await height()).toBe(before);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+    await expect(page.evaluate('noted')).resolves.toEqual({ shift: 0, errors: [] });
+    await expect.poll(height).toBe(before);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
     expect(problems).toEqual([]);
   });
 }
@@ -79,7 +80,7 @@ test('every link in the text moves its figure to the caption that it names', asy
     if (!number) continue;
     await element.locator(`[data-moment="${number}"][aria-current="step"]`).waitFor();
   }
-  expect(await page.locator('.fatal:visible').count()).toBe(0);
+  await expect.poll(() => page.locator('.fatal:visible').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -129,12 +130,13 @@ test('the figures show what the text says', async () => {
 test('axe finds no fault', async () => {
   const { page } = await site.visit('blog-post.html', { reducedMotion: 'reduce' });
   for (const id of FIGURES) await figure(page, id);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
 });
 
 test('without JavaScript, each figure is a poster, a description or its own text', async () => {
   const { page, problems } = await site.visit('blog-post.html', { javaScriptEnabled: false, returning: false });
-  for (const id of FIGURES) expect(await page.locator(`#${id} :is(img, .fallback, pre)`).isVisible(), id).toBe(true);
+  for (const id of FIGURES)
+    await expect.poll(() => page.locator(`#${id} :is(img, .fallback, pre)`).isVisible(), { message: id }).toBe(true);
   const posters = await page.locator('article img').all();
   expect(posters).toHaveLength(6);
   for (const poster of posters) {

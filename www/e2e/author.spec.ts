@@ -111,8 +111,8 @@ test('what was recorded is saved, and what is opened from it ends in the same st
 }, async () => {
   await open();
   await record();
-  expect(await notice()).toContain('Created a scenario with 4 steps');
-  expect(await el('.author-step').allTextContents()).toHaveLength(4);
+  await expect.poll(notice).toContain('Created a scenario with 4 steps');
+  await expect.poll(() => el('.author-step').allTextContents()).toHaveLength(4);
   await expect.poll(() => el('.author-trial.fine').textContent()).toContain('Runs for 871.1 ms');
   await el('input[name="title-en"]').fill('The leader falls');
   await el('[data-step="2"] [data-do="caption"]').click();
@@ -141,9 +141,9 @@ test('what was recorded is saved, and what is opened from it ends in the same st
   await el('[data-do="preview"]').click();
   await expect.poll(() => element.evaluate(({ cluster }: Element) => cluster?.scriptPosition())).toBeLessThan(4);
   await el('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(own);
-  expect(await el('.visit').isHidden()).toBe(true);
-  expect(await el('.author-step').count()).toBe(4);
+  await expect.poll(() => position(element)).toEqual(own);
+  await expect.poll(() => el('.visit').isHidden()).toBe(true);
+  await expect.poll(() => el('.author-step').count()).toBe(4);
 
   const other = await site.visit('#servers=3', { reducedMotion: 'reduce' });
   const there = await ready(other.page);
@@ -155,8 +155,8 @@ test('what was recorded is saved, and what is opened from it ends in the same st
       }),
     text,
   );
-  expect(await playOut(there)).toEqual(preview);
-  expect([...problems, ...other.problems, ...(await hostile())]).toEqual([null, 0]);
+  await expect(playOut(there)).resolves.toEqual(preview);
+  await expect.poll(async () => [...problems, ...other.problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
 test('R records in the Sandbox, where a bar counts the steps, takes a caption and stops', async () => {
@@ -168,15 +168,15 @@ test('R records in the Sandbox, where a bar counts the steps, takes a caption an
   await page.keyboard.press('a');
   await typeCaption('crash it');
   await page.keyboard.press('Enter');
-  expect((await position(element)).statuses).not.toContain(1);
+  await expect.poll(async () => (await position(element)).statuses).not.toContain(1);
   await page.keyboard.press('c');
   await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 2 steps');
-  expect(await el('.main > .stage').boundingBox()).toEqual(stage);
-  expect(await faultsIn(el('.recording-bar'))).toEqual([]);
+  await expect.poll(() => el('.main > .stage').boundingBox()).toEqual(stage);
+  await expect.poll(() => faultsIn(el('.recording-bar'))).toEqual([]);
   await page.keyboard.press('r');
   await tried();
-  expect(await el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('crash it');
-  expect(await el('.recording-bar').isVisible()).toBe(false);
+  await expect.poll(() => el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('crash it');
+  await expect.poll(() => el('.recording-bar').isVisible()).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -186,7 +186,7 @@ test('the link and the HTML hold the same scenario; the HTML can name a file ins
   await el('[data-do="copy-scenario-link"]').click();
   await expect.poll(notice).toBe('Link copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  expect(await el('.panel.author .link-length').textContent()).toContain(`${link.length} characters`);
+  await expect.poll(() => el('.panel.author .link-length').textContent()).toContain(`${link.length} characters`);
   expect(link.length).toBeLessThan(2_048);
   const linked = await site.visit(link, { reducedMotion: 'reduce' });
   const end = await playOut(await ready(linked.page));
@@ -206,7 +206,8 @@ test('the link and the HTML hold the same scenario; the HTML can name a file ins
     await article.route('**/article.html', (route) => route.fulfill({ contentType: 'text/html', body }));
     await article.route('**/my-experiment.json', (route) => route.fulfill({ contentType: 'text/plain', body: text }));
     await article.goto(new URL('article.html', site.url).href);
-    expect(await playOut(await ready(article))).toEqual(end);
+    const figure = await ready(article);
+    await expect(playOut(figure)).resolves.toEqual(end);
     await article.close();
   }
   const noise = Array.from({ length: 300 }, (_, i) =>
@@ -230,7 +231,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await expect.poll(() => el('textarea[data-caption="en"]:focus').count()).toBe(1);
   await page.keyboard.type('crash');
   // What is typed into a caption crashes nobody.
-  expect((await position(element)).statuses).not.toContain(1);
+  await expect.poll(async () => (await position(element)).statuses).not.toContain(1);
   await act();
   await el('.author-claim summary').focus();
   await page.keyboard.press('Enter');
@@ -240,12 +241,14 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await page.keyboard.press('r');
   await tried();
   await expect.poll(() => el('.author-trial.fine').textContent()).toContain('Assertions passed: 1 of 1');
-  expect(await el('.author-step').count()).toBe(4);
+  await expect.poll(() => el('.author-step').count()).toBe(4);
 
   await el('[data-step="1"] [data-do="remove"]').focus();
   await page.keyboard.press('Enter');
   await expect.poll(() => el('.author-step').count()).toBe(3);
-  expect(await el('[data-step="1"] [data-do="remove"]').evaluate((node) => node.matches(':focus'))).toBe(true);
+  await expect
+    .poll(() => el('[data-step="1"] [data-do="remove"]').evaluate((node) => node.matches(':focus')))
+    .toBe(true);
   await page.keyboard.press('Control+z');
   await expect.poll(() => el('.author-step').count()).toBe(4);
 
@@ -255,7 +258,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await el('[data-step="0"] [data-do="down"]').focus();
   await page.keyboard.press('Enter');
   await expect.poll(second).toBe(first);
-  expect(await el('[data-step="1"] [data-do="down"]').evaluate((node) => node.matches(':focus'))).toBe(true);
+  await expect.poll(() => el('[data-step="1"] [data-do="down"]').evaluate((node) => node.matches(':focus'))).toBe(true);
   await page.keyboard.press('Control+z');
   await expect.poll(second).toBe(before);
 
@@ -267,20 +270,20 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await page.keyboard.press('ArrowRight');
   await page.keyboard.type('"crash": 1,');
   await expect.poll(mistakes).toEqual(['line 1 · crash: unknown field "crash"']);
-  expect((await position(element)).statuses.filter((status) => status === 1)).toHaveLength(1);
+  await expect.poll(async () => (await position(element)).statuses.filter((status) => status === 1)).toHaveLength(1);
   await expect.poll(said).toContain('1 error in the JSON.');
   await el('.author-problems button').focus();
   await page.keyboard.press('Enter');
-  expect(await el('.cm-content:focus').count()).toBe(1);
+  await expect.poll(() => el('.cm-content:focus').count()).toBe(1);
   await page.keyboard.press('Control+z');
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(said).toContain('No errors.');
   await page.keyboard.press('Tab');
-  expect(await el('.cm-content:focus').count()).toBe(0);
+  await expect.poll(() => el('.cm-content:focus').count()).toBe(0);
   await el('[data-panel="author"]').focus();
   await page.keyboard.press('?');
-  expect(await el('dialog').textContent()).toMatch(/record/i);
-  expect([...problems, ...(await hostile())]).toEqual([null, 0]);
+  await expect.poll(() => el('dialog').textContent()).toMatch(/record/i);
+  await expect.poll(async () => [...problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
 test('two steps that are removed one right after the other leave the last one at its time', async () => {
@@ -328,13 +331,13 @@ test('every mistake in the JSON is told with line and path, the engine has the l
   for (const [text, ...told] of bad) {
     await type(text);
     await expect.poll(mistakes).toEqual(told.map((one) => expect.stringMatching(one)));
-    expect(await el('.author-step').count()).toBe(4);
-    expect(await position(element)).toEqual(before);
+    await expect.poll(() => el('.author-step').count()).toBe(4);
+    await expect.poll(() => position(element)).toEqual(before);
   }
   await type(`// Comments are allowed.\n${good.replace('A leader is there.', 'Somebody leads.')}`);
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(() => el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('Somebody leads.');
-  expect([...problems, ...(await hostile())]).toEqual([null, 0]);
+  await expect.poll(async () => [...problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
 test('files: a scenario is opened, a broken one lands in the editor, and one of 5 MB is refused in words', async () => {
@@ -345,7 +348,7 @@ test('files: a scenario is opened, a broken one lands in the editor, and one of 
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), el('[data-do="open-json"]').click()]);
   await chooser.setFiles(file('huge.json', `{"a":"${'x'.repeat(5_000_000)}"}`));
   await expect.poll(notice).toMatch(/huge\.json has 6 MB; files of up to/);
-  expect(await el('.notice').evaluate((node) => node.classList.contains('problem'))).toBe(true);
+  await expect.poll(() => el('.notice').evaluate((node) => node.classList.contains('problem'))).toBe(true);
   await give('broken.json', '{"version":1,\n"id":"x",');
   await expect.poll(mistakes).toEqual([expect.stringMatching(/^line 2: invalid JSON syntax/)]);
   const scenario = { version: 1, id: 'mine', title: { en: MARKUP }, question: { en: MARKUP }, cluster: { servers: 3 } };
@@ -357,11 +360,11 @@ test('files: a scenario is opened, a broken one lands in the editor, and one of 
   await give('mine.json', JSON.stringify({ ...scenario, script }));
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(() => el('.author-step').count()).toBe(3);
-  expect(await el('[data-step="0"] [data-caption="zh"]').inputValue()).toBe(MARKUP);
+  await expect.poll(() => el('[data-step="0"] [data-caption="zh"]').inputValue()).toBe(MARKUP);
   await expect.poll(() => el('.author-trial.broken').textContent()).toContain('does not match the script');
-  expect(await el('.author-embed textarea').inputValue()).not.toContain('<img');
-  expect(await position(element)).toEqual(before);
-  expect([...problems, ...(await hostile())]).toEqual([null, 0]);
+  await expect.poll(() => el('.author-embed textarea').inputValue()).not.toContain('<img');
+  await expect.poll(() => position(element)).toEqual(before);
+  await expect.poll(async () => [...problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
 test('what was written survives a reload and another language', async () => {
@@ -374,16 +377,16 @@ test('what was written survives a reload and another language', async () => {
   await page.reload();
   element = await ready(page);
   await expect.poll(() => el('.cm-content').textContent()).toContain('{"version":1, "id"');
-  expect(await el('.author-step').count()).toBe(4);
+  await expect.poll(() => el('.author-step').count()).toBe(4);
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => el('[data-do="preview"]').textContent()).toContain('预览');
   await expect.poll(mistakes).toEqual([expect.stringMatching(/^第 1 行: JSON 语法错误/)]);
-  expect(await el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('A leader is there.');
+  await expect.poll(() => el('[data-step="0"] [data-caption="en"]').inputValue()).toBe('A leader is there.');
   // What was good before the mistake can still be given away, and is what there is without it.
   await tried();
   await el('[data-do="undo"]').click();
   await expect.poll(mistakes).toEqual([]);
-  expect(await el('.author-step').count()).toBe(4);
+  await expect.poll(() => el('.author-step').count()).toBe(4);
   expect(problems).toEqual([]);
 });
 
@@ -402,16 +405,16 @@ test('what was written is still there when the tab comes back by another address
 
 test('the panel has no accessibility fault that axe can find, and fits into 360 px', async () => {
   await open('#servers=5&seed=11', { viewport: { width: 360, height: 800 } });
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   await record();
   await el('.author-claim summary').click();
   await el('[data-do="edit-json"]').click();
   await el('.cm-content').waitFor();
   await type('{"version": 99, "id": null, "title": true}');
   await expect.poll(async () => (await mistakes()).length).toBe(4);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect([...problems, ...(await hostile())]).toEqual([null, 0]);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(async () => [...problems, ...(await hostile())]).toEqual([null, 0]);
 });
 
 test.runIf(browserName === 'chromium')('after another tab, the editor continues where it was', async () => {
@@ -426,5 +429,5 @@ test.runIf(browserName === 'chromium')('after another tab, the editor continues 
   await el('.cm-content').waitFor();
   await el('.cm-content').focus();
   await page.keyboard.type('two', { delay: 50 });
-  expect(await el('.cm-content').textContent()).toContain('onetwo');
+  await expect.poll(() => el('.cm-content').textContent()).toContain('onetwo');
 });

@@ -52,16 +52,14 @@ const branch = async () => (await position(element)).branch;
 
 test('the tree shows where each branch forks, and leads to any branch and step', async () => {
   await open();
-  expect(await names()).toEqual(['main', 'branch 1', 'branch 2']);
-  expect(await rows().evaluateAll((items) => items.map((item) => item.getAttribute('aria-level')))).toEqual([
-    '1',
-    '2',
-    '3',
-  ]);
-  expect(await element.locator('.branch-fork').count()).toBe(2);
+  await expect.poll(names).toEqual(['main', 'branch 1', 'branch 2']);
+  await expect
+    .poll(() => rows().evaluateAll((items) => items.map((item) => item.getAttribute('aria-level'))))
+    .toEqual(['1', '2', '3']);
+  await expect.poll(() => element.locator('.branch-fork').count()).toBe(2);
   await rows().nth(2).click();
-  expect(await branch()).toBe(2);
-  expect(await rows().nth(2).getAttribute('aria-selected')).toBe('true');
+  await expect.poll(branch).toBe(2);
+  await expect.poll(() => rows().nth(2).getAttribute('aria-selected')).toBe('true');
   const lane = await element.locator('[data-lane="1"]').boundingBox();
   await element.locator('[data-lane="1"]').click({ position: { x: (lane?.width ?? 0) / 10, y: 10 } });
   const { branch: shown, step, headStep } = await position(element);
@@ -77,9 +75,9 @@ test('a branch is named by mouse, and the name is everywhere', async () => {
   await element.locator('input.branch-name').fill('S1 and S2 alone');
   await page.keyboard.press('Enter');
   await expect.poll(names).toEqual(['main', 'S1 and S2 alone', 'branch 2']);
-  expect(await element.locator('.branches [data-do="branch"] option').allTextContents()).toContainEqual(
-    expect.stringContaining('S1 and S2 alone'),
-  );
+  await expect
+    .poll(() => element.locator('.branches [data-do="branch"] option').allTextContents())
+    .toContainEqual(expect.stringContaining('S1 and S2 alone'));
   await element.locator('[data-do="rename"]').click();
   await element.locator('input.branch-name').fill('<b>x</b>');
   await page.keyboard.press('Escape');
@@ -94,13 +92,13 @@ test('a branch is named by mouse, and the name is everywhere', async () => {
 
 test('deleted by mouse with its descendants, and restored', async () => {
   await open();
-  expect(await element.locator('[data-do="delete"]').isDisabled()).toBe(true);
+  await expect.poll(() => element.locator('[data-do="delete"]').isDisabled()).toBe(true);
   await rows().nth(1).click();
   await element.locator('[data-do="delete"]').click();
   await expect.poll(names).toEqual(['main']);
-  expect(await element.locator('.deleted').textContent()).toContain('Deleted branch 1 and 1 descendant.');
-  expect(await branch()).toBe(0);
-  expect(await element.locator('.branches [data-do="branch"]').count()).toBe(0);
+  await expect.poll(() => element.locator('.deleted').textContent()).toContain('Deleted branch 1 and 1 descendant.');
+  await expect.poll(branch).toBe(0);
+  await expect.poll(() => element.locator('.branches [data-do="branch"]').count()).toBe(0);
   await element.locator('[data-do="undo"]').click();
   await expect.poll(names).toEqual(['main', 'branch 1', 'branch 2']);
   expect(problems).toEqual([]);
@@ -112,25 +110,25 @@ test('the same with the keyboard alone', async () => {
   const before = await position(element);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
-  expect(await focused()).toBe('2');
+  await expect.poll(focused).toBe('2');
   // The keys of the tree do not play the run.
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
   await page.keyboard.press('Enter');
-  expect(await branch()).toBe(2);
+  await expect.poll(branch).toBe(2);
   await page.keyboard.press('F2');
   await page.keyboard.type('late crash');
   await page.keyboard.press('Enter');
   await expect.poll(names).toEqual(['main', 'branch 1', 'late crash']);
-  expect(await focused()).toBe('2');
+  await expect.poll(focused).toBe('2');
   await page.keyboard.press('Delete');
   await expect.poll(names).toEqual(['main', 'branch 1']);
-  expect(await branch()).toBe(1);
+  await expect.poll(branch).toBe(1);
   await expect.poll(focused).toBe('1');
   await page.keyboard.press('Control+z');
   await expect.poll(names).toEqual(['main', 'branch 1', 'late crash']);
   await page.keyboard.press('Home');
   await page.keyboard.press('Delete');
-  expect(await rows().count()).toBe(3);
+  await expect.poll(() => rows().count()).toBe(3);
   expect(problems).toEqual([]);
 });
 
@@ -146,10 +144,10 @@ test('two branches side by side: the first difference, the events around it, the
   }));
   await expect.poll(() => element.locator('.compared').textContent()).toContain(`identical for ${forkStep} steps`);
   const first = element.locator('.beside tr.first');
-  expect(await first.count()).toBe(1);
-  expect(await first.textContent()).toContain('first difference');
-  expect(await first.textContent()).toContain('S1 S2 | S3 S4 S5');
-  expect(await element.locator('.beside tr.same').count()).toBeGreaterThan(1);
+  await expect.poll(() => first.count()).toBe(1);
+  await expect.poll(() => first.textContent()).toContain('first difference');
+  await expect.poll(() => first.textContent()).toContain('S1 S2 | S3 S4 S5');
+  await expect.poll(() => element.locator('.beside tr.same').count()).toBeGreaterThan(1);
   // The figure shows them as the panel does.
   const figure = (await saved(element.locator('.panel.branches [data-figure="branches.svg"]'))).bytes.toString();
   for (const said of ['first difference', 'branch 1', 'main']) {
@@ -157,16 +155,18 @@ test('two branches side by side: the first difference, the events around it, the
   }
   expect(figure).toContain('S1 S2 | S3 S4 S5');
   // Looking at the other one has not moved this one.
-  expect(await element.evaluate((node: Element) => ({ ...node.cluster?.frame().header }))).toEqual(before);
+  await expect.poll(() => element.evaluate((node: Element) => ({ ...node.cluster?.frame().header }))).toEqual(before);
 
   await element.locator('[data-do="at-ends"]').click();
-  expect(await element.locator('[data-do="at-ends"]').getAttribute('aria-pressed')).toBe('true');
-  expect(await element.locator('.beside').last().locator('tr.differs').count()).toBeGreaterThan(0);
+  await expect.poll(() => element.locator('[data-do="at-ends"]').getAttribute('aria-pressed')).toBe('true');
+  await expect.poll(() => element.locator('.beside').last().locator('tr.differs').count()).toBeGreaterThan(0);
   // An event of the other column leads to the other branch; both stay side by side.
   await element.locator('.beside').first().locator('tbody tr').last().locator('td').last().locator('button').click();
-  expect(await branch()).toBe(0);
-  expect(await element.locator('.beside').first().locator('th').allTextContents()).toEqual(['branch 1', 'main']);
-  expect(await element.locator('[name="compare"]').inputValue()).toBe('1');
+  await expect.poll(branch).toBe(0);
+  await expect
+    .poll(() => element.locator('.beside').first().locator('th').allTextContents())
+    .toEqual(['branch 1', 'main']);
+  await expect.poll(() => element.locator('[name="compare"]').inputValue()).toBe('1');
   await element.locator('[name="compare"]').selectOption('');
   await expect.poll(() => element.locator('.comparison').count()).toBe(0);
   expect(problems).toEqual([]);
@@ -192,7 +192,7 @@ test('the scrubber marks elections, leaders, commits and faults, and keys and po
   await open();
   await rows().nth(1).click();
   for (const kind of ['election', 'leader', 'commit', 'fault'])
-    expect(await element.locator(`.track .mark.${kind}`).count(), kind).toBe(1);
+    await expect.poll(() => element.locator(`.track .mark.${kind}`).count(), { message: kind }).toBe(1);
   await shownPanel(element).focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('.');
@@ -200,12 +200,12 @@ test('the scrubber marks elections, leaders, commits and faults, and keys and po
   await expect.poll(() => notice.textContent()).toMatch(/^Election, term 1, S\d$/);
   await page.keyboard.press('.');
   await expect.poll(() => notice.textContent()).toMatch(/^New leader, term 1, S\d$/);
-  expect((await position(element)).roles).toContain(3);
+  await expect.poll(async () => (await position(element)).roles).toContain(3);
   const { step } = await position(element);
   await page.keyboard.press('.');
   await expect.poll(() => notice.textContent()).toBe('Fault');
   await page.keyboard.press(',');
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
   await page.keyboard.press('Home');
   await page.keyboard.press(',');
   await expect.poll(() => notice.textContent()).toBe('No mark before this.');
@@ -246,10 +246,10 @@ test('the scrubber marks where an invariant broke, names it under the pointer, a
   await page.keyboard.press('.');
   const notice = element.locator('.notice');
   await expect.poll(() => notice.textContent()).toBe('Violation: Leader Completeness, S5');
-  expect((await position(element)).step).toBe(violation.step);
+  await expect.poll(async () => (await position(element)).step).toBe(violation.step);
   await page.keyboard.press('.');
   await page.keyboard.press(',');
-  expect((await position(element)).step).toBe(violation.step);
+  await expect.poll(async () => (await position(element)).step).toBe(violation.step);
   expect(problems).toEqual([]);
 });
 
@@ -259,10 +259,10 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await element.locator('[data-do="delete"]').click();
   await element.locator('[name="compare"]').selectOption('0');
   await expect.poll(() => element.locator('.beside').count()).toBe(2);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   await element.locator('[data-do="rename"]').click();
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
 });
 

@@ -34,7 +34,7 @@ test('a run at full speed stops at the very step, and acting there is not acting
   await open();
   await field('kind').selectOption('becomeLeader');
   await add();
-  expect(await rows().textContent()).toContain('becomes leader');
+  await expect.poll(() => rows().textContent()).toContain('becomes leader');
   const told = element.evaluate(
     (node: Element) =>
       new Promise((resolve) =>
@@ -48,24 +48,24 @@ test('a run at full speed stops at the very step, and acting there is not acting
   await element.evaluate((node: Element) => node.setAttribute('speed', '1000'));
   await element.locator('[data-do="play"]').click();
   await stopped();
-  expect(await told).toEqual(['becomeLeader', false]);
+  await expect(told).resolves.toEqual(['becomeLeader', false]);
   const { step, headStep, roles } = await position(element);
   expect(roles).toContain(3);
   expect(headStep).toBe(step);
-  expect(await notice()).toBe(`Stopped at breakpoint 1, step ${step}.`);
-  expect(await element.locator('.notice').getAttribute('role')).toBe('status');
+  await expect.poll(notice).toBe(`Stopped at breakpoint 1, step ${step}.`);
+  await expect.poll(() => element.locator('.notice').getAttribute('role')).toBe('status');
   const last = await element.evaluate(
     (node: Element) => node.cluster?.events({ limit: 100_000 }).findLast((e) => e.kind === 'becomeLeader')?.step,
   );
   expect(last).toBe(step);
 
-  expect(await rows().getAttribute('aria-current')).toBe('true');
-  expect(await element.locator('.stopped').textContent()).toMatch(/lead.* term 1/);
-  expect(await hits()).toEqual(['1 hit']);
+  await expect.poll(() => rows().getAttribute('aria-current')).toBe('true');
+  await expect.poll(() => element.locator('.stopped').textContent()).toMatch(/lead.* term 1/);
+  await expect.poll(hits).toEqual(['1 hit']);
   await shownPanel(element).press('c');
-  expect((await position(element)).statuses[0]).toBe(1);
-  expect(await element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(1);
-  expect(await rows().getAttribute('aria-current')).toBeNull();
+  await expect.poll(async () => (await position(element)).statuses[0]).toBe(1);
+  await expect.poll(() => element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(1);
+  await expect.poll(() => rows().getAttribute('aria-current')).toBeNull();
   expect(problems).toEqual([]);
 });
 
@@ -84,7 +84,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   await page.keyboard.press('Home');
   await page.keyboard.press('n');
   await expect.poll(hits).toEqual(['2 hits']);
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
 
   await rows().locator('input').focus();
   await page.keyboard.press('Space');
@@ -92,22 +92,24 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   await shownPanel(element).focus();
   await page.keyboard.press('n');
   await expect.poll(notice).toBe('No breakpoint is enabled.');
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
   await rows().locator('[data-do="remove"]').focus();
   await page.keyboard.press('Enter');
   await expect.poll(() => rows().count()).toBe(0);
-  expect(
-    await page.evaluate(() =>
-      document.querySelector('raft-playground')?.shadowRoot?.activeElement?.getAttribute('name'),
-    ),
-  ).toBe('kind');
-  expect(await element.locator('.panel.breakpoints .deleted').textContent()).toContain('Deleted breakpoint 1.');
+  await expect
+    .poll(() =>
+      page.evaluate(() => document.querySelector('raft-playground')?.shadowRoot?.activeElement?.getAttribute('name')),
+    )
+    .toBe('kind');
+  await expect
+    .poll(() => element.locator('.panel.breakpoints .deleted').textContent())
+    .toContain('Deleted breakpoint 1.');
   await page.keyboard.press('Control+z');
   await expect.poll(() => element.locator('.breakpoint.off').count()).toBe(1);
-  expect(await hits()).toEqual(['2 hits']);
-  expect(await rows().locator('input:focus').count()).toBe(1);
+  await expect.poll(hits).toEqual(['2 hits']);
+  await expect.poll(() => rows().locator('input:focus').count()).toBe(1);
   // What was done to the run itself is taken back from anywhere else.
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
   expect(problems).toEqual([]);
 });
 
@@ -123,21 +125,21 @@ test('a search that finds nothing says so, and returns to where it started', asy
   const { step, hash } = await position(element);
   await element.locator('[data-do="run-to-next"]').click();
   await expect.poll(notice, { timeout: 20_000 }).toMatch(/^No breakpoint is hit up to step 100,\d+\./);
-  expect(await position(element)).toMatchObject({ step, hash });
+  await expect.poll(() => position(element)).toMatchObject({ step, hash });
   // What is interrupted stays where it is.
   await element.evaluate((node: Element) => node.seek(40));
   await element.locator('[data-do="run-to-next"]').click();
-  expect(await notice()).toBe('Running to the next hit …');
+  await expect.poll(notice).toBe('Running to the next hit …');
   await element.locator('[data-do="play"]').click();
   await expect.poll(notice).toBe('');
-  expect((await position(element)).step).toBeGreaterThan(40);
+  await expect.poll(async () => (await position(element)).step).toBeGreaterThan(40);
   // What is done on the way is not taken back.
   await element.evaluate((node: Element) => node.seek(40));
   await element.locator('[data-do="run-to-next"]').click();
   await shownPanel(element).press('c');
   await expect.poll(notice).not.toContain('Running');
-  expect((await position(element)).statuses).toContain(1);
-  expect(await element.evaluate((node: Element) => node.playing)).toBe(false);
+  await expect.poll(async () => (await position(element)).statuses).toContain(1);
+  await expect.poll(() => element.evaluate((node: Element) => node.playing)).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -150,12 +152,12 @@ test('breakpoints that were deleted come back one after the other, each to its p
   const numbers = () => element.locator('.breakpoint .number').allTextContents();
   await rows().nth(0).locator('[data-do="remove"]').click();
   await rows().nth(0).locator('[data-do="remove"]').click();
-  expect(await numbers()).toEqual(['3']);
+  await expect.poll(numbers).toEqual(['3']);
   await element.locator('.deleted [data-do="undo"]').click();
-  expect(await numbers()).toEqual(['2', '3']);
+  await expect.poll(numbers).toEqual(['2', '3']);
   await element.locator('.deleted [data-do="undo"]').click();
-  expect(await numbers()).toEqual(['1', '2', '3']);
-  expect(await element.locator('.deleted').count()).toBe(0);
+  await expect.poll(numbers).toEqual(['1', '2', '3']);
+  await expect.poll(() => element.locator('.deleted').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -181,15 +183,15 @@ test('by hand: ten steps stop at the first hit, one step says that it hits, End 
   await seek(step - 4);
   await shownPanel(element).focus();
   await page.keyboard.press('Shift+ArrowRight');
-  expect((await position(element)).step).toBe(step);
-  expect(await notice()).toBe(`Stopped at breakpoint 1, step ${step}.`);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
+  await expect.poll(notice).toBe(`Stopped at breakpoint 1, step ${step}.`);
   await page.keyboard.press('ArrowLeft');
-  expect(await notice()).toBe('');
+  await expect.poll(notice).toBe('');
   await page.keyboard.press('ArrowRight');
-  expect(await notice()).toBe(`Stopped at breakpoint 1, step ${step}.`);
+  await expect.poll(notice).toBe(`Stopped at breakpoint 1, step ${step}.`);
   await page.keyboard.press('ArrowRight');
-  expect((await position(element)).step).toBe(step + 1);
-  expect(await notice()).toBe('');
+  await expect.poll(async () => (await position(element)).step).toBe(step + 1);
+  await expect.poll(notice).toBe('');
 
   await page.keyboard.press('Home');
   await page.keyboard.press('End');
@@ -197,16 +199,13 @@ test('by hand: ten steps stop at the first hit, one step says that it hits, End 
   await stopped();
   await page.keyboard.press('End');
   await expect.poll(async () => (await position(element)).step).toBe(step + 1);
-  expect(await notice()).toBe('');
+  await expect.poll(notice).toBe('');
   await page.keyboard.press('Home');
   await element.locator('.transport [data-do="end"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(step);
-  expect(await element.evaluate(() => (globalThis as unknown as { steps: number[] }).steps)).toEqual([
-    step,
-    step,
-    step,
-    step,
-  ]);
+  await expect
+    .poll(() => element.evaluate(() => (globalThis as unknown as { steps: number[] }).steps))
+    .toEqual([step, step, step, step]);
   expect(problems).toEqual([]);
 });
 
@@ -221,12 +220,12 @@ test('conditions are combined: event, server, term, index, state, hits to let pa
   await field('stateIndex').fill('1');
   await field('skip').fill('1');
   await add();
-  expect(await rows().locator('.what').textContent()).toBe(
-    'commitIndex advances · term 1 · index ≥ 1 · while a majority has committed index 1 · after 1 hit',
-  );
+  await expect
+    .poll(() => rows().locator('.what').textContent())
+    .toBe('commitIndex advances · term 1 · index ≥ 1 · while a majority has committed index 1 · after 1 hit');
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
-  expect(await hits()).toEqual(['2 hits']);
+  await expect.poll(hits).toEqual(['2 hits']);
   const found = await element.evaluate((node: Element) => ({
     held: node.cluster?.runUntil({ type: 'committed', index: 1 }, { maxSteps: 0 }).held,
     commits: node.cluster?.events({ limit: 100_000 }).filter(({ kind }) => kind === 'commitAdvanced').length,
@@ -247,15 +246,15 @@ test('by message, to one of several, and counted anew', async () => {
   await add();
   await rows().nth(0).locator('[data-do="run-to"]').click();
   await stopped();
-  expect(await notice()).toContain('breakpoint 1,');
-  expect(await hits()).toEqual(['1 hit', '0 hits']);
-  expect(await element.locator('.stopped').textContent()).toContain('RequestVoteReply');
+  await expect.poll(notice).toContain('breakpoint 1,');
+  await expect.poll(hits).toEqual(['1 hit', '0 hits']);
+  await expect.poll(() => element.locator('.stopped').textContent()).toContain('RequestVoteReply');
   await element.locator('.stopped [data-do="why"]').click();
-  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
   await expect.poll(() => element.locator('[data-slot="why"]').textContent()).toContain('RequestVoteReply');
   await openPanel(element, 'breakpoints');
   await element.locator('[data-do="clear-hits"]').click();
-  expect(await hits()).toEqual(['0 hits', '0 hits']);
+  await expect.poll(hits).toEqual(['0 hits', '0 hits']);
   expect(problems).toEqual([]);
 });
 
@@ -282,8 +281,8 @@ test('an invariant: the run stops where the checker finds it broken', async () =
   await add();
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
-  expect((await position(element)).step).toBe(broken.step);
-  expect((await position(element)).violations).toBeGreaterThan(0);
+  await expect.poll(async () => (await position(element)).step).toBe(broken.step);
+  await expect.poll(async () => (await position(element)).violations).toBeGreaterThan(0);
   expect(problems).toEqual([]);
 });
 
@@ -291,9 +290,9 @@ test('an empty form is refused in words; breakpoints outlive a fresh start and a
   await open();
   await field('kind').selectOption('');
   await add();
-  expect(await element.locator('.breakpoint-form [role="alert"]').textContent()).toContain('at least one');
+  await expect.poll(() => element.locator('.breakpoint-form [role="alert"]').textContent()).toContain('at least one');
   await field('kind').selectOption('becomeLeader');
-  expect(await element.locator('.breakpoint-form [role="alert"]').count()).toBe(0);
+  await expect.poll(() => element.locator('.breakpoint-form [role="alert"]').count()).toBe(0);
   await add();
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
@@ -317,7 +316,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await rows().nth(1).locator('input').uncheck();
   await element.locator('[data-do="run-to-next"]').click();
   await stopped();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -91,16 +91,16 @@ test('the same attempts succeed in an ordinary worker', async () => {
   );
   expect(reached).toEqual(expect.arrayContaining(['fetch', 'ownSite', 'caches', 'indexedDB', 'sameOrigin']));
   expect([...new Set(other.requests)].sort()).toEqual(OVER_NETWORK.map((name) => `/${name}`));
-  expect(await planted(page)).toEqual({ cache: true, database: true });
+  await expect.poll(() => planted(page)).toEqual({ cache: true, database: true });
 });
 
 test('the code reaches neither the network nor the storage of the site', { tags: 'quick' }, async () => {
   const [host, other] = [await startStaticHost(), await startOtherServer()];
   const { page } = await visitBuild(site, { source: intruder(other.url, host.url), stage: 1, url: host.url });
   await page.locator('#run').click();
-  expect(await consoleLines(page)).toEqual(['reached: []']);
+  await expect.poll(() => consoleLines(page)).toEqual(['reached: []']);
   expect(other.requests).toEqual([]);
-  expect(await planted(page)).toEqual({ cache: false, database: false });
+  await expect.poll(() => planted(page)).toEqual({ cache: false, database: false });
 });
 
 test('offline, the code is tested and runs, and is as isolated', async () => {
@@ -118,14 +118,14 @@ test('offline, the code is tested and runs, and is as isolated', async () => {
   host.isUp = false;
   await page.reload();
   await page.locator('#run').click();
-  expect(await consoleLines(page)).toEqual(['reached: []']);
+  await expect.poll(() => consoleLines(page)).toEqual(['reached: []']);
   await page.locator('#test').click();
   await page
     .getByText(/no failure in/i)
     .first()
     .waitFor();
   expect(other.requests).toEqual([]);
-  expect(await planted(page)).toEqual({ cache: false, database: false });
+  await expect.poll(() => planted(page)).toEqual({ cache: false, database: false });
 });
 
 test('a forged result is shown as text, or refused', async () => {
@@ -138,8 +138,8 @@ test('a forged result is shown as text, or refused', async () => {
   const { page } = await visitBuild(site, { source: forging(failure('')), stage: 1 });
   await page.locator('#test').click();
   await expect.poll(() => page.locator('.failure').innerText()).toContain(markup);
-  expect(await consoleLines(page)).toEqual([markup]);
-  expect(await page.locator('#forged').count()).toBe(0);
+  await expect.poll(() => consoleLines(page)).toEqual([markup]);
+  await expect.poll(() => page.locator('#forged').count()).toBe(0);
 
   const { page: second } = await visitBuild(site, { source: forging(failure("lesson: '../../x'")), stage: 1 });
   await second.locator('#test').click();
@@ -167,11 +167,11 @@ async function testWithFailedLoads(count: number): Promise<string> {
 }
 
 test('a worker that fails to load is started again', { tags: 'quick' }, async () => {
-  expect(await testWithFailedLoads(2)).toContain('Stage 1 passed');
+  await expect(testWithFailedLoads(2)).resolves.toContain('Stage 1 passed');
 });
 
 test('a worker that never loads gets a message', async () => {
-  expect(await testWithFailedLoads(Number.MAX_SAFE_INTEGER)).toContain('Your code could not be started');
+  await expect(testWithFailedLoads(Number.MAX_SAFE_INTEGER)).resolves.toContain('Your code could not be started');
 });
 
 test('Stop ends a loop that the guard does not see', async () => {

@@ -29,36 +29,38 @@ async function typeAtTop(page: Page, text: string) {
 
 test('the starter says what to write, and a working node passes its stage', { tags: 'quick' }, async () => {
   const { page, problems } = await openBuild(site);
-  expect(await runTests(page)).toContain("ctx.setTimer('election'");
-  expect(await page.locator('.tests li').first().getAttribute('data-status')).toBe('failed');
+  await expect(runTests(page)).resolves.toContain("ctx.setTimer('election'");
+  await expect.poll(() => page.locator('.tests li').first().getAttribute('data-status')).toBe('failed');
 
   await openCode(page, solution(1));
-  expect(await runTests(page)).toMatch(/Stage 1 passed.*no failure in 5 trials/s);
-  expect(await page.locator('.tests li:not([data-status="passed"])').count()).toBe(0);
+  await expect(runTests(page)).resolves.toMatch(/Stage 1 passed.*no failure in 5 trials/s);
+  await expect.poll(() => page.locator('.tests li:not([data-status="passed"])').count()).toBe(0);
   await page.goto(`${site.url}build.html`);
   await page.locator('[data-stage="1"][data-passed]').waitFor();
-  expect(await page.innerText('h1')).toMatch(/^2\. /);
+  await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
   expect(problems).toEqual([]);
 });
 
 test('a failure names its rule and its lesson, and marks a line that follows edits', async () => {
   const failure = failureOfBug();
   const { page, problems } = await openBuild(site, { source: BUG, stage: 2 });
-  expect(await runTests(page)).toContain(failure.text.en.replaceAll('`', ''));
-  expect(await page.innerText('.failure .rule')).toContain('§5.3');
-  expect(await page.getAttribute('.failure .lesson a', 'href')).toBe(`./learn/${failure.lesson}.html`);
+  await expect(runTests(page)).resolves.toContain(failure.text.en.replaceAll('`', ''));
+  await expect.poll(() => page.innerText('.failure .rule')).toContain('§5.3');
+  await expect.poll(() => page.getAttribute('.failure .lesson a', 'href')).toBe(`./learn/${failure.lesson}.html`);
   await page.click('#hint');
-  expect(await page.innerText('.failure .hint')).toContain(failure.hint.en.replaceAll('`', ''));
+  await expect.poll(() => page.innerText('.failure .hint')).toContain(failure.hint.en.replaceAll('`', ''));
   await page.click('#why');
-  expect(await page.isVisible('#stage')).toBe(true);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => page.isVisible('#stage')).toBe(true);
+  await expect.poll(() => faults(page)).toEqual([]);
 
   await typeAtTop(page, '\n\n');
   await page.locator('.edited').waitFor();
   await page.click('.failure .line');
-  expect(await page.locator('.cm-failedLine').textContent()).toBe(BUG.split('\n')[failure.line - 1]);
+  await expect.poll(() => page.locator('.cm-failedLine').textContent()).toBe(BUG.split('\n')[failure.line - 1]);
   await page.locator('.failure .caller').first().click();
-  expect(await page.locator('.cm-activeLine').textContent()).toBe(BUG.split('\n')[(failure.callers[0] ?? 0) - 1]);
+  await expect
+    .poll(() => page.locator('.cm-activeLine').textContent())
+    .toBe(BUG.split('\n')[(failure.callers[0] ?? 0) - 1]);
   expect(problems).toEqual([]);
 });
 
@@ -77,9 +79,9 @@ test('the list of tests starts at its top in another stage', async () => {
   const { page } = await openBuild(site, { viewport: { width: 1366, height: 660 } });
   const list = page.locator('.tests');
   await page.locator('[data-test="random"]').scrollIntoViewIfNeeded();
-  expect(await list.evaluate((element) => element.scrollTop)).toBeGreaterThan(0);
+  await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBeGreaterThan(0);
   await page.click('[data-stage="2"]');
-  expect(await list.evaluate((element) => element.scrollTop)).toBe(0);
+  await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBe(0);
 });
 
 test('a random trial is shown with its reduced actions, and runs first the next time', async () => {
@@ -88,11 +90,11 @@ test('a random trial is shown with its reduced actions, and runs first the next 
   const { failure, trials } = grade(source, { stage: 1, trials: 20 });
   const actions = failure?.trial.actions.map((action) => describeAction(action).en) ?? [];
   const { page } = await openBuild(site, { source, trials: 20 });
-  expect(await runTests(page)).toContain(`Reduced from ${failure?.shrunkFrom} actions to ${actions.length}`);
-  expect(await page.locator('.failure .actions li').allInnerTexts()).toEqual(actions);
-  expect(await page.innerText('[data-test="random"]')).toContain(`trial ${trials + 1} of 20`);
+  await expect(runTests(page)).resolves.toContain(`Reduced from ${failure?.shrunkFrom} actions to ${actions.length}`);
+  await expect.poll(() => page.locator('.failure .actions li').allInnerTexts()).toEqual(actions);
+  await expect.poll(() => page.innerText('[data-test="random"]')).toContain(`trial ${trials + 1} of 20`);
   await runTests(page);
-  expect(await page.innerText('[data-test="random"]')).toContain('trial 1 of 20');
+  await expect.poll(() => page.innerText('[data-test="random"]')).toContain('trial 1 of 20');
 });
 
 test('bad code gets a plain message and its line, and is kept', async () => {
@@ -109,14 +111,14 @@ test('bad code gets a plain message and its line, and is kept', async () => {
   ];
   for (const [source, message] of cases) {
     await openCode(page, source);
-    expect(await runTests(page)).toMatch(message);
-    expect(await page.locator('.cm-failedLine').textContent()).toContain('// here');
-    expect(await shownCode(page)).toBe(source);
+    await expect(runTests(page)).resolves.toMatch(message);
+    await expect.poll(() => page.locator('.cm-failedLine').textContent()).toContain('// here');
+    await expect.poll(() => shownCode(page)).toBe(source);
   }
   const echo =
     "{ for (const peer of this.ctx.peers) this.ctx.send(peer, { type: 'AppendEntriesReply', term: 0, success: false });";
   await openCode(page, edited(solution(1), [['onMessage', '{', echo]]));
-  expect(await runTests(page)).toMatch(/messages/);
+  await expect(runTests(page)).resolves.toMatch(/messages/);
   expect(problems).toEqual([]);
 });
 
@@ -128,8 +130,8 @@ test('the editor works during the tests, and Stop ends them', async () => {
   await typeAtTop(page, ' ');
   await page.click('#stop');
   await page.locator('.card.stopped').waitFor();
-  expect(await shownCode(page)).toBe(` ${solution(1)}`);
-  expect(await page.locator('[data-passed]').count()).toBe(0);
+  await expect.poll(() => shownCode(page)).toBe(` ${solution(1)}`);
+  await expect.poll(() => page.locator('[data-passed]').count()).toBe(0);
 });
 
 test('completion knows ctx, the fields of messages and their types', async () => {
@@ -150,13 +152,15 @@ test('completion knows ctx, the fields of messages and their types', async () =>
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await page.locator('#tab-brief:focus').waitFor();
-  expect((await shownCode(page)).split('\n').map((line) => line.trim())).toEqual([
-    '// mine',
-    'this.ctx.setTimer',
-    'message.prevLogTerm',
-    "message.type === 'InstallSnapshotReply'",
-    "this.ctx.send(from, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted: voteGranted })",
-  ]);
+  await expect
+    .poll(async () => (await shownCode(page)).split('\n').map((line) => line.trim()))
+    .toEqual([
+      '// mine',
+      'this.ctx.setTimer',
+      'message.prevLogTerm',
+      "message.type === 'InstallSnapshotReply'",
+      "this.ctx.send(from, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted: voteGranted })",
+    ]);
   expect(problems).toEqual([]);
 });
 
@@ -170,7 +174,7 @@ test('every change is saved, and another tab follows it', async () => {
   await page.locator('.cm-line', { hasText: '// too' }).waitFor();
   await other.close();
   await page.reload();
-  expect(await shownCode(page)).toBe(`// too\n${MINE}`);
+  await expect.poll(() => shownCode(page)).toBe(`// too\n${MINE}`);
 });
 
 test('without storage the page says so, and still has a way back', async () => {
@@ -184,10 +188,10 @@ test('without storage the page says so, and still has a way back', async () => {
   );
   await page.goto(`${site.url}build.html`);
   await typeAtTop(page, '// mine\n');
-  expect(await page.innerText('.not-saved')).toContain('Download the file');
+  await expect.poll(() => page.innerText('.not-saved')).toContain('Download the file');
   await openCode(page, solution(1));
   await button(page, 'Undo').click();
-  expect(await shownCode(page)).toBe(MINE);
+  await expect.poll(() => shownCode(page)).toBe(MINE);
 });
 
 test('the worked solution is shown beside the own code, which comes back also after a reload', async () => {
@@ -195,17 +199,17 @@ test('the worked solution is shown beside the own code, which comes back also af
   await page.click('#solution');
   await page.locator('.preview').waitFor();
   await typeAtTop(page, 'x');
-  expect(await shownCode(page)).toBe(solution(1));
-  expect(await runTests(page)).toContain('Only your own code counts');
-  expect(await page.locator('[data-passed]').count()).toBe(0);
+  await expect.poll(() => shownCode(page)).toBe(solution(1));
+  await expect(runTests(page)).resolves.toContain('Only your own code counts');
+  await expect.poll(() => page.locator('[data-passed]').count()).toBe(0);
   await page.click('#adopt');
   await page.reload();
-  expect(await shownCode(page)).toBe(solution(1));
+  await expect.poll(() => shownCode(page)).toBe(solution(1));
   await page.click('#versions summary');
   await page.locator('.version').first().click();
   await page.click('#adopt');
   await page.reload();
-  expect(await shownCode(page)).toBe(MINE);
+  await expect.poll(() => shownCode(page)).toBe(MINE);
 });
 
 test('code from a link is shown, runs only after a click, and replaces nothing', async () => {
@@ -214,19 +218,19 @@ test('code from a link is shown, runs only after a click, and replaces nothing',
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   await openCode(page, MINE);
   await page.goto(link);
-  expect(await page.innerText('.preview')).toContain('from a link');
-  expect(await shownCode(page)).toBe(BUG);
-  expect(await page.innerText('h1')).toMatch(/^2\. /);
+  await expect.poll(() => page.innerText('.preview')).toContain('from a link');
+  await expect.poll(() => shownCode(page)).toBe(BUG);
+  await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
   expect(page.frames()).toHaveLength(1);
   await page.click('#test');
   await page.locator('.failure').waitFor();
   await page.click('#back');
-  expect(await shownCode(page)).toBe(MINE);
+  await expect.poll(() => shownCode(page)).toBe(MINE);
   expect(new URL(page.url()).hash).toBe('#stage=2');
 
   await page.evaluate((hash) => location.assign(hash), hashOf(1, (await packCode(BUG)).slice(0, 200)));
-  expect(await page.innerText('.banner.error')).toContain('cannot be read');
-  expect(await shownCode(page)).toBe(MINE);
+  await expect.poll(() => page.innerText('.banner.error')).toContain('cannot be read');
+  await expect.poll(() => shownCode(page)).toBe(MINE);
   expect(problems).toEqual([]);
 });
 
@@ -248,13 +252,13 @@ test('a failure file replays after a click, and other files are refused', async 
   await page.locator('#replay').waitFor();
   expect(page.frames()).toHaveLength(1);
   await page.click('#replay');
-  expect(await page.innerText('.failure h2')).toBe(failure.text.en.replaceAll('`', ''));
+  await expect.poll(() => page.innerText('.failure h2')).toBe(failure.text.en.replaceAll('`', ''));
   const title = testsOf(2).find(({ id }) => id === failure.trial.test)?.title.en;
-  expect(await page.innerText('.failure .test')).toBe(`Test: ${title}`);
-  expect(await page.getAttribute('.tests li[data-status="failed"]', 'data-test')).toBe(failure.trial.test);
-  expect(await page.locator('.banner.error').count()).toBe(0);
+  await expect.poll(() => page.innerText('.failure .test')).toBe(`Test: ${title}`);
+  await expect.poll(() => page.getAttribute('.tests li[data-status="failed"]', 'data-test')).toBe(failure.trial.test);
+  await expect.poll(() => page.locator('.banner.error').count()).toBe(0);
   await page.click('#back');
-  expect(await shownCode(page)).toBe(MINE);
+  await expect.poll(() => shownCode(page)).toBe(MINE);
   expect(problems).toEqual([]);
 });
 
@@ -264,16 +268,16 @@ test('every brief fits a phone in both languages, and its links lead somewhere',
     await page.selectOption('#language', language);
     for (const stage of [1, 2, 3, 4]) {
       await page.click(`[data-stage="${stage}"]`);
-      expect(await page.innerText('h1')).toMatch(language === 'zh' ? /\p{Script=Han}/u : /^[ -~]+$/);
+      await expect.poll(() => page.innerText('h1')).toMatch(language === 'zh' ? /\p{Script=Han}/u : /^[ -~]+$/);
       await page.click('#next-hint');
       await page.locator('#brief a[href^="#rule-"]').first().click();
       await page.locator('li[id^="rule-"]:focus').waitFor();
       expect(new URL(page.url()).hash).toBe(`#stage=${stage}`);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
       const links = await page.$$eval('#brief a[target]', (all) => all.map((link) => (link as HTMLAnchorElement).href));
-      for (const link of new Set(links)) expect((await fetch(link)).status, link).toBe(200);
+      for (const link of new Set(links)) await expect(fetch(link), link).resolves.toHaveProperty('status', 200);
     }
   }
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -1,6 +1,5 @@
 // The Build page's cluster: running by hand, the console, a failure on the stage, and the debugger.
 
-import { setTimeout } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { grade } from '../src/grader/grade.js';
@@ -71,7 +70,7 @@ test('the cluster takes actions at the shown time, and needs no wasm', { tags: '
   const [first = 0] = await leaders(page);
 
   await changing(page, () => pane(page).locator('[data-do="write"]').click());
-  expect(await pane(page).locator('.clock b').innerText()).toBe('500.0 ms');
+  await expect.poll(() => pane(page).locator('.clock b').innerText()).toBe('500.0 ms');
   await seek(page, 700);
   await expect.poll(() => pane(page).locator('.log-view .entry', { hasText: 'c1' }).count()).toBe(3);
 
@@ -97,7 +96,7 @@ test('the cluster takes actions at the shown time, and needs no wasm', { tags: '
   await seek(page, 1_500);
   await expect.poll(() => leaders(page)).toEqual([first]);
   await changing(page, () => pane(page).locator('[data-do="undo"]').click());
-  expect(await hashOf(page)).toBe(whole);
+  await expect.poll(() => hashOf(page)).toBe(whole);
 
   await openView(page, 'diagram');
   await pane(page).locator('.panel.diagram canvas, .panel.diagram svg').first().waitFor();
@@ -167,7 +166,7 @@ test('a line of the console appears with the step that wrote it', async () => {
   await openView(page, 'console');
   await pane(page).getByText('Nothing was printed').waitFor();
   await seek(page, 1_000);
-  expect((await consoleLines(page))[0]).toBe('term [1]');
+  await expect.poll(async () => (await consoleLines(page))[0]).toBe('term [1]');
   await pane(page).locator('.console [data-step]').first().click();
   await expect.poll(() => pane(page).locator('.call').innerText()).toMatch(/onTimer\s+term \[1\]/);
   await pane(page).locator('[data-do="back"]').click();
@@ -177,7 +176,7 @@ test('a line of the console appears with the step that wrote it', async () => {
 test('a run by hand reports its failure when that is reached', async () => {
   const source = edited(solution(1), [['startElection', 'this.votedFor = this.ctx.id;', 'this.nothing();']]);
   const { page } = await run(source, 1);
-  expect(await page.locator('.failure').isVisible()).toBe(false);
+  await expect.poll(() => page.locator('.failure').isVisible()).toBe(false);
   await pane(page).locator('[data-do="play"]').click();
   await expect.poll(() => page.locator('.failure').innerText()).toContain('nothing is not a function');
   await expect.poll(() => pane(page).locator('.row.event').first().innerText()).toContain('nothing is not a function');
@@ -205,7 +204,7 @@ test.each([
     const { hash, step, trial } = failureOf(source, stage);
     expect(trial.test === 'random').toBe(isRandom);
     const { page, problems } = await fail(source, stage);
-    expect(await hashOf(page)).toBe(hash);
+    await expect.poll(() => hashOf(page)).toBe(hash);
     const position = (await pane(page).locator('.clock .quiet').innerText()).replaceAll(',', '').match(/\d+/g);
     expect(Number(position?.[0])).toBe(step);
     await page.locator('#why').click();
@@ -231,7 +230,7 @@ test('"Debug this call" pauses in the learner’s line', { tags: ['quick', 'chro
   );
   const entered = await tools.nextPause();
   expect(entered).toMatchObject({ url: FILE, name: 'onMessage', line: lineOf(source, '  onMessage(') });
-  expect(await tools.evaluate(entered, '[this.ctx.id, message.type]')).toEqual([blamed, 'AppendEntries']);
+  await expect(tools.evaluate(entered, '[this.ctx.id, message.type]')).resolves.toEqual([blamed, 'AppendEntries']);
   await pane(page).getByText('The debugger pauses in my-raft.js').waitFor();
 
   await tools.send('Debugger.resume');
@@ -243,10 +242,12 @@ test('"Debug this call" pauses in the learner’s line', { tags: ['quick', 'chro
   await tools.send('Debugger.stepOver');
   const after = await tools.nextPause();
   expect(after.line).toBeGreaterThan(bugLine);
-  expect(await tools.evaluate(after, 'this.log.length')).toBeLessThan(length as number);
+  await expect(tools.evaluate(after, 'this.log.length')).resolves.toBeLessThan(length as number);
 
-  // The page takes a call that lasts this long for one that was paused.
-  await setTimeout(100);
+  // The page takes a call for one that was paused only after 100 ms on the worker's clock.
+  const now = () => tools.evaluate(after, 'performance.now()');
+  const pausedAt = Number(await now());
+  await expect.poll(now).toBeGreaterThan(pausedAt + 100);
   await tools.send('Debugger.resume');
   await pane(page).getByText('The call has returned').waitFor();
   expect(problems).toEqual([]);
@@ -260,7 +261,7 @@ test('any shown step can be debugged, and Stop ends a pause', { tags: 'chromium'
   const tools = await debugWorker(page, () => pane(page).locator('[data-do="debug-call"]').click());
   const paused = await tools.nextPause();
   expect(paused).toMatchObject({ url: FILE, line: lineOf(source, '  onTimer(') });
-  expect(await tools.evaluate(paused, '[name, this.role]')).toEqual(['election', 'follower']);
+  await expect(tools.evaluate(paused, '[name, this.role]')).resolves.toEqual(['election', 'follower']);
   await pane(page).locator('[data-do="stop"]').click();
   await expect.poll(() => page.workers().length).toBe(0);
 });
@@ -269,7 +270,7 @@ test('in a failure, a click on a server shows its state, and a click in the logs
   const { page } = await fail(plantedBug('always-truncates'), 2);
   const view = () => pane(page).getAttribute('data-view');
   await pane(page).locator('.log-view [data-who="2"]').click();
-  expect(await view()).toBe('logs');
+  await expect.poll(view).toBe('logs');
   await server(page, 3).click();
   await pane(page).locator('.panel.inspect').getByText('Server 3').waitFor();
 });

@@ -46,7 +46,7 @@ async function withText() {
 async function expectToPlay(figure: Locator): Promise<void> {
   await figure.getByText('Written (').filter({ visible: true }).first().waitFor();
   await figure.locator('.view[data-view="logs"]').waitFor();
-  expect(await figure.locator('.view').count()).toBe(1);
+  await expect.poll(() => figure.locator('.view').count()).toBe(1);
   await figure.locator('[data-do="play"]').click();
   await figure.locator('[part="caption"]', { hasText: 'Crashed.' }).waitFor();
 }
@@ -60,7 +60,7 @@ for (const format of ['html', 'iframe', 'markdown']) {
     const url = blog.publish(format === 'markdown' ? markdown.render(text) : text);
     const { page, problems } = await site.visit(url);
     await expectToPlay((format === 'iframe' ? page.frameLocator('iframe') : page).locator('raft-playground'));
-    if (format === 'html') expect(await wasmOf(page)).toEqual([]);
+    if (format === 'html') await expect.poll(() => wasmOf(page)).toEqual([]);
     expect([...builder.problems, ...exceptForeign(problems)]).toEqual([]);
   });
 }
@@ -68,8 +68,10 @@ for (const format of ['html', 'iframe', 'markdown']) {
 test('without JavaScript, the HTML shows its poster and link', async () => {
   const url = blog.publish(await copied((await withText()).page, 'html'));
   const { page } = await site.visit(url, { javaScriptEnabled: false, returning: false });
-  expect(await page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
-  expect(await page.getByRole('link').isVisible()).toBe(true);
+  await expect
+    .poll(() => page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth))
+    .toBeGreaterThan(0);
+  await expect.poll(() => page.getByRole('link').isVisible()).toBe(true);
 });
 
 test('the image form shows the saved poster, and links to the figure', async () => {
@@ -81,7 +83,9 @@ test('the image form shows the saved poster, and links to the figure', async () 
   ]);
   const files = { [saved.suggestedFilename()]: await readFile(await saved.path(), 'utf8') };
   const { page } = await site.visit(blog.publish(markdown.render(text), files));
-  expect(await page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
+  await expect
+    .poll(() => page.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth))
+    .toBeGreaterThan(0);
   await page.getByRole('link').click();
   await expectToPlay(page.locator('raft-playground'));
 });
@@ -97,7 +101,8 @@ test('the Share sheet hands over the current run, which every format keeps', asy
   for (const format of ['html', 'markdown']) {
     const text = await copied(builder, format);
     const { page } = await site.visit(blog.publish(format === 'html' ? text : markdown.render(text)));
-    expect((await position(await live(page))).hash, format).toBe(hash);
+    const figure = await live(page);
+    await expect.poll(() => position(figure), { message: format }).toMatchObject({ hash });
     await page.close();
   }
 });
@@ -126,7 +131,8 @@ test('a run from the Sandbox plays from the beginning', async () => {
   const builder = await withRun();
   await builder.locator('[name="rest"]').selectOption('none');
   const { page } = await site.visit(blog.publish(await copied(builder, 'html')));
-  expect((await position(await live(page))).timeMs).toBe(0);
+  const atStart = await live(page);
+  await expect.poll(() => position(atStart)).toMatchObject({ timeMs: 0 });
 });
 
 test('a run from the Sandbox gets a title and captions, which survive a reload', async () => {
@@ -146,7 +152,7 @@ test('a run from the Sandbox gets a title and captions, which survive a reload',
     const text = await copied(builder, format);
     const { page } = await site.visit(blog.publish(format === 'html' ? text : markdown.render(text)));
     const figure = await live(page);
-    expect(await figure.locator('[part="title"]').textContent()).toBe('A crash');
+    await expect.poll(() => figure.locator('[part="title"]').textContent()).toBe('A crash');
     const shown = await figure.evaluate((node: RaftPlayground) =>
       node.moments.map(({ number, timeMs, text }) => {
         node.goTo(number);
@@ -174,7 +180,8 @@ test('a built-in scenario with its options becomes a fenced block, and survives 
     '```raft\nscenario two-f-plus-one\nvariant seven\nshow ring logs caption\nloop\ntheme dark\nrest\n```',
   );
   const pasted = await site.visit(blog.publish(markdown.render(text)));
-  expect((await position(await ready(pasted.page))).roles).toHaveLength(7);
+  const copy = await ready(pasted.page);
+  await expect.poll(async () => (await position(copy)).roles).toHaveLength(7);
 });
 
 test('"Use current" takes a caption by its number, and any other moment by its time', async () => {
@@ -195,10 +202,10 @@ test('"Use current" takes a caption by its number, and any other moment by its t
 test('a mistake in the text is shown in the preview, and there is no code until it is fixed', async () => {
   const { page } = await site.visit('embed-builder.html#script=elcet+S1');
   await page.getByText('did you mean "elect"?').first().waitFor();
-  expect(await page.locator('[data-do="copy"]').isDisabled()).toBe(true);
+  await expect.poll(() => page.locator('[data-do="copy"]').isDisabled()).toBe(true);
   await page.locator('[name="script"]').fill('elect S1\nshow logs');
   await expect.poll(() => code(page)).toContain('show="logs"');
-  expect(await page.locator('[name="ring"]').isDisabled()).toBe(true);
+  await expect.poll(() => page.locator('[name="ring"]').isDisabled()).toBe(true);
 });
 
 test('it works by keyboard', async () => {
@@ -224,19 +231,19 @@ for (const [locale, heading] of [
       viewport: { width: 1366, height: 660 },
     });
     await expect.poll(() => code(page)).not.toBe('');
-    expect(await page.locator('h1').textContent()).toBe(heading);
+    await expect.poll(() => page.locator('h1').textContent()).toBe(heading);
     const scrolling = () =>
       page
         .locator('html, main, #builder > section')
         .evaluateAll((nodes) =>
           nodes.filter((node) => node.scrollHeight > node.clientHeight).map((node) => node.className || node.tagName),
         );
-    expect(await scrolling()).toEqual([]);
-    expect(await faults(page)).toEqual([]);
+    await expect.poll(scrolling).toEqual([]);
+    await expect.poll(() => faults(page)).toEqual([]);
     const width = async () => (await page.locator('raft-playground').boundingBox())?.width;
-    expect(await width()).toBe(680);
+    await expect.poll(width).toBe(680);
     await choose(page, 'width', 'phone');
-    expect(await width()).toBe(360);
+    await expect.poll(width).toBe(360);
     await page.setViewportSize({ width: 360, height: 800 });
     await expect.poll(() => page.locator('main').evaluate((node) => node.scrollWidth)).toBeLessThanOrEqual(360);
     expect(problems).toEqual([]);

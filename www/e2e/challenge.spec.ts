@@ -87,84 +87,90 @@ async function pressWithKeyboard(target: Locator): Promise<void> {
 test('a write is lost by clicks, and the same moves fail with the rule on', { tags: 'quick' }, async () => {
   const { page, problems } = await open('challenge="lose-a-write"');
   await click(page, 'Cut S1–S3', 'Client a writes x = 1', 'Let it play');
-  expect(await parts(page)).toEqual(['met', 'current', 'open']);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => parts(page)).toEqual(['met', 'current', 'open']);
+  await expect.poll(() => faults(page)).toEqual([]);
   // No click waits for the animation of the one before.
   await click(page, 'Crash S1', 'Time out S3', 'Let it play', 'Let it play', 'Client b reads x', 'Let it play');
-  expect(await verdict(page)).toMatch(/Solved[\s\S]*election restriction/);
-  expect(await change(page)).toMatchObject({ id: 'lose-a-write', solved: true, helped: false, replayed: false });
+  await expect.poll(() => verdict(page)).toMatch(/Solved[\s\S]*election restriction/);
+  await expect
+    .poll(() => change(page))
+    .toMatchObject({ id: 'lose-a-write', solved: true, helped: false, replayed: false });
 
   await click(page, 'Show that moment');
   await expect.poll(() => page.locator('.happened li').first().innerText()).toContain('S2 grants S3 its vote');
   await click(page, 'Replay my moves with the rule on');
   await expect.poll(() => verdict(page)).toMatch(/do not meet the goal[\s\S]*S2 refuses S3 its vote/);
-  expect(await page.locator('.run-status').innerText()).toBe('On: Election restriction');
+  await expect.poll(() => page.locator('.run-status').innerText()).toBe('On: Election restriction');
   await click(page, 'Back to the run without the rule');
-  expect([await parts(page), problems]).toEqual([['met', 'met', 'met'], []]);
+  await expect.poll(async () => [await parts(page), problems]).toEqual([['met', 'met', 'met'], []]);
 });
 
 test('two leaders are elected by keyboard, and a wrong answer can be corrected', async () => {
   const { page, problems } = await open('challenge="two-leaders"');
-  expect(await page.locator('.goal').innerText()).not.toContain('no violation');
+  await expect.poll(() => page.locator('.goal').innerText()).not.toContain('no violation');
   for (const name of ['Isolate S1', 'Time out S2', 'Let it play', 'Their logs are the same']) {
     await pressWithKeyboard(button(page, name));
-    expect(await page.locator('.actions:focus-within').count(), name).toBe(1);
+    await expect.poll(() => page.locator('.actions:focus-within').count(), { message: name }).toBe(1);
   }
-  expect(await page.locator('.feedback').innerText()).toMatch(/^Not quite\. \S/);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => page.locator('.feedback').innerText()).toMatch(/^Not quite\. \S/);
+  await expect.poll(() => faults(page)).toEqual([]);
   await pressWithKeyboard(button(page, 'Their terms differ'));
   await expect.poll(() => page.locator('[data-slot="live"]').innerText()).toContain('Solved');
-  expect([await faults(page), problems]).toEqual([[], []]);
+  await expect.poll(async () => [await faults(page), problems]).toEqual([[], []]);
 });
 
 test('on a phone, in Chinese, a tap on a server narrows the moves, and S3 is elected', async () => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
   const { page, problems } = await open('challenge="elect-s3" lang="zh"', phone);
   await tap(page.locator('[data-server="2"]'));
-  expect(await offered(page)).toEqual(['触发 S2 的选举超时']);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => offered(page)).toEqual(['触发 S2 的选举超时']);
+  await expect.poll(() => faults(page)).toEqual([]);
   for (const name of ['触发 S2 的选举超时', '继续运行', '触发 S3 的选举超时', '继续运行'])
     await tap(button(page, name));
-  expect(await verdict(page)).toContain('挑战成功');
+  await expect.poll(() => verdict(page)).toContain('挑战成功');
   const box = await page.locator('.verdict-title').boundingBox();
   expect(box && box.y >= 0 && box.y + box.height <= 845).toBe(true);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  expect([await faults(page), problems]).toEqual([[], []]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await expect.poll(async () => [await faults(page), problems]).toEqual([[], []]);
 });
 
 test('a dead end and a limit are reported, and undo and Start over lead out of them', async () => {
   const { page } = await open('challenge="own.yaml"');
   await click(page, 'Time out S3', 'Let it play');
-  expect([await verdict(page), await offered(page)]).toEqual([expect.stringContaining('S3 has won instead.'), []]);
+  await expect
+    .poll(async () => [await verdict(page), await offered(page)])
+    .toEqual([expect.stringContaining('S3 has won instead.'), []]);
   await click(page, 'Undo the last move', 'Time out S2');
-  expect(await verdict(page)).toMatch(/Too many moves\s+Use one timeout/);
+  await expect.poll(() => verdict(page)).toMatch(/Too many moves\s+Use one timeout/);
   await click(page, 'Start over', 'Time out S2', 'Let it play');
-  expect(await change(page)).toMatchObject({ moves: encodeMoves(SOLUTION), solved: true });
+  await expect.poll(() => change(page)).toMatchObject({ moves: encodeMoves(SOLUTION), solved: true });
 });
 
 test('the solution is shown move by move, and neither replaces nor solves the attempt', async () => {
   const { page } = await open('challenge="own.yaml"');
   await click(page, 'Time out S1', 'Hint');
-  expect(await page.locator('.hint').innerText()).toBe('Hint 1 of 1. Start with S2.');
+  await expect.poll(() => page.locator('.hint').innerText()).toBe('Hint 1 of 1. Start with S2.');
   await click(page, 'Show the solution', 'Next move: Time out S2', 'Next move: Let it play');
-  expect(await verdict(page)).toContain('A majority voted for S2.');
+  await expect.poll(() => verdict(page)).toContain('A majority voted for S2.');
   await click(page, 'Back to my moves');
-  expect(await page.locator('.played-moves .plain').allInnerTexts()).toEqual([expect.stringContaining('Time out S1')]);
-  expect(await change(page)).toMatchObject({ solved: false, helped: true });
+  await expect
+    .poll(() => page.locator('.played-moves .plain').allInnerTexts())
+    .toEqual([expect.stringContaining('Time out S1')]);
+  await expect.poll(() => change(page)).toMatchObject({ solved: false, helped: true });
 });
 
 test("an author's text stays text, and a secret rule is named only at the end", async () => {
   const { page, element } = await open('challenge="own.yaml"');
-  expect(await page.locator('.task h2').innerText()).toBe('<img src=x> and more');
-  expect([await page.locator('.task code').innerText(), await page.locator('.task :is(img, b)').count()]).toEqual([
-    '<b>one</b>',
-    0,
-  ]);
+  await expect.poll(() => page.locator('.task h2').innerText()).toBe('<img src=x> and more');
+  await expect
+    .poll(async () => [await page.locator('.task code').innerText(), await page.locator('.task :is(img, b)').count()])
+    .toEqual(['<b>one</b>', 0]);
   const markup = () => element.evaluate((node) => node.shadowRoot?.innerHTML);
   await click(page, 'Time out S2');
-  expect(await markup()).not.toMatch(/restriction/i);
+  await button(page, 'Let it play').waitFor();
+  await expect.poll(markup).not.toMatch(/restriction/i);
   await click(page, 'Let it play');
-  expect(await markup()).toContain('Off: Election restriction');
+  await expect.poll(markup).toContain('Off: Election restriction');
 });
 
 test('looking back changes nothing, and no key or method goes past the last move', async () => {
@@ -184,11 +190,11 @@ test('looking back changes nothing, and no key or method goes past the last move
   await expect.poll(() => element.evaluate((node: RaftPlayground) => node.playing)).toBe(false);
   await expect.poll(() => page.locator('[data-server="2"]').getAttribute('aria-label')).toContain('candidate');
   await expect.poll(() => clock(page)).toBe(end);
-  expect(await element.evaluate((node: RaftPlayground) => node.cluster)).toBeNull();
+  await expect.poll(() => element.evaluate((node: RaftPlayground) => node.cluster)).toBeNull();
 
   await page.getByRole('slider').press('Home');
   await click(page, 'Let it play');
-  expect([(await change(page)).solved, problems]).toEqual([true, []]);
+  await expect.poll(async () => [(await change(page)).solved, problems]).toEqual([true, []]);
 });
 
 test('a copied link replays and checks the moves, also in a page that is open', async () => {
@@ -200,7 +206,7 @@ test('a copied link replays and checks the moves, also in a page that is open', 
   await expect.poll(() => change(page)).toMatchObject({ solved: true, replayed: true });
 
   const other = await open('challenge="own.yaml"', { hash: new URL(link).hash });
-  expect(await verdict(other.page)).toContain('Solved');
+  await expect.poll(() => verdict(other.page)).toContain('Solved');
 });
 
 test.for<[string, string, RegExp]>([
@@ -209,8 +215,8 @@ test.for<[string, string, RegExp]>([
   ['damaged moves', encodeMoves(SOLUTION).slice(0, -5), /cannot be read/],
 ])('a link with %s is not solved', async ([, moves, message]) => {
   const { page } = await open(`challenge="own.yaml" moves="${moves}"`);
-  expect(await verdict(page)).toMatch(message);
-  expect((await change(page)).solved).toBe(false);
+  await expect.poll(() => verdict(page)).toMatch(message);
+  await expect.poll(async () => (await change(page)).solved).toBe(false);
 });
 
 test.for([
@@ -220,7 +226,7 @@ test.for([
   ['challenge="lose-a-wrote"', /there is no challenge "lose-a-wrote"/],
 ] as const)('%s says what is wrong with it', async ([attributes, message]) => {
   const { page } = await open(attributes, { file: OWN.replace('limit: 1', 'limit: few') });
-  expect(await page.getByRole('alert').innerText()).toMatch(message);
+  await expect.poll(() => page.getByRole('alert').innerText()).toMatch(message);
 });
 
 test('the moves outlast a change of language, and the element can become another challenge or a figure', async () => {
@@ -228,11 +234,11 @@ test('the moves outlast a change of language, and the element can become another
   await click(page, 'Time out S2');
   await element.evaluate((node) => node.setAttribute('lang', 'zh'));
   await click(page, '继续运行');
-  expect(await verdict(page)).toContain('挑战成功');
+  await expect.poll(() => verdict(page)).toContain('挑战成功');
 
   await element.evaluate((node) => node.setAttribute('challenge', 'task-async-primary'));
   await page.locator('[data-view="history"]').waitFor();
-  expect(await page.locator('[data-server="1"]').getAttribute('aria-label')).toContain('主节点');
+  await expect.poll(() => page.locator('[data-server="1"]').getAttribute('aria-label')).toContain('主节点');
   await element.evaluate((node) => node.removeAttribute('challenge'));
   await expect.poll(() => element.evaluate((node: RaftPlayground) => node.cluster !== null)).toBe(true);
   await element.evaluate((node) => node.setAttribute('challenge', 'elect-s3'));

@@ -34,11 +34,13 @@ test('a solved puzzle is marked in the list, and its moves are in the address', 
   expect(decodeMoves(moves)).toHaveLength(puzzle.solution.length);
 
   await page.getByRole('link', { name: 'All challenges' }).click();
-  expect(await resultOf(page, puzzle.id)).toBe('solved');
+  await expect.poll(() => resultOf(page, puzzle.id)).toBe('solved');
   await page.locator(`[data-challenge="${puzzle.id}"]:focus`).waitFor();
   await page.reload();
-  expect(await page.innerText('.puzzles .progress')).toBe(`1 of ${puzzles.length} solved`);
-  expect(await page.evaluate(() => localStorage.getItem('raft-playground:finished-lessons'))).toBe('["figure-8"]');
+  await expect.poll(() => page.innerText('.puzzles .progress')).toBe(`1 of ${puzzles.length} solved`);
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('raft-playground:finished-lessons')))
+    .toBe('["figure-8"]');
   expect(problems).toEqual([]);
 });
 
@@ -46,7 +48,7 @@ test('the moves of a link are not counted as progress', async () => {
   const { page } = await site.visit(withMoves(), { reducedMotion: 'reduce' });
   await page.locator('.next.due').waitFor();
   await page.getByRole('link', { name: 'All challenges' }).click();
-  expect(await resultOf(page, puzzle.id)).toBeNull();
+  await expect.poll(() => resultOf(page, puzzle.id)).toBeNull();
 });
 
 test('the list has every puzzle in both languages, fits a phone, and ignores damaged progress', async () => {
@@ -58,11 +60,11 @@ test('the list has every puzzle in both languages, fits a phone, and ignores dam
     await expect
       .poll(() => page.locator('.puzzles li b').allInnerTexts())
       .toEqual(puzzles.map(({ title }) => title[language]));
-    expect(await pageWidth(page)).toBe(390);
+    await expect.poll(() => pageWidth(page)).toBe(390);
   }
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   await page.click('.site-bar summary');
-  expect(await page.locator('.site-bar details').getByRole('link', { name: 'Docs' }).isVisible()).toBe(true);
+  await expect.poll(() => page.locator('.site-bar details').getByRole('link', { name: 'Docs' }).isVisible()).toBe(true);
   await page.setViewportSize({ width: 1366, height: 660 });
   await page.locator('.site-bar nav > [data-t="docs"]').waitFor();
   expect(problems).toEqual([]);
@@ -71,12 +73,14 @@ test('the list has every puzzle in both languages, fits a phone, and ignores dam
 test('a lesson shows its task, opens it, and links to its puzzles', async () => {
   const task = checkedChallenge(readTask('election-restriction'));
   const { page, problems } = await site.visit(`${learnPath('election-restriction', 'en')}#step=takeaway`);
-  expect(await page.textContent('.task p')).toBe(plainText(task.brief.en));
-  expect(await page.locator('.ending .puzzles a').allTextContents()).toContain(puzzle.title.en);
+  await expect.poll(() => page.textContent('.task p')).toBe(plainText(task.brief.en));
+  await expect.poll(() => page.locator('.ending .puzzles a').allTextContents()).toContain(puzzle.title.en);
   await page.evaluate(() => localStorage.setItem('raft-playground:finished-lessons', '["election-restriction"]'));
   await page.click('.try-it');
   await page.locator('raft-playground[challenge]').getByText(task.title.en).waitFor();
-  expect(await page.getByRole('link', { name: 'Next lesson' }).getAttribute('href')).toContain('learn/figure-8.html');
+  await expect
+    .poll(() => page.getByRole('link', { name: 'Next lesson' }).getAttribute('href'))
+    .toContain('learn/figure-8.html');
   await page.locator('.play .lessons a').click();
   await page.waitForURL(/learn\/election-restriction\.html$/);
   expect(problems).toEqual([]);
@@ -86,7 +90,7 @@ test('a puzzle with a secret rule does not name its lessons before it is solved'
   const secret = checkedChallenge(puzzles.find(({ secret, lessons }) => secret && lessons?.length));
   const { page } = await site.visit(`challenges.html${challengeHash(secret.id)}`, { reducedMotion: 'reduce' });
   await page.locator('.play .level').waitFor();
-  expect(await page.locator('.play .lessons').count()).toBe(0);
+  await expect.poll(() => page.locator('.play .lessons').count()).toBe(0);
   await page.goto(`${site.url}challenges.html${challengeHash(secret.id, encodeMoves(secret.solution))}`);
   await page.locator('.play .lessons').waitFor();
 });
@@ -118,21 +122,21 @@ test('an exercise is marked after the answer, explains each vote, and opens its 
   const question = (server: string) =>
     page.getByRole('group', { name: `Can ${server} win the next election?` }).first();
   await question('S1').waitFor();
-  expect(await page.innerText('main')).not.toMatch(/votes (yes|no)|The answer is|Open the history/);
+  await expect.poll(() => page.innerText('main')).not.toMatch(/votes (yes|no)|The answer is|Open the history/);
 
   // S1 has [1 3 3 3 4], S2 [1 3 3 3 4 4], S3 [1], and S4 and S5 [1 5 5 5].
   for (const server of ['S1', 'S2']) await question(server).getByRole('button', { name: 'Yes' }).click();
   await question('S1').getByRole('button', { name: 'No' }).click({ force: true });
-  expect(await question('S1').innerText()).toContain('The answer is No. S1 can get 2 votes and needs 3');
+  await expect.poll(() => question('S1').innerText()).toContain('The answer is No. S1 can get 2 votes and needs 3');
   // Firefox 153 crashes when WebDriver reads these items with `allInnerTexts`.
-  expect((await question('S1').innerText()).split('\n')).toContain(
-    'S2 votes no: same last term, but the candidate’s log is shorter',
-  );
-  expect(await question('S2').getAttribute('data-mark')).toBe('right');
+  await expect
+    .poll(async () => (await question('S1').innerText()).split('\n'))
+    .toContain('S2 votes no: same last term, but the candidate’s log is shorter');
+  await expect.poll(() => question('S2').getAttribute('data-mark')).toBe('right');
   await page.reload();
-  expect(await page.innerText('.score')).toBe('2 of 10 answered, 1 right');
-  expect(await pageWidth(page)).toBe(390);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => page.innerText('.score')).toBe('2 of 10 answered, 1 right');
+  await expect.poll(() => pageWidth(page)).toBe(390);
+  await expect.poll(() => faults(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Open the history' }).click();
   await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
@@ -145,9 +149,9 @@ test('an exercise is marked after the answer, explains each vote, and opens its 
 
   await page.getByRole('link', { name: 'Next set' }).first().click();
   await page.getByRole('heading', { name: 'Raft exercises, set 2' }).waitFor();
-  expect(await page.innerText('.score')).toBe('0 of 10 answered, 0 right');
+  await expect.poll(() => page.innerText('.score')).toBe('0 of 10 answered, 0 right');
   await page.goto(`${site.url}challenges.html#exercises=two`);
-  expect(await page.getByRole('alert').innerText()).toContain('This address names no set');
+  await expect.poll(() => page.getByRole('alert').innerText()).toContain('This address names no set');
   expect(problems).toEqual([]);
 });
 
@@ -157,12 +161,14 @@ test('a set prints as one blank page and one page of answers', { tags: 'chromium
   for (const language of ['zh', 'en']) {
     await page.selectOption('#language', language);
     await page.getByRole('heading', { name: language === 'zh' ? '第 2 套' : 'set 2' }).waitFor();
-    for (const format of ['A4', 'Letter'])
-      expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+    for (const format of ['A4', 'Letter']) {
+      const pdf = await page.pdf({ format });
+      expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+    }
   }
   await page.emulateMedia({ media: 'print' });
-  expect(await page.innerText('.sheet')).not.toMatch(/Right\.|The answer is/);
-  expect((await page.innerText('.key')).match(/The answer is/g)).toHaveLength(10);
+  await expect.poll(() => page.innerText('.sheet')).not.toMatch(/Right\.|The answer is/);
+  await expect.poll(async () => (await page.innerText('.key')).match(/The answer is/g)).toHaveLength(10);
 });
 
 test('challenges work offline after one visit, and exercises after their first use', { tags: 'chromium' }, async () => {

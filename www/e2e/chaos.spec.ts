@@ -53,8 +53,8 @@ test('harm is found with a rule off, shrinks, plays to that harm in the Sandbox,
     node.refresh();
   });
   const before = await position(element);
-  expect(await field('rule-truncateOnConflict').isChecked()).toBe(false);
-  expect(await field('rule-majority').isChecked()).toBe(true);
+  await expect.poll(() => field('rule-truncateOnConflict').isChecked()).toBe(false);
+  await expect.poll(() => field('rule-majority').isChecked()).toBe(true);
   expect(asked.filter((url) => /raft_workshop|worker/.test(url))).toEqual([]);
 
   await field('style').selectOption('late-messages');
@@ -63,7 +63,7 @@ test('harm is found with a rule off, shrinks, plays to that harm in the Sandbox,
   await verdict().waitFor();
   expect(asked.filter((url) => /raft_workshop/.test(url))).toHaveLength(1);
   expect(page.workers()).toHaveLength(1);
-  expect(await verdict().textContent()).toMatch(/12 trials completed\.\s+\d+ trials led to harm/);
+  await expect.poll(() => verdict().textContent()).toMatch(/12 trials completed\.\s+\d+ trials led to harm/);
   const row = element.locator('.panel.chaos tbody tr', { hasText: 'An acknowledged write was lost' }).first();
 
   await row.locator('[data-do="shrink"]').focus();
@@ -71,26 +71,28 @@ test('harm is found with a rule off, shrinks, plays to that harm in the Sandbox,
   await element.locator('.found [data-do="open-found"]').waitFor();
   const focused = await element.evaluate((node) => node.shadowRoot?.activeElement?.textContent);
   expect(focused).toBe('Show');
-  expect(await element.locator('.found').textContent()).toContain('because “Truncate only on conflict” is off');
-  expect(await element.locator('.found .lesson-link').getAttribute('href')).toMatch(
-    /\/learn\/only-truncate-on-conflict\.html$/,
-  );
-  expect(await element.locator('.found .steps li').allTextContents()).toContainEqual(
-    expect.stringMatching(/ms\s+client c\d/),
-  );
+  await expect
+    .poll(() => element.locator('.found').textContent())
+    .toContain('because “Truncate only on conflict” is off');
+  await expect
+    .poll(() => element.locator('.found .lesson-link').getAttribute('href'))
+    .toMatch(/\/learn\/only-truncate-on-conflict\.html$/);
+  await expect
+    .poll(() => element.locator('.found .steps li').allTextContents())
+    .toContainEqual(expect.stringMatching(/ms\s+client c\d/));
 
   await element.locator('[data-do="open-found"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
-  expect(await element.locator('.playground').getAttribute('data-layout')).toBe('sandbox');
-  expect(await element.locator('.visit').textContent()).toContain('kept');
+  await expect.poll(() => element.locator('.playground').getAttribute('data-layout')).toBe('sandbox');
+  await expect.poll(() => element.locator('.visit').textContent()).toContain('kept');
   await playToTheEnd(element);
-  expect(await broken(element)).toContain('I28');
+  await expect.poll(() => broken(element)).toContain('I28');
   await expect.poll(() => element.locator('.violations h3').textContent()).toContain('Lost write');
 
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(before);
-  expect(await element.locator('.visit').isVisible()).toBe(false);
-  expect(await element.locator('.found [data-do="open-found"]').isVisible()).toBe(true);
+  await expect.poll(() => position(element)).toEqual(before);
+  await expect.poll(() => element.locator('.visit').isVisible()).toBe(false);
+  await expect.poll(() => element.locator('.found [data-do="open-found"]').isVisible()).toBe(true);
   await expect.poll(said).toMatch(/First finding: seed \d+.*12 trials completed/s);
   await expect.poll(said).toContain('Shrinking is done');
   expect(problems).toEqual([]);
@@ -101,8 +103,8 @@ test('with nothing changed no trial is reported as a failure of Raft; without a 
   element = await ready(page);
   await start();
   await verdict().waitFor();
-  expect(await verdict().getAttribute('class')).toContain('ok');
-  expect(await verdict().textContent()).toContain('200 trials completed. No safety violation was found.');
+  await expect.poll(() => verdict().getAttribute('class')).toContain('ok');
+  await expect.poll(() => verdict().textContent()).toContain('200 trials completed. No safety violation was found.');
   for (const result of await element.locator('.lab-result').allTextContents()) expect(result).toBe('Expected');
 
   await element.locator('.panel.chaos .rules-off summary').click();
@@ -110,7 +112,7 @@ test('with nothing changed no trial is reported as a failure of Raft; without a 
   await field('count').fill('20');
   await start();
   await expect.poll(() => verdict().textContent()).toContain('random faults did not lead to harm');
-  expect(await verdict().locator('a').getAttribute('href')).toMatch(/\/learn\/figure-8\.html$/);
+  await expect.poll(() => verdict().locator('a').getAttribute('href')).toMatch(/\/learn\/figure-8\.html$/);
   expect(problems).toEqual([]);
 });
 
@@ -122,17 +124,19 @@ test('fault rates are set and reset by keyboard, and a sweep keeps those it ran 
   await page.keyboard.press('Enter');
   await dial('crash').focus();
   await page.keyboard.press('ArrowRight');
-  expect(await dial('crash').getAttribute('aria-valuetext')).toBe('never');
+  await expect.poll(() => dial('crash').getAttribute('aria-valuetext')).toBe('never');
   await dial('partition').focus();
   await page.keyboard.press('End');
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
-  expect(await dials.locator('summary').textContent()).toContain('Crashes: never; Partitions: 300 per minute');
+  await expect
+    .poll(() => dials.locator('summary').textContent())
+    .toContain('Crashes: never; Partitions: 300 per minute');
 
   await field('count').fill('6');
   await page.keyboard.press('Enter');
   await verdict().waitFor();
   const swept = element.locator('.panel.chaos').getByText('Fixed rates: Crashes: never; Partitions: 300 per minute.');
-  expect(await swept.count()).toBe(1);
+  await expect.poll(() => swept.count()).toBe(1);
   await element.locator('.faults-done summary').click();
   const faultsDone = await element.locator('.faults-done').textContent();
   expect(faultsDone).toContain('Partitions: ');
@@ -140,9 +144,9 @@ test('fault rates are set and reset by keyboard, and a sweep keeps those it ran 
 
   await element.locator('[data-do="reset-dials"]').focus();
   await page.keyboard.press('Enter');
-  expect(await dials.locator('summary').textContent()).toContain('all random');
-  expect(await dial('partition').getAttribute('aria-valuetext')).toBe('random');
-  expect(await swept.count()).toBe(1);
+  await expect.poll(() => dials.locator('summary').textContent()).toContain('all random');
+  await expect.poll(() => dial('partition').getAttribute('aria-valuetext')).toBe('random');
+  await expect.poll(() => swept.count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -162,12 +166,12 @@ test('Back returns through each opened failure, also after starting over', async
   await openIt.click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(visited);
+  await expect.poll(() => position(element)).toEqual(visited);
   await element.locator('[data-do="reset"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(before);
-  expect(await element.locator('[data-do="come-back"]').count()).toBe(0);
+  await expect.poll(() => position(element)).toEqual(before);
+  await expect.poll(() => element.locator('[data-do="come-back"]').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -180,20 +184,22 @@ test('by keyboard: Enter in a field starts, the button cancels, and what was fou
   await page.keyboard.press('Enter');
   await expect.poll(() => element.locator('.panel.chaos tbody tr').count()).toBeGreaterThan(2);
   const bar = element.locator('.panel.chaos progress');
-  expect(await bar.getAttribute('max')).toBe('1000000');
+  await expect.poll(() => bar.getAttribute('max')).toBe('1000000');
   await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toMatch(/per second/);
   const cancel = element.locator('[data-do="cancel-chaos"]');
   await cancel.focus();
   await page.keyboard.press('Enter');
   await verdict().waitFor();
-  expect(await verdict().textContent()).toMatch(/Cancelled after [\d,]+ of 1,000,000 trials/);
-  expect(await element.locator('.panel.chaos tbody tr').count()).toBeGreaterThan(2);
-  expect(await element.locator('[data-do="start-chaos"]').getAttribute('aria-disabled')).toBe('false');
-  expect(await cancel.evaluate((node) => (node.getRootNode() as ShadowRoot).activeElement === node)).toBe(true);
+  await expect.poll(() => verdict().textContent()).toMatch(/Cancelled after [\d,]+ of 1,000,000 trials/);
+  await expect.poll(() => element.locator('.panel.chaos tbody tr').count()).toBeGreaterThan(2);
+  await expect.poll(() => element.locator('[data-do="start-chaos"]').getAttribute('aria-disabled')).toBe('false');
+  await expect
+    .poll(() => cancel.evaluate((node) => (node.getRootNode() as ShadowRoot).activeElement === node))
+    .toBe(true);
   await expect.poll(said).toContain('Cancelled.');
   await expect.poll(() => page.workers().length).toBe(0);
   // Where shortcuts would do something, typing did not.
-  expect((await position(element)).statuses).not.toContain(1);
+  await expect.poll(async () => (await position(element)).statuses).not.toContain(1);
   expect(problems).toEqual([]);
 });
 
@@ -203,17 +209,19 @@ test('an invalid field shows its error and takes the focus, and nothing starts',
   await start();
   await expect.poll(() => field('first').getAttribute('aria-invalid')).toBe('true');
   const describedBy = await field('first').getAttribute('aria-describedby');
-  expect(await element.locator(`#${describedBy}`).textContent()).toContain('whole number');
-  expect(await field('first').evaluate((node) => (node.getRootNode() as ShadowRoot).activeElement === node)).toBe(true);
+  await expect.poll(() => element.locator(`#${describedBy}`).textContent()).toContain('whole number');
+  await expect
+    .poll(() => field('first').evaluate((node) => (node.getRootNode() as ShadowRoot).activeElement === node))
+    .toBe(true);
   expect(page.workers()).toEqual([]);
   await field('first').fill('0');
   await field('count').fill('1000000000');
   await start();
   await expect.poll(() => field('count').getAttribute('aria-invalid')).toBe('true');
-  expect(await field('first').getAttribute('aria-invalid')).toBeNull();
-  expect(await element.locator('.panel.chaos .problem').textContent()).toContain('at most 100000000 trials');
-  expect(await verdict().count()).toBe(0);
-  expect(await element.locator('.panel.chaos progress').count()).toBe(0);
+  await expect.poll(() => field('first').getAttribute('aria-invalid')).toBeNull();
+  await expect.poll(() => element.locator('.panel.chaos .problem').textContent()).toContain('at most 100000000 trials');
+  await expect.poll(() => verdict().count()).toBe(0);
+  await expect.poll(() => element.locator('.panel.chaos progress').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -232,7 +240,7 @@ test('a failure can be exported as a link and as a file', async () => {
   const other = await site.visit(new URL(link).hash);
   const shown = await ready(other.page);
   await playToTheEnd(shown);
-  expect(await broken(shown)).toContain('I28');
+  await expect.poll(() => broken(shown)).toContain('I28');
   expect(other.problems).toEqual([]);
   expect(problems).toEqual([]);
 });
@@ -250,12 +258,12 @@ test('a running sweep and the way back survive a change of language', async () =
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="start-chaos"]').textContent()).toBe('开始');
   await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toContain('造成了实际危害');
-  expect(await field('count').inputValue()).toBe('1000000');
+  await expect.poll(() => field('count').inputValue()).toBe('1000000');
   await element.locator('[data-do="cancel-chaos"]').click();
   await expect.poll(() => verdict().textContent()).toContain('已取消');
-  expect(await element.locator('[data-do="come-back"]').textContent()).toContain('回到我的运行');
+  await expect.poll(() => element.locator('[data-do="come-back"]').textContent()).toContain('回到我的运行');
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
   expect(problems).toEqual([]);
 });
 
@@ -265,7 +273,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await start();
   await element.locator('.panel.chaos .problem').waitFor();
   await element.locator('.panel.chaos .rules-off summary').click();
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   await field('first').fill('0');
   await field('count').fill('4');
   await field('style').selectOption('all');
@@ -276,7 +284,7 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await element.locator('[data-do="open-found"]').click();
   await element.locator('[data-do="come-back"]').waitFor();
   await openPanel(element, 'chaos');
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -72,16 +72,16 @@ const history = () => element.evaluate((node: Element) => node.cluster?.history(
 test('a user can ask for everything that a client can, under several names', async () => {
   await open('#servers=5&seed=11');
   await element.evaluate((node: Element) => node.cluster?.runUntil({ type: 'leader' }));
-  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('OK');
-  expect(await ask('bob', 'append', { key: 'x', value: 'b' })).toBe('OK');
-  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'c' })).toBe('OK ✓');
-  expect(await ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'd' })).toBe('OK ✗');
+  await expect(ask('alice', 'put', { key: 'x', value: 'a' })).resolves.toBe('OK');
+  await expect(ask('bob', 'append', { key: 'x', value: 'b' })).resolves.toBe('OK');
+  await expect(ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'c' })).resolves.toBe('OK ✓');
+  await expect(ask('carol', 'cas', { key: 'x', expected: 'ab', value: 'd' })).resolves.toBe('OK ✗');
   for (const mode of ['linearizable', 'lease', 'follower', 'session'])
-    expect(await ask('dora', 'get', { key: 'x', mode })).toBe('x = c');
-  expect(await ask('dora', 'get', { key: 'x', mode: 'local', server: '2' })).toBe('x = c');
-  expect(await ask('dora', 'sync', { server: '0' })).toBe('OK');
-  expect(await ask('alice', 'delete', { key: 'x' })).toBe('OK');
-  expect(await ask('alice', 'get', { key: 'x', mode: 'linearizable' })).toBe('x = ∅');
+    await expect(ask('dora', 'get', { key: 'x', mode })).resolves.toBe('x = c');
+  await expect(ask('dora', 'get', { key: 'x', mode: 'local', server: '2' })).resolves.toBe('x = c');
+  await expect(ask('dora', 'sync', { server: '0' })).resolves.toBe('OK');
+  await expect(ask('alice', 'delete', { key: 'x' })).resolves.toBe('OK');
+  await expect(ask('alice', 'get', { key: 'x', mode: 'linearizable' })).resolves.toBe('x = ∅');
   const asked = await history();
   expect(asked.map(({ client, kind }) => `${client} ${kind}`)).toEqual([
     ...[
@@ -124,8 +124,8 @@ test('operations stand on a lane for each client; the keyboard moves between the
   expect(operations[below]?.client).not.toBe(next?.client);
   const head = (await position(element)).headStep;
   await page.keyboard.press('Enter');
-  expect((await position(element)).timeMs).toBeLessThanOrEqual(operations[below]?.calledMs ?? 0);
-  expect((await position(element)).headStep).toBe(head);
+  await expect.poll(async () => (await position(element)).timeMs).toBeLessThanOrEqual(operations[below]?.calledMs ?? 0);
+  await expect.poll(async () => (await position(element)).headStep).toBe(head);
   await page.keyboard.press('Shift+Enter');
   const later = (await position(element)).timeMs;
   expect(later).toBeGreaterThan(operations[below]?.calledMs ?? 0);
@@ -148,7 +148,7 @@ test('an operation is asked why it ended as it did, also when the run has not co
   const client = await element.locator('.op-details b').textContent();
   await element.locator('.seek').first().press('Home');
   await element.locator('.op-details [data-do="why"]').click();
-  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
   await expect
     .poll(() => element.locator('.cause .what').last().textContent())
     .toMatch(new RegExp(`client ${client} is told that its write to .* succeeded`));
@@ -163,9 +163,9 @@ test('a click goes to the moment under the pointer, and pointing tells the state
   const op = (await history())[id];
   await bar.locator('.bar').hover();
   await expect.poll(() => element.locator('[data-details]').getAttribute('data-details')).toBe(String(id));
-  expect(await element.locator('.op-details').textContent()).toMatch(
-    /latest leader S\d, term \d+ · \d+ operations? in progress/,
-  );
+  await expect
+    .poll(() => element.locator('.op-details').textContent())
+    .toMatch(/latest leader S\d, term \d+ · \d+ operations? in progress/);
   await bar.locator('.bar').click();
   const { timeMs } = await position(element);
   // The moment shown is that of the last step before it.
@@ -206,7 +206,7 @@ test('pointing or moving by keyboard tells the values at that moment, while the 
   await expect.poll(() => held.textContent()).toMatch(/^State machines: x = first\s*$/);
   await page.keyboard.press('ArrowLeft');
   await expect.poll(() => held.textContent()).toMatch(/^State machines: y = ∅\s*$/);
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
 
   // Of another branch what has become of it.
   await page.keyboard.press('Enter');
@@ -255,11 +255,11 @@ test('the check finds an order for a linearizable history, and shows it as point
   await show('history');
   await element.locator('[data-do="judge"]').click();
   await expect.poll(() => element.locator('.rung').count()).toBe(6);
-  expect(await element.locator('.rung.holds').count()).toBe(6);
+  await expect.poll(() => element.locator('.rung.holds').count()).toBe(6);
   await expect.poll(() => element.locator('.op .point').count()).toBeGreaterThan(3);
   await element.locator('[data-order="linearizable"]').click();
   await expect.poll(() => element.locator('.op .point').count()).toBe(0);
-  expect(await element.locator('.judged').textContent()).toContain('Linearizable. Checked');
+  await expect.poll(() => element.locator('.judged').textContent()).toContain('Linearizable. Checked');
   await advance(300);
   await expect.poll(() => element.locator('.judged').textContent()).toContain('The history has grown');
   // On another branch it is another history.
@@ -325,24 +325,27 @@ test('another run begins with its own window, nothing chosen and nothing judged'
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await advance(400);
   await expect.poll(() => element.locator('[data-op]').count()).toBeGreaterThan(0);
-  expect(await element.locator('.op.active').count()).toBe(0);
-  expect(await element.locator('.rung').count()).toBe(0);
-  expect(await element.locator('.time-axis .tick').first().textContent()).toBe('0 ms');
+  await expect.poll(() => element.locator('.op.active').count()).toBe(0);
+  await expect.poll(() => element.locator('.rung').count()).toBe(0);
+  await expect.poll(() => element.locator('.time-axis .tick').first().textContent()).toBe('0 ms');
   expect(problems).toEqual([]);
 });
 
 test('of ten thousand operations only what is in view is drawn, and the whole run as clumps that can be opened', async () => {
   await openLoad({ clients: 10, thinkMs: 1, operations: { get: 2, put: 1 }, keys: 5 }, 34_000);
-  expect(
-    (await element.evaluate((node: Element) => node.cluster?.history({ since: 9_999, limit: 1 }) ?? [])).length,
-  ).toBe(1);
+  await expect
+    .poll(
+      async () =>
+        (await element.evaluate((node: Element) => node.cluster?.history({ since: 9_999, limit: 1 }) ?? [])).length,
+    )
+    .toBe(1);
   await show('history');
   const drawn = () => element.locator('.lanes-drawn *').count();
   await expect.poll(() => element.locator('[data-op]').first().getAttribute('data-op')).toMatch(/^\d{4,}$/);
-  expect(await drawn()).toBeLessThan(2_500);
+  await expect.poll(drawn).toBeLessThan(2_500);
   await element.locator('[data-do="zoom-all"]').click();
   await expect.poll(() => element.locator('.clump').count()).toBeGreaterThan(5);
-  expect(await drawn()).toBeLessThan(2_500);
+  await expect.poll(drawn).toBeLessThan(2_500);
   const before = await element.locator('.time-axis .tick').allTextContents();
   await element.locator('.clump').first().click();
   await expect.poll(() => element.locator('.time-axis .tick').allTextContents()).not.toEqual(before);
@@ -360,15 +363,15 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
   await show('history');
   await element.locator('[data-do="judge"]').click();
   await expect.poll(() => element.locator('.rung').count()).toBe(6);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   expect(problems).toEqual([]);
 });
 
 test('after an undo, another operation with the same number is not shown as the answer', async () => {
   await open('#servers=5&seed=11');
   await advance(1_000);
-  expect(await ask('alice', 'put', { key: 'x', value: 'a' })).toBe('OK');
+  await expect(ask('alice', 'put', { key: 'x', value: 'a' })).resolves.toBe('OK');
   await element.locator('[data-server="1"]').press('Control+z');
   await expect.poll(history).toEqual([]);
   await element.evaluate(({ cluster }: Element) => {
@@ -377,6 +380,6 @@ test('after an undo, another operation with the same number is not shown as the 
     cluster?.client('alice').put('y', 'b');
   });
   await advance(1_000);
-  expect(await history()).toHaveLength(1);
-  expect(await element.locator('.answer b').count()).toBe(0);
+  await expect.poll(history).toHaveLength(1);
+  await expect.poll(() => element.locator('.answer b').count()).toBe(0);
 });

@@ -69,9 +69,9 @@ describe('five servers', () => {
       y: y + 62 * Math.sin((i / 25) * 6.2),
     }));
     await drag(lasso, 'Escape');
-    expect(await cutPairs()).toEqual([]);
+    await expect.poll(cutPairs).toEqual([]);
     await drag(lasso);
-    expect(await cutPairs()).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
+    await expect.poll(cutPairs).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
     expect(problems).toEqual([]);
   });
 
@@ -81,14 +81,14 @@ describe('five servers', () => {
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('m');
-    expect(await element.locator('.server.picked:not(.labels)').count()).toBe(2);
-    expect(await element.locator('[data-server="3"]').getAttribute('aria-label')).toContain('picked');
+    await expect.poll(() => element.locator('.server.picked:not(.labels)').count()).toBe(2);
+    await expect.poll(() => element.locator('[data-server="3"]').getAttribute('aria-label')).toContain('picked');
     await page.keyboard.press('m');
-    expect(await element.locator('.server.picked:not(.labels)').count()).toBe(1);
+    await expect.poll(() => element.locator('.server.picked:not(.labels)').count()).toBe(1);
     await page.keyboard.press('m');
     await page.keyboard.press('Enter');
-    expect(await cutPairs()).toHaveLength(12);
-    expect(await element.locator('.link.cut').count()).toBe(6);
+    await expect.poll(cutPairs).toHaveLength(12);
+    await expect.poll(() => element.locator('.link.cut').count()).toBe(6);
     expect(problems).toEqual([]);
   });
 
@@ -97,19 +97,19 @@ describe('five servers', () => {
   }, async () => {
     await drag([await centre(2), { x: 400, y: 500 }, await centre(4)]);
     const form = element.locator('.link-form');
-    expect(await form.getAttribute('aria-label')).toBe('Link S2 – S4');
+    await expect.poll(() => form.getAttribute('aria-label')).toBe('Link S2 – S4');
     await form.locator('[name="direction"]').selectOption('back');
     await form.locator('[name="min"]').fill('40');
     await form.locator('[name="max"]').fill('60');
     await form.locator('[name="loss"]').fill('30');
     await form.locator('[data-do="apply"]').click();
     const link = element.locator('[data-link="2 4"]');
-    expect(await link.getAttribute('aria-label')).toBe(
-      'Link S2 – S4; from S2 to S4: connected; from S4 to S2: 40–60 ms · 30% loss',
-    );
-    expect(await link.locator('.way').count()).toBe(2);
-    expect(await link.locator('.way.slow.lossy .line').getAttribute('d')).toContain('Q');
-    expect(await element.locator('.link-words', { hasText: '40–60 ms' }).isVisible()).toBe(true);
+    await expect
+      .poll(() => link.getAttribute('aria-label'))
+      .toBe('Link S2 – S4; from S2 to S4: connected; from S4 to S2: 40–60 ms · 30% loss');
+    await expect.poll(() => link.locator('.way').count()).toBe(2);
+    await expect.poll(() => link.locator('.way.slow.lossy .line').getAttribute('d')).toContain('Q');
+    await expect.poll(() => element.locator('.link-words', { hasText: '40–60 ms' }).isVisible()).toBe(true);
     // What it shows is how the engine carries messages.
     const times = await act((cluster) => {
       cluster.runUntil({ type: 'message', from: 4, to: 2 });
@@ -119,10 +119,10 @@ describe('five servers', () => {
     });
     for (const ms of times) expect(ms).toBeGreaterThanOrEqual(40);
     await form.locator('[data-act="cut"]').click();
-    expect(await cutPairs()).toEqual(['42']);
+    await expect.poll(cutPairs).toEqual(['42']);
     await form.locator('[data-act="mend"]').click();
     await form.locator('[data-do="usual"]').click();
-    expect(await link.getAttribute('class')).toContain('whole');
+    await expect.poll(() => link.getAttribute('class')).toContain('whole');
     expect(problems).toEqual([]);
   });
 
@@ -133,13 +133,13 @@ describe('five servers', () => {
     const focused = () => page.evaluate(() => document.activeElement?.shadowRoot?.activeElement?.getAttribute('name'));
     await expect.poll(focused).toBe('to');
     await page.keyboard.press('ArrowDown');
-    expect(await element.locator('.link-form').getAttribute('aria-label')).toBe('Link S2 – S4');
+    await expect.poll(() => element.locator('.link-form').getAttribute('aria-label')).toBe('Link S2 – S4');
     await page.keyboard.press('Tab');
-    expect(await focused()).toBe('direction');
+    await expect.poll(focused).toBe('direction');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    expect(await cutPairs()).toEqual(['24']);
+    await expect.poll(cutPairs).toEqual(['24']);
     await page.keyboard.press('Tab');
     await page.keyboard.press('Control+A');
     await page.keyboard.type('90');
@@ -147,10 +147,10 @@ describe('five servers', () => {
     await page.keyboard.press('Control+A');
     await page.keyboard.type('95');
     await page.keyboard.press('Enter');
-    expect(await element.locator('[data-link="2 4"]').getAttribute('aria-label')).toContain('cut, 90–95 ms');
+    await expect.poll(() => element.locator('[data-link="2 4"]').getAttribute('aria-label')).toContain('cut, 90–95 ms');
     await tabTo(page, '[data-do="closeLink"]');
     await page.keyboard.press('Enter');
-    expect(await element.locator('.link-form').count()).toBe(0);
+    await expect.poll(() => element.locator('.link-form').count()).toBe(0);
     expect(problems).toEqual([]);
   });
 
@@ -158,10 +158,10 @@ describe('five servers', () => {
     await drag([await centre(2), { x: 400, y: 500 }, await centre(4)]);
     await element.locator('[name="loss"]').fill('130');
     await element.locator('[data-do="apply"]').click();
-    expect(await element.locator('[name="loss"]').evaluate((node: HTMLInputElement) => node.validity.valid)).toBe(
-      false,
-    );
-    expect(await element.locator('[data-link="2 4"]').getAttribute('class')).toContain('whole');
+    await expect
+      .poll(() => element.locator('[name="loss"]').evaluate((node: HTMLInputElement) => node.validity.valid))
+      .toBe(false);
+    await expect.poll(() => element.locator('[data-link="2 4"]').getAttribute('class')).toContain('whole');
   });
 
   test('the quorums of the last election and commit are drawn on demand, with the servers in both', async () => {
@@ -172,25 +172,28 @@ describe('five servers', () => {
       cluster.runUntil({ type: 'leader' });
       return cluster.frame().servers.find(({ role, status }) => role === 3 && status === 0)?.id;
     });
-    expect(await element.locator('[data-server].elected').count()).toBe(0);
+    await element.locator('[data-server].crashed').waitFor();
+    await expect.poll(() => element.locator('[data-server].elected').count()).toBe(0);
     await element.locator('[data-do="quorums"]').click();
-    expect(await element.locator('.decided li.elected').textContent()).toContain(`elected S${leader} for term`);
-    expect(await element.locator('.decided li.commits').textContent()).toContain('stored entry 1');
+    await expect
+      .poll(() => element.locator('.decided li.elected').textContent())
+      .toContain(`elected S${leader} for term`);
+    await expect.poll(() => element.locator('.decided li.commits').textContent()).toContain('stored entry 1');
     const [elected, commits, shared] = await Promise.all(
       ['elected', 'commits', 'shared'].map((name) => element.locator(`[data-server].${name}`).count()),
     );
     expect([elected, commits]).toEqual([3, 3]);
     expect(shared).toBeGreaterThan(0);
-    expect(await element.locator('.quorum.election').getAttribute('d')).toMatch(/Z$/);
-    expect(await element.locator('[data-server].shared').first().getAttribute('aria-label')).toMatch(
-      /quorum of the last election, in the quorum of the last commit/,
-    );
+    await expect.poll(() => element.locator('.quorum.election').getAttribute('d')).toMatch(/Z$/);
+    await expect
+      .poll(() => element.locator('[data-server].shared').first().getAttribute('aria-label'))
+      .toMatch(/quorum of the last election, in the quorum of the last commit/);
     await element.locator('[data-server="1"]').focus();
     await page.keyboard.press('q');
-    expect(await element.locator('[data-server].elected').count()).toBe(0);
-    expect(await element.locator('.quorum.election').getAttribute('d')).toBe('');
+    await expect.poll(() => element.locator('[data-server].elected').count()).toBe(0);
+    await expect.poll(() => element.locator('.quorum.election').getAttribute('d')).toBe('');
     await element.locator('[data-do="quorums"]').click();
-    expect(await element.locator('[data-server].elected').count()).toBe(3);
+    await expect.poll(() => element.locator('[data-server].elected').count()).toBe(3);
     expect(problems).toEqual([]);
   });
 
@@ -206,14 +209,14 @@ describe('five servers', () => {
     });
     const before = await element.locator('.loss').count();
     expect(before).toBeGreaterThan(0);
-    expect(await element.locator('.loss.chance .why').first().textContent()).toBe('lost');
+    await expect.poll(() => element.locator('.loss.chance .why').first().textContent()).toBe('lost');
     await act((cluster) => cluster.stepBack(50));
     await act((cluster) => {
       const lost = cluster.events({ limit: 10_000 }).findLast(({ kind }) => kind === 'lost');
       if (lost) throw new Error('nothing was lost so early');
       for (let i = 0; i < 50; i++) cluster.step();
     });
-    expect(await element.locator('.loss').count()).toBe(before);
+    await expect.poll(() => element.locator('.loss').count()).toBe(before);
     expect(problems).toEqual([]);
   });
 
@@ -234,9 +237,9 @@ for (const width of [1280, 360]) {
     // Down the page, where the browser would rather scroll.
     await slide(page, [await centre(1), await centre(3)]);
     await expect.poll(() => element.locator('.link-form').count()).toBe(1);
-    expect(await element.locator('.link-form').getAttribute('aria-label')).toBe('Link S1 – S3');
+    await expect.poll(() => element.locator('.link-form').getAttribute('aria-label')).toBe('Link S1 – S3');
     await element.locator('.link-form [data-act="cut"]').click();
-    expect(await cutPairs()).toEqual(['13', '31']);
+    await expect.poll(cutPairs).toEqual(['13', '31']);
     await element.locator('[data-server="1"]').press('h');
 
     await element.locator('[data-server="1"]').press('p');
@@ -254,21 +257,24 @@ for (const width of [1280, 360]) {
     // Any other stroke is left to the browser, which scrolls where there is something to scroll.
     const middle = { x: (await centre(1)).x, y: (await centre(2)).y + 20 };
     await slide(page, [{ x: middle.x, y: middle.y + 60 }, middle, { x: middle.x, y: middle.y - 150 }]);
-    expect(await cutPairs()).toEqual([]);
+    await expect.poll(cutPairs).toEqual([]);
     expect(problems).toEqual([]);
   });
 }
 
 test('a joint configuration tags each voter with its halves', async () => {
   await open('#scenario=joint-consensus');
-  expect(await element.locator('.half').count()).toBe(0);
+  await element.locator('[data-server]').first().waitFor();
+  await expect.poll(() => element.locator('.half').count()).toBe(0);
   await act((cluster) => {
     for (let i = 0; i < 20_000 && cluster.frame().header.joint === 0; i++) cluster.step();
   });
-  expect(await element.locator('.half.old').count()).toBe(3);
-  expect(await element.locator('.half.new').count()).toBe(3);
-  expect(await element.locator('.decided .joint').textContent()).toMatch(/C_old: S1 .*C_new: S/s);
-  expect(await element.locator('[data-server="1"]').getAttribute('aria-label')).toContain('old configuration only');
+  await expect.poll(() => element.locator('.half.old').count()).toBe(3);
+  await expect.poll(() => element.locator('.half.new').count()).toBe(3);
+  await expect.poll(() => element.locator('.decided .joint').textContent()).toMatch(/C_old: S1 .*C_new: S/s);
+  await expect
+    .poll(() => element.locator('[data-server="1"]').getAttribute('aria-label'))
+    .toContain('old configuration only');
   expect(problems).toEqual([]);
 });
 
@@ -277,10 +283,10 @@ test('a learner is labeled as one', async () => {
   await act((cluster) => {
     for (let i = 0; i < 20_000 && !cluster.frame().servers.some(({ member }) => member === 4); i++) cluster.step();
   });
-  expect(await element.locator('.labels.learner .word', { hasText: 'Learner' }).count()).toBeGreaterThan(0);
-  expect(await element.locator('[data-server]').evaluateAll((nodes) => nodes.map((n) => n.ariaLabel).join())).toMatch(
-    /learner without a vote/,
-  );
+  await expect.poll(() => element.locator('.labels.learner .word', { hasText: 'Learner' }).count()).toBeGreaterThan(0);
+  await expect
+    .poll(() => element.locator('[data-server]').evaluateAll((nodes) => nodes.map((n) => n.ariaLabel).join()))
+    .toMatch(/learner without a vote/);
 });
 
 for (const [width, height] of [
@@ -329,7 +335,7 @@ test('every link has one line, whether plain or not, and none stays behind in a 
   await expect.poll(lines).toBe(10);
   await act((cluster) => void cluster.cut(1, 2));
   await element.locator('.link.cut .line').waitFor({ state: 'attached' });
-  expect(await lines()).toBe(10);
+  await expect.poll(lines).toBe(10);
   await element.evaluate((node) => node.setAttribute('servers', '1'));
   await expect.poll(lines).toBe(0);
 });
@@ -344,5 +350,5 @@ test('no accessibility fault that axe can find, with everything on it', async ()
   await page.keyboard.press('m');
   await page.keyboard.press('l');
   await expect.poll(() => element.locator('.link-form').count()).toBe(1);
-  expect(await faultsIn(element.locator('.main'))).toEqual([]);
+  await expect.poll(() => faultsIn(element.locator('.main'))).toEqual([]);
 });

@@ -39,7 +39,7 @@ const stepIntoVote = (page: Page) =>
 
 test('a lesson has the console API', { tags: 'quick' }, async () => {
   const { page, problems } = await open('learn/election-restriction.html');
-  expect(await stepIntoVote(page)).toBe('voteGranted');
+  await expect(stepIntoVote(page)).resolves.toBe('voteGranted');
   expect(problems).toEqual([]);
 });
 
@@ -47,7 +47,7 @@ test.for(['embed.html#scenario=first-election', 'embed-builder.html', 'docs/inde
   '%s has the console API',
   async (path) => {
     const { page, problems } = await open(path);
-    expect(await page.evaluate(async () => (await raft.servers()).length)).toBeGreaterThan(0);
+    await expect.poll(() => page.evaluate(async () => (await raft.servers()).length)).toBeGreaterThan(0);
     expect(problems).toEqual([]);
   },
 );
@@ -55,7 +55,7 @@ test.for(['embed.html#scenario=first-election', 'embed-builder.html', 'docs/inde
 test('raft is the figure on the landing page, and the playground in the Sandbox', async () => {
   const figure = '.landing raft-playground';
   const { page, problems } = await open('', figure);
-  expect(await stepIntoVote(page)).toBe('voteGranted');
+  await expect(stepIntoVote(page)).resolves.toBe('voteGranted');
   for (let round = 0; round < 2; round++) {
     await page.locator('.site-bar a[data-layout="sandbox"]').click();
     await raftIs(page, '#playground');
@@ -105,10 +105,10 @@ test('"Debug this" on a lesson pauses with the input at hand, and confirms the d
   const done = page.getByText('repeated in the debug engine').filter({ visible: true }).first();
 
   await pauseAfter(debug);
-  expect(await inputAt(await pauseAfter(resume))).toBe('RequestVote');
+  await expect(pauseAfter(resume).then(inputAt)).resolves.toBe('RequestVote');
   await resume();
   await done.waitFor();
-  expect(await inputAt(await pauseAfter(debug))).toBe('RequestVote');
+  await expect(pauseAfter(debug).then(inputAt)).resolves.toBe('RequestVote');
   await cdp.send('Debugger.disable');
   await done.waitFor();
   expect(problems).toEqual([]);
@@ -132,7 +132,7 @@ test.for(['application/octet-stream', 'application/wasm; charset=utf-8'])(
     await paused;
     expect(maps).toEqual([host.url + MAP]);
     await cdp.send('Debugger.disable');
-    expect(await done).toBe('voteGranted');
+    await expect(done).resolves.toBe('voteGranted');
     expect(problems).toEqual([]);
   },
 );
@@ -147,7 +147,7 @@ test('a missing debug engine is an error, a missing map a warning, and both name
     await expect(stepIntoVote(page)).rejects.toThrow(/missing at http.*raft_debug_bg\.wasm: run .*copy DIR --debug/);
   }
   host.statuses = {};
-  expect(await stepIntoVote(page)).toBe('voteGranted');
+  await expect(stepIntoVote(page)).resolves.toBe('voteGranted');
   expect(warnings).toContainEqual(expect.stringMatching(/raft_debug_bg\.wasm\.map is missing.*--debug/));
 });
 

@@ -30,17 +30,17 @@ test('with R + W > N a read sees the latest write; with smaller quorums it does 
   tags: 'quick',
 }, async () => {
   const { page, element, problems } = await open('read-write-quorums');
-  expect(await page.locator('raft-playground').isVisible()).toBe(false);
+  await expect.poll(() => page.locator('raft-playground').isVisible()).toBe(false);
   await advance(element, 400);
-  expect(await count(element, 'staleReads')).toBe('0');
-  expect(await element.locator('.overlap').textContent()).toContain('R + W = 4 > N = 3');
+  await expect.poll(() => count(element, 'staleReads')).toBe('0');
+  await expect.poll(() => element.locator('.overlap').textContent()).toContain('R + W = 4 > N = 3');
   // Pointing at the history shows the servers' values at that time, and does not move the run.
   const told = async () => {
     await element.locator('.history .chart').hover({ position: { x: 200, y: 20 } });
     return (await element.locator('.history .held').allTextContents()).join();
   };
   await expect.poll(told).toContain('x = ');
-  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(400);
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(400);
   // The same script with other quorums, up to the same moment.
   await element.locator('[data-quorum="r"]').fill('1');
   await expect.poll(() => element.locator('.overlap').textContent()).toContain('R + W = 3 ≤ N = 3');
@@ -62,7 +62,7 @@ test('`highlight` draws the read and write sets, and the drawing follows the sli
   await expect.poll(description).toMatch(/2 \+ 2 > 3.*In both sets: S2/);
   await element.locator('[data-quorum="r"]').fill('1');
   await expect.poll(description).toMatch(/1 \+ 2 ≤ 3.*stale read/);
-  expect(await faultsIn(element)).toEqual([]);
+  await expect.poll(() => faultsIn(element)).toEqual([]);
   await element.evaluate((node) => node.removeAttribute('highlight'));
   await drawing.waitFor({ state: 'hidden' });
   expect(problems).toEqual([]);
@@ -71,23 +71,23 @@ test('`highlight` draws the read and write sets, and the drawing follows the sli
 test('a primary that answers first loses a write when it dies: by hand, with the keyboard', async () => {
   const { page, element, problems } = await open('async-primary');
   await element.locator('[data-do="variant"]').selectOption({ index: 1 });
-  expect(await element.getAttribute('variant')).toBe('no-fail-over');
+  await expect.poll(() => element.getAttribute('variant')).toBe('no-fail-over');
   await page.waitForFunction(() => document.querySelector('raft-contrast')?.moments.length === 3);
   await advance(element, 165);
-  expect(await element.locator('[part="caption"]').textContent()).toContain('Failover is off');
+  await expect.poll(() => element.locator('[part="caption"]').textContent()).toContain('Failover is off');
   await element.locator('[data-act="crash 1"]').press('Enter');
   await element.locator('[data-act="timeout 2"]').press('Enter');
   await element.locator('.request button[value="read"]').press('Enter');
   await expect.poll(() => count(element, 'staleReads')).toBe('1');
   await element.locator('[data-panel="inspect"]').press('ArrowRight');
-  expect(await element.locator('.baseline-events').textContent()).toContain('S2 becomes primary in epoch 2');
+  await expect.poll(() => element.locator('.baseline-events').textContent()).toContain('S2 becomes primary in epoch 2');
   // An event leads back to its step.
   const step = await element.evaluate((node: Contrast) => node.cluster?.view().step);
   await element.locator('.baseline-events .crashed button').last().press('Enter');
   const past = () => element.evaluate((node: Contrast) => node.cluster?.view().step);
-  expect(await past()).toBeLessThan(step ?? 0);
+  await expect.poll(past).toBeLessThan(step ?? 0);
   await page.keyboard.press('End');
-  expect(await past()).toBe(step);
+  await expect.poll(past).toBe(step);
   expect(problems).toEqual([]);
 });
 
@@ -110,10 +110,10 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
   await element.evaluate((node: Contrast) => node.playTo(2));
   await reaches(2, true);
   await page.waitForFunction(() => !document.querySelector('raft-contrast')?.playing);
-  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(190);
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(190);
   await element.locator('[data-server="3"].highlighted').waitFor();
   await element.locator('[data-client-mark="a"].highlighted').waitFor();
-  expect(await faultsIn(element)).toEqual([]);
+  await expect.poll(() => faultsIn(element)).toEqual([]);
 
   await element.locator('[data-server="2"]').press('Enter');
   await page.keyboard.press('Enter');
@@ -121,7 +121,7 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
   await reaches(0, false);
   await element.evaluate((node: Contrast) => node.goTo(4));
   await reaches(4, true);
-  expect(await element.locator('[data-server].crashed').count()).toBe(0);
+  await expect.poll(() => element.locator('[data-server].crashed').count()).toBe(0);
 
   const harmWith = (r: number, w: number) =>
     element.evaluate(
@@ -139,8 +139,8 @@ test('the lesson layout plays to a step, lets the user leave the story and retur
       },
       { r, w },
     );
-  expect(await harmWith(1, 1)).toEqual([8, 6, 0]);
-  expect(await harmWith(1, 5)).toEqual([0, 0, 0]);
+  await expect(harmWith(1, 1)).resolves.toEqual([8, 6, 0]);
+  await expect(harmWith(1, 5)).resolves.toEqual([0, 0, 0]);
   expect(problems).toEqual([]);
 });
 
@@ -152,20 +152,24 @@ test('the stage has the menus of a Raft run, with failover in place of the elect
   };
   await choose(1, 'Isolate');
   await choose(2, 'Promote');
-  expect(await element.locator('[data-server="2"]').getAttribute('aria-label')).toContain('S2, Primary, epoch 2');
+  await expect
+    .poll(() => element.locator('[data-server="2"]').getAttribute('aria-label'))
+    .toContain('S2, Primary, epoch 2');
   await element.locator('.heal-wall').click();
-  expect(await element.evaluate((node: Contrast) => node.cluster?.view().cut)).toEqual([]);
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.view().cut)).toEqual([]);
   // What only a Raft run can serve is not offered.
-  expect(await element.getByRole('tab').allTextContents()).toEqual(['Inspect', 'Events']);
-  expect(await element.locator('.corner button:visible').count()).toBe(1);
+  await expect.poll(() => element.getByRole('tab').allTextContents()).toEqual(['Inspect', 'Events']);
+  await expect.poll(() => element.locator('.corner button:visible').count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
 test('an address opens a step of a variant, and `end` drops the rest of the script', async () => {
   const { page, element, problems } = await open('write-all&variant=primary-down&start=1&end=1');
-  expect(await element.locator('[part="caption"]').textContent()).toContain('the server that crashes is the primary');
+  await expect
+    .poll(() => element.locator('[part="caption"]').textContent())
+    .toContain('the server that crashes is the primary');
   await advance(element, 1_000);
-  expect(await element.evaluate((node: Contrast) => node.cluster?.history().length)).toBe(1);
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.history().length)).toBe(1);
   await element.locator('[data-do="variant"]').selectOption({ index: 0 });
   await page.waitForFunction(() => document.querySelector('raft-contrast')?.moments.length === 5);
   expect(new URL(page.url()).hash).toBe('#scenario=write-all');
@@ -207,7 +211,7 @@ test('clients append, delete, and set a key only if it holds something; auto tra
       node.cluster?.history().flatMap(({ key, kind, value, matched }) => (key === 'k' ? [[kind, value, matched]] : [])),
     );
   await advance(element, 500);
-  expect(await told()).toEqual([
+  await expect.poll(told).toEqual([
     ['put', '1', null],
     ['append', '2', null],
     ['cas', '3', false],
@@ -230,8 +234,10 @@ test('clients append, delete, and set a key only if it holds something; auto tra
 test('axe finds no fault, and a narrow page does not scroll sideways', async () => {
   const { page, element } = await open('read-write-quorums', { viewport: { width: 360, height: 780 } });
   await advance(element, 300);
-  expect(await faultsIn(element)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  await expect.poll(() => faultsIn(element)).toEqual([]);
+  await expect
+    .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth))
+    .toBeLessThanOrEqual(0);
 });
 
 test('another language goes on with the run, and another experiment brings the playground back', async () => {
@@ -244,17 +250,21 @@ test('another language goes on with the run, and another experiment brings the p
     return now && now !== old;
   }, first);
   // The focus stays where it was.
-  expect(await element.evaluate((node) => node.shadowRoot?.activeElement?.getAttribute('data-do'))).toBe('variant');
+  await expect
+    .poll(() => element.evaluate((node) => node.shadowRoot?.activeElement?.getAttribute('data-do')))
+    .toBe('variant');
   await advance(element, 300);
   const before = await count(element, 'staleReads');
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="judge"]').textContent()).toMatch(/\p{Script=Han}/u);
-  expect(await element.locator('[data-do="variant"]').inputValue()).toBe(await element.getAttribute('variant'));
-  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(300);
-  expect(await count(element, 'staleReads')).toBe(before);
+  await expect
+    .poll(() => element.locator('[data-do="variant"]').inputValue())
+    .toBe(await element.getAttribute('variant'));
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(300);
+  await expect.poll(() => count(element, 'staleReads')).toBe(before);
   await page.locator('#experiments').selectOption('scenario=split-brain');
   await expect.poll(() => page.locator('raft-playground').isVisible()).toBe(true);
-  expect(await page.locator('raft-contrast').count()).toBe(0);
+  await expect.poll(() => page.locator('raft-contrast').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -265,7 +275,7 @@ test('a design that cannot be loaded is reported, and another experiment still o
   await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
   await page.locator('#experiments').selectOption('scenario=split-brain');
   await expect.poll(() => page.locator('raft-playground').isVisible()).toBe(true);
-  expect(await page.locator('#missing').isVisible()).toBe(false);
+  await expect.poll(() => page.locator('#missing').isVisible()).toBe(false);
 });
 
 test('on a laptop everything is visible without scrolling, and nothing moves the stage', async () => {
@@ -275,10 +285,10 @@ test('on a laptop everything is visible without scrolling, and nothing moves the
     await advance(element, 2_000);
     await element.locator('[data-do="judge"]').click();
     await element.locator('.rung').first().waitFor();
-    expect(await element.locator('.stage').boundingBox()).toEqual(stage);
+    await expect.poll(() => element.locator('.stage').boundingBox()).toEqual(stage);
     const overflows = (node: Element) => node.scrollHeight > node.clientHeight || node.scrollWidth > node.clientWidth;
     for (const box of ['html', 'body > main', 'raft-contrast .main', 'raft-contrast .request'])
-      expect(await page.locator(box).evaluate(overflows), `${scenario} ${box}`).toBe(false);
+      await expect.poll(() => page.locator(box).evaluate(overflows), { message: `${scenario} ${box}` }).toBe(false);
     expect(problems).toEqual([]);
     await page.goto('about:blank');
   }

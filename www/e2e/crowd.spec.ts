@@ -59,10 +59,10 @@ test('a click on a message pauses the run until its menu closes', { tags: 'quick
   const { x, y } = await onMessage();
   await page.mouse.click(x, y);
   const id = await element.locator('[data-message].selected').getAttribute('data-message');
-  expect(await playing()).toBe(false);
+  await expect.poll(playing).toBe(false);
   await element.locator('[data-item="drop"]').click();
-  expect(await element.locator(`[data-message="${id}"]`).count()).toBe(0);
-  expect(await playing()).toBe(true);
+  await expect.poll(() => element.locator(`[data-message="${id}"]`).count()).toBe(0);
+  await expect.poll(playing).toBe(true);
   expect(problems).toEqual([]);
 });
 
@@ -98,7 +98,7 @@ test('a message that flies is reached and chosen with the keyboard', async () =>
   await page.keyboard.press('ArrowUp');
   const focused = element.locator('[data-message]:focus');
   await expect.poll(() => focused.locator('.shape').isVisible()).toBe(true);
-  expect(await focused.getAttribute('aria-label')).toMatch(/from server \d to \d/);
+  await expect.poll(() => focused.getAttribute('aria-label')).toMatch(/from server \d to \d/);
   await page.keyboard.press('Enter');
   await expect.poll(() => element.locator('[data-message].selected').count()).toBe(1);
   expect(problems).toEqual([]);
@@ -123,7 +123,7 @@ test('with reduced motion messages stand still', async () => {
     node.cluster?.advance(100);
     node.refresh();
   });
-  expect(await mark.boundingBox()).toEqual(before);
+  await expect.poll(() => mark.boundingBox()).toEqual(before);
 });
 
 test('servers that are picked in quick succession are all picked, and a button that goes leaves the focus beside it', async () => {

@@ -44,7 +44,7 @@ test('stepInto has the causes as its async stack, hits a breakpoint in election.
   const hash = await page.evaluate(() => raft.cluster.stateHash());
   const leader = await page.evaluate(() => raft.last('becomeLeader')?.server);
   const downloads = () => performance.getEntriesByType('resource').filter(({ name }) => /debug[-_]/.test(name)).length;
-  expect(await page.evaluate(downloads)).toBe(0);
+  await expect.poll(() => page.evaluate(downloads)).toBe(0);
 
   const stepInto = () => page.evaluate(async (id) => (await raft.stepInto(id)).stateHash, event.id);
   let done = Promise.resolve('');
@@ -58,7 +58,7 @@ test('stepInto has the causes as its async stack, hits a breakpoint in election.
   await setBreakpoint(await offsetOf('fn handle_request_vote'));
   const atHead = await pauseAfter(() => cdp.send('Debugger.resume'));
   expect(atHead.callFrames[0]?.functionName).toContain('handle_request_vote');
-  expect(await evaluate(atHead, 'raft.input()')).toEqual({
+  await expect(evaluate(atHead, 'raft.input()')).resolves.toEqual({
     kind: 'message',
     type: 'RequestVote',
     server: event.server,
@@ -75,20 +75,24 @@ test('stepInto has the causes as its async stack, hits a breakpoint in election.
   const inRust = await pauseAfter(() => cdp.send('Debugger.resume'));
   expect(inRust.callFrames[0]?.functionName).toContain('handle_request_vote');
   // Halfway through the step: the node has adopted the term and has not voted yet.
-  expect(await evaluate(inRust, 'raft.node()')).toMatchObject({ id: event.server, currentTerm: 1, votedFor: null });
-  expect(await evaluate(inRust, 'raft.servers().length')).toBe(3);
+  await expect(evaluate(inRust, 'raft.node()')).resolves.toMatchObject({
+    id: event.server,
+    currentTerm: 1,
+    votedFor: null,
+  });
+  await expect(evaluate(inRust, 'raft.servers().length')).resolves.toBe(3);
   await cdp.send('Debugger.resume');
   const stepped = await done;
 
   // The replay passes the same line, and must not stop there.
   const again = await pauseAfter(() => (done = stepInto()));
-  expect(await evaluate(again, 'event.id')).toBe(event.id);
+  await expect(evaluate(again, 'event.id')).resolves.toBe(event.id);
   await cdp.send('Debugger.disable');
   await done;
 
-  expect(await page.evaluate(() => raft.cluster.stateHash())).toBe(hash);
+  await expect.poll(() => page.evaluate(() => raft.cluster.stateHash())).toBe(hash);
   await page.evaluate((step) => raft.cluster.seek(step), event.step);
-  expect(await page.evaluate(() => raft.cluster.stateHash())).toBe(stepped);
+  await expect.poll(() => page.evaluate(() => raft.cluster.stateHash())).toBe(stepped);
   expect(problems).toEqual([]);
 });
 
@@ -143,8 +147,8 @@ test('at most three presses of step-into lead from the pause to the handler of e
   for (const [event, handler, input] of cases) {
     let done: Promise<unknown> = Promise.resolve();
     let paused = await pauseAfter(() => (done = page.evaluate((id) => raft.stepInto(id), event?.id ?? -1)));
-    expect(await evaluate(paused, 'input')).toMatchObject({ server: event?.server, ...input });
-    expect(await evaluate(paused, 'source')).toMatch(/^raft-core\/src\/node\/\w+\.rs:\d+$/);
+    await expect(evaluate(paused, 'input')).resolves.toMatchObject({ server: event?.server, ...input });
+    await expect(evaluate(paused, 'source')).resolves.toMatch(/^raft-core\/src\/node\/\w+\.rs:\d+$/);
     await ignore(ranges);
     const stops: string[] = [];
     while (stops.length < 3 && !stops.at(-1)?.includes(`fn ${handler}(`)) {
@@ -152,7 +156,7 @@ test('at most three presses of step-into lead from the pause to the handler of e
       stops.push(rangeOf(paused, ranges)?.text ?? 'JavaScript');
     }
     expect(stops.at(-1)).toContain(`fn ${handler}(`);
-    expect(await evaluate(paused, 'raft.input()')).toMatchObject(input);
+    await expect(evaluate(paused, 'raft.input()')).resolves.toMatchObject(input);
     await cdp.send('Debugger.resume');
     await done;
   }
@@ -165,7 +169,7 @@ test('a step that gives no node any input pauses before it starts', { tags: 'chr
   const { pauseAfter, evaluate } = await attachDebugger(cdp);
   await page.evaluate(() => raft.cluster.crash(2));
   const paused = await pauseAfter(() => page.evaluate(() => void raft.stepInto(raft.last() as RaftEvent)));
-  expect(await evaluate(paused, '[raft.node().role, raft.input() === undefined]')).toEqual(['follower', true]);
+  await expect(evaluate(paused, '[raft.node().role, raft.input() === undefined]')).resolves.toEqual(['follower', true]);
   await cdp.send('Debugger.disable');
 });
 
@@ -178,7 +182,7 @@ test('"Debug this" steps into its event', { tags }, async () => {
   // The first pause only confirms that there is a debugger.
   await pauseAfter(() => row.getByRole('button', { name: 'Debug this' }).click());
   const paused = await pauseAfter(() => cdp.send('Debugger.resume'));
-  expect(await evaluate(paused, 'event.id')).toBe(id);
+  await expect(evaluate(paused, 'event.id')).resolves.toBe(id);
   await cdp.send('Debugger.resume');
   await page.locator('.notice', { hasText: 'repeated in the debug engine' }).waitFor();
   expect(problems).toEqual([]);
@@ -198,10 +202,10 @@ test('breakOn and a leaderchange listener stop at the step of the election', { t
   await page.evaluate(() => raft.breakOn({ kind: 'becomeLeader' }));
   const paused = await pauseAfter(playAgain);
   const scope = `[event.step, causes.at(-1).constructor.name, ...[before, after].map((it) => it.servers[${server} - 1].role)]`;
-  expect(await evaluate(paused, scope)).toEqual([step, 'RaftEvent', 'candidate', 'leader']);
+  await expect(evaluate(paused, scope)).resolves.toEqual([step, 'RaftEvent', 'candidate', 'leader']);
   await cdp.send('Debugger.resume');
   await page.waitForFunction(() => !raft.playing);
-  expect(await page.evaluate(() => raft.cluster.frame().header.step)).toBe(step);
+  await expect.poll(() => page.evaluate(() => raft.cluster.frame().header.step)).toBe(step);
 
   const atChange = await page.evaluateHandle(() => {
     raft.breakOff();
@@ -215,7 +219,9 @@ test('breakOn and a leaderchange listener stop at the step of the election', { t
   });
   await playAgain();
   await page.waitForFunction(() => !raft.playing);
-  expect(await page.evaluate((steps) => [...steps, raft.cluster.frame().header.step], atChange)).toEqual([step, step]);
+  await expect
+    .poll(() => page.evaluate((steps) => [...steps, raft.cluster.frame().header.step], atChange))
+    .toEqual([step, step]);
   expect(problems).toEqual([]);
 });
 
@@ -230,13 +236,13 @@ test('a call while paused in wasm is refused, and the run goes on', { tags }, as
     paused = await pauseAfter(() => cdp.send('Debugger.stepInto'));
   }
   for (const call of ['raft.cluster.view()', 'raft.servers()', 'raft.step()', 'raft.cluster.crash(1)']) {
-    expect(await evaluate(paused, `try { ${call} } catch (error) { error.code }`), call).toBe('engineBusy');
+    await expect(evaluate(paused, `try { ${call} } catch (error) { error.code }`), call).resolves.toBe('engineBusy');
   }
   // The element's own methods report a refusal instead of throwing it.
   await evaluate(paused, 'raft.refresh(); raft.seek(0)');
   await cdp.send('Debugger.disable');
   await done;
-  expect(await page.evaluate(() => raft.step().map(({ step }) => step))).toContain(2);
+  await expect(page.evaluate(() => raft.step().map(({ step }) => step))).resolves.toContain(2);
   expect(problems).toEqual([]);
 });
 

@@ -19,23 +19,25 @@ test('the manual has a live figure, and its search finds a method', { tags: 'qui
   const { page, problems } = await site.visit('docs/');
   await page.locator('raft-playground').scrollIntoViewIfNeeded();
   await expect.poll(() => page.locator('raft-playground [part~=node]').count()).toBe(3);
-  expect(
-    await page.locator('raft-playground').evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster),
-  ).toBeNull();
+  await expect
+    .poll(() =>
+      page.locator('raft-playground').evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster),
+    )
+    .toBeNull();
   const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-  expect((await fetched()).filter((name) => name.includes('search'))).toEqual([]);
+  await expect.poll(async () => (await fetched()).filter((name) => name.includes('search'))).toEqual([]);
 
   await page.keyboard.press('/');
   await page.getByRole('searchbox').fill('deliverall');
   await expect.poll(() => page.locator('#search-dialog li b').first().textContent()).toBe('cluster.deliverAll');
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   await page.keyboard.press('Escape');
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Search' }).click();
   await page.keyboard.press('Enter');
   await page.waitForURL(`${site.url}docs/api-engine.html#clusterdeliverall`);
-  expect(await page.locator(':target + pre').textContent()).toMatch(/^deliverAll\(/);
+  await expect.poll(() => page.locator(':target + pre').textContent()).toMatch(/^deliverAll\(/);
   expect(problems).toEqual([]);
 });
 
@@ -54,10 +56,12 @@ test('on a phone the pages are in a drawer, and no page scrolls sideways', async
   await page.getByRole('button', { name: 'Pages' }).click();
   await page.locator('#pages').getByRole('link', { name: 'Sweeps and shrinking' }).click();
   await page.waitForURL(/sweeps\.html$/);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
     await page.goto(`${site.url}docs/${name}`);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);
+    await expect
+      .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { message: name })
+      .toBeLessThanOrEqual(390);
   }
   expect(problems).toEqual([]);
 });

@@ -32,13 +32,15 @@ test.for([680, 360])('in a figure of %i px a highlight draws the reason, and the
     return it.poster();
   });
   expect(poster).toContain('3 copies, 3 needed');
-  expect(await drawing.getByRole('img').getAttribute('aria-label')).toContain('3 copies, 3 needed (S1, S2, S3)');
-  expect(await drawing.evaluate((it) => it.scrollHeight <= it.clientHeight && it.scrollWidth <= it.clientWidth)).toBe(
-    true,
-  );
+  await expect
+    .poll(() => drawing.getByRole('img').getAttribute('aria-label'))
+    .toContain('3 copies, 3 needed (S1, S2, S3)');
+  await expect
+    .poll(() => drawing.evaluate((it) => it.scrollHeight <= it.clientHeight && it.scrollWidth <= it.clientWidth))
+    .toBe(true);
   const [logs, card] = [await page.locator('.log-view').boundingBox(), await drawing.boundingBox()];
   expect(logs && card && (logs.x + logs.width <= card.x || logs.y + logs.height <= card.y)).toBe(true);
-  expect([await ringOf(page), problems]).toEqual([ring, []]);
+  await expect.poll(async () => [await ringOf(page), problems]).toEqual([ring, []]);
 });
 
 test('in the Sandbox a click on an entry draws its copies', { tags: 'quick' }, async () => {
@@ -51,12 +53,12 @@ test('in the Sandbox a click on an entry draws its copies', { tags: 'quick' }, a
   await drawn(page);
   await page.locator('.log-cell').first().scrollIntoViewIfNeeded();
   const ring = await ringOf(page);
-  expect(await drawing.count()).toBe(0);
+  await expect.poll(() => drawing.count()).toBe(0);
   await page.locator('.log-cell').first().click();
   await expect.poll(() => drawing.textContent()).toMatch(/Copies of entry 1.*Committed/s);
-  expect(await ringOf(page)).toEqual(ring);
+  await expect.poll(() => ringOf(page)).toEqual(ring);
   await drawing.getByRole('button', { name: 'Close' }).click();
-  expect([await drawing.isVisible(), problems]).toEqual([false, []]);
+  await expect.poll(async () => [await drawing.isVisible(), problems]).toEqual([false, []]);
 });
 
 test.for([
@@ -71,5 +73,5 @@ test.for([
   const content = page.locator('main [layout="lesson"] .drawing-content');
   await content.waitFor();
   await expect.poll(() => content.evaluate((it) => Number(getComputedStyle(it).zoom))).toBeGreaterThanOrEqual(0.85);
-  expect([await page.locator('.lanes:visible').count(), problems]).toEqual([0, []]);
+  await expect.poll(async () => [await page.locator('.lanes:visible').count(), problems]).toEqual([0, []]);
 });

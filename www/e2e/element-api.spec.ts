@@ -95,22 +95,24 @@ async function expectStylable(element: Locator, parts: string[]): Promise<void> 
   const rules = parts.map((part) => `::part(${part}) { outline-offset: 7px }`);
   await element.page().addStyleTag({ content: `${rules.join('')} body > * { --raft-accent: rgb(1, 2, 3) }` });
   for (const part of parts)
-    expect(await style(element.locator(`[part~="${part}"]`), 'outline-offset'), part).toBe('7px');
+    await expect
+      .poll(() => style(element.locator(`[part~="${part}"]`), 'outline-offset'), { message: part })
+      .toBe('7px');
   const unset = await element.evaluate(
     (node, names) => names.filter((name) => getComputedStyle(node).getPropertyValue(name) === ''),
     PROPERTIES,
   );
   expect(unset).toEqual([]);
-  expect(await style(element.locator('[data-do="play"]'), 'background-color')).toBe('rgb(1, 2, 3)');
+  await expect.poll(() => style(element.locator('[data-do="play"]'), 'background-color')).toBe('rgb(1, 2, 3)');
   for (const [theme, scheme] of Object.entries({ dark: 'dark', light: 'light', auto: 'light dark' })) {
     await set(element, { theme });
-    expect(await style(element.locator('[part="playground"]'), 'color-scheme')).toBe(scheme);
+    await expect.poll(() => style(element.locator('[part="playground"]'), 'color-scheme')).toBe(scheme);
   }
 }
 
 test('<raft-playground>: attributes name the run, and methods and events follow it', QUICK, async () => {
   const { page, element, problems } = await embed('<raft-playground servers="3" seed="7"></raft-playground>');
-  expect(await next(page, 'ready')).toMatchObject({ servers: 3, seed: 7 });
+  await expect(next(page, 'ready')).resolves.toMatchObject({ servers: 3, seed: 7 });
   const moves = await element.evaluate((node: Playground) => {
     const after = (call: () => void) => {
       call();
@@ -126,9 +128,9 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
     return [...calls, () => node.refresh()].map(after).join(' ');
   });
   expect(moves).toBe('5,false 3,false 4,false 4,true 4,false 4,false');
-  expect(await next(page, 'step')).toEqual({ step: 4, headStep: 5, timeMs: expect.any(Number) });
+  await expect(next(page, 'step')).resolves.toEqual({ step: 4, headStep: 5, timeMs: expect.any(Number) });
   await element.evaluate((node: Playground) => void node.cluster?.runUntil({ type: 'leader' }));
-  expect(await next(page, 'leaderchange')).toEqual({ leader: expect.any(Number), term: expect.any(Number) });
+  await expect(next(page, 'leaderchange')).resolves.toEqual({ leader: expect.any(Number), term: expect.any(Number) });
 
   const { hash } = await position(element);
   const [link = '', saved = ''] = await element.evaluate(async ({ cluster }: Playground) => [
@@ -137,37 +139,37 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
   ]);
   await element.evaluate((node: Playground) => node.reset());
   await next(page, 'ready');
-  expect((await position(element)).headStep).toBe(0);
+  await expect.poll(async () => (await position(element)).headStep).toBe(0);
   for (const source of [link, saved, JSON.parse(saved)]) {
     await element.evaluate((node: Playground, given) => node.load(given), source);
     await next(page, 'ready');
-    expect((await position(element)).hash).toBe(hash);
+    await expect.poll(async () => (await position(element)).hash).toBe(hash);
   }
   await page.route('**/run.json', (route) => route.fulfill({ body: saved }));
   for (const src of ['run.json', link]) {
     await reopen(element, { src });
-    expect((await position(element)).hash).toBe(hash);
+    await expect.poll(async () => (await position(element)).hash).toBe(hash);
   }
 
   const variant = { src: null, servers: null, seed: null, scenario: 'two-f-plus-one', variant: 'seven' };
-  expect(await reopen(element, variant)).toMatchObject({ servers: 7 });
-  expect(await reopen(element, { scenario: 'figure-8', variant: null, rule: 'off' })).toMatchObject({
+  await expect(reopen(element, variant)).resolves.toMatchObject({ servers: 7 });
+  await expect(reopen(element, { scenario: 'figure-8', variant: null, rule: 'off' })).resolves.toMatchObject({
     scenario: 'figure-8',
   });
   await set(element, { speed: '1000' });
   await element.evaluate((node: Playground) => node.play());
   const [text, number] = [expect.any(String), expect.any(Number)];
-  expect(await next(page, 'violation')).toEqual({ invariant: text, name: text, step: number, text });
+  await expect(next(page, 'violation')).resolves.toEqual({ invariant: text, name: text, step: number, text });
   await set(element, { controls: 'full' });
   await element.locator('[data-do="tryRule"]').click();
   await next(page, 'ready');
-  expect(await element.getAttribute('rule')).toBe('on');
+  await expect.poll(() => element.getAttribute('rule')).toBe('on');
 
   await element.evaluate(async (node: Playground) => {
     (await node.debug()).breakOn({ kind: 'becomeLeader' });
     node.play();
   });
-  expect(await next(page, 'breakpoint')).toMatchObject({
+  await expect(next(page, 'breakpoint')).resolves.toMatchObject({
     ids: [number],
     branch: 0,
     step: number,
@@ -175,7 +177,7 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
     event: expect.anything(),
   });
   await set(element, { scenario: 'figure8' });
-  expect(await next(page, 'error')).toEqual({
+  await expect(next(page, 'error')).resolves.toEqual({
     code: 'unknownScenario',
     message: expect.stringContaining('"figure-8"'),
   });
@@ -186,7 +188,7 @@ test('<raft-playground>: controls, layouts, language, parts and custom propertie
   const { page, element, problems } = await embed('<raft-playground scenario="figure-8"></raft-playground>');
   await next(page, 'ready');
   const visible = () => Promise.all(['.stage', '.log-view', '.tools'].map((name) => element.locator(name).isVisible()));
-  expect(await visible()).toEqual([true, false, false]);
+  await expect.poll(visible).toEqual([true, false, false]);
   await set(element, { controls: 'mini' });
   await expect.poll(visible).toEqual([true, true, false]);
   await set(element, { controls: '', lang: 'zh' });
@@ -196,24 +198,24 @@ test('<raft-playground>: controls, layouts, language, parts and custom propertie
     while (node.cluster?.frame().header.messages === 0) node.step();
   });
   const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));
-  expect(await element.locator('[part="title"]').textContent()).toBe(title.zh);
+  await expect.poll(() => element.locator('[part="title"]').textContent()).toBe(title.zh);
   await expectStylable(element, ['playground', 'stage', 'node', 'message', 'link', 'toolbar', 'title', 'caption']);
   await reopen(element, { scenario: null, servers: '10' });
   for (const part of ['dense', 'dense-logs']) await element.locator(`[part~="${part}"]`).waitFor();
 
   await set(element, { layout: 'lab' });
-  expect(await next(page, 'viewchange')).toEqual({ layout: 'lab', tab: 'diagram' });
+  await expect(next(page, 'viewchange')).resolves.toEqual({ layout: 'lab', tab: 'diagram' });
   await set(element, { tab: 'rules' });
-  expect(await next(page, 'viewchange')).toEqual({ layout: 'sandbox', tab: 'rules' });
+  await expect(next(page, 'viewchange')).resolves.toEqual({ layout: 'sandbox', tab: 'rules' });
   const reported = await element.evaluate(async (node) => {
     for (const tab of ['inspect', 'events']) node.setAttribute('tab', tab);
     await new Promise((resolve) => setTimeout(resolve));
     return heard.viewchange;
   });
   expect(reported).toEqual([{ layout: 'sandbox', tab: 'events' }]);
-  expect(await element.locator('.layout-switch').isVisible()).toBe(true);
+  await expect.poll(() => element.locator('.layout-switch').isVisible()).toBe(true);
   await set(element, { 'page-nav': '' });
-  expect(await element.locator('.layout-switch').isVisible()).toBe(false);
+  await expect.poll(() => element.locator('.layout-switch').isVisible()).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -221,17 +223,17 @@ test('<raft-playground>: loading, autoplay, tour, page-keys and keep', QUICK, as
   const { page, element, problems } = await embed(`<div style="height: 300vh"></div>
     <raft-playground servers="3" preset="paper" controls loading="lazy" autoplay tour page-keys keep="one"><p>Fallback</p></raft-playground>`);
   await page.waitForLoadState('networkidle');
-  expect(await element.evaluate((node: Playground) => node.cluster)).toBeNull();
-  expect(await page.getByText('Fallback').isVisible()).toBe(true);
+  await expect.poll(() => element.evaluate((node: Playground) => node.cluster)).toBeNull();
+  await expect.poll(() => page.getByText('Fallback').isVisible()).toBe(true);
   await element.evaluate((node) => node.scrollIntoView());
   await next(page, 'ready');
-  expect(await page.getByText('Fallback').isVisible()).toBe(false);
+  await expect.poll(() => page.getByText('Fallback').isVisible()).toBe(false);
   await element.locator('.tour-card').waitFor();
   const playing = () => element.evaluate((node: Playground) => node.playing);
-  expect(await playing()).toBe(true);
+  await expect.poll(playing).toBe(true);
   await element.evaluate((node) => (node.shadowRoot?.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('k');
-  expect(await playing()).toBe(false);
+  await expect.poll(playing).toBe(false);
 
   await element.evaluate((node: Playground) => node.step(12));
   const before = await position(element);
@@ -239,7 +241,7 @@ test('<raft-playground>: loading, autoplay, tour, page-keys and keep', QUICK, as
   await page.reload();
   await element.evaluate((node) => node.scrollIntoView());
   await next(page, 'ready');
-  expect((await position(element)).hash).toBe(before.hash);
+  await expect.poll(async () => (await position(element)).hash).toBe(before.hash);
   expect(problems).toEqual([]);
 });
 
@@ -248,8 +250,8 @@ test('<raft-contrast>: attributes, events, methods, parts and custom properties'
     '<raft-contrast scenario="write-all" speed="0.01"><p>Fallback</p></raft-contrast>',
   );
   await next(page, 'ready');
-  expect(await page.getByText('Fallback').isVisible()).toBe(false);
-  expect(await element.locator('.speed-factor').textContent()).toContain('1/100');
+  await expect.poll(() => page.getByText('Fallback').isVisible()).toBe(false);
+  await expect.poll(() => element.locator('.speed-factor').textContent()).toContain('1/100');
   const playing = await element.evaluate((node: Contrast) => {
     node.play();
     const wasPlaying = node.playing;
@@ -265,16 +267,16 @@ test('<raft-contrast>: attributes, events, methods, parts and custom properties'
 
   await set(element, { lang: 'zh' });
   await expect.poll(() => element.locator('.design').textContent()).toBe(zhContrast.about.writeAll);
-  expect(await element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(15);
+  await expect.poll(() => element.evaluate((node: Contrast) => node.cluster?.view().timeMs)).toBe(15);
   const { variants } = JSON.parse(readFileSync(new URL('../../scenarios/async-primary.json', import.meta.url), 'utf8'));
   await reopen(element, { scenario: 'async-primary', variant: variants[0].id });
-  expect(await element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
+  await expect.poll(() => element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
   await set(element, { scenario: 'writeall', variant: null });
-  expect(await next(page, 'error')).toEqual({
+  await expect(next(page, 'error')).resolves.toEqual({
     code: 'unknownScenario',
     message: expect.stringContaining('"write-all"'),
   });
-  expect(await element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
+  await expect.poll(() => element.locator('[data-do="variant"] :checked').textContent()).toBe(variants[0].title.zh);
   expect(problems).toEqual([]);
 });
 
@@ -292,6 +294,6 @@ test.each([
     return [...shown, await node.goTo('later'), await node.load('{ "cluster": 1 }')];
   }, scenario);
   expect(answers).toEqual([false, true, true, true, 50, false, false]);
-  expect(await page.evaluate(() => heard.error?.length)).toBe(2);
+  await expect.poll(() => page.evaluate(() => heard.error?.length)).toBe(2);
   expect(problems).toEqual([]);
 });

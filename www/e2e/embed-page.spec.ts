@@ -25,12 +25,14 @@ test('options come from the query and the hash, and a new hash shows a new figur
   const { page, problems } = await site.visit(`embed.html?show=logs+caption&start=1&theme=dark#${SCRIPT}&start=2`);
   const figure = await ready(page);
   await figure.locator('[part~="caption"]').getByText('Written & done.').waitFor();
-  expect(await views(figure)).toEqual(['logs']);
-  expect(await figure.evaluate((node) => getComputedStyle(node).colorScheme)).toBe('dark');
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => views(figure)).toEqual(['logs']);
+  await expect.poll(() => figure.evaluate((node) => getComputedStyle(node).colorScheme)).toBe('dark');
+  await expect.poll(() => faults(page)).toEqual([]);
   await page.evaluate((hash) => location.assign(hash), `#${SCRIPT}&show=ring&lang=zh&loop=false`);
   await expect.poll(() => views(figure)).toEqual(['ring']);
-  expect([await figure.getAttribute('lang'), await figure.getAttribute('loop')]).toEqual(['zh', null]);
+  await expect
+    .poll(async () => [await figure.getAttribute('lang'), await figure.getAttribute('loop')])
+    .toEqual(['zh', null]);
   expect(problems).toEqual([]);
 });
 
@@ -45,8 +47,8 @@ test('a link from the Sandbox opens at its moment, with options after it', async
   const { page, problems } = await site.visit(`embed.html${link}&select=S1&show=logs`);
   const figure = await ready(page);
   await expect.poll(() => views(figure)).toEqual(['logs']);
-  expect((await position(figure)).hash).toBe(hash);
-  expect(await page.locator('#problems').textContent()).toBe('');
+  await expect.poll(async () => (await position(figure)).hash).toBe(hash);
+  await expect.poll(() => page.locator('#problems').textContent()).toBe('');
   expect(problems).toEqual([]);
 });
 
@@ -97,7 +99,7 @@ test('embed-resize.js may load late, and ignores messages from other windows', a
   await page.evaluate(() =>
     dispatchEvent(new MessageEvent('message', { source: window, data: { type: 'raft-playground:resize', height: 9 } })),
   );
-  expect(await height()).toBe(before);
+  await expect.poll(height).toBe(before);
 });
 
 for (const [options, width, height] of [
@@ -120,5 +122,5 @@ for (const [options, width, height] of [
 
 test('without JavaScript, the page says what it needs', async () => {
   const { page } = await site.visit('embed.html', { javaScriptEnabled: false, returning: false });
-  expect(await page.locator('noscript p').first().isVisible()).toBe(true);
+  await expect.poll(() => page.locator('noscript p').first().isVisible()).toBe(true);
 });

@@ -13,8 +13,8 @@ test('what is done in one embed of a page leaves the other alone', async () => {
   const untouched = await position(second);
   await first.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(20));
   await first.locator('.seek').press('ArrowRight');
-  expect((await position(first)).step).toBe(21);
-  expect(await position(second)).toEqual(untouched);
+  await expect.poll(async () => (await position(first)).step).toBe(21);
+  await expect.poll(() => position(second)).toEqual(untouched);
   expect(problems).toEqual([]);
 });
 
@@ -44,7 +44,7 @@ test('an element that is moved keeps its cluster, one that is removed gives it u
   const element = await ready(page, '#split-brain');
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(7));
   await element.evaluate((node) => document.body.append(node));
-  expect((await position(element)).step).toBe(7);
+  await expect.poll(async () => (await position(element)).step).toBe(7);
   const code = await element.evaluate(async (node: HTMLElementTagNameMap['raft-playground']) => {
     const { cluster } = node;
     node.remove();
@@ -131,15 +131,15 @@ test('an element that comes back begins afresh, one that is given other controls
     parent?.prepend(node);
   });
   await ready(page, '#split-brain');
-  expect((await position(element)).step).toBe(0);
-  expect(await element.locator('.tools').isVisible()).toBe(false);
+  await expect.poll(async () => (await position(element)).step).toBe(0);
+  await expect.poll(() => element.locator('.tools').isVisible()).toBe(false);
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
     node.step(3);
     node.setAttribute('controls', 'full');
   });
   await expect.poll(() => element.locator('.tools').isVisible()).toBe(true);
   await element.locator('[data-do="step"]').click();
-  expect((await position(element)).step).toBe(4);
+  await expect.poll(async () => (await position(element)).step).toBe(4);
   expect(problems).toEqual([]);
 });
 
@@ -176,19 +176,19 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
   });
   expect(codes).toContain('panic');
   await expect.poll(() => broken.locator('.fatal-card').isVisible()).toBe(true);
-  expect(await broken.locator('svg.ring').isVisible()).toBe(false);
+  await expect.poll(() => broken.locator('svg.ring').isVisible()).toBe(false);
   const report = JSON.parse(await broken.locator('textarea').inputValue()) as { seed: number; recording: unknown[][] };
   expect(report.seed).toEqual(expect.any(Number));
   const calls = report.recording.map(([method]) => method);
   expect([calls[0], ...calls.slice(-4)]).toEqual(['fromScenario', 'step', 'step', 'step', 'step']);
 
   await healthy.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(5));
-  expect((await position(healthy)).step).toBe(5);
+  await expect.poll(async () => (await position(healthy)).step).toBe(5);
 
   await broken.locator('[data-do="fresh"]').click();
   await ready(page, '#split-brain');
   await expect.poll(() => broken.locator('svg.ring').isVisible()).toBe(true);
-  expect((await position(broken)).step).toBe(0);
+  await expect.poll(async () => (await position(broken)).step).toBe(0);
 });
 
 test('a scenario that does not exist is explained in words, with the fallback still readable', async () => {
@@ -196,7 +196,7 @@ test('a scenario that does not exist is explained in words, with the fallback st
   const element = await ready(page, '#split-brain');
   await element.evaluate((node) => node.setAttribute('scenario', 'no-such-thing'));
   await expect.poll(() => element.locator('.fatal-card').isVisible()).toBe(true);
-  expect(await element.locator('.fatal-card').textContent()).toContain('no-such-thing');
+  await expect.poll(() => element.locator('.fatal-card').textContent()).toContain('no-such-thing');
   await element.evaluate((node) => node.setAttribute('scenario', 'split-brian'));
   await expect.poll(() => element.locator('.fatal-card').textContent()).toContain('did you mean "split-brain"?');
 });
@@ -217,6 +217,6 @@ test('a link to a run opens that run', async () => {
     node.pause();
     node.seek(to);
   }, step);
-  expect((await position(copy)).hash).toBe(hash);
+  await expect.poll(async () => (await position(copy)).hash).toBe(hash);
   expect(other.problems).toEqual([]);
 });

@@ -23,7 +23,9 @@ test('Figure 8 with the rule off: the checker shows a committed entry overwritte
   await expect.poll(() => element.locator('.violation-card').isVisible()).toBe(true);
   const { violations } = await position(element);
   expect(violations).toBeGreaterThan(0);
-  expect(await element.locator('.violation-card').textContent()).toMatch(/Leader Completeness|State Machine Safety/);
+  await expect
+    .poll(() => element.locator('.violation-card').textContent())
+    .toMatch(/Leader Completeness|State Machine Safety/);
   expect(problems).toEqual([]);
 });
 
@@ -40,8 +42,8 @@ test('Figure 8 with the rule on: the same schedule ends without a violation', as
   );
 
   await playToTheEnd(element);
-  expect((await position(element)).violations).toBe(0);
-  expect(await element.locator('.violation-card').count()).toBe(0);
+  await expect.poll(async () => (await position(element)).violations).toBe(0);
+  await expect.poll(() => element.locator('.violation-card').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -59,7 +61,7 @@ test('the rule of an experiment can be switched off in a run that came by a link
       const { rule } = cluster?.scenario() ?? {};
       return cluster?.rules().find(({ name }) => name === rule)?.on;
     });
-  expect([await rule.isChecked(), await isOn()]).toEqual([true, true]);
+  await expect.poll(async () => [await rule.isChecked(), await isOn()]).toEqual([true, true]);
   for (const on of [false, true]) {
     await rule.click();
     await expect.poll(isOn).toBe(on);
@@ -77,7 +79,7 @@ test('split brain: two leaders in different terms, one of which can commit; all 
   );
   expect(results?.length).toBeGreaterThan(0);
   expect(new Set(results)).toEqual(new Set(['held']));
-  expect((await position(element)).violations).toBe(0);
+  await expect.poll(async () => (await position(element)).violations).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -145,7 +147,7 @@ test('an experiment is chosen from the list, also after a reload, and a variant 
   await page.waitForFunction(
     () => document.querySelector('raft-playground')?.cluster?.scenario().cluster.servers === 7,
   );
-  expect((await position(element)).statuses.length).toBe(7);
+  await expect.poll(async () => (await position(element)).statuses.length).toBe(7);
   expect(problems).toEqual([]);
 });
 

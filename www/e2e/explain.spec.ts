@@ -38,9 +38,9 @@ test('a leader is asked why: the chain ends with its election, and each cause le
   await expect
     .poll(async () => (await causes()).at(-1))
     .toMatch(new RegExp(`^S${leader} wins the election: it leads term \\d+$`));
-  expect(await element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
-  expect((await causes()).length).toBeGreaterThan(3);
-  expect(await element.locator('.cause .section').last().textContent()).toBe('§5.2');
+  await expect.poll(() => element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(async () => (await causes()).length).toBeGreaterThan(3);
+  await expect.poll(() => element.locator('.cause .section').last().textContent()).toBe('§5.2');
 
   await element.locator('.cause .plain').nth(1).click();
   const { step, headStep } = await position(element);
@@ -48,7 +48,7 @@ test('a leader is asked why: the chain ends with its election, and each cause le
   // The chain stays, and says where in it the reader is.
   await expect.poll(() => element.locator('.cause [aria-current="step"]').count()).toBe(1);
   await element.locator('.cause .plain').last().click();
-  expect((await position(element)).roles[leader - 1]).toBe(3);
+  await expect.poll(async () => (await position(element)).roles[leader - 1]).toBe(3);
   expect(problems).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test('Y asks about what is selected, with the keyboard alone', async () => {
   await element.locator('.cause .plain').first().focus();
   const before = await position(element);
   await page.keyboard.press('Enter');
-  expect((await position(element)).step).toBeLessThan(before.step);
+  await expect.poll(async () => (await position(element)).step).toBeLessThan(before.step);
   expect(problems).toEqual([]);
 });
 
@@ -71,9 +71,9 @@ test('an event of the list and a message in flight are asked in the same way', a
   await expect.poll(() => element.locator('.cause').count()).toBeGreaterThan(1);
   const before = await position(element);
   await page.keyboard.press('ArrowLeft');
-  expect((await position(element)).step).toBe(before.step - 1);
+  await expect.poll(async () => (await position(element)).step).toBe(before.step - 1);
   await element.locator('[data-do="closeWhy"]').click();
-  expect(await element.locator('.chain').isVisible()).toBe(false);
+  await expect.poll(() => element.locator('.chain').isVisible()).toBe(false);
 
   await element.evaluate((node: Node) => {
     node.cluster?.runUntil({ type: 'message' });
@@ -102,8 +102,10 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   await expect
     .poll(() => element.locator('[data-untouched]').textContent())
     .toBe(`The link between S${a} and S${b} has not been changed.`);
-  expect(await element.locator('.cause').count()).toBe(0);
-  expect((await messages.allTextContents()).join()).toMatch(/S\d (receives|sends) AppendEntries/);
+  await expect.poll(() => element.locator('.cause').count()).toBe(0);
+  await expect
+    .poll(async () => (await messages.allTextContents()).join())
+    .toMatch(/S\d (receives|sends) AppendEntries/);
 
   await openPanel(element, 'inspect');
   await element.locator('.inspector [data-act="cut"]').click();
@@ -113,14 +115,16 @@ test('a link is asked why: what was done to it, or that nothing was; and what be
   });
   await element.locator('.inspector [data-do="askWhy"]').click();
   await expect.poll(causes).toEqual([`cut the link between S${a} and S${b}`]);
-  expect(await element.locator('[data-untouched]').count()).toBe(0);
-  expect((await messages.allTextContents()).join()).toContain('does not arrive: the link is cut');
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => element.locator('[data-untouched]').count()).toBe(0);
+  await expect
+    .poll(async () => (await messages.allTextContents()).join())
+    .toContain('does not arrive: the link is cut');
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
 
   // The answer stays at the moment of the cut, and a message leads to its own causes.
   await element.locator('.cause .plain').click();
   await expect.poll(() => element.locator('.cause [aria-current="step"]').count()).toBe(1);
-  expect(await causes()).toEqual([`cut the link between S${a} and S${b}`]);
+  await expect.poll(causes).toEqual([`cut the link between S${a} and S${b}`]);
   await element.locator('.over-link button', { hasText: 'does not arrive' }).first().click();
   await expect.poll(async () => (await causes()).at(-1)).toContain('does not arrive: the link is cut');
   expect(problems).toEqual([]);
@@ -140,14 +144,14 @@ test('why is nothing happening: no quorum names who is missing, and the way out 
   await element.locator('.ask-why').click();
   const finding = element.locator('[data-finding="noQuorum"]');
   await expect.poll(() => finding.textContent()).toContain('have 2, need 3');
-  for (const id of down) expect(await finding.textContent()).toContain(`S${id} (crashed)`);
+  for (const id of down) await expect.poll(() => finding.textContent()).toContain(`S${id} (crashed)`);
 
   await element.evaluate((node: Node) => node.step(5));
   await finding.locator('button.plain').click();
-  expect((await position(element)).step).toBeLessThanOrEqual(step);
+  await expect.poll(async () => (await position(element)).step).toBeLessThanOrEqual(step);
   await element.evaluate((node: Node) => node.seek(node.cluster?.frame().header.headStep ?? 0));
   await finding.locator('[data-act="restart"]').first().click();
-  expect(await finding.count()).toBe(0);
+  await expect.poll(() => finding.count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -161,7 +165,7 @@ test('a vote that is refused says which log is behind, and where the rule stands
   await openPanel(element, 'events');
   await element.locator('.event', { hasText: 'last log term' }).first().locator('.plain').click();
   await expect.poll(async () => (await causes()).at(-1)).toMatch(/^S\d refuses S\d .*last log term .*\d > \d/);
-  expect(await element.locator('.cause .section').last().textContent()).toBe('§5.4.1');
+  await expect.poll(() => element.locator('.cause .section').last().textContent()).toBe('§5.4.1');
   expect(problems).toEqual([]);
 });
 
@@ -175,15 +179,15 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
   await expect
     .poll(() => fields('[data-kept="memory"]'))
     .toContainEqual(expect.stringMatching(/index 2, term \d not on disk/));
-  expect(await fields('[data-kept="disk"]')).toContain('last log entryindex 1');
-  expect(await element.locator('.inspector tbody tr').count()).toBe(4);
+  await expect.poll(() => fields('[data-kept="disk"]')).toContain('last log entryindex 1');
+  await expect.poll(() => element.locator('.inspector tbody tr').count()).toBe(4);
 
   await openPanel(element, 'messages');
   await element.locator('.message-row .route', { hasText: 'with 1 entry' }).first().click();
   await expect
     .poll(() => element.locator('[data-rpc] dt').allTextContents())
     .toEqual(['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'round']);
-  expect(await element.locator('[data-rpc] code').textContent()).toBe('p=2');
+  await expect.poll(() => element.locator('[data-rpc] code').textContent()).toBe('p=2');
   expect(problems).toEqual([]);
 });
 
@@ -200,14 +204,14 @@ test('a stale read is told in the terms of its client, and its chain includes th
   await expect
     .poll(() => card.locator('h3').textContent())
     .toBe('Stale read: client a got "old" after the write of "new" had completed.');
-  expect(await card.innerText()).not.toContain('I29');
+  await expect.poll(() => card.innerText()).not.toContain('I29');
   await card.locator('summary').click();
-  expect(await card.innerText()).toContain('I29');
+  await expect.poll(() => card.innerText()).toContain('I29');
   await card.locator('[data-do="why"]').click();
   await expect.poll(causes).toContainEqual(expect.stringMatching(/^partition: S1 \| S2 S3/));
-  expect(await element.locator('[data-finding="partitioned"]').count()).toBe(1);
-  expect(await element.locator('.stalls').textContent()).not.toContain('Nothing is stuck');
-  expect(await faultsIn(element.locator('.side'))).toEqual([]);
+  await expect.poll(() => element.locator('[data-finding="partitioned"]').count()).toBe(1);
+  await expect.poll(() => element.locator('.stalls').textContent()).not.toContain('Nothing is stuck');
+  await expect.poll(() => faultsIn(element.locator('.side'))).toEqual([]);
   expect(problems).toEqual([]);
 });
 
@@ -219,9 +223,9 @@ test('in Chinese the causes and the findings are Chinese', async () => {
   await element.locator('.inspector [data-do="askWhy"]').click();
   await expect.poll(async () => (await causes()).at(-1)).toMatch(/赢得选举，成为任期 \d+ 的 Leader$/);
   for (const cause of await causes()) expect(cause).toMatch(/\p{Script=Han}/u);
-  expect(await element.locator('[data-finding="idle"], [data-finding="notCommitted"]').first().textContent()).toContain(
-    'Leader',
-  );
+  await expect
+    .poll(() => element.locator('[data-finding="idle"], [data-finding="notCommitted"]').first().textContent())
+    .toContain('Leader');
   expect(problems).toEqual([]);
 });
 
@@ -232,5 +236,5 @@ test('the panel has no accessibility fault that axe can find', async () => {
   await page.keyboard.press('c');
   await page.keyboard.press('y');
   await expect.poll(() => element.locator('.cause').count()).toBeGreaterThan(0);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
 });

@@ -35,13 +35,15 @@ test('the shortest run to two leaders is found, listed, and played in the Sandbo
   for (const rule of ['majority', 'persistVote'] as const) await withoutRule(element, rule);
   const said = await listen(element);
   const before = await position(element);
-  expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('Require a majority');
+  await expect
+    .poll(() => element.locator('.panel.explorer .rules-off summary').textContent())
+    .toContain('Require a majority');
   await field('servers').fill('4');
   await field('proposals').fill('0');
   await field('promise').selectOption('I1');
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('Violated after 6 steps: Election Safety (I1)');
+  await expect.poll(() => verdict().textContent()).toContain('Violated after 6 steps: Election Safety (I1)');
   const steps = await element.locator('.found .steps li').allTextContents();
   expect(steps).toHaveLength(6);
   expect(steps[0]).toMatch(/fire the election timer of S\d/);
@@ -52,11 +54,13 @@ test('the shortest run to two leaders is found, listed, and played in the Sandbo
   await page.keyboard.press('Enter');
   await expect.poll(() => broken(element)).toContain('I1');
   await expect.poll(() => element.locator('.violations').textContent()).toContain('Election Safety');
-  expect((await position(element)).roles.filter((role) => role === 3)).toHaveLength(2);
-  expect(await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing)).toBe(false);
+  await expect.poll(async () => (await position(element)).roles.filter((role) => role === 3)).toHaveLength(2);
+  await expect
+    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing))
+    .toBe(false);
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(before);
-  expect(await verdict().isVisible()).toBe(true);
+  await expect.poll(() => position(element)).toEqual(before);
+  await expect.poll(() => verdict().isVisible()).toBe(true);
   expect(problems).toEqual([]);
 });
 
@@ -68,16 +72,16 @@ test('a small configuration is exhausted, with the numbers of the native search,
   await field('terms').fill('1');
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('No violation in any of the 1,659 states');
-  expect(await fact('States')).toBe('1,659');
-  expect(await fact('Memory')).toMatch(/^\d+ kB$/);
+  await expect.poll(() => verdict().textContent()).toContain('No violation in any of the 1,659 states');
+  await expect.poll(() => fact('States')).toBe('1,659');
+  await expect.poll(() => fact('Memory')).toMatch(/^\d+ kB$/);
   const bars = await element.locator('.depths rect').count();
   expect(bars).toBeGreaterThan(5);
   await element.locator('[data-do="depths-table"]').click();
   const counts = await element.locator('.panel.explorer .lab-table td').allTextContents();
   expect(counts).toHaveLength(bars);
   expect(counts.reduce((sum, text) => sum + Number(text.replace(',', '')), 0)).toBe(1_659);
-  expect(await element.locator('.found').count()).toBe(0);
+  await expect.poll(() => element.locator('.found').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -96,7 +100,7 @@ test('a search tells how far it is, reaches its limit, or is cancelled', async (
   await expect.poll(count).toBeGreaterThan(first);
   await element.locator('[data-do="cancel-explorer"]').click();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toMatch(/Cancelled after [\d,]+ states/);
+  await expect.poll(() => verdict().textContent()).toMatch(/Cancelled after [\d,]+ states/);
   await expect.poll(() => page.workers().length).toBe(0);
 
   await field('states').fill('5000');
@@ -113,12 +117,14 @@ test('an example fills in the form, and finds what it is about', async () => {
   await open();
   await field('example').selectOption({ label: 'Rule off: Election restriction' });
   await expect.poll(() => field('promise').inputValue()).toBe('I4');
-  expect(await element.locator('.panel.explorer .rules-off summary').textContent()).toContain('Election restriction');
+  await expect
+    .poll(() => element.locator('.panel.explorer .rules-off summary').textContent())
+    .toContain('Election restriction');
   await start();
   await verdict().waitFor();
-  expect(await verdict().textContent()).toContain('Violated after 8 steps: Leader Completeness (I4)');
+  await expect.poll(() => verdict().textContent()).toContain('Violated after 8 steps: Leader Completeness (I4)');
   await field('drops').fill('1');
-  expect(await field('example').inputValue()).toBe('');
+  await expect.poll(() => field('example').inputValue()).toBe('');
   expect(problems).toEqual([]);
 });
 
@@ -127,9 +133,9 @@ test('what a search cannot do is said at the field', async () => {
   await field('servers').fill('9');
   await start();
   await expect.poll(() => field('servers').getAttribute('aria-invalid')).toBe('true');
-  expect(await element.locator('.panel.explorer .problem').textContent()).toMatch(
-    /^only 1 to 5 servers can be explored/,
-  );
+  await expect
+    .poll(() => element.locator('.panel.explorer .problem').textContent())
+    .toMatch(/^only 1 to 5 servers can be explored/);
   await field('servers').fill('3');
   // The field is folded away, and opens.
   await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
@@ -137,8 +143,8 @@ test('what a search cannot do is said at the field', async () => {
   await element.locator('.panel.explorer summary', { hasText: 'Search limits' }).click();
   await start();
   await expect.poll(() => element.locator('.panel.explorer .problem').isVisible()).toBe(true);
-  expect(await field('terms').getAttribute('aria-invalid')).toBe('true');
-  expect(await verdict().count()).toBe(0);
+  await expect.poll(() => field('terms').getAttribute('aria-invalid')).toBe('true');
+  await expect.poll(() => verdict().count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -147,15 +153,15 @@ for (const locale of ['en', 'zh-CN']) {
     await open({ viewport: { width: 360, height: 800 }, locale });
     await withoutRule(element, 'majority');
     for (const summary of await element.locator('.panel.explorer summary').all()) await summary.click();
-    expect(await faultsIn(shownPanel(element))).toEqual([]);
+    await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
     await field('servers').fill('4');
     await field('promise').selectOption('I1');
     await start();
     await verdict().waitFor();
     for (const way of ['depths-chart', 'depths-table']) {
       await element.locator(`[data-do="${way}"]`).click();
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-      expect(await faultsIn(shownPanel(element))).toEqual([]);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+      await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
     }
     expect(problems).toEqual([]);
   });
@@ -176,7 +182,7 @@ test('the states at each depth are saved as a figure of the search, once there a
   const svg = bytes.toString();
   expect(svg).toContain('<title>Search with 3 servers · States at each depth</title>');
   expect(svg.match(/<path/g)?.length).toBeGreaterThan(Number(await fact('Depth')));
-  expect(await element.locator('[data-do="depths-table"]').getAttribute('aria-pressed')).toBe('true');
+  await expect.poll(() => element.locator('[data-do="depths-table"]').getAttribute('aria-pressed')).toBe('true');
   const { bytes: png } = await saved(element.locator('.panel.explorer [data-figure="explorer.png"]'));
   expect(png.subarray(1, 4).toString()).toBe('PNG');
   await field('example').selectOption('0');

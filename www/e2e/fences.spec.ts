@@ -41,8 +41,8 @@ test('a ten-line block plays an election, a partition and a write, with captions
   }
   await figure.evaluate((node: Figure) => node.play());
   await expect.poll(() => caption(figure), { timeout: 60_000 }).toContain(captions[2]);
-  expect(await figure.evaluate((node: Figure) => node.cluster?.state(1))).toEqual({ x: '2' });
-  expect(await page.locator('pre:visible').count()).toBe(0);
+  await expect.poll(() => figure.evaluate((node: Figure) => node.cluster?.state(1))).toEqual({ x: '2' });
+  await expect.poll(() => page.locator('pre:visible').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -53,7 +53,7 @@ test.each([
   const { page } = await post(fence('servers 3\nelcet S1') + fence('autoplay\nelect S2\n> Elected'), lang);
   const [bad, good] = [page.locator('raft-playground').first(), page.locator('raft-playground').last()];
   await bad.getByText(message).first().waitFor();
-  expect(await bad.locator('pre').isVisible()).toBe(true);
+  await expect.poll(() => bad.locator('pre').isVisible()).toBe(true);
   await expect.poll(() => caption(good), { timeout: 60_000 }).toContain('Elected');
 });
 
@@ -62,7 +62,7 @@ test('markup in a caption or a title stays text', { tags: 'quick' }, async () =>
   const { page, problems } = await post(fence(`title ${markup}\nelect S1\n> ${markup}\nstart 1`));
   const figure = page.locator('raft-playground');
   await expect.poll(() => caption(figure)).toContain(markup);
-  expect(await figure.locator('img[src=x], b:text("粗")').count()).toBe(0);
+  await expect.poll(() => figure.locator('img[src=x], b:text("粗")').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -132,16 +132,24 @@ test('figures follow the blocks of a page that owns them', { tags: 'quick' }, as
     await page.evaluate(work, { main, block });
     return seen(page);
   };
-  expect(await change(({ main, block }) => main.insertBefore(new Text(), block))).toEqual(['elect S1', 'text: end']);
-  expect(await change(({ main, block }) => main.append(block))).toEqual(['text: end', 'elect S1']);
-  expect(await change(({ block }) => block.querySelector('code')?.append('\nheal'))).toContain('elect S1\nheal');
+  await expect(change(({ main, block }) => main.insertBefore(new Text(), block))).resolves.toEqual([
+    'elect S1',
+    'text: end',
+  ]);
+  await expect(change(({ main, block }) => main.append(block))).resolves.toEqual(['text: end', 'elect S1']);
+  await expect(change(({ block }) => block.querySelector('code')?.append('\nheal'))).resolves.toContain(
+    'elect S1\nheal',
+  );
   // This is how React leaves a page. It throws if the block has been moved.
-  expect(await change(({ main, block }) => main.removeChild(block))).toEqual(['text: end']);
-  expect(await change(({ main, block }) => main.prepend(block))).toEqual(['elect S1\nheal', 'text: end']);
-  expect(await change(({ main }) => main.replaceWith(main.cloneNode(true)))).toEqual(['elect S1\nheal', 'text: end']);
+  await expect(change(({ main, block }) => main.removeChild(block))).resolves.toEqual(['text: end']);
+  await expect(change(({ main, block }) => main.prepend(block))).resolves.toEqual(['elect S1\nheal', 'text: end']);
+  await expect(change(({ main }) => main.replaceWith(main.cloneNode(true)))).resolves.toEqual([
+    'elect S1\nheal',
+    'text: end',
+  ]);
   await page.locator('raft-playground [part~="node"]').first().waitFor();
   await page.locator('main > pre > code').evaluate((code) => code.replaceWith('another language'));
-  expect(await seen(page)).toEqual(['text: another language', 'text: end']);
+  await expect.poll(() => seen(page)).toEqual(['text: another language', 'text: end']);
   expect(problems).toEqual([]);
 });
 
@@ -152,9 +160,9 @@ test('with the scan off, nothing changes until `renderFences`, which can be call
     '<meta name="raft-playground-fences" content="manual">',
   );
   await withScript(page, '');
-  expect(await page.innerHTML('main')).toBe(fence('elect S1'));
+  await expect.poll(() => page.innerHTML('main')).toBe(fence('elect S1'));
   await withScript(page, "renderFences(document.querySelector('main')); renderFences();");
-  expect(await seen(page)).toEqual(['elect S1']);
+  await expect.poll(() => seen(page)).toEqual(['elect S1']);
   // Released programs may also render a part before they attach it.
   const count = await withScript(
     page,
@@ -165,14 +173,14 @@ test('with the scan off, nothing changes until `renderFences`, which can be call
     document.querySelector('main').append(part);
     return count;`,
   );
-  expect([count, await seen(page)]).toEqual([1, ['elect S1', 'elect S1']]);
+  await expect.poll(async () => [count, await seen(page)]).toEqual([1, ['elect S1', 'elect S1']]);
   expect(problems).toEqual([]);
 });
 
 test('a block in an editor stays text', async () => {
   const { page } = await post(`<div contenteditable>${fence('elect S1')}</div>${fence('elect S2')}`);
   await expect.poll(() => seen(page)).toEqual(['text: elect S1', 'elect S2']);
-  expect(await page.locator('raft-playground').count()).toBe(1);
+  await expect.poll(() => page.locator('raft-playground').count()).toBe(1);
 });
 
 test('a link between two blocks moves the following figure, also with an absolute address', async () => {
@@ -196,7 +204,9 @@ test('`source` holds a scenario, and a new one brings its own options', async ()
   await expect.poll(() => caption(figure)).toContain('First');
   await figure.evaluate((node) => node.setAttribute('source', 'start 2\nelect S2\n> One\ncrash S2\n> Two'));
   await expect.poll(() => caption(figure)).toContain('Two');
-  expect([await figure.getAttribute('loop'), await figure.getAttribute('height')]).toEqual([null, '300']);
+  await expect
+    .poll(async () => [await figure.getAttribute('loop'), await figure.getAttribute('height')])
+    .toEqual([null, '300']);
   expect(problems).toEqual([]);
 });
 

@@ -61,24 +61,24 @@ test('show, start and end choose the views and the moments, and the timeline is 
       figure('id="b" show="logs" controls="none" start="1.05s"'),
   );
   const [a, b] = [await ready(page, '#a'), await ready(page, '#b')];
-  expect([await viewsOf(a), await viewsOf(b)]).toEqual([['ring', 'logs'], ['logs']]);
-  expect(await b.locator('.dock :is(button, input, a)').count()).toBe(0);
-  expect((await position(b)).timeMs).toBe(1050);
+  await expect.poll(async () => [await viewsOf(a), await viewsOf(b)]).toEqual([['ring', 'logs'], ['logs']]);
+  await expect.poll(() => b.locator('.dock :is(button, input, a)').count()).toBe(0);
+  await expect.poll(async () => (await position(b)).timeMs).toBe(1050);
 
   const moments = await a.evaluate((node: Figure) => node.moments);
   expect(moments.map(({ number }) => number)).toEqual([1, 2, 3, 4]);
-  expect(await position(a)).toMatchObject({ step: moments[1]?.step, timeMs: moments[1]?.timeMs });
+  await expect.poll(() => position(a)).toMatchObject({ step: moments[1]?.step, timeMs: moments[1]?.timeMs });
   await expect.poll(() => captionOf(a)).toEqual(['<b>A partition.</b>']);
-  expect(await a.locator('.moment').allTextContents()).toEqual(['2', '3']);
+  await expect.poll(() => a.locator('.moment').allTextContents()).toEqual(['2', '3']);
 
   await a.locator('[data-do="play"]').click();
   await expect.poll(() => a.evaluate((node: Figure) => node.playing)).toBe(false);
-  expect((await position(a)).timeMs).toBe(1200);
+  await expect.poll(async () => (await position(a)).timeMs).toBe(1200);
   await expect.poll(() => captionOf(a)).toEqual(['Two servers store x=1.']);
   await a.locator('[data-moment="2"]').click();
-  expect((await position(a)).step).toBe(moments[1]?.step);
+  await expect.poll(async () => (await position(a)).step).toBe(moments[1]?.step);
   await b.evaluate((node: Figure, step) => node.seek(step), moments[3]?.step ?? 0);
-  expect((await position(b)).timeMs).toBe(1500);
+  await expect.poll(async () => (await position(b)).timeMs).toBe(1500);
 
   await a.evaluate((node) => node.setAttribute('lang', 'zh'));
   await goTo(a, '3');
@@ -107,17 +107,17 @@ test(
     expect(reserved[1]).toBeLessThanOrEqual(480);
     releaseScript();
     await a.locator('.figure.waiting').waitFor();
-    expect(await page.getByText('The poster.').isVisible()).toBe(true);
-    expect(await heights()).toEqual(reserved);
+    await expect.poll(() => page.getByText('The poster.').isVisible()).toBe(true);
+    await expect.poll(heights).toEqual(reserved);
     releaseEngine();
     await ready(page, '#b');
     await ready(page, '#a');
     await goTo(b, '4');
     await drawn(page);
-    expect(await heights()).toEqual(reserved);
-    expect(await page.getByText('The poster.').isVisible()).toBe(false);
+    await expect.poll(heights).toEqual(reserved);
+    await expect.poll(() => page.getByText('The poster.').isVisible()).toBe(false);
     await b.evaluate((node) => node.setAttribute('height', '300'));
-    expect(await heightOf(b)).toBe(300);
+    await expect.poll(() => heightOf(b)).toBe(300);
   },
 );
 
@@ -127,14 +127,14 @@ test('compare shows the run with and without its rule at the same caption', QUIC
   await expect
     .poll(() => element.locator('.run-status b').allTextContents())
     .toEqual(['On: Require a majority', 'Off: Require a majority']);
-  expect(await element.locator('[data-do="play"]').count()).toBe(1);
+  await expect.poll(() => element.locator('[data-do="play"]').count()).toBe(1);
   await element.locator('[data-moment="3"]').click();
   const uncommitted = (i: number) =>
     element.locator('.run').nth(i).locator('.entry:not(.committed)', { hasText: 'x=1' }).count();
   await expect.poll(() => element.locator('.entry', { hasText: 'x=1' }).count()).toBe(4);
-  expect(await uncommitted(0)).toBe(2);
-  expect(await uncommitted(1)).toBeLessThan(2);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => uncommitted(0)).toBe(2);
+  await expect.poll(() => uncommitted(1)).toBeLessThan(2);
+  await expect.poll(() => faults(page)).toEqual([]);
   expect(problems).toEqual([]);
 });
 
@@ -183,10 +183,11 @@ test('Open leads to the same moment at home, and without a home there is no link
   const hrefOf = async (element: Locator) => (await element.locator('.open').getAttribute('href')) ?? '';
   await expect.poll(() => hrefOf(b)).toContain(`${new URL('/raft/', site.url)}#v1:`);
   await expect.poll(() => hrefOf(a)).toContain(`${site.url}index.html#v1:`);
-  expect(await c.locator('.open').count()).toBe(0);
+  await expect.poll(() => c.locator('.open').count()).toBe(0);
   const { hash, step } = await position(a);
   await page.goto(await hrefOf(a));
-  expect(await position(await ready(page, '#playground'))).toMatchObject({ hash, step });
+  const opened = await ready(page, '#playground');
+  await expect.poll(() => position(opened)).toMatchObject({ hash, step });
   expect(problems).toEqual([]);
 
   const alone = await article(figure('show="logs"'), (page) =>
@@ -194,7 +195,7 @@ test('Open leads to the same moment at home, and without a home there is no link
   );
   const element = await ready(alone.page);
   await alone.page.waitForLoadState('networkidle');
-  expect(await element.locator('a').count()).toBe(0);
+  await expect.poll(() => element.locator('a').count()).toBe(0);
 });
 
 test('a bad view or moment is named with a suggestion, beside the fallback, and other figures run', QUICK, async () => {
@@ -209,12 +210,12 @@ test('a bad view or moment is named with a suggestion, beside the fallback, and 
   const bad = Object.keys(cases).map((attributes) => figure(`loading="eager" ${attributes}`, '<p>The fallback.</p>'));
   const { page, problems } = await article(figure('id="good" show="logs"') + bad.join(''));
   await expect.poll(() => page.locator('.fatal-card .quiet').allTextContents()).toEqual(Object.values(cases));
-  expect(await page.locator('p:text("The fallback."):visible').count()).toBe(bad.length);
+  await expect.poll(() => page.locator('p:text("The fallback."):visible').count()).toBe(bad.length);
   const good = await ready(page, '#good');
   await goTo(good, '12');
   await expect.poll(() => good.locator('.notice').textContent()).toContain('did you mean "4"?');
   await goTo(good, '4');
-  expect((await position(good)).timeMs).toBe(1500);
+  await expect.poll(async () => (await position(good)).timeMs).toBe(1500);
 
   const mended = page.locator('raft-playground').nth(1);
   await mended.evaluate((node) => node.setAttribute('show', 'ring'));
@@ -225,7 +226,7 @@ test('a bad view or moment is named with a suggestion, beside the fallback, and 
 test('every view draws, also on a phone, and the poster is an SVG of the moment', async () => {
   const { page, problems } = await article(figure('show="ring logs diagram history metrics caption" start="3"'));
   const element = await ready(page);
-  expect(await viewsOf(element)).toEqual(['ring', 'logs', 'diagram', 'history', 'metrics']);
+  await expect.poll(() => viewsOf(element)).toEqual(['ring', 'logs', 'diagram', 'history', 'metrics']);
   const poster = await element.evaluate((node: Figure) => node.poster());
   expect(poster).toMatch(/^<svg [^>]*width="680"/);
   expect(poster).toContain('<title>Two servers store x=1.</title>');
@@ -233,6 +234,6 @@ test('every view draws, also on a phone, and the poster is an SVG of the moment'
   await page.setViewportSize({ width: 360, height: 740 });
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   await drawn(page);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -63,7 +63,7 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
   const texts = await watchTexts(page);
   const { name, bytes } = await saved(button(page, 'gif'));
   expect(name).toMatch(/\.gif$/);
-  expect(await status(page).textContent()).toContain(`Saved ${name}: 680 × `);
+  await expect.poll(() => status(page).textContent()).toContain(`Saved ${name}: 680 × `);
   const captions = new Set((await texts()).filter((text) => text.endsWith('.')));
   expect([...captions]).toEqual(['Elected.', '<b>Written</b> & committed.']);
 
@@ -80,8 +80,9 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
   expect(frames.at(-2)?.caption).toBe(0);
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  expect((await saved(button(page, 'gif'))).bytes.equals(bytes)).toBe(true);
-  expect(await page.locator('raft-playground').count()).toBe(1);
+  const again = await saved(button(page, 'gif'));
+  expect(again.bytes.equals(bytes)).toBe(true);
+  await expect.poll(() => page.locator('raft-playground').count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -94,7 +95,7 @@ test('a long Chinese caption is wrapped and shown whole, in the chosen theme and
   const frames = await decodeGif(page, (await saved(button(page, 'gif'))).bytes);
   expect(frames).toMatchObject([{ width: 360, ms: 15_600 }]);
   expect(frames[0]?.red).toBeLessThan(60);
-  expect((await texts()).join('')).toContain(caption);
+  await expect.poll(async () => (await texts()).join('')).toContain(caption);
   expect(problems).toEqual([]);
 });
 
@@ -157,9 +158,9 @@ test('an export shows its progress and can be cancelled', async () => {
   await page.locator('.film progress:not([value="0"])').waitFor();
   await page.keyboard.press('Enter');
   await status(page).getByText('Cancelled.').waitFor();
-  expect(await page.locator('[data-film="gif"]:focus').count()).toBe(1);
-  expect(await page.locator('raft-playground').count()).toBe(1);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => page.locator('[data-film="gif"]:focus').count()).toBe(1);
+  await expect.poll(() => page.locator('raft-playground').count()).toBe(1);
+  await expect.poll(() => faults(page)).toEqual([]);
   expect([...downloads, ...problems]).toEqual([]);
 });
 
@@ -171,7 +172,7 @@ test('the page says when the browser has no codec or no video encoder, and when 
 
   await page.evaluate(() => Reflect.deleteProperty(globalThis, 'VideoEncoder') && location.assign('#servers=3'));
   await page.getByText('cannot encode video here').waitFor();
-  expect(await button(page, 'webm').isDisabled()).toBe(true);
+  await expect.poll(() => button(page, 'webm').isDisabled()).toBe(true);
   await button(page, 'gif').click();
   await status(page).getByText('nothing to play').waitFor();
 });

@@ -31,7 +31,7 @@ async function covered(element: Locator): Promise<number> {
 
 test('a free cluster is seen whole at first sight, and the controls stay as high when a branch opens', async () => {
   const { element, problems } = await open('#servers=5&seed=11');
-  expect(await covered(element)).toBeLessThanOrEqual(0);
+  await expect.poll(() => covered(element)).toBeLessThanOrEqual(0);
   const height = async () => (await element.locator('.dock').boundingBox())?.height;
   const before = await height();
   await element.evaluate((node: Element) => {
@@ -42,13 +42,13 @@ test('a free cluster is seen whole at first sight, and the controls stay as high
     node.refresh();
   });
   await element.locator('[data-do="branch"]').waitFor();
-  expect(await height()).toBe(before);
+  await expect.poll(height).toBe(before);
   expect(problems).toEqual([]);
 });
 
 test('a scenario shows its whole stage and its caption while it plays', async () => {
   const { element, problems } = await open('#scenario=figure-8');
-  expect(await covered(element)).toBeLessThanOrEqual(0);
+  await expect.poll(() => covered(element)).toBeLessThanOrEqual(0);
   await element.locator('[data-do="play"]').click();
   await expect.poll(() => covered(element)).toBeLessThanOrEqual(0);
   await element.locator('.captions').waitFor();

@@ -28,7 +28,7 @@ test('something true moves within ten seconds of opening the page', async () => 
     return node?.shadowRoot?.querySelector('[data-message]') && node.cluster?.frame().header.timeMs;
   });
   // As the cluster counts time, which passes at 0.04 of ours at least: on a busy machine both take longer.
-  expect(await first.jsonValue()).toBeLessThan(10_000 * 0.04);
+  await expect(first.jsonValue()).resolves.toBeLessThan(10_000 * 0.04);
   const place = () => playground.locator('[data-message]').first().getAttribute('transform');
   const before = await place();
   await expect.poll(place).not.toBe(before);
@@ -58,8 +58,8 @@ test('the leader crashes, another one follows, and the first comes back as a fol
   const leader = (await position(element)).roles.indexOf(3) + 1;
   await element.locator(`[data-server="${leader}"]`).click();
   await element.locator('.inspector [data-act="crash"]').click();
-  expect((await position(element)).statuses[leader - 1]).toBe(1);
-  expect(await element.locator(`[data-server="${leader}"]`).getAttribute('aria-label')).toContain('crashed');
+  await expect.poll(async () => (await position(element)).statuses[leader - 1]).toBe(1);
+  await expect.poll(() => element.locator(`[data-server="${leader}"]`).getAttribute('aria-label')).toContain('crashed');
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
     node.cluster?.runUntil({ type: 'leader' });
     node.refresh();
@@ -84,9 +84,9 @@ test('fifty steps back and fifty forward end in the same state', async () => {
   const back = await position(element);
   expect(back.step).toBe(before.step - 50);
   expect(back.hash).not.toBe(before.hash);
-  expect(await element.locator('.clock').textContent()).toContain(`step ${back.step} of ${before.headStep}`);
+  await expect.poll(() => element.locator('.clock').textContent()).toContain(`step ${back.step} of ${before.headStep}`);
   for (let i = 0; i < 50; i++) await element.locator('[data-do="step"]').click();
-  expect((await position(element)).hash).toBe(before.hash);
+  await expect.poll(async () => (await position(element)).hash).toBe(before.hash);
   expect(problems).toEqual([]);
 });
 
@@ -100,14 +100,14 @@ test('what is done in the past opens a branch, and the old future can be opened 
   const before = await height();
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.stepBack(10));
   await element.locator('.inspector [data-act="crash"]').click();
-  expect((await position(element)).branch).not.toBe(future.branch);
+  await expect.poll(async () => (await position(element)).branch).not.toBe(future.branch);
   // The list of branches that appears beside the buttons moves nothing.
-  expect(await element.locator('[data-do="branch"]').isVisible()).toBe(true);
-  expect(await height()).toBe(before);
+  await expect.poll(() => element.locator('[data-do="branch"]').isVisible()).toBe(true);
+  await expect.poll(height).toBe(before);
   await element.locator('[data-do="branch"]').selectOption(String(future.branch));
-  expect((await position(element)).hash).toBe(future.hash);
+  await expect.poll(async () => (await position(element)).hash).toBe(future.hash);
   await element.locator('[data-do="fork"]').click();
-  expect(await element.locator('[data-do="branch"] option').count()).toBe(3);
+  await expect.poll(() => element.locator('[data-do="branch"] option').count()).toBe(3);
   expect(problems).toEqual([]);
 });
 
@@ -126,7 +126,7 @@ test('what was done to the run is undone and redone, by button and by key', asyn
   await element.locator('[data-do="redo-deed"]').click();
   await page.keyboard.press('Control+Shift+Z');
   await expect.poll(down).toBe(2);
-  expect((await position(element)).hash).toBe(hash);
+  await expect.poll(async () => (await position(element)).hash).toBe(hash);
   await page.keyboard.press('Control+Shift+Z');
   await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to redo');
   expect(problems).toEqual([]);
@@ -150,10 +150,10 @@ test('everything else that can happen to a server or a link is a sentence to cho
   for (const wrong of ['999999', '-1', '']) {
     await form.locator('input').fill(wrong);
     await form.locator('input').press('Enter');
-    expect(await form.locator('input').inputValue()).toBe(wrong);
-    expect(await form.locator('input:invalid').count()).toBe(1);
+    await expect.poll(() => form.locator('input').inputValue()).toBe(wrong);
+    await expect.poll(() => form.locator('input:invalid').count()).toBe(1);
   }
-  expect(await done()).toEqual(before);
+  await expect.poll(done).toEqual(before);
   await form.locator('select').selectOption({ label: 'Promote to voter' });
   await form.locator('button').click();
   await expect.poll(() => element.locator('.notice').textContent()).toContain('S2 refuses');
@@ -176,7 +176,7 @@ test('a line dragged across the ring cuts the cluster apart, and Heal mends it',
   await page.mouse.up();
   await expect.poll(() => element.locator('.link.cut').count()).toBe(6);
   await element.locator('.heal-wall').click();
-  expect(await element.locator('.link.cut').count()).toBe(0);
+  await expect.poll(() => element.locator('.link.cut').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -203,7 +203,7 @@ test('an event explains itself by the chain of its causes, and a line of the cha
   await expect.poll(() => element.locator('.chain li').count()).toBeGreaterThan(1);
   const before = await position(element);
   await element.locator('.chain li button').first().click();
-  expect((await position(element)).step).toBeLessThan(before.step);
+  await expect.poll(async () => (await position(element)).step).toBeLessThan(before.step);
   expect(problems).toEqual([]);
 });
 
@@ -217,8 +217,8 @@ test('a refused action is a remark, and the cluster goes on', async () => {
       }),
     );
   });
-  expect(await element.locator('.notice.problem').textContent()).toMatch(/server/);
-  expect((await position(element)).hash).toBe(before.hash);
+  await expect.poll(() => element.locator('.notice.problem').textContent()).toMatch(/server/);
+  await expect.poll(async () => (await position(element)).hash).toBe(before.hash);
 });
 
 test('as fast as it goes, the page stays alive and the run asks before it grows without bound', async () => {
@@ -234,9 +234,9 @@ test('as fast as it goes, the page stays alive and the run asks before it grows 
   const { step } = await position(element);
   expect(step).toBeGreaterThan(50_000);
   expect(step).toBeLessThan(150_000);
-  expect(await element.locator('.notice').textContent()).toContain('steps are recorded');
+  await expect.poll(() => element.locator('.notice').textContent()).toContain('steps are recorded');
   await element.locator('[data-do="start"]').click();
-  expect((await position(element)).step).toBe(0);
+  await expect.poll(async () => (await position(element)).step).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -248,7 +248,7 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
   };
   // Not where links cross.
   await page.mouse.click(at(0.27, 'x', 'width'), at(0.27, 'y', 'height'));
-  expect(await element.locator('.link-form').getAttribute('aria-label')).toBe('Link S2 – S4');
+  await expect.poll(() => element.locator('.link-form').getAttribute('aria-label')).toBe('Link S2 – S4');
 
   await page.keyboard.press('Escape');
   await element.locator('[data-server="1"]').click();
@@ -260,6 +260,6 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
   await field.focus();
   await page.keyboard.press('Control+A');
   await page.keyboard.type('-500');
-  expect(await field.inputValue()).toBe('-500');
+  await expect.poll(() => field.inputValue()).toBe('-500');
   expect(problems).toEqual([]);
 });

@@ -57,24 +57,26 @@ test('a dropped Jepsen history is drawn and checked, a broken one is refused, an
   const before = await position(element);
   await drop('history.edn', fixture('named-processes.edn').toString());
   await expect.poll(status).toContain('Not linearizable. Checked 3 operations on 1 key');
-  expect(await clients()).toEqual(['alice', 'bob']);
-  expect(await el('[data-level="linearizable"] [data-show]').allTextContents()).toEqual([
-    expect.stringContaining('lines 3 and 4, :index 21 · alice: r = 1'),
-    expect.stringContaining('lines 5 and 6, :index 23 · alice: r = 2'),
-    expect.stringContaining('lines 7 and 8, :index 25 · bob: r → 1'),
-  ]);
-  expect(await el('.op.active.unplaced').count()).toBe(1);
+  await expect.poll(clients).toEqual(['alice', 'bob']);
+  await expect
+    .poll(() => el('[data-level="linearizable"] [data-show]').allTextContents())
+    .toEqual([
+      expect.stringContaining('lines 3 and 4, :index 21 · alice: r = 1'),
+      expect.stringContaining('lines 5 and 6, :index 23 · alice: r = 2'),
+      expect.stringContaining('lines 7 and 8, :index 25 · bob: r → 1'),
+    ]);
+  await expect.poll(() => el('.op.active.unplaced').count()).toBe(1);
   await el('[data-op="0"] .bar').click();
-  expect(await el('.op-details').textContent()).toContain('lines 3 and 4');
+  await expect.poll(() => el('.op-details').textContent()).toContain('lines 3 and 4');
 
   await drop('cut.edn', '{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type');
   await expect.poll(() => element.locator('.notice.problem').textContent()).toMatch(/cut\.edn.*line 2/);
-  expect(await el('.history-file b').textContent()).toBe('history.edn');
+  await expect.poll(() => el('.history-file b').textContent()).toBe('history.edn');
 
   await el('[data-do="close-history"]').click();
   await expect.poll(clients).toEqual(['me']);
-  expect(await el('.rung').count()).toBe(0);
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => el('.rung').count()).toBe(0);
+  await expect.poll(() => position(element)).toEqual(before);
   expect(problems).toEqual([]);
 });
 
@@ -87,7 +89,7 @@ test('the picker opens every format, also in UTF-16', async () => {
   for (const name of ['jepsen.edn', 'jepsen.json', 'history.txt', 'jepsen-log.txt', 'stale-read.jsonl']) {
     await pick(name, fixture(name));
     await expect.poll(status, { message: name }).toMatch(/linearizable\. Checked \d+ operations/i);
-    expect(await el('[data-op]').count(), name).toBeGreaterThan(0);
+    await expect.poll(() => el('[data-op]').count(), { message: name }).toBeGreaterThan(0);
   }
   await pick('wide.edn', Buffer.from(`\ufeff${fixture('named-processes.edn')}`, 'utf16le'));
   await expect.poll(clients).toEqual(['alice', 'bob']);
@@ -99,16 +101,17 @@ test('the initial value changes the verdict, and survives a change of language',
   const name = '<img src=x>.edn';
   await drop(name, fixture('starts-at-zero.edn').toString());
   await expect.poll(status).toContain('Not linearizable.');
-  expect(await el('.history-file b').textContent()).toBe(name);
-  expect(await faultsIn(shownPanel(element))).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => el('.history-file b').textContent()).toBe(name);
+  await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   await el('[name="initial"]').fill('0');
   await el('[name="initial"]').press('Enter');
   await expect.poll(status).toMatch(/^Linearizable\./);
-  expect((await saved(el('[data-figure="history.svg"]'))).bytes.toString()).toContain('img src=x');
+  const picture = await saved(el('[data-figure="history.svg"]'));
+  expect(picture.bytes.toString()).toContain('img src=x');
   await page.locator('#language').selectOption('zh');
   await expect.poll(status).toMatch(/^满足线性一致性/);
-  expect(await el('[name="initial"]').inputValue()).toBe('0');
+  await expect.poll(() => el('[name="initial"]').inputValue()).toBe('0');
   expect(problems).toEqual([]);
 });
 

@@ -28,23 +28,23 @@ test('the page gets only the keys that the figure does not handle', { tags: 'qui
     return keys;
   });
   await figure.locator('.seek').press('ArrowRight');
-  expect((await position(figure)).step).toBe(1);
+  await expect.poll(async () => (await position(figure)).step).toBe(1);
   for (const key of ['PageUp', 'Home', 'x']) await page.keyboard.press(key);
   for (const key of ['Space', 'Enter', 'ArrowLeft', 'Escape', 'Tab'])
     await figure.locator('[data-do="play"]').press(key);
-  expect(await keys.jsonValue()).toEqual(['x', 'Escape', 'Tab']);
+  await expect(keys.jsonValue()).resolves.toEqual(['x', 'Escape', 'Tab']);
 });
 
 test('the colours follow a page without `color-scheme` when its theme changes', { tags: 'quick' }, async () => {
   const { page, figure } = await open('body { background: #131416 } .day body { background: #fff }');
-  expect(await surface(figure)).toBe(DARK);
+  await expect.poll(() => surface(figure)).toBe(DARK);
   await page.evaluate(() => document.documentElement.classList.add('day'));
   await expect.poll(() => surface(figure)).toBe(LIGHT);
   await page.addStyleTag({ content: '@media (prefers-color-scheme: dark) { main { background: #000 } }' });
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect.poll(() => surface(figure)).toBe(DARK);
   await figure.evaluate((node) => node.setAttribute('theme', 'light'));
-  expect(await surface(figure)).toBe(LIGHT);
+  await expect.poll(() => surface(figure)).toBe(LIGHT);
 });
 
 test('the nearest background or light text decides, unless the page names one scheme', async () => {
@@ -60,6 +60,6 @@ test('the nearest background or light text decides, unless the page names one sc
     ['', LIGHT],
   ] as const) {
     await page.locator('head style').evaluate((node, text) => node.replaceChildren(text), style);
-    expect(await surface(figure), style).toBe(expected);
+    await expect.poll(() => surface(figure), { message: style }).toBe(expected);
   }
 });

@@ -147,14 +147,14 @@ for (const [locale, title] of [
 ] as const) {
   test(`any hostile text stays text, in all places at once and in a link (${locale})`, async () => {
     const { page, problems, element } = await warm({ locale });
-    expect(await element.locator('[data-panel="branches"]').textContent()).toBe(title);
+    await expect.poll(() => element.locator('[data-panel="branches"]').textContent()).toBe(title);
     const refused: string[] = [];
     for (const [kind, payload] of Object.entries(PAYLOADS)) {
       if ((await show(element, JSON.stringify(saying(payload)))) !== null) {
         refused.push(kind);
       } else {
-        expect(await element.locator('.scenario').textContent()).toContain(payload.trim().slice(0, 20));
-        expect(await came(page), kind).toEqual([]);
+        await expect.poll(() => element.locator('.scenario').textContent()).toContain(payload.trim().slice(0, 20));
+        await expect(came(page), kind).resolves.toEqual([]);
         await element.evaluate(async (node: Element) => {
           const opened = new Promise((resolve) => node.addEventListener('ready', resolve, { once: true }));
           location.hash = (await node.cluster?.link()) ?? '';
@@ -162,7 +162,7 @@ for (const [locale, title] of [
         });
         await show(element, null);
       }
-      expect(await came(page), kind).toEqual([]);
+      await expect(came(page), kind).resolves.toEqual([]);
     }
     // Half of a character is no text.
     expect(refused).toEqual(['half']);
@@ -180,7 +180,7 @@ for (const [locale, title] of [
     const other = await guarded(link, { locale });
     await show(await ready(other.page), null);
     await other.page.waitForLoadState('networkidle');
-    expect(await came(other.page)).toEqual([]);
+    await expect(came(other.page)).resolves.toEqual([]);
     expect(other.problems).toEqual([]);
   });
 }
@@ -216,7 +216,7 @@ test('hostile addresses are refused in words, and the next good one opens', asyn
   }
   await page.goto(new URL(`?${encodeURIComponent(MARKUP)}#servers=abc`, site.url).href);
   await expect.poll(() => element.locator('.notice').textContent()).toContain('not "abc"');
-  expect(await came(page)).toEqual([]);
+  await expect(came(page)).resolves.toEqual([]);
   await page.evaluate(() => {
     location.hash = 'servers=3';
   });
@@ -268,7 +268,8 @@ for (const where of ['header', 'page'] as const) {
     await openPanel(element, 'history');
     const started = page.waitForEvent('worker');
     await element.locator('[data-do="judge"]').click();
-    expect((await started).url()).toContain('/raft-worker-');
+    const worker = await started;
+    expect(worker.url()).toContain('/raft-worker-');
     await expect.poll(() => element.locator('.rung').count()).toBe(6);
     expect(problems).toEqual([]);
   });

@@ -102,7 +102,7 @@ test('the site runs in a sub-folder of a host with no special headers and no MIM
     .locator('.site-bar a')
     .evaluateAll((links) => links.map((link) => (link as HTMLAnchorElement).href));
   expect(targets.length).toBeGreaterThanOrEqual(6);
-  for (const target of targets) expect((await fetch(target)).status, target).toBe(200);
+  for (const target of targets) await expect(fetch(target), target).resolves.toHaveProperty('status', 200);
 
   expect(problems).toEqual([]);
   await page.goto(`${host.url}no-such-page.html`);
@@ -138,12 +138,12 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
   expect(problems).toEqual([]);
 
-  expect(await saveForOffline(page)).toContain('保存失败');
+  await expect(saveForOffline(page)).resolves.toContain('保存失败');
   await page.goto(`${host.url}docs/`);
-  expect(await page.locator('h1').innerText()).toBe('This page is not available offline yet');
+  await expect.poll(() => page.locator('h1').innerText()).toBe('This page is not available offline yet');
   await page.getByRole('link').click();
   host.isUp = true;
-  expect(await saveForOffline(page)).toBe('The whole site is saved.');
+  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
   host.isUp = false;
   problems.length = 0;
 
@@ -178,7 +178,7 @@ test("the manual and the Lab's tools are stored on first use, and again after an
   // The first page of a first visit does not pass through the worker.
   const { page } = await site.visit(`${host.url}docs/hosting.html`, WITH_WORKER);
   await expect.poll(() => isStored(page, 'docs/writing-docs.html')).toBe(true);
-  expect(await isStored(page, 'raft_workshop_bg.wasm')).toBe(false);
+  await expect.poll(() => isStored(page, 'raft_workshop_bg.wasm')).toBe(false);
   await page.goto(`${host.url}#sandbox`);
   await runChaos(await ready(page));
   expect(host.requests.filter((path) => path === 'raft_workshop_bg.wasm')).toHaveLength(1);
@@ -191,7 +191,7 @@ test("the manual and the Lab's tools are stored on first use, and again after an
   await page.reload();
   await runChaos(await ready(page));
   await page.goto(`${host.url}docs/package.html`);
-  expect(await page.locator('body').getAttribute('data-build')).toBe('B');
+  await expect.poll(() => page.locator('body').getAttribute('data-build')).toBe('B');
 });
 
 test('a host that is busy or asks for a login does not cost the stored site', { tags: 'chromium' }, async () => {
@@ -201,7 +201,9 @@ test('a host that is busy or asks for a login does not cost the stored site', { 
     host.statuses['build-id.txt'] = status;
     await page.reload();
     await ready(page);
-    expect([status, await registrations(page), await storedBuilds(page)]).toEqual([status, 1, [buildId(host)]]);
+    await expect
+      .poll(async () => [status, await registrations(page), await storedBuilds(page)])
+      .toEqual([status, 1, [buildId(host)]]);
   }
 });
 
@@ -223,8 +225,8 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   await deploy(host, 'B');
   const fresh = await old.context().newPage();
   await fresh.goto(`${host.url}#servers=3`);
-  expect(await fresh.locator('body').getAttribute('data-build')).toBe('B');
-  expect(await fetchText(fresh, 'engine.js')).toContain('// build B');
+  await expect.poll(() => fresh.locator('body').getAttribute('data-build')).toBe('B');
+  await expect(fetchText(fresh, 'engine.js')).resolves.toContain('// build B');
   await ready(fresh);
   await takeover();
 
@@ -233,25 +235,25 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   await devtools.send('ServiceWorker.enable');
   await devtools.send('ServiceWorker.stopAllWorkers');
   await old.bringToFront();
-  expect(await fetchText(old, 'engine.js')).not.toContain('// build B');
-  expect(await position(element)).toEqual(before);
+  await expect(fetchText(old, 'engine.js')).resolves.not.toContain('// build B');
+  await expect.poll(() => position(element)).toEqual(before);
   await runChaos(element);
   expect(problems).toEqual([]);
 
-  expect(await old.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).toBe(409);
-  expect(await fresh.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).toBe(200);
+  await expect(old.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).resolves.toBe(409);
+  await expect(fresh.evaluate(async () => (await fetch('raft_debug_bg.wasm')).status)).resolves.toBe(200);
 
   host.isUp = false;
   await old.reload();
   await ready(old);
-  expect(await old.locator('body').getAttribute('data-build')).toBe('B');
+  await expect.poll(() => old.locator('body').getAttribute('data-build')).toBe('B');
 
   // A build that no tab uses is deleted with the next update.
   const b = buildId(host);
   await deploy(host, 'C');
   host.isUp = true;
   await fresh.reload();
-  expect(await fresh.locator('body').getAttribute('data-build')).toBe('C');
+  await expect.poll(() => fresh.locator('body').getAttribute('data-build')).toBe('C');
   await expect.poll(() => storedBuilds(fresh)).toEqual([b, buildId(host)]);
 });
 
@@ -271,9 +273,9 @@ for (const late of ['index.html', 'engine.js']) {
     await deploy(host, 'B');
     const after = readFileSync(path);
     writeFileSync(path, before);
-    expect(await update()).toBe('redundant');
+    await expect(update()).resolves.toBe('redundant');
     writeFileSync(path, after);
-    expect(await update()).toBe('installed');
+    await expect(update()).resolves.toBe('installed');
   });
 }
 
@@ -285,8 +287,8 @@ test('a host that no longer names a build is served as it is, and the worker rem
   rmSync(join(host.folder, 'build-id.txt'));
   writeFileSync(join(host.folder, 'index.html'), '<title>Another site</title>');
   await page.reload();
-  expect(await page.title()).toBe('Another site');
-  expect([await registrations(page), await storedBuilds(page)]).toEqual([0, []]);
+  await expect.poll(() => page.title()).toBe('Another site');
+  await expect.poll(async () => [await registrations(page), await storedBuilds(page)]).toEqual([0, []]);
 });
 
 test('an embedded figure registers no service worker', { tags: 'chromium' }, async () => {
@@ -295,14 +297,16 @@ test('an embedded figure registers no service worker', { tags: 'chromium' }, asy
   await ready(page, 'raft-playground');
   await page.waitForLoadState('networkidle');
   expect(host.requests).not.toContain('sw.js');
-  expect(await registrations(page)).toBe(0);
+  await expect.poll(() => registrations(page)).toBe(0);
 });
 
 test('opened as a file, each page says what to do, in both languages', async () => {
   const page = await (await site.newContext()).newPage();
   for (const name of pages().filter((name) => /^[^/]+$|index\.html$/.test(name))) {
     await page.goto(pathToFileURL(join(dist, name)).href);
-    expect(await page.locator('body').innerText(), name).toMatch(/needs a web server.*http\.server.*Web 服务器/s);
+    await expect
+      .poll(() => page.locator('body').innerText(), { message: name })
+      .toMatch(/needs a web server.*http\.server.*Web 服务器/s);
   }
 });
 
@@ -353,18 +357,18 @@ test('Embed takes a scenario by name, and a changed run as a link', async () => 
     return new URL(page.url()).hash;
   };
   await ready(page);
-  expect(await follow()).toContain('scenario=figure-8&rule=off');
+  await expect(follow()).resolves.toContain('scenario=figure-8&rule=off');
   await page.goBack();
   await (await ready(page)).evaluate((node: HTMLElementTagNameMap['raft-playground']) => void node.cluster?.crash(3));
-  expect(await follow()).toMatch(/^#v\d+:/);
+  await expect(follow()).resolves.toMatch(/^#v\d+:/);
 });
 
 test('on a phone the bar fits, and More leads to the article and closes like a menu', async () => {
   const { page } = await site.visit('#sandbox', { viewport: { width: 390, height: 844 } });
   const article = page.locator('.site-bar [data-t="article"]');
   await page.locator('.site-bar summary').click();
-  expect(await article.isVisible()).toBe(true);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await expect.poll(() => article.isVisible()).toBe(true);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await page.keyboard.press('Escape');
-  expect(await article.isVisible()).toBe(false);
+  await expect.poll(() => article.isVisible()).toBe(false);
 });

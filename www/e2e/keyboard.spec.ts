@@ -21,28 +21,28 @@ test('keys work at once, before anything has the focus; those that scroll still 
   const { step } = await position(element);
   await page.evaluate(() => scrollTo(0, 0));
   await page.keyboard.press('Space');
-  expect(await playing()).toBe(true);
-  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await expect.poll(playing).toBe(true);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
   await page.keyboard.press('Space');
-  expect(await playing()).toBe(false);
+  await expect.poll(playing).toBe(false);
   await page.keyboard.press('Home');
-  expect((await position(element)).step).toBeGreaterThanOrEqual(step);
+  await expect.poll(async () => (await position(element)).step).toBeGreaterThanOrEqual(step);
   await page.keyboard.press('?');
   await element.locator('dialog:popover-open').waitFor();
   await page.keyboard.press('Escape');
   // What had no focus before has none: the next key is not for some button.
   await page.keyboard.press('Space');
-  expect(await playing()).toBe(true);
+  await expect.poll(playing).toBe(true);
   await page.keyboard.press('Space');
   // Elsewhere on the page they mean what they always do.
   await page.locator('#theme').focus();
   await page.keyboard.press('k');
-  expect(await playing()).toBe(false);
+  await expect.poll(playing).toBe(false);
   // Who skips to the playground is there.
   await page.locator('.skip').focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('k');
-  expect(await playing()).toBe(true);
+  await expect.poll(playing).toBe(true);
 });
 
 test('one experiment: choose, play, crash the leader, go back, cut apart, heal, write, fork', {
@@ -58,41 +58,41 @@ test('one experiment: choose, play, crash the leader, go back, cut apart, heal, 
   // Who leads does not campaign.
   const before = await position(element);
   await page.keyboard.press('t');
-  expect((await position(element)).step).toBe(before.step);
+  await expect.poll(async () => (await position(element)).step).toBe(before.step);
   await page.keyboard.press('c');
-  expect((await position(element)).statuses[leader - 1]).toBe(1);
+  await expect.poll(async () => (await position(element)).statuses[leader - 1]).toBe(1);
   await page.keyboard.press('c');
-  expect((await position(element)).statuses[leader - 1]).toBe(0);
+  await expect.poll(async () => (await position(element)).statuses[leader - 1]).toBe(0);
 
   const { step } = await position(element);
   await page.keyboard.press('ArrowLeft');
-  expect((await position(element)).step).toBe(step - 1);
+  await expect.poll(async () => (await position(element)).step).toBe(step - 1);
   await page.keyboard.press('ArrowRight');
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
   await page.keyboard.press('Shift+ArrowLeft');
-  expect((await position(element)).step).toBe(Math.max(0, step - 10));
+  await expect.poll(async () => (await position(element)).step).toBe(Math.max(0, step - 10));
   await page.keyboard.press('Home');
-  expect((await position(element)).step).toBe(0);
+  await expect.poll(async () => (await position(element)).step).toBe(0);
   await page.keyboard.press('End');
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
 
   await page.keyboard.press('p');
   await page.keyboard.press('1');
   await page.keyboard.press('2');
   await page.keyboard.press('Enter');
-  expect(await element.locator('.link.cut').count()).toBe(6);
+  await expect.poll(() => element.locator('.link.cut').count()).toBe(6);
   await page.keyboard.press('h');
-  expect(await element.locator('.link.cut').count()).toBe(0);
+  await expect.poll(() => element.locator('.link.cut').count()).toBe(0);
   // Where nothing is cut there is nothing to heal, and no branch begins.
   await page.keyboard.press('Home');
   await page.keyboard.press('h');
-  expect(
-    await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster?.branches().length),
-  ).toBe(1);
+  await expect
+    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster?.branches().length))
+    .toBe(1);
   await page.keyboard.press('End');
 
   await page.keyboard.press('f');
-  expect(await element.locator('[data-do="branch"] option').count()).toBe(2);
+  await expect.poll(() => element.locator('[data-do="branch"] option').count()).toBe(2);
 
   const other = leader === 1 ? 2 : 1;
   await page.keyboard.press(String(other));
@@ -142,7 +142,7 @@ test('in an article, shortcuts work only while the focus is inside', async () =>
   const before = await position(element);
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   for (const key of ['ArrowRight', 'Space', 'c', 'f']) await page.keyboard.press(key);
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
 });
 
 test('typing into a field is typing, not commanding', async () => {
@@ -150,7 +150,7 @@ test('typing into a field is typing, not commanding', async () => {
   await element.locator('[data-sheet="request"]').click();
   await element.locator('input[name="key"]').focus();
   await page.keyboard.type('chf');
-  expect((await position(element)).hash).toBe(before.hash);
+  await expect.poll(async () => (await position(element)).hash).toBe(before.hash);
 });
 
 test('the sheet of shortcuts opens with ? and closes with Escape', async () => {
@@ -168,7 +168,7 @@ test('the sheet of shortcuts opens with ? and closes with Escape', async () => {
         return width > 0 && top >= 0 && bottom <= innerHeight;
       });
   await expect.poll(() => isSeen('dialog kbd')).toBe(true);
-  expect(await isSeen('dialog .primary')).toBe(true);
+  await expect.poll(() => isSeen('dialog .primary')).toBe(true);
   await page.keyboard.press('Escape');
   await expect.poll(() => element.locator('dialog').isVisible()).toBe(false);
 });
@@ -181,9 +181,9 @@ test('whoever uses a control that goes away goes on beside it', async () => {
     });
   await element.locator('.inspector [data-act="crash"]').focus();
   await page.keyboard.press('Enter');
-  expect(await focus()).toBe('restart');
+  await expect.poll(focus).toBe('restart');
   await page.keyboard.press('Enter');
-  expect(await focus()).toBe('crash');
+  await expect.poll(focus).toBe('crash');
 
   // A message that arrives takes the focus along, also when it is answered at once.
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
@@ -197,6 +197,6 @@ test('whoever uses a control that goes away goes on beside it', async () => {
     while (node.cluster?.messages().some(({ id }) => String(id) === used.dataset.message)) node.cluster.step();
     node.refresh();
   });
-  expect(await focus()).toMatch(/^\d$/);
+  await expect.poll(focus).toMatch(/^\d$/);
   expect(problems).toEqual([]);
 });

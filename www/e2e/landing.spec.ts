@@ -27,23 +27,23 @@ test('the landing page shows a cluster and the progress, and the search finds a 
 }, async () => {
   const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
   const start = landing(page).locator('.start');
-  expect(await start.getAttribute('href')).toContain(`learn/${core[0]}.html`);
+  await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[0]}.html`);
 
   await reloadWithProgress(page, JSON.stringify(core.slice(0, 2)));
   await landing(page).locator('[part~="node"]').first().waitFor();
-  expect(await start.textContent()).toBe('Continue learning');
-  expect(await start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
-  expect(await landing(page).locator('.progress').textContent()).toBe('2 / 12 finished');
+  await expect.poll(() => start.textContent()).toBe('Continue learning');
+  await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
+  await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 / 12 finished');
 
   const field = page.getByRole('combobox', { name: 'Search the lessons' });
   await field.fill('split brain');
   await page.locator('#search-lesson-split-brain[aria-selected="true"]').waitFor();
-  expect(await faults(page)).toEqual([]);
-  expect(await wasmOf(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
+  await expect.poll(() => wasmOf(page)).toEqual([]);
   await field.press('ArrowUp');
   await field.press('Enter');
   await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
-  expect(await page.locator(':target dt').textContent()).toBe('Split brain');
+  await expect.poll(() => page.locator(':target dt').textContent()).toBe('Split brain');
   expect(problems).toEqual([]);
 });
 
@@ -60,23 +60,23 @@ test('damaged progress counts as none', async () => {
   const { page, problems } = await site.visit('');
   for (const stored of ['{', '{"a":1}', '[1,null,"no-such-lesson"]']) {
     await reloadWithProgress(page, stored);
-    expect(await landing(page).locator('.core .next').getAttribute('data-lesson')).toBe(core[0]);
+    await expect.poll(() => landing(page).locator('.core .next').getAttribute('data-lesson')).toBe(core[0]);
   }
   expect(problems).toEqual([]);
 });
 
 test('without JavaScript it lists all lessons', async () => {
   const { page } = await site.visit('', { javaScriptEnabled: false, returning: false });
-  expect(await landing(page).locator('.chapters a').count()).toBe(82);
-  expect(await page.locator('#playground').isVisible()).toBe(false);
+  await expect.poll(() => landing(page).locator('.chapters a').count()).toBe(82);
+  await expect.poll(() => page.locator('#playground').isVisible()).toBe(false);
 });
 
 test('the address of a run never shows the landing page, also before the modules have run', async () => {
   const page = await (await site.newContext()).newPage();
   await page.route('**/assets/*.js', (route) => route.abort());
   await page.goto(`${site.url}#scenario=figure-8`);
-  expect(await landing(page).count()).toBe(0);
-  expect(await page.locator('#playground').isVisible()).toBe(true);
+  await expect.poll(() => page.locator('#playground').isVisible()).toBe(true);
+  await expect.poll(() => landing(page).count()).toBe(0);
 });
 
 test('the run of the Sandbox survives Learn, Back and a reload of the landing page', async () => {
@@ -89,10 +89,10 @@ test('the run of the Sandbox survives Learn, Back and a reload of the landing pa
   await expect.poll(crashed).toBe(1);
 
   await barLink(page, 'learn').click();
-  expect([page.url(), await element.isVisible()]).toEqual([site.url, false]);
+  await expect.poll(async () => [page.url(), await element.isVisible()]).toEqual([site.url, false]);
   await page.goBack();
   await element.waitFor();
-  expect([await landing(page).count(), await crashed()]).toEqual([0, 1]);
+  await expect.poll(async () => [await landing(page).count(), await crashed()]).toEqual([0, 1]);
 
   // In Firefox, `goBack` waits for a load event that this step does not fire.
   await page.evaluate(() => history.back());
@@ -100,7 +100,7 @@ test('the run of the Sandbox survives Learn, Back and a reload of the landing pa
   await page.reload();
   await barLink(page, 'sandbox').click();
   await ready(page, '#playground');
-  expect(await crashed()).toBe(1);
+  await expect.poll(crashed).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -108,7 +108,7 @@ test('the Sandbox opens at a step, links to the lesson, and keeps the rule and t
   const { page, problems } = await site.visit('#scenario=stale-read&start=3', { reducedMotion: 'reduce' });
   const element = await ready(page);
   await expect.poll(async () => (await position(element)).step).toBeGreaterThan(0);
-  expect(await page.locator('#lesson').getAttribute('href')).toBe('./learn/stale-read.html');
+  await expect.poll(() => page.locator('#lesson').getAttribute('href')).toBe('./learn/stale-read.html');
   await element.locator('[data-do="tryRule"]').click();
   await page.waitForURL(/#scenario=stale-read&rule=off$/);
 
@@ -121,18 +121,18 @@ test('the Sandbox opens at a step, links to the lesson, and keeps the rule and t
 test('on a phone, in Chinese, the search leads to the glossary, whose menu leads to the English page', async () => {
   const viewport = { width: 360, height: 780 };
   const { page, problems } = await site.visit('', { locale: 'zh-CN', viewport, reducedMotion: 'reduce' });
-  expect(await landing(page).getAttribute('lang')).toBe('zh-Hans');
+  await expect.poll(() => landing(page).getAttribute('lang')).toBe('zh-Hans');
   const field = page.getByRole('combobox', { name: '搜索课程' });
   await field.fill('qqqqzzzz');
   await page.getByText('没有找到').waitFor();
   await field.fill('脑裂');
   const term = page.locator('#search-term-split-brain');
   await term.waitFor();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
-  expect((await term.boundingBox())?.x).toBeGreaterThanOrEqual(0);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+  await expect.poll(async () => (await term.boundingBox())?.x).toBeGreaterThanOrEqual(0);
   await term.click();
   await page.waitForURL(`${site.url}learn/zh/glossary.html#split-brain`);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   await page.locator('#language').selectOption('en');
   await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
   expect(problems).toEqual([]);

@@ -23,8 +23,8 @@ for (const [width, height, locale] of [
     const element = await ready(page);
     for (let servers = 3; servers <= 9; servers++) {
       await load(element, servers);
-      expect(await faultsIn(element, 'election'), `${servers} servers in an election`).toEqual([]);
-      expect(await faultsIn(element, 'work'), `${servers} servers at work`).toEqual([]);
+      await expect(faultsIn(element, 'election'), `${servers} servers in an election`).resolves.toEqual([]);
+      await expect(faultsIn(element, 'work'), `${servers} servers at work`).resolves.toEqual([]);
     }
     expect(problems).toEqual([]);
   });

@@ -101,20 +101,24 @@ test('a lesson steps on and back, asks first, runs without its rule, and takes a
 
   await page.click(NEXT);
   const reason = page.locator('.shown .reason');
-  expect(await reason.isVisible()).toBe(false);
-  await page.getByRole('button', { name: plain(predict?.options.find(({ correct }) => !correct)) }).click();
-  expect(await reason.innerText()).toBe(`${WORDS.en.incorrect} ${plain(predict?.reason)}`);
-  expect(await page.locator(`${NEXT}:focus`).count()).toBe(1);
+  const wrong = page.getByRole('button', { name: plain(predict?.options.find(({ correct }) => !correct)) });
+  await wrong.waitFor();
+  await expect.poll(() => reason.isVisible()).toBe(false);
+  await wrong.click();
+  await expect.poll(() => reason.innerText()).toBe(`${WORDS.en.incorrect} ${plain(predict?.reason)}`);
+  await expect.poll(() => page.locator(`${NEXT}:focus`).count()).toBe(1);
   // The second press skips the playback.
   await page.locator(NEXT).evaluate((next: HTMLElement) => [next.click(), next.click()]);
   await expectStep(page, run, asked + 1);
-  expect(await reason.isVisible()).toBe(true);
-  expect(
-    await page
-      .getByRole('status')
-      .filter({ hasText: plain(run.steps[asked]) })
-      .count(),
-  ).toBe(1);
+  await expect.poll(() => reason.isVisible()).toBe(true);
+  await expect
+    .poll(() =>
+      page
+        .getByRole('status')
+        .filter({ hasText: plain(run.steps[asked]) })
+        .count(),
+    )
+    .toBe(1);
   await page.click(BACK);
   await expectStep(page, run, asked);
 
@@ -132,8 +136,8 @@ test('a lesson steps on and back, asks first, runs without its rule, and takes a
   await page.getByRole('menuitem', { name: 'Crash' }).first().click();
   await page.click('.left-story button');
   await expectStep(page, off, off.steps.length);
-  expect(await page.locator(`${FIGURE} .server.crashed`).count()).toBe(0);
-  expect(await page.isVisible('.left-story')).toBe(false);
+  await expect.poll(() => page.locator(`${FIGURE} .server.crashed`).count()).toBe(0);
+  await expect.poll(() => page.isVisible('.left-story')).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -167,7 +171,7 @@ test.for([
           // The options are the last controls before Back and Next, except for the way to the outcomes.
           await page.focus((await page.isVisible('.skip-ahead')) ? '.skip-ahead' : BACK);
           for (const key of ['Shift+Tab', 'Enter']) await page.keyboard.press(key);
-          expect(await page.innerText(`${question} .reason`)).toContain(plain(predict.reason, language));
+          await expect.poll(() => page.innerText(`${question} .reason`)).toContain(plain(predict.reason, language));
           await page.keyboard.press('Enter');
         } else await page.keyboard.press('ArrowRight');
         await expectStep(page, run, i + 1, language);
@@ -178,7 +182,7 @@ test.for([
       const [run, versus] = [runOf(id), versusOf(lessonOf(id), 'main')];
       await page.waitForURL(site.url + learnPath(id, language));
       await page.locator(`${FIGURE} [part~="node"]`).first().waitFor();
-      expect(await page.textContent('h1')).toBe(scenarioOf(id).title[language]);
+      await expect.poll(() => page.textContent('h1')).toBe(scenarioOf(id).title[language]);
       await walk(id, run, 0);
       if (versus) {
         const second = runOf(id, versus);
@@ -189,14 +193,14 @@ test.for([
         expect.soft(await outOfView(page, inView), id).toEqual([]);
       } else {
         await page.keyboard.press('ArrowRight');
-        expect(await page.innerText('.shown .takeaway p')).toBe(plain(run.takeaway, language));
+        await expect.poll(() => page.innerText('.shown .takeaway p')).toBe(plain(run.takeaway, language));
         expect.soft(await outOfView(page, ['.shown .takeaway p']), id).toEqual([]);
       }
-      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
       await checkAxe(id);
       if (id !== core.at(-1)) await page.keyboard.press('ArrowRight');
     }
-    expect(await finishedLessons(page)).toEqual(core);
+    await expect.poll(() => finishedLessons(page)).toEqual(core);
     expect(problems).toEqual([]);
   },
 );
@@ -206,7 +210,7 @@ test('Next leads through the run without the rule to both outcomes, and Back ret
   const from = firstOwnStep(run, off);
   const { page, problems } = await openLesson('stale-read', `#step=${run.steps.length}`);
   await expectStep(page, run, run.steps.length);
-  expect(await page.textContent(NEXT)).toBe(WORDS.en.toRuleOff);
+  await expect.poll(() => page.textContent(NEXT)).toBe(WORDS.en.toRuleOff);
   const goOnTo = async (number: number) => {
     if (await page.locator(`.run[data-run="main/off"] li:nth-child(${number}):not([data-read]) .prediction`).count())
       await page.click(NEXT);
@@ -214,41 +218,41 @@ test('Next leads through the run without the rule to both outcomes, and Back ret
     await expectStep(page, off, number);
   };
   await goOnTo(from + 1);
-  expect(await page.innerText('.shown .second-run')).toContain(WORDS.en.secondRun(from));
+  await expect.poll(() => page.innerText('.shown .second-run')).toContain(WORDS.en.secondRun(from));
   await page.click(BACK);
   await expectStep(page, run, run.steps.length);
 
   for (let number = from + 1; number <= off.steps.length; number++) await goOnTo(number);
-  expect(await finishedLessons(page)).toEqual([]);
+  await expect.poll(() => finishedLessons(page)).toEqual([]);
   await page.click(NEXT);
   await expectOutcomes(page, [run, off]);
   await expect
     .poll(() => page.locator('.outcome .safety b').allTextContents())
     .toEqual([WORDS.en.noViolation, WORDS.en.violation]);
   expect(new URL(page.url()).hash).toBe('#rule=off&step=outcomes');
-  expect(await finishedLessons(page)).toEqual(['stale-read']);
+  await expect.poll(() => finishedLessons(page)).toEqual(['stale-read']);
   await page.click(BACK);
   await expectStep(page, off, off.steps.length);
-  expect(await page.locator('.outcome').count()).toBe(0);
+  await expect.poll(() => page.locator('.outcome').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
 test('a learner can skip to the outcomes of a run and its variant, also for another design', async () => {
   const runs = [runOf('read-write-quorums'), runOf('read-write-quorums', 'r1-w1')];
   const { page, problems } = await openLesson('read-write-quorums', '#step=99');
-  expect(await page.textContent(NEXT)).toBe(WORDS.en.toVariant);
+  await expect.poll(() => page.textContent(NEXT)).toBe(WORDS.en.toVariant);
   await page.getByRole('button', { name: WORDS.en.skipToOutcomes }).click();
   await expectOutcomes(page, runs);
   await page.reload();
   await expectOutcomes(page, runs);
   await page.click('.invitations [data-variant]');
-  expect(await page.getAttribute('.run.shown', 'data-run')).toBe('two-writers');
+  await expect.poll(() => page.getAttribute('.run.shown', 'data-run')).toBe('two-writers');
   expect(problems).toEqual([]);
 });
 
 test('a main run without a rule leads on to the variant that has one', async () => {
   const { page, problems } = await openLesson('case-partial-partition', '#step=takeaway');
-  expect(await page.textContent(NEXT)).toBe(WORDS.en.toVariant);
+  await expect.poll(() => page.textContent(NEXT)).toBe(WORDS.en.toVariant);
   await page.click(NEXT);
   await expectStep(page, runOf('case-partial-partition', 'five-servers'), 1);
   expect(problems).toEqual([]);
@@ -265,8 +269,8 @@ test.for([
     location.hash = hash;
   }, hash);
   await page.locator('.shown .takeaway').waitFor();
-  expect(await page.innerText('.shown .takeaway p')).toBe(plain(runOf(id, key).takeaway));
-  expect(await finishedLessons(page)).toEqual(['figure-8', id]);
+  await expect.poll(() => page.innerText('.shown .takeaway p')).toBe(plain(runOf(id, key).takeaway));
+  await expect.poll(() => finishedLessons(page)).toEqual(['figure-8', id]);
   expect(problems).toEqual([]);
 });
 
@@ -293,7 +297,7 @@ test('a chip opens a variant, and the other language opens at the same step of i
     .click();
   await page.keyboard.press('ArrowRight');
   await expectStep(page, run, 1);
-  expect(await page.getAttribute(FIGURE, 'variant')).toBe(variant?.id);
+  await expect.poll(() => page.getAttribute(FIGURE, 'variant')).toBe(variant?.id);
   await page.selectOption('#language', 'zh');
   await page.waitForURL(`${site.url}learn/zh/joint-consensus.html#variant=${variant?.id}&step=1`);
   await expectStep(page, run, 1, 'zh');
@@ -309,7 +313,9 @@ test('an address with an unknown variant or step opens the nearest place', async
 
 test('a takeaway links its citation to the paper', async () => {
   const { page } = await openLesson('stale-read', '#step=takeaway');
-  expect(await page.getAttribute('.shown .takeaway .citation', 'href')).toBe('https://raft.github.io/raft.pdf');
+  await expect
+    .poll(() => page.getAttribute('.shown .takeaway .citation', 'href'))
+    .toBe('https://raft.github.io/raft.pdf');
 });
 
 test('an address with `start` and `end` opens that step in the Sandbox', async () => {
@@ -331,9 +337,9 @@ test('without JavaScript the whole lesson can be read', async () => {
     ]);
     for (const text of [scenarioOf('figure-8').question as Bilingual, ...texts])
       expect(shown).toContain(plain(text, language));
-    expect(await page.title()).toContain(scenarioOf('figure-8').title[language]);
-    expect(await page.locator('link[rel="alternate"][hreflang]').count()).toBeGreaterThanOrEqual(2);
-    expect(await page.isVisible('a[rel="next"]')).toBe(true);
+    await expect.poll(() => page.title()).toContain(scenarioOf('figure-8').title[language]);
+    await expect.poll(() => page.locator('link[rel="alternate"][hreflang]').count()).toBeGreaterThanOrEqual(2);
+    await expect.poll(() => page.isVisible('a[rel="next"]')).toBe(true);
   }
   await context.close();
 });
@@ -343,7 +349,7 @@ test('if the engine cannot be downloaded, the lesson is shown as text', async ()
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto(site.url + learnPath('stale-read', 'en'));
   await page.getByText(WORDS.en.cannotRun).waitFor();
-  expect(await page.innerText('main')).toContain(plain(runOf('stale-read', 'main/off').takeaway));
+  await expect.poll(() => page.innerText('main')).toContain(plain(runOf('stale-read', 'main/off').takeaway));
 });
 
 /** Moves the slider that sets a value whose JSON pointer ends like this. */
@@ -362,8 +368,8 @@ test('sliders: disk latency caps the throughput only without group commit', asyn
   await readout(page, 'throughput').toBeLessThanOrEqual(20);
   await page.click('.rule [data-rule="on"]');
   await readout(page, 'throughput').toBeGreaterThan(300);
-  expect(await page.inputValue('.slider input[data-set$="/disk/latencyMs"]')).toBe('50');
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => page.inputValue('.slider input[data-set$="/disk/latencyMs"]')).toBe('50');
+  await expect.poll(() => faults(page)).toEqual([]);
 
   await page.getByRole('button', { name: WORDS.en.backToStory }).click();
   await page.click(NEXT);
@@ -375,7 +381,7 @@ test('sliders: narrow timeouts cost elections, long ones cost downtime, and shor
   const { page, problems } = await openLesson('timeout-bounds', '#step=explore');
   await readout(page, 'elections').toBeLessThan(5);
   await slide(page, '/electionTimeoutMs/0', 2000);
-  expect(await page.inputValue('.slider input[data-set$="/electionTimeoutMs/0"]')).toBe('300');
+  await expect.poll(() => page.inputValue('.slider input[data-set$="/electionTimeoutMs/0"]')).toBe('300');
   await readout(page, 'elections').toBeGreaterThan(10);
   await slide(page, '/electionTimeoutMs/1', 2000);
   await slide(page, '/electionTimeoutMs/0', 1000);
@@ -409,7 +415,7 @@ test('sliders: small quorums read stale values, and R and W stay within N', asyn
   await readout(page, 'staleReads').toBeGreaterThan(0);
   await slide(page, '/n', 3);
   await slide(page, '/w', 5);
-  expect(await page.inputValue('.slider input[data-set$="/w"]')).toBe('3');
+  await expect.poll(() => page.inputValue('.slider input[data-set$="/w"]')).toBe('3');
   await readout(page, 'staleReads').toBe(0);
   expect(problems).toEqual([]);
 });
@@ -427,12 +433,12 @@ test('the first lesson draws no terms, no-ops or dashed entries, and the second 
     };
   };
   const [first, second] = ['single-point-of-failure', 'normal-operation'];
-  expect(await untaught(first, 'variant=three-servers&', runOf(first, 'three-servers'))).toEqual({
+  await expect(untaught(first, 'variant=three-servers&', runOf(first, 'three-servers'))).resolves.toEqual({
     terms: false,
     noOp: false,
     dashed: false,
   });
-  expect(await untaught(second, '', runOf(second))).toEqual({ terms: true, noOp: true, dashed: true });
+  await expect(untaught(second, '', runOf(second))).resolves.toEqual({ terms: true, noOp: true, dashed: true });
 });
 
 test('on a phone the violation is whole and clear of the Algorithm button, and the logs show what was lost', async () => {
@@ -442,17 +448,17 @@ test('on a phone the violation is whole and clear of the Algorithm button, and t
   const badge = page.locator(`${FIGURE} .violated`);
   const [box, button] = [await badge.boundingBox(), await page.locator('.show-algorithm').boundingBox()];
   expect(box && box.x + box.width).toBeLessThanOrEqual(button?.x ?? 0);
-  expect(await badge.evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
+  await expect.poll(() => badge.evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
   await page.locator(`${FIGURE} .stage-legend summary`).click();
-  expect(await outOfView(page, [`${FIGURE} .legend-list`])).toEqual([]);
+  await expect.poll(() => outOfView(page, [`${FIGURE} .legend-list`])).toEqual([]);
 });
 
 test('on a phone empty logs take no room', async () => {
   const { page } = await openLesson('split-vote', '', { viewport: PHONE });
   await page.locator(`${FIGURE} .no-entries`).waitFor({ state: 'attached' });
   const heightOf = async (selector: string) => (await page.locator(`${FIGURE} ${selector}`).boundingBox())?.height ?? 0;
-  expect(await heightOf('[data-view="logs"]')).toBe(0);
-  expect(await heightOf('[data-view="ring"]')).toBeGreaterThan((await heightOf('.views')) - 10);
+  await expect.poll(() => heightOf('[data-view="logs"]')).toBe(0);
+  await expect.poll(() => heightOf('[data-view="ring"]')).toBeGreaterThan((await heightOf('.views')) - 10);
 });
 
 test('the names of messages that pass each other do not overlap', async () => {

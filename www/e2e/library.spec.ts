@@ -24,7 +24,8 @@ test('each built entry point exports the names of its source and no others', { t
     // The entry point `build` has another file name, because build.html has that one.
     const name = basename(file, '.js').replace('grader', 'build');
     const source = await import(join(root, 'www/src', `${name}.ts`));
-    expect((await inNode(code)).split(',').sort(), file).toEqual(Object.keys(source).sort());
+    const printed = await inNode(code);
+    expect(printed.split(',').sort(), file).toEqual(Object.keys(source).sort());
   }
 });
 
@@ -32,7 +33,7 @@ test('the built element can be imported on a server', async () => {
   const code = `
     const { RaftPlayground } = await import(${JSON.stringify(join(dist, 'raft-playground.js'))});
     console.log(RaftPlayground.observedAttributes.join());`;
-  expect(await inNode(code)).toContain('scenario');
+  await expect(inNode(code)).resolves.toContain('scenario');
 });
 
 test('the built engine runs, exports and judges in Node', async () => {
@@ -43,7 +44,7 @@ test('the built engine runs, exports and judges in Node', async () => {
     const diagram = await cluster.export('mermaid');
     console.log(diagram.split('\\n')[0]);
     process.exit(0);`;
-  expect(await inNode(code)).toContain('sequenceDiagram');
+  await expect(inNode(code)).resolves.toContain('sequenceDiagram');
 });
 
 test('the built workshop judges a history in Node', async () => {
@@ -58,5 +59,5 @@ test('the built workshop judges a history in Node', async () => {
     const judged = await new Workshop().check(${JSON.stringify(text)}, {});
     console.log(JSON.stringify(judged));
     process.exit(0);`;
-  expect(await inNode(code)).toContain('"level":"linearizable","verdict":"violated"');
+  await expect(inNode(code)).resolves.toContain('"level":"linearizable","verdict":"violated"');
 });

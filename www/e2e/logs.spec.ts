@@ -73,14 +73,14 @@ test('10,000 entries are a few cells, and the scrollbar reaches the first and th
   await openLong();
   const last = await lastIndex();
   expect(last).toBeGreaterThan(10_000);
-  expect(await indexes()).toContain(last);
+  await expect.poll(indexes).toContain(last);
   const count = await cells().count();
   expect(count).toBeLessThan(5 * 30);
   const scroller = element.locator('.log-scroller');
   await expect.poll(() => scroller.evaluate((node) => node.scrollLeft)).toBeGreaterThan(10_000);
   await scroller.evaluate((node) => node.scrollTo({ left: node.scrollWidth / 2 }));
   await expect.poll(async () => Math.abs(((await indexes())[0] ?? 0) - last / 2)).toBeLessThan(30);
-  expect(await cells().count()).toBe(count);
+  await expect.poll(() => cells().count()).toBe(count);
   await scroller.evaluate((node) => node.scrollTo({ left: 0 }));
   await expect.poll(async () => (await indexes())[0]).toBe(1);
   // The reader looks at the start: the logs may grow, this stays.
@@ -88,7 +88,7 @@ test('10,000 entries are a few cells, and the scrollbar reaches the first and th
     node.cluster?.advance(200);
     node.refresh();
   });
-  expect((await indexes())[0]).toBe(1);
+  await expect.poll(async () => (await indexes())[0]).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -113,15 +113,15 @@ test('100,000 entries are as few cells, and both ends are one key away', async (
   expect(count).toBeLessThan(30);
   await jump('end').click();
   await expect.poll(focused).toMatch(new RegExp(`^\\d:${last}:`));
-  expect(await detail()).toMatch(/index 100001: term 1, x=99999, committed/);
+  await expect.poll(detail).toMatch(/index 100001: term 1, x=99999, committed/);
   await page.keyboard.press('Home');
   await expect.poll(focused).toMatch(/^\d:1:1$/);
-  expect((await indexes())[0]).toBe(1);
+  await expect.poll(async () => (await indexes())[0]).toBe(1);
   await page.keyboard.press('ArrowRight');
   await expect.poll(detail).toMatch(/index 2: term 1, x=0, committed/);
   await page.keyboard.press('End');
   await expect.poll(focused).toContain(`:${last}:`);
-  expect(await cells().count()).toBe(count);
+  await expect.poll(() => cells().count()).toBe(count);
   expect(problems).toEqual([]);
 });
 
@@ -131,17 +131,17 @@ test('jumps go to an index, to the commit and to the end; an index that is not t
   await element.locator('.log-jumps input').fill('5000');
   await element.locator('.log-jumps input').press('Enter');
   await expect.poll(focused).toMatch(/^\d:5000:5000$/);
-  expect(await detail()).toMatch(/S\d, index 5000: term 1, x=4998, committed, applied, on disk/);
+  await expect.poll(detail).toMatch(/S\d, index 5000: term 1, x=4998, committed, applied, on disk/);
   await element.locator('.log-jumps input').fill('1000000');
   await element.locator('.log-jumps button[type="submit"]').click();
   await expect.poll(detail).toBe(`The logs go from index 1 to ${last + 1}.`);
-  expect(await indexes()).toContain(5_000);
+  await expect.poll(indexes).toContain(5_000);
   await jump('end').click();
   await expect.poll(focused).toMatch(new RegExp(`^\\d:${last}:`));
-  expect(await detail()).toContain('not committed');
+  await expect.poll(detail).toContain('not committed');
   await jump('commit').click();
   await expect.poll(focused).toMatch(new RegExp(`^\\d:${last - 1}:`));
-  expect(await detail()).toContain('its commitIndex');
+  await expect.poll(detail).toContain('its commitIndex');
   await expect.poll(() => jump('conflict').isDisabled()).toBe(true);
 });
 
@@ -157,18 +157,18 @@ test('keys move from cell to cell, and the run stays where it is', async () => {
   await page.keyboard.press('PageDown');
   const [first = 0] = await indexes();
   const visible = (await indexes()).length;
-  expect(await focused()).toContain(`:${2 + visible}:`);
+  await expect.poll(focused).toContain(`:${2 + visible}:`);
   expect(first).toBe(3);
   await page.keyboard.press('End');
   await expect.poll(focused).toContain(`:${last}:`);
   const server = Number((await focused())?.split(':')[0]);
   await page.keyboard.press(server === 1 ? 'ArrowDown' : 'ArrowUp');
-  expect(await focused()).toBe(`${server === 1 ? 2 : server - 1}:${last}:${last}`);
+  await expect.poll(focused).toBe(`${server === 1 ? 2 : server - 1}:${last}:${last}`);
   await page.keyboard.press('Enter');
   await expect
     .poll(() => element.locator('.inspector h3').innerText())
     .toContain(`Server ${server === 1 ? 2 : server - 1}`);
-  expect((await position(element)).step).toBe(step);
+  await expect.poll(async () => (await position(element)).step).toBe(step);
   expect(problems).toEqual([]);
 });
 
@@ -183,11 +183,11 @@ test('conflicts with the leader are hatched and named, and the first one is foun
   await openFigure7();
   await jump('conflict').click();
   await expect.poll(focused).toBe('7:4:4');
-  expect(await detail()).toMatch(/S7, index 4: term 2, 2, .*conflict: leader S1 has term 4 here/);
+  await expect.poll(detail).toMatch(/S7, index 4: term 2, 2, .*conflict: leader S1 has term 4 here/);
   const at = (place: string) => element.locator(`[data-at="${place}"]`);
   await point(at('7:5:5'));
   await expect.poll(detail).toContain('S7, index 5');
-  expect(await at('2:5:5').locator('.conflict').count()).toBe(0);
+  await expect.poll(() => at('2:5:5').locator('.conflict').count()).toBe(0);
   const hatch = await at('7:5:5')
     .locator('.entry')
     .evaluate((node) => getComputedStyle(node).backgroundImage);
@@ -195,7 +195,7 @@ test('conflicts with the leader are hatched and named, and the first one is foun
   await page.keyboard.press('End');
   await point(at('5:12:12'));
   await expect.poll(detail).toContain('extra: the log of leader S1 ends at 10');
-  expect(await element.locator('[data-at="2:11:11"] .log-mark.next').count()).toBe(1);
+  await expect.poll(() => element.locator('[data-at="2:11:11"] .log-mark.next').count()).toBe(1);
   expect(problems).toEqual([]);
 });
 
@@ -211,20 +211,20 @@ test('while nobody leads, the logs are compared with the most up-to-date one', a
     node.refresh();
   });
   await expect.poll(() => element.locator('.log-reference').innerText()).toBe('with S5, latest log');
-  expect(await place()).toEqual(before);
+  await expect.poll(place).toEqual(before);
   // S5 has the entries of term 7, which no other server has.
   await jump('conflict').click();
   await expect.poll(focused).toBe('7:4:4');
-  expect(await detail()).toContain('conflict: S5 has term 4 here');
+  await expect.poll(detail).toContain('conflict: S5 has term 4 here');
   // What a leader knows is explained below, and stands nowhere else.
-  expect(await element.locator('.log-mark.match').count()).toBe(1);
+  await expect.poll(() => element.locator('.log-mark.match').count()).toBe(1);
 });
 
 test('short logs zoom to fit from index 1, and no text is cut, on a laptop and on a phone', {
   tags: 'quick',
 }, async () => {
   await openFigure7();
-  expect(await element.locator('[data-who="7"]').innerText()).toBe('(f) S7');
+  await expect.poll(() => element.locator('[data-who="7"]').innerText()).toBe('(f) S7');
   for (const width of [1366, 390]) {
     await page.setViewportSize({ width, height: 800 });
     await expect
@@ -264,19 +264,19 @@ test('the table says how large it is and where each cell stands', async () => {
   await openLong();
   const grid = element.locator('[role="grid"]');
   const last = await lastIndex();
-  expect(await grid.getAttribute('aria-colcount')).toBe(String(last + 2));
-  expect(await grid.getAttribute('aria-rowcount')).toBe('6');
+  await expect.poll(() => grid.getAttribute('aria-colcount')).toBe(String(last + 2));
+  await expect.poll(() => grid.getAttribute('aria-rowcount')).toBe('6');
   const cell = element.locator(`[data-at="1:${last - 1}:${last - 1}"]`);
-  expect(await cell.getAttribute('aria-colindex')).toBe(String(last));
-  expect(await cell.ariaSnapshot()).toMatch(/gridcell "term 1, .*committed/);
-  expect(await element.locator('.log-cell[tabindex="0"]').count()).toBe(1);
+  await expect.poll(() => cell.getAttribute('aria-colindex')).toBe(String(last));
+  await expect.poll(() => cell.ariaSnapshot()).toMatch(/gridcell "term 1, .*committed/);
+  await expect.poll(() => element.locator('.log-cell[tabindex="0"]').count()).toBe(1);
 });
 
 test('the end of long logs stays in view when the page gets narrow', async () => {
   await openLong({ viewport: { width: 1280, height: 800 } });
   await page.setViewportSize({ width: 360, height: 800 });
   await expect.poll(async () => (await indexes()).length).toBeLessThan(10);
-  expect(await indexes()).toContain(await lastIndex());
+  await expect.poll(indexes).toContain(await lastIndex());
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
@@ -284,7 +284,7 @@ for (const width of [360, 1280]) {
   test(`axe finds no fault in logs with conflicts, ${width} px`, async () => {
     await openFigure7({ viewport: { width, height: 800 } });
     await jump('conflict').click();
-    expect(await faultsIn(element.locator('.logs'))).toEqual([]);
+    await expect.poll(() => faultsIn(element.locator('.logs'))).toEqual([]);
   });
 }
 

@@ -54,7 +54,7 @@ test('a jump to a mark finds it behind thousands of actions', async () => {
     return step;
   });
   await el('[data-do="play"]').press(',');
-  expect((await position(element)).step).toBe(crashed);
+  await expect.poll(async () => (await position(element)).step).toBe(crashed);
   expect(problems).toEqual([]);
 });
 
@@ -73,12 +73,12 @@ test('the metrics of a paused run cover all of it at once', async () => {
   await openBusy(3, 500);
   await openPanel(element, 'metrics');
   const end = () => el('[data-chart="throughput"] [role="slider"]').getAttribute('aria-valuemax');
-  expect(await end()).toBe('500');
+  await expect.poll(end).toBe('500');
   await element.evaluate((node: Element) => {
     node.cluster?.advance(500);
     node.refresh();
   });
-  expect(await end()).toBe('1000');
+  await expect.poll(end).toBe('1000');
 });
 
 test('a figure of 25 logs has all of them', async () => {
@@ -140,7 +140,7 @@ test.each(['takes', 'refuses'])(
     await expect.poll(async () => (await stored(page))[0]?.panel).toBe('rules');
     await page.reload();
     element = await ready(page);
-    expect(await actions()).toBe(2_501);
+    await expect.poll(actions).toBe(2_501);
     await element.locator('[data-do="reset"]').first().click();
     await expect.poll(actions).toBe(2_500);
     expect(problems).toEqual([]);

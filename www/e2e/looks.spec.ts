@@ -14,7 +14,7 @@ for (const path of ['#sandbox', 'host-page.html']) {
       await ready(page, path === '#sandbox' ? '#playground' : '#split-brain');
       await page.evaluate(() => document.querySelector('raft-playground')?.cluster?.advance(3_000));
       await page.evaluate(() => document.querySelector('raft-playground')?.refresh());
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
       expect(problems).toEqual([]);
     });
   }
@@ -23,7 +23,7 @@ for (const path of ['#sandbox', 'host-page.html']) {
     const { page } = await site.visit(path);
     await ready(page, path === '#sandbox' ? '#playground' : '#split-brain');
     await page.evaluate(() => document.querySelector('raft-playground')?.pause());
-    expect(await faults(page)).toEqual([]);
+    await expect.poll(() => faults(page)).toEqual([]);
   });
 }
 
@@ -40,7 +40,7 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
   });
   const axe = async (part: string, has: string) => {
     await element.locator(`${part} ${has}`).first().waitFor();
-    expect(await faultsIn(element.locator(part)), part).toEqual([]);
+    await expect.poll(() => faultsIn(element.locator(part)), { message: part }).toEqual([]);
   };
   await axe('.violations', '.violation-card');
   for (const [panel, has] of [
@@ -69,7 +69,7 @@ test('the theme follows the system until the reader chooses, and the choice is k
   expect(light).not.toBe(dark);
   await page.reload();
   await ready(page);
-  expect(await paper()).toBe(light);
+  await expect.poll(paper).toBe(light);
 });
 
 test('a crowded ring is there after each change of the theme of the system, and keeps the focus', async () => {
@@ -84,7 +84,7 @@ test('a crowded ring is there after each change of the theme of the system, and 
   await change('light');
   await server.focus();
   await change('dark');
-  expect(await server.evaluate((node) => node.matches(':focus'))).toBe(true);
+  await expect.poll(() => server.evaluate((node) => node.matches(':focus'))).toBe(true);
 });
 
 for (const width of [360, 1280]) {
@@ -115,7 +115,9 @@ for (const width of [360, 1280]) {
 test('with reduced motion nothing plays by itself and messages stand still', { tags: 'quick' }, async () => {
   const { page } = await site.visit('#sandbox', { reducedMotion: 'reduce' });
   const element = await ready(page);
-  expect(await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing)).toBe(false);
+  await expect
+    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.playing))
+    .toBe(false);
 });
 
 test('no element carries an inline style, which a strict policy would ignore', async () => {

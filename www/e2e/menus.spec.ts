@@ -45,14 +45,14 @@ async function choose(id: number, item: string): Promise<void> {
 
 test('leadership is transferred from the menu of a follower', { tags: 'quick' }, async () => {
   const target = ((await open()) % 3) + 1;
-  expect(await element.locator('[data-server]').count()).toBe(3);
+  await expect.poll(() => element.locator('[data-server]').count()).toBe(3);
   await choose(target, 'transfer');
   await expect.poll(leaders).toEqual([target]);
   const transfers = await element.evaluate(({ cluster }: RaftPlayground) =>
     cluster?.lastEvents({ kinds: ['transferRequested'] }),
   );
   expect(transfers).toMatchObject([{ data: { target } }]);
-  expect(await menu().isVisible()).toBe(false);
+  await expect.poll(() => menu().isVisible()).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -62,7 +62,7 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   await expect.poll(() => client('A')).toContain('put x = 1 → OK');
   await choose(old, 'isolate');
   await expect.poll(leaders).toHaveLength(2);
-  expect(await element.locator('.wall').count()).toBe(1);
+  await expect.poll(() => element.locator('.wall').count()).toBe(1);
   await choose((await leaders()).find((id) => id !== old) as number, 'write');
   await expect.poll(() => client('A')).toContain('put x = 2 → OK');
   await choose(old, 'readLocal');
@@ -71,10 +71,10 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   await element.locator('[data-rule="readIndex"]').click();
   await choose(old, 'read');
   await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
-  expect(await element.locator('.detail.stale').textContent()).toContain('x = 1');
+  await expect.poll(() => element.locator('.detail.stale').textContent()).toContain('x = 1');
   await element.locator('.violation-card').waitFor();
   await element.locator('.heal-wall').click();
-  expect(await element.locator('.wall').count()).toBe(0);
+  await expect.poll(() => element.locator('.wall').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -88,14 +88,14 @@ test('a partition is described without the spare servers', async () => {
   await openPanel(element, 'events');
   const described = /partition: S1 \| S2 S3 \(/;
   await expect.poll(() => element.locator('.panel.events').textContent()).toMatch(described);
-  expect(await element.locator('.panel.events').textContent()).not.toMatch(/S[4-7]/);
+  await expect.poll(() => element.locator('.panel.events').textContent()).not.toMatch(/S[4-7]/);
   await openPanel(element, 'author');
   await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
   await openPanel(element, 'inspect');
   await element.locator('[data-do="bar-stop"]').click();
   await openPanel(element, 'author');
   await element.locator('[data-do="save-scenario"]').waitFor();
-  expect(await element.locator('.author-steps').textContent()).toMatch(described);
+  await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
 });
 
 test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'quick' }, async () => {
@@ -105,19 +105,19 @@ test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'qu
   const focused = () => menu().locator(':focus').getAttribute('data-item');
   // WebDriver has no code for the menu key.
   await server(leader).press(browserName === 'chromium' ? 'ContextMenu' : 'Shift+F10');
-  expect(await focused()).toBe('crash');
-  expect(await menu().locator('[data-item="transfer"]').isDisabled()).toBe(true);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(focused).toBe('crash');
+  await expect.poll(() => menu().locator('[data-item="transfer"]').isDisabled()).toBe(true);
+  await expect.poll(() => faults(page)).toEqual([]);
   await page.keyboard.press('ArrowUp');
-  expect(await focused()).toBe('more');
+  await expect.poll(focused).toBe('more');
   await page.keyboard.press('Escape');
-  expect(await menu().isVisible()).toBe(false);
+  await expect.poll(() => menu().isVisible()).toBe(false);
   for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-  expect(await label(leader)).toContain('paused');
+  await expect.poll(() => label(leader)).toContain('paused');
   // The focus is back on the server, and a shortcut works from its open menu.
   for (const key of ['Enter', 'c']) await page.keyboard.press(key);
-  expect((await position(element)).statuses[leader - 1]).toBe(1);
-  expect(await menu().isVisible()).toBe(false);
+  await expect.poll(async () => (await position(element)).statuses[leader - 1]).toBe(1);
+  await expect.poll(() => menu().isVisible()).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -126,7 +126,7 @@ test('the menu of a link cuts one direction, and opens the form', async () => {
   const link = element.locator('[data-link="1 2"]');
   await link.press('Enter');
   await menu().locator('[data-item="cut 2 1"]').click();
-  expect(await link.getAttribute('class')).toContain('cut-back');
+  await expect.poll(() => link.getAttribute('class')).toContain('cut-back');
   await link.press('Enter');
   await menu().locator('[data-item="edit"]').click();
   await element.locator('.link-form :focus').waitFor();
@@ -141,7 +141,7 @@ test('on a phone a tap opens the menu inside the playground, and a tap elsewhere
     const top = (await element.boundingBox())?.y ?? 0;
     expect(Math.min(x, y - top, 390 - x - width, 844 - y - height)).toBeGreaterThanOrEqual(0);
     await tap(element.locator('.top'), { x: 2, y: 2 });
-    expect(await menu().isVisible()).toBe(false);
+    await expect.poll(() => menu().isVisible()).toBe(false);
   }
 });
 
@@ -158,7 +158,7 @@ test('a server that receives a snapshot shows its progress', async () => {
     for (let i = 0; i < 500 && !cluster?.frame().progress(id, 4).snapshotTotal; i++) cluster?.step();
     node.refresh();
   }, leader);
-  expect(await element.locator('.labels.learner').textContent()).toMatch(/Learner · snapshot \d+%/);
+  await expect.poll(() => element.locator('.labels.learner').textContent()).toMatch(/Learner · snapshot \d+%/);
 });
 
 test('an isolated server keeps its place behind a wall', async () => {
@@ -167,8 +167,10 @@ test('an isolated server keeps its place behind a wall', async () => {
   const before = await place();
   await choose(2, 'isolate');
   await element.locator('.heal-wall').waitFor();
-  expect(await element.locator('.link.walled').count()).toBe((await element.locator('[data-server]').count()) - 1);
-  expect(await place()).toBe(before);
+  await expect
+    .poll(() => element.locator('.link.walled').count())
+    .toBe((await element.locator('[data-server]').count()) - 1);
+  await expect.poll(place).toBe(before);
   await choose(2, 'reconnect');
   await expect.poll(() => element.locator('.wall').count()).toBe(0);
   expect(problems).toEqual([]);

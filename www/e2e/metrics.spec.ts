@@ -37,10 +37,10 @@ const plot = (id: string) => element.locator(`[data-chart="${id}"]`);
 
 test('plots name what they show and its unit, and their lines are what the engine measured', async () => {
   await open();
-  expect(await plot('throughput').locator('figcaption').textContent()).toContain('operations/s');
-  expect(await plot('latency').locator('figcaption').textContent()).toContain('ms');
-  expect(await plot('throughput').locator('.y-tick').count()).toBeGreaterThan(1);
-  expect(await plot('throughput').locator('.x-tick').first().textContent()).toContain('ms');
+  await expect.poll(() => plot('throughput').locator('figcaption').textContent()).toContain('operations/s');
+  await expect.poll(() => plot('latency').locator('figcaption').textContent()).toContain('ms');
+  await expect.poll(() => plot('throughput').locator('.y-tick').count()).toBeGreaterThan(1);
+  await expect.poll(() => plot('throughput').locator('.x-tick').first().textContent()).toContain('ms');
   await expect.poll(() => plot('logEntries').locator('.plot-legend li').count()).toBe(5);
   const measured = await element.evaluate((node: Element) => {
     const report = node.cluster?.metrics({ windowMs: 100 });
@@ -64,7 +64,7 @@ test('the crosshair moves by key and by pointer in all plots at once, and Enter 
   await page.keyboard.press('Home');
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight');
   await expect.poll(() => slider.getAttribute('aria-valuenow')).toBe('500');
-  expect(await slider.getAttribute('aria-valuetext')).toMatch(/at 500 ms: all [\d.]+, writes/);
+  await expect.poll(() => slider.getAttribute('aria-valuetext')).toMatch(/at 500 ms: all [\d.]+, writes/);
   await expect.poll(() => plot('latency').locator('.crosshair').count()).toBe(1);
   await page.keyboard.press('Enter');
   const { timeMs } = await position(element);
@@ -73,7 +73,7 @@ test('the crosshair moves by key and by pointer in all plots at once, and Enter 
   await expect.poll(() => plot('latency').locator('.playhead').count()).toBe(1);
   await slider.hover();
   await slider.click();
-  expect((await position(element)).timeMs).toBeGreaterThan(1_000);
+  await expect.poll(async () => (await position(element)).timeMs).toBeGreaterThan(1_000);
   expect(problems).toEqual([]);
 });
 
@@ -84,7 +84,7 @@ test('spare servers have no lines', async () => {
     cluster?.advance(1_000);
     return cluster?.frame().servers.flatMap(({ id, member }) => (member === 0 ? [] : [`S${id}`]));
   });
-  expect((await position(element)).roles.length).toBeGreaterThan(members?.length ?? 0);
+  await expect.poll(async () => (await position(element)).roles.length).toBeGreaterThan(members?.length ?? 0);
   await openPanel(element, 'metrics');
   const legend = async () => (await plot('logEntries').locator('.plot-legend').textContent())?.match(/S\d+/g);
   await expect.poll(legend).toEqual(members);
@@ -94,12 +94,12 @@ test('the same numbers stand in tables', async () => {
   await open();
   await element.locator('[data-do="as-table"]').click();
   await expect.poll(() => element.locator('.metrics-table').count()).toBe(2);
-  expect(await element.locator('.metrics-table').first().textContent()).toContain('Latency: p99');
+  await expect.poll(() => element.locator('.metrics-table').first().textContent()).toContain('Latency: p99');
   const total = await element.evaluate(
     (node: Element) => node.cluster?.metrics().totals.find(({ name }) => name === 'elections')?.value,
   );
   const row = element.locator('.metrics-table tr', { hasText: 'Elections: started' });
-  expect(await row.locator('td').last().textContent()).toBe(`${total} elections`);
+  await expect.poll(() => row.locator('td').last().textContent()).toBe(`${total} elections`);
   await element.locator('[name="detail"]').selectOption('elections');
   await expect.poll(() => element.locator('.metrics-table').nth(1).locator('tbody tr').count()).toBeGreaterThan(20);
   expect(problems).toEqual([]);
@@ -133,7 +133,7 @@ test('another branch of the run lies under this one', async () => {
   await expect.poll(() => element.locator('[name="overlay"] option').count()).toBe(2);
   await element.locator('[name="overlay"]').selectOption({ index: 1 });
   await expect.poll(() => plot('throughput').locator('.line.other').count()).toBe(3);
-  expect(await element.locator('.overlay-note').textContent()).toContain('main');
+  await expect.poll(() => element.locator('.overlay-note').textContent()).toContain('main');
   await element.locator('[name="overlay"]').selectOption('');
   await expect.poll(() => plot('throughput').locator('.line.other').count()).toBe(0);
   expect(problems).toEqual([]);
@@ -142,7 +142,7 @@ test('another branch of the run lies under this one', async () => {
 test('a pinned run is there when another one is shown', async () => {
   await open();
   await element.locator('[data-do="pin"]').click();
-  expect(await element.locator('.notice').textContent()).toContain('Load');
+  await expect.poll(() => element.locator('.notice').textContent()).toContain('Load');
   await element.locator('[data-do="reset"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
   await element.evaluate((node: Element) => {
@@ -199,8 +199,8 @@ test('the panel has no accessibility fault that axe can find, and fits into 360 
     await element.locator(`[data-do="${way}"]`).click();
     await element.locator(`[data-do="${way}"][aria-pressed="true"]`).waitFor();
     if (way === 'as-table') await element.locator('.metrics-table').nth(1).waitFor();
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-    expect(await faultsIn(shownPanel(element))).toEqual([]);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+    await expect.poll(() => faultsIn(shownPanel(element))).toEqual([]);
   }
   expect(problems).toEqual([]);
 });

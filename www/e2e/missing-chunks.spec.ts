@@ -21,8 +21,8 @@ const CONTRAST = '<raft-contrast scenario="write-all"><p>A poster</p></raft-cont
 
 test('a figure whose code is missing says so, and keeps its poster', { tags: 'quick' }, async () => {
   const page = await openWithout(/assets\/playground-/, figure());
-  expect(await page.getByRole('alert').innerText()).toMatch(/could not be loaded. Reload the page/);
-  expect(await page.getByText('A poster').isVisible()).toBe(true);
+  await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/could not be loaded. Reload the page/);
+  await expect.poll(() => page.getByText('A poster').isVisible()).toBe(true);
 });
 
 test.for([

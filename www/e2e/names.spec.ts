@@ -87,7 +87,7 @@ test('each figure calls its servers by its own names, in every view and its post
       if (moment === '3') expect(poster).toContain(own);
     }
   }
-  expect(await page.locator('#f0 [data-at="1:2:2"] .entry-text').textContent()).toBe('order');
+  await expect.poll(() => page.locator('#f0 [data-at="1:2:2"] .entry-text').textContent()).toBe('order');
   expect(problems).toEqual([]);
 });
 
@@ -110,7 +110,7 @@ test('Open takes the names to the Sandbox, which keeps them after a reload', asy
   for (let i = 0; i < 2; i++) {
     const sandbox = await ready(page);
     await expect.poll(() => sandbox.locator('.server .name').allTextContents()).toEqual(PEOPLE.names);
-    expect((await wordsOf(sandbox)).match(/.{0,30}\bS\d.{0,30}/g)).toBeNull();
+    await expect.poll(async () => (await wordsOf(sandbox)).match(/.{0,30}\bS\d.{0,30}/g)).toBeNull();
     await page.reload();
   }
 });
@@ -139,8 +139,10 @@ test.each([
   );
   expect(collisions).toEqual([]);
   const overflows = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
-  expect(await first.locator('.who-button').evaluateAll(overflows)).toBe(0);
-  expect(new Set(await first.locator('.server .name').allTextContents()).size).toBe(names.length);
+  await expect.poll(() => first.locator('.who-button').evaluateAll(overflows)).toBe(0);
+  await expect
+    .poll(async () => new Set(await first.locator('.server .name').allTextContents()).size)
+    .toBe(names.length);
 });
 
 test('the text form names servers, also from S0, and a new text brings its own names', async () => {

@@ -50,7 +50,7 @@ test('a link shows a moment and a mention highlights, without changing the addre
   await page.click('#near');
   await expect.poll(() => step(first)).toBe(start);
   await expect.poll(() => servers(first)).not.toContain('3');
-  expect(await page.evaluate(() => [location.hash, scrollY])).toEqual(['', 0]);
+  await expect.poll(() => page.evaluate(() => [location.hash, scrollY])).toEqual(['', 0]);
   expect(problems).toEqual([]);
 });
 
@@ -58,7 +58,7 @@ test('a link loads a distant figure and scrolls to it; a footnote is left alone'
   const { page, problems } = await openArticle();
   await page.click('#far');
   await page.waitForFunction((it) => document.querySelector<RaftPlayground>(it)?.cluster?.frame().header.step, SECOND);
-  expect(await page.evaluate(() => [location.hash, scrollY > 0])).toEqual(['', true]);
+  await expect.poll(() => page.evaluate(() => [location.hash, scrollY > 0])).toEqual(['', true]);
   await page.click('#footnote');
   expect(new URL(page.url()).hash).toBe('#fn:1');
   expect(problems).toEqual([]);
@@ -105,7 +105,7 @@ test('each target marks or reveals something', async () => {
     'chart:elections': '[data-chart="elections"]',
   };
   for (const [target, selector] of Object.entries(marks)) {
-    expect(await figure.locator(selector).count(), target).toBe(0);
+    await expect.poll(() => figure.locator(selector).count(), { message: target }).toBe(0);
     await highlight(figure, target);
     await figure.locator(selector).first().waitFor({ state: 'attached' });
     await highlight(figure, null);
@@ -128,13 +128,14 @@ test.each([390, 720])('at %i px every view fits its box and has no controls', as
           .map((box) => box.getAttribute('data-view') ?? box.className),
       );
   await expect.poll(overflowing).toEqual([]);
-  expect(await figure.locator('.view :is(button.small, input, select, summary):visible').count()).toBe(0);
-  expect(await figure.locator('.view :is(.selected, .chosen)').count()).toBe(0);
+  await expect.poll(() => figure.locator('.view :is(button.small, input, select, summary):visible').count()).toBe(0);
+  await expect.poll(() => figure.locator('.view :is(.selected, .chosen)').count()).toBe(0);
 });
 
 test('the history says when a read was stale, and logs without a ring name the roles', async () => {
   const { page, first } = await openArticle();
-  expect(await first.locator('.log-note').count()).toBe(0);
+  await first.locator('[part~="node"]').first().waitFor();
+  await expect.poll(() => first.locator('.log-note').count()).toBe(0);
   await first.evaluate((node) => node.setAttribute('show', 'logs'));
   await first
     .locator('.log-note', { hasText: /term \d/ })
@@ -144,5 +145,5 @@ test('the history says when a read was stale, and logs without a ring name the r
   await figure.locator('.judged', { hasText: 'No read has returned a stale value' }).waitFor();
   await figure.evaluate((node: RaftPlayground) => node.seek(node.cluster?.frame().header.headStep ?? 0));
   await figure.locator('.judged', { hasText: 'Not linearizable' }).waitFor();
-  expect(await figure.locator('.op.unplaced').count()).toBeGreaterThan(0);
+  await expect.poll(() => figure.locator('.op.unplaced').count()).toBeGreaterThan(0);
 });

@@ -52,12 +52,14 @@ test('a built-in figure plays with no wasm, and goes live at its step', {
   await figure.locator('[data-do="play"]').click();
   await expect.poll(() => figure.locator('[part="caption"]').count()).toBe(1);
   await goTo(figure, 3);
-  expect([await hasWasm(), await isLive(figure)]).toEqual([false, false]);
+  await expect.poll(async () => [await hasWasm(), await isLive(figure)]).toEqual([false, false]);
 
   const { step, timeMs } = await figure.evaluate((it: Figure) => it.moments[2] as Figure['moments'][number]);
-  expect(await figure.evaluate((it: Figure) => it.live())).toBe(true);
-  expect(await figure.evaluate((it: Figure) => ({ ...it.cluster?.frame().header }))).toMatchObject({ step, timeMs });
-  expect([await events(), problems]).toEqual([['ready'], []]);
+  await expect(figure.evaluate((it: Figure) => it.live())).resolves.toBe(true);
+  await expect
+    .poll(() => figure.evaluate((it: Figure) => ({ ...it.cluster?.frame().header })))
+    .toMatchObject({ step, timeMs });
+  await expect.poll(async () => [await events(), problems]).toEqual([['ready'], []]);
 });
 
 const downloadOf = async (page: Page) =>
@@ -85,10 +87,10 @@ test.for([
   async ([name, lang, limit]) => {
     const scenario = name === 'the largest built-in' ? largestBuiltIn() : name;
     const { page, figure, hasWasm, problems } = await open(`scenario="${scenario}" recorded lang="${lang}" ${SHOW}`);
-    expect(await downloadOf(page), scenario).toBeLessThanOrEqual(limit);
+    await expect.poll(() => downloadOf(page), { message: scenario }).toBeLessThanOrEqual(limit);
     await figure.locator('[data-do="play"]').click();
     await expect.poll(() => figure.locator('[part="caption"]').count()).toBe(1);
-    expect([await hasWasm(), problems]).toEqual([false, []]);
+    await expect.poll(async () => [await hasWasm(), problems]).toEqual([false, []]);
   },
 );
 
@@ -106,14 +108,16 @@ test.for([
       await drawn(page);
     }
     if (scenario === 'figure-8') await figure.locator('.drawing').waitFor();
-    expect(await downloadOf(page)).toBeLessThanOrEqual(limit);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(limit);
   },
 );
 
 test('a fence that only names a built-in scenario plays its recording', async () => {
   const text = '# A comment.\nscenario first-election\nrecorded\n';
-  expect(await (await open(`source="${text}" ${SHOW}`)).hasWasm()).toBe(false);
-  expect(await (await open(`source="${text}seed 7" ${SHOW}`)).hasWasm()).toBe(true);
+  const same = await open(`source="${text}" ${SHOW}`);
+  await expect.poll(same.hasWasm).toBe(false);
+  const changed = await open(`source="${text}seed 7" ${SHOW}`);
+  await expect.poll(changed.hasWasm).toBe(true);
 });
 
 test('a figure in Chinese downloads the words for an error when it has one', async () => {
@@ -132,6 +136,7 @@ test.for([
   const looks = [];
   for (const recorded of ['recorded', '']) {
     const { figure, hasWasm, events } = await open(`${attributes} ${recorded}`);
+    await figure.locator('[part="node"]').first().waitFor({ state: 'attached' });
     await expect.poll(() => figure.locator('.run:not([hidden]):not(:has([part="node"]))').count()).toBe(0);
     const pictures = [];
     for (let moment = 1; moment <= (await captions(figure)).length; moment++) {
@@ -139,7 +144,7 @@ test.for([
       pictures.push(await figure.evaluate((it: Figure) => it.poster()));
     }
     looks.push({ pictures, events: await events() });
-    expect(await hasWasm()).toBe(!recorded);
+    await expect.poll(hasWasm).toBe(!recorded);
   }
   expect(looks[0]?.pictures).toEqual(looks[1]?.pictures);
   expect(looks[0]?.events).toEqual(looks[1]?.events);
@@ -162,10 +167,12 @@ test("an author's recording plays from a data URL, a file or a gzipped file, wit
   const url = await toDataUrl(text);
   for (const attributes of [`recorded="${url}" source="${TEXT}"`, 'recorded="run.json"', 'recorded="run.json.gz"']) {
     const { figure, hasWasm } = await open(`${attributes} ${SHOW}`, serve);
-    expect([await captions(figure), await hasWasm()]).toEqual([['S1 leads.', 'S1 is down.'], false]);
+    await expect
+      .poll(async () => [await captions(figure), await hasWasm()])
+      .toEqual([['S1 leads.', 'S1 is down.'], false]);
     await goTo(figure, 2);
     await figure.evaluate((it: Figure) => it.live());
-    expect(await figure.evaluate((it: Figure) => it.cluster?.inspect(1).status)).toBe('crashed');
+    await expect.poll(() => figure.evaluate((it: Figure) => it.cluster?.inspect(1).status)).toBe('crashed');
   }
 });
 
@@ -173,7 +180,7 @@ test("an author's comparison has both runs in one file", async () => {
   const url = await toDataUrl(await recordFigure({ scenario: 'election-restriction', compare: '' }));
   const { figure, hasWasm } = await open(`scenario="election-restriction" compare recorded="${url}" ${SHOW}`);
   await expect.poll(() => figure.locator('[data-slot="compare"] [part="node"]').count()).toBeGreaterThan(0);
-  expect(await hasWasm()).toBe(false);
+  await expect.poll(hasWasm).toBe(false);
 });
 
 test('a missing, damaged or outdated recording falls back to the engine', async () => {
@@ -182,18 +189,18 @@ test('a missing, damaged or outdated recording falls back to the engine', async 
   const urls = ['gone.json', (await toDataUrl(text)).slice(0, 200), ...(await Promise.all(others.map(toDataUrl)))];
   for (const url of urls) {
     const { figure, events } = await open(`recorded="${url}" source="${TEXT}" ${SHOW}`);
-    expect([await isLive(figure), await events()]).toEqual([true, ['ready']]);
-    expect(await captions(figure)).toEqual(['S1 leads.', 'S1 is down.']);
+    await expect.poll(async () => [await isLive(figure), await events()]).toEqual([true, ['ready']]);
+    await expect.poll(() => captions(figure)).toEqual(['S1 leads.', 'S1 is down.']);
   }
   const { events } = await open(`recorded="${urls[1]}" ${SHOW}`);
-  expect(await events()).toEqual(['error invalidRecordedRun']);
+  await expect.poll(events).toEqual(['error invalidRecordedRun']);
 });
 
 test.for(['show="ring metrics"', `${SHOW} seed="7"`, `${SHOW} end="60s"`, 'controls'])(
   'with %s the engine plays',
   async (attributes) => {
     const { figure, events } = await open(`scenario="first-election" recorded ${attributes}`);
-    expect([await isLive(figure), await events()]).toEqual([true, ['ready']]);
+    await expect.poll(async () => [await isLive(figure), await events()]).toEqual([true, ['ready']]);
   },
 );
 
@@ -207,13 +214,14 @@ test.for<[string, (it: Figure) => unknown, string]>([
   await figure.evaluate(ask);
   await expect.poll(() => isLive(figure)).toBe(true);
   await expect.poll(() => figure.locator(shown).first().isVisible()).toBe(true);
-  expect(await events()).toEqual(['ready']);
+  await expect.poll(events).toEqual(['ready']);
 });
 
 test('if the engine cannot be loaded, the recorded run stays', async () => {
   const { figure, events } = await open(`scenario="first-election" recorded ${SHOW}`, (page) =>
     page.route('**/*.wasm', (route) => route.fulfill({ status: 404 })),
   );
-  expect(await figure.evaluate((it: Figure) => it.live())).toBe(false);
-  expect([await goTo(figure, 2), await events()]).toEqual([true, ['ready', 'error loadFailed']]);
+  await expect(figure.evaluate((it: Figure) => it.live())).resolves.toBe(false);
+  await expect(goTo(figure, 2)).resolves.toBe(true);
+  await expect.poll(events).toEqual(['ready', 'error loadFailed']);
 });

@@ -60,17 +60,17 @@ test('a dropped recorded run shows its servers, logs, events, causes and diagram
   await server(element, 1).focus();
   await page.keyboard.press('1');
   await expect.poll(() => element.locator('.inspector [data-kept="memory"]').textContent()).toContain(`x = ${MARKUP}`);
-  expect(await element.locator('[data-act]:visible').count()).toBe(0);
+  await expect.poll(() => element.locator('[data-act]:visible').count()).toBe(0);
   await element.locator('.inspector [data-do="askWhy"]').click();
   const causes = () => element.locator('.cause .what').allTextContents();
   await expect.poll(async () => (await causes()).at(-1)).toBe('S1 wins the election: it leads term 1');
-  expect(await causes()).toContainEqual(expect.stringMatching(/^S[23] receives RequestVote S1/));
-  expect(await element.locator('.rows.events .what').allTextContents()).toContain('S3 is down');
+  await expect.poll(causes).toContainEqual(expect.stringMatching(/^S[23] receives RequestVote S1/));
+  await expect.poll(() => element.locator('.rows.events .what').allTextContents()).toContain('S3 is down');
 
   await openPanel(element, 'diagram');
   await element.locator('.diagram-stage').press('ArrowLeft');
   await expect.poll(() => element.locator('.chosen-event b').textContent()).toMatch(/S3/);
-  expect(await element.locator('img').count()).toBe(0);
+  await expect.poll(() => element.locator('img').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -89,9 +89,9 @@ test.each([
   await drop(element, text.slice(0, -100));
   await expect.poll(() => notice(element)).toContain(cutShort);
   const later = text.replace('"version":1', '"version":9');
-  expect(await element.evaluate((node: Element, text) => node.load(text), later)).toBe(false);
+  await expect(element.evaluate((node: Element, text) => node.load(text), later)).resolves.toBe(false);
   await expect.poll(() => notice(element)).toContain(version);
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
 });
 
 test('one that was loaded is there again after a reload', async () => {
@@ -127,7 +127,7 @@ test('a figure plays the example of the manual from `src` to its end, and then o
   const element = page.locator('raft-playground');
   await expect.poll(() => label(element, 1)).toMatch(/leader, term 1/i);
   await expect.poll(() => element.evaluate((node: Element) => [node.playing, node.cluster])).toEqual([false, null]);
-  expect(await element.evaluate((node: Element, text) => node.load(JSON.parse(text)), text)).toBe(true);
+  await expect(element.evaluate((node: Element, text) => node.load(JSON.parse(text)), text)).resolves.toBe(true);
   await server(element, 3).waitFor();
   expect(problems).toEqual([]);
 });

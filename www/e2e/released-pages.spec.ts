@@ -62,7 +62,7 @@ describe('172bb09', () => {
     const [markup, script] = [1, 2].map((number) => example('172bb09', 'docs/element.md', number));
     const { page, problems } = await publish(`${markup}<script type="module">${script}</script>`);
     const element = await ready(page);
-    expect(await position(element)).toMatchObject({ branch: 0, headStep: 1, statuses: [1, 0, 0, 0, 0] });
+    await expect.poll(() => position(element)).toMatchObject({ branch: 0, headStep: 1, statuses: [1, 0, 0, 0, 0] });
     const found = await element.evaluate((node: Playground) => {
       const before = [node.cluster?.branches().length, node.cluster?.actions(0).length];
       node.goTo(2);
@@ -70,7 +70,7 @@ describe('172bb09', () => {
     });
     expect(found.before).toEqual([1, 1]);
     expect(found.status).not.toBe('crashed');
-    expect(await position(element)).toMatchObject({ branch: 1, step: found.moment });
+    await expect.poll(() => position(element)).toMatchObject({ branch: 1, step: found.moment });
     expect(problems).toEqual([]);
   });
 
@@ -83,7 +83,7 @@ describe('172bb09', () => {
   ])('%s stops at its violation, and then plays on', QUICK, async (_, markup) => {
     const { page, problems } = await publish(markup);
     const element = await ready(page);
-    expect((await position(element)).headStep).toBe(0);
+    await expect.poll(async () => (await position(element)).headStep).toBe(0);
     const { step } = await playOn(element);
     const violation = await element.evaluate(({ cluster }: Playground) =>
       cluster?.violations().find(({ invariant }) => invariant === cluster.experiment.breaks),
@@ -107,8 +107,8 @@ describe('172bb09', () => {
       node.play();
     });
     await expect.poll(async () => (await position(element)).roles).toContain(3);
-    expect(await element.evaluate((node: Playground) => node.playing)).toBe(true);
-    expect(await element.locator('[part="caption"]').textContent()).toBe('Watch the election.');
+    await expect.poll(() => element.evaluate((node: Playground) => node.playing)).toBe(true);
+    await expect.poll(() => element.locator('[part="caption"]').textContent()).toBe('Watch the election.');
     expect(problems).toEqual([]);
   });
 
@@ -120,15 +120,15 @@ describe('172bb09', () => {
       const element = await ready(page);
       const steps = await element.evaluate((node: Playground) => node.moments.map(({ step }) => step));
       await element.evaluate((node: Playground) => node.seek(7));
-      expect(await position(element)).toMatchObject({ step: 7, headStep: 7 });
+      await expect.poll(() => position(element)).toMatchObject({ step: 7, headStep: 7 });
       await element.evaluate(async (node: Playground) => {
         node.setAttribute('speed', '1');
         node.playTo(2);
         while (node.playing) await new Promise(requestAnimationFrame);
       });
-      expect((await position(element)).step).toBe(steps[1]);
+      await expect.poll(async () => (await position(element)).step).toBe(steps[1]);
       await element.locator('input.seek').fill('100');
-      expect((await position(element)).step).toBe(steps.at(-1));
+      await expect.poll(async () => (await position(element)).step).toBe(steps.at(-1));
 
       const end = await playOn(element);
       const next = await element.evaluate(async (node: Playground) => {
@@ -139,7 +139,7 @@ describe('172bb09', () => {
       });
       expect(next).toBeGreaterThanOrEqual(end.timeMs);
       await element.locator('input.seek').fill('100');
-      expect((await position(element)).timeMs).toBeGreaterThanOrEqual(end.timeMs - 0.01);
+      await expect.poll(async () => (await position(element)).timeMs).toBeGreaterThanOrEqual(end.timeMs - 0.01);
       expect(problems).toEqual([]);
     },
   );
@@ -169,13 +169,13 @@ describe('4b4f5f8', () => {
     const element = await ready(page);
     const { step, headStep } = await position(element);
     expect([step, headStep > 100]).toEqual([0, true]);
-    expect((await playOn(element)).step).toBe(headStep);
+    await expect(playOn(element)).resolves.toMatchObject({ step: headStep });
     await element.evaluate((node: Playground) => {
       node.play();
       node.pause();
       node.cluster?.crash(1);
     });
-    expect(await position(element)).toMatchObject({ branch: 1, step: 1 });
+    await expect.poll(() => position(element)).toMatchObject({ branch: 1, step: 1 });
     expect(problems).toEqual([]);
   });
 
@@ -190,7 +190,8 @@ describe('4b4f5f8', () => {
       ['S1 -', 'S1 1', expect.stringMatching(/^S[23] /)],
       ['S1 -', 'S1 -', 'S3 2'],
     ];
-    for (const [index, story] of stories.entries()) expect(await storyOf(await nth(page, index))).toEqual(story);
+    for (const [index, story] of stories.entries())
+      await expect(nth(page, index).then(storyOf)).resolves.toEqual(story);
     await expect.poll(async () => (await nth(page, 5)).locator('.log-view').count()).toBe(2);
 
     const crash = await nth(page, 0);
@@ -206,13 +207,14 @@ describe('4b4f5f8', () => {
     const element = await ready(page);
     const { headStep } = await position(element);
     expect(headStep).toBeGreaterThan(0);
-    expect((await playOn(element)).step).toBe(headStep);
+    await expect(playOn(element)).resolves.toMatchObject({ step: headStep });
   });
 
   test('a script crashes a server of a free cluster, and gets its console API', QUICK, async () => {
     const debug = `<script type="module">${example('4b4f5f8', 'docs/devtools.md', 5)}</script>`;
     const { page, problems } = await publish(example('4b4f5f8', 'docs/element.md', 1) + debug);
-    expect(await position(await ready(page))).toMatchObject({ branch: 0, statuses: [1, 0, 0] });
+    const element = await ready(page);
+    await expect.poll(() => position(element)).toMatchObject({ branch: 0, statuses: [1, 0, 0] });
     await page.waitForFunction('globalThis.raft?.cluster === document.querySelector("raft-playground").cluster');
     expect(problems).toEqual([]);
   });
@@ -228,7 +230,7 @@ describe('4b4f5f8', () => {
     const [won, causes] = (await run(
       `${example('4b4f5f8', 'docs/devtools.md', 2)} return [won.step, raft.why(won).length];`,
     )) as number[];
-    expect((await position(element)).step).toBe(won);
+    await expect.poll(async () => (await position(element)).step).toBe(won);
     expect(causes).toBeGreaterThan(2);
     expect(problems).toEqual([]);
   });

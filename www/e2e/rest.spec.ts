@@ -19,8 +19,8 @@ async function open(options: Record<string, string>) {
 
 test('a figure rests on a moment, which is its poster, and plays from its start', async () => {
   const { figure, caption } = await open({ rest: '', start: '1' });
-  expect(await caption.textContent()).toBe('S2 leads.');
-  expect(await figure.evaluate((node: RaftPlayground) => node.poster())).toContain('S2 leads.');
+  await expect.poll(() => caption.textContent()).toBe('S2 leads.');
+  await expect.poll(() => figure.evaluate((node: RaftPlayground) => node.poster())).toContain('S2 leads.');
   const afterPlay = (moment: number | null) =>
     figure.evaluate(async (node: RaftPlayground, moment) => {
       if (moment) await node.goTo(moment);
@@ -28,18 +28,19 @@ test('a figure rests on a moment, which is its poster, and plays from its start'
       node.pause();
     }, moment);
   await afterPlay(null);
-  expect(await caption.textContent()).toBe('S1 leads.');
+  await expect.poll(() => caption.textContent()).toBe('S1 leads.');
   await afterPlay(2);
-  expect(await caption.textContent()).toBe('S2 leads.');
+  await expect.poll(() => caption.textContent()).toBe('S2 leads.');
 });
 
 test('a caption whose picture has changed is marked while paused, and hidden while playing', async () => {
   const { figure, caption } = await open({ start: '1' });
   const earlier = figure.getByText('Earlier:');
-  expect(await earlier.count()).toBe(0);
+  await expect.poll(() => caption.textContent()).toBe('S1 leads.');
+  await expect.poll(() => earlier.count()).toBe(0);
   await figure.evaluate((node: RaftPlayground) => node.goTo(`${(node.moments[0]?.timeMs ?? 0) + 100}ms`));
   await earlier.waitFor();
-  expect(await caption.textContent()).toBe('S1 leads.');
+  await expect.poll(() => caption.textContent()).toBe('S1 leads.');
   const whilePlaying = await figure.evaluate((node: RaftPlayground) => {
     node.play();
     return node.shadowRoot?.querySelector('[part="caption"]')?.textContent;

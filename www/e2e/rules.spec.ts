@@ -53,10 +53,12 @@ test('every switch names its rule, what that protects and where it is written; t
   await open('#scenario=figure-8');
   const all = await rules();
   const switches = element.locator('.panel.rules').getByRole('switch');
-  expect(await switches.count()).toBe(all.length);
-  expect(await switches.first().getAttribute('data-rule')).toBe('commitCurrentTermOnly');
+  await expect.poll(() => switches.count()).toBe(all.length);
+  await expect.poll(() => switches.first().getAttribute('data-rule')).toBe('commitCurrentTermOnly');
   const group = (name: string) => element.locator(`.rule-group:has([data-rule="${name}"]) h3`).textContent();
-  expect([await group('majority'), await group('preVote')]).toEqual(['Safety rules', 'Other rules']);
+  await expect
+    .poll(async () => [await group('majority'), await group('preVote')])
+    .toEqual(['Safety rules', 'Other rules']);
   const said = await switches.evaluateAll((nodes) =>
     nodes.map((node) => [
       (node as HTMLInputElement).dataset.rule,
@@ -79,29 +81,29 @@ test('a switch changes the run, which is modified Raft from then on: on the page
   tags: 'quick',
 }, async () => {
   await open('#servers=3&seed=3');
-  expect(await mark().count()).toBe(0);
+  await expect.poll(() => mark().count()).toBe(0);
   await rule('majority').click();
-  expect(await rulesOff()).toEqual(['majority']);
-  expect(await mark().textContent()).toContain('Modified Raft: majority off');
-  expect(await mark().getAttribute('title')).toContain('Require a majority');
+  await expect.poll(rulesOff).toEqual(['majority']);
+  await expect.poll(() => mark().textContent()).toContain('Modified Raft: majority off');
+  await expect.poll(() => mark().getAttribute('title')).toContain('Require a majority');
 
   await element.evaluate((node: Element) => {
     node.cluster?.advance(5_000);
     node.refresh();
   });
-  expect((await position(element)).violations).toBeGreaterThan(0);
-  expect(await mark().isVisible()).toBe(true);
-  expect(await link()).toContain('&modified-raft');
+  await expect.poll(async () => (await position(element)).violations).toBeGreaterThan(0);
+  await expect.poll(() => mark().isVisible()).toBe(true);
+  await expect(link()).resolves.toContain('&modified-raft');
   const { name, bytes } = await saved(element.locator('.share-sheet [data-export="mermaid"]'));
   expect(name).toContain('.modified-raft.');
   expect(bytes.toString()).toContain('modified Raft: without majority');
 
   await openPanel(element, 'rules');
   await rule('majority').click();
-  expect(await rulesOff()).toEqual([]);
+  await expect.poll(rulesOff).toEqual([]);
   // What happened without the rule is still there.
-  expect(await mark().isVisible()).toBe(true);
-  expect(await link()).toContain('&modified-raft');
+  await expect.poll(() => mark().isVisible()).toBe(true);
+  await expect(link()).resolves.toContain('&modified-raft');
   expect(problems).toEqual([]);
 });
 
@@ -112,15 +114,15 @@ test('with the keyboard rules are switched off and on again, and Undo turns a sw
   await page.keyboard.press('Space');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
-  expect(await rulesOff()).toEqual([first, second]);
-  expect(await mark().textContent()).toContain(`${first}, ${second} off`);
+  await expect.poll(rulesOff).toEqual([first, second]);
+  await expect.poll(() => mark().textContent()).toContain(`${first}, ${second} off`);
   await page.keyboard.press('Space');
-  expect(await rulesOff()).toEqual([first]);
+  await expect.poll(rulesOff).toEqual([first]);
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
-  expect(await rulesOff()).toEqual([]);
-  expect(await rule(first).isChecked()).toBe(true);
-  expect(await mark().count()).toBe(0);
+  await expect.poll(rulesOff).toEqual([]);
+  await expect.poll(() => rule(first).isChecked()).toBe(true);
+  await expect.poll(() => mark().count()).toBe(0);
   expect(problems).toEqual([]);
 });

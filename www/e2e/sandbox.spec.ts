@@ -44,17 +44,17 @@ async function actOn(server: number, action: string): Promise<void> {
 
 test('a server is added as a learner, is promoted, and votes', { tags: 'quick' }, async () => {
   await openPlaying();
-  expect(await element.locator('[data-who]').count()).toBe(3);
+  await expect.poll(() => element.locator('[data-who]').count()).toBe(3);
   await click('[data-do="addServer"]');
   await expect.poll(() => logOf(4)).toEqual(['no-op', '+ learner S4', '+ voter S4']);
   await expect.poll(() => element.locator('[part="title"]').textContent()).toBe('4 servers');
   await expect.poll(() => element.locator('.joining').count()).toBe(0);
-  expect(await element.locator('.notice').textContent()).toBe('');
+  await expect.poll(() => element.locator('.notice').textContent()).toBe('');
   // Three of four voters are a majority, so the next leader needs the vote of S4 or is S4.
   const [first = 0] = await leaders();
   await actOn(first, 'crash');
   await expect.poll(leaders).toHaveLength(1);
-  expect((await servers())[3]?.votedFor).toBe((await leaders())[0]);
+  await expect.poll(async () => (await servers())[3]?.votedFor).toBe((await leaders())[0]);
   expect(problems).toEqual([]);
 });
 
@@ -62,13 +62,9 @@ test('the request form has visible labels and leaves the stage uncovered', async
   await open('#servers=5&seed=1&preset=paper');
   await click('[data-sheet="request"]');
   await element.locator('[name="operation"]').selectOption('get');
-  expect(await element.locator('.write label > span:not(.visually-hidden)').allTextContents()).toEqual([
-    'Client',
-    'Operation',
-    'Kind of read',
-    'Key',
-    'Send to',
-  ]);
+  await expect
+    .poll(() => element.locator('.write label > span:not(.visually-hidden)').allTextContents())
+    .toEqual(['Client', 'Operation', 'Kind of read', 'Key', 'Send to']);
   const [form, stage] = await Promise.all(
     ['.tool-sheet', '[data-slot="stage"]'].map((part) => element.locator(part).boundingBox()),
   );
@@ -91,7 +87,7 @@ test('the address chooses the layout, whichever the restored session had', async
     await page.goto(new URL('learn/glossary.html', home).href);
     await page.goto(`${home}#${name}`);
     element = await ready(page);
-    expect(await element.evaluate((node: RaftPlayground) => node.cluster?.history().length)).toBe(index + 1);
+    await expect.poll(() => element.evaluate((node: RaftPlayground) => node.cluster?.history().length)).toBe(index + 1);
     await expect.poll(layout).toBe(name);
     expect(new URL(page.url()).hash).toBe(`#${name}`);
   }
@@ -103,7 +99,7 @@ test('a joint change goes from three voters to five', { tags: 'quick' }, async (
   for (const id of [4, 5]) await element.locator(`[name="voter"][value="${id}"]`).check();
   await click('[data-do="changeVoters"]');
   await expect.poll(async () => (await logOf(5)).slice(-2)).toEqual(['C_old,new +S4 +S5', 'C_new S1 S2 S3 S4 S5']);
-  expect(await voters()).toEqual([1, 2, 3, 4, 5]);
+  await expect.poll(voters).toEqual([1, 2, 3, 4, 5]);
   expect(problems).toEqual([]);
 });
 
@@ -134,8 +130,8 @@ test('with Paper Raft a leader that is cut off stays leader; with Production it 
   await expect.poll(leaders).toHaveLength(2);
   await click('[data-preset="production"]');
   await expect.poll(leaders).not.toContain(first);
-  expect(await element.locator('[data-preset="production"]').getAttribute('aria-pressed')).toBe('true');
-  expect(await element.locator('.modified').count()).toBe(0);
+  await expect.poll(() => element.locator('[data-preset="production"]').getAttribute('aria-pressed')).toBe('true');
+  await expect.poll(() => element.locator('.modified').count()).toBe(0);
 });
 
 test('auto traffic writes and reads, and the sliders change the network and the timeouts', async () => {
@@ -156,7 +152,7 @@ test('auto traffic writes and reads, and the sliders change the network and the 
   const options = () => element.evaluate((node: RaftPlayground) => node.cluster?.experiment.cluster);
   await expect.poll(options).toMatchObject({ options: { electionTimeoutMs: [400, 800] }, rules: { preVote: false } });
   await click('[data-do="come-back"]');
-  expect(await answered()).toContain('put');
+  await expect.poll(answered).toContain('put');
   expect(problems).toEqual([]);
 });
 
@@ -176,7 +172,7 @@ test('five logs are entered, analyzed, and their history is opened', { tags: 'qu
   await expect.poll(result).toContain('Impossible by Log Matching');
   await analyze('S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3');
   await expect.poll(result).toContain('S5 can win, with 4 votes');
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
   await click('[data-do="openHistory"]');
   const terms = () =>
     Promise.all(
@@ -237,9 +233,9 @@ for (const [viewport, sizes] of [
         cluster?.runUntil({ type: 'violation' }, { maxSteps: 1_000 });
       });
       await element.locator('.violation-card').waitFor();
-      expect(await element.locator('.ring-view').boundingBox()).toEqual(stage);
-      expect(await clipped(), `${count} servers`).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
+      await expect.poll(() => element.locator('.ring-view').boundingBox()).toEqual(stage);
+      await expect.poll(clipped, { message: `${count} servers` }).toEqual([]);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
     }
   });
 
@@ -264,6 +260,6 @@ test('the address follows the run, the rule and the layout, and Back returns', {
   await expect.poll(shown).toEqual(['stale-read', true, 'sandbox']);
   await page.evaluate(() => location.assign('#nonsense'));
   await page.locator('#unknown').waitFor();
-  expect(await shown()).toEqual(['stale-read', true, 'sandbox']);
+  await expect.poll(shown).toEqual(['stale-read', true, 'sandbox']);
   expect(problems).toEqual([]);
 });

@@ -78,18 +78,18 @@ test('a reload changes nothing: run, branches, names, moment, selection, tab, sp
   const before = { ...(await position(element)), speed: await speed() };
   await reload();
   await expect.poll(() => element.locator('.notice').textContent()).toContain('was restored');
-  expect({ ...(await position(element)), speed: await speed() }).toEqual(before);
-  expect(await element.locator('[data-panel="breakpoints"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(async () => ({ ...(await position(element)), speed: await speed() })).toEqual(before);
+  await expect.poll(() => element.locator('[data-panel="breakpoints"]').getAttribute('aria-selected')).toBe('true');
   await element.locator('.breakpoint').waitFor();
-  expect(await element.locator('.breakpoint [type="checkbox"]').isChecked()).toBe(false);
+  await expect.poll(() => element.locator('.breakpoint [type="checkbox"]').isChecked()).toBe(false);
   await openPanel(element, 'branches');
   await expect.poll(() => element.locator('.panel.branches').textContent()).toContain('two crashes');
-  expect(await element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(3);
+  await expect.poll(() => element.evaluate((node: Element) => node.cluster?.branches().length)).toBe(3);
   await openPanel(element, 'inspect');
   await expect.poll(() => element.locator('.inspector h3').first().textContent()).toContain('Server 3');
   // The future of the run is kept as well.
   await element.evaluate((node: Element) => node.cluster?.switchBranch(1));
-  expect((await position(element)).headStep).toBeGreaterThan(30);
+  await expect.poll(async () => (await position(element)).headStep).toBeGreaterThan(30);
   expect(problems).toEqual([]);
 });
 
@@ -103,7 +103,7 @@ test('tabs keep what is theirs, also when one is a copy of another', async () =>
   await copy.emulateMedia(STILL);
   let other = await ready(copy);
   await keeps(copy);
-  expect((await position(other)).step).toBe((await position(element)).step);
+  await expect.poll(async () => (await position(other)).step).toBe((await position(element)).step);
   await advance(other, 700);
   await advance(element, 100);
   const [mine, theirs] = [await position(element), await position(other)];
@@ -112,8 +112,8 @@ test('tabs keep what is theirs, also when one is a copy of another', async () =>
   await reload();
   await copy.reload();
   other = await ready(copy);
-  expect(await position(element)).toEqual(mine);
-  expect(await position(other)).toEqual(theirs);
+  await expect.poll(() => position(element)).toEqual(mine);
+  await expect.poll(() => position(other)).toEqual(theirs);
   expect(problems).toEqual([]);
 });
 
@@ -124,13 +124,13 @@ test('a link that is followed wins; what is done after that survives, too', asyn
   const linked = await position(element);
   await advance(element, 500);
   await follow(link);
-  expect(await position(element)).toEqual(linked);
+  await expect.poll(() => position(element)).toEqual(linked);
   await advance(element, 300);
   const later = await position(element);
   await reload();
-  expect(await position(element)).toEqual(later);
+  await expect.poll(() => position(element)).toEqual(later);
   await follow(link);
-  expect(await position(element)).toEqual(linked);
+  await expect.poll(() => position(element)).toEqual(linked);
   expect(problems).toEqual([]);
 });
 
@@ -138,7 +138,7 @@ test('another experiment in the address wins over what was kept', async () => {
   await open();
   await advance(element, 200);
   await follow('#servers=3&seed=1');
-  expect(await position(element)).toMatchObject({ step: 0, roles: [0, 0, 0] });
+  await expect.poll(() => position(element)).toMatchObject({ step: 0, roles: [0, 0, 0] });
 });
 
 test('the way back from a run of a file survives', async () => {
@@ -155,9 +155,9 @@ test('the way back from a run of a file survives', async () => {
   await expect.poll(async () => (await position(element)).roles.length).toBe(3);
   await advance(element, 50);
   await reload();
-  expect((await position(element)).roles).toHaveLength(3);
+  await expect.poll(async () => (await position(element)).roles).toHaveLength(3);
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(mine);
+  await expect.poll(() => position(element)).toEqual(mine);
   expect(problems).toEqual([]);
 });
 
@@ -166,9 +166,9 @@ test('starting over forgets a run in which nothing was done', async () => {
   await advance(element, 200);
   await element.locator('[data-do="reset"]').click();
   await expect.poll(async () => (await position(element)).step).toBe(0);
-  expect(await element.locator('.visit').isHidden()).toBe(true);
+  await expect.poll(() => element.locator('.visit').isHidden()).toBe(true);
   await reload();
-  expect(await position(element)).toMatchObject({ step: 0, headStep: 0 });
+  await expect.poll(() => position(element)).toMatchObject({ step: 0, headStep: 0 });
 });
 
 test('who starts over or chooses another experiment can go back to what they did', async () => {
@@ -183,12 +183,12 @@ test('who starts over or chooses another experiment can go back to what they did
   for (const [how, go] of Object.entries(leave)) {
     await go();
     await expect.poll(async () => (await position(element)).step, { message: how }).toBe(0);
-    expect(await element.locator('.visit').textContent(), how).toContain('This is a new run');
+    await expect.poll(() => element.locator('.visit').textContent(), { message: how }).toContain('This is a new run');
     await keeps(page);
     await reload();
     await element.locator('[data-do="come-back"]').click();
-    expect(await position(element), how).toEqual(mine);
-    expect(await element.locator('.visit').isHidden(), how).toBe(true);
+    await expect.poll(() => position(element), { message: how }).toEqual(mine);
+    await expect.poll(() => element.locator('.visit').isHidden(), { message: how }).toBe(true);
   }
   expect(problems).toEqual([]);
 });
@@ -203,10 +203,10 @@ test('who goes back from a run in which something was done can return to it', as
   await element.locator('.inspector [data-act="crash"]').click();
   const other = await position(element);
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(mine);
-  expect(await element.locator('.visit').textContent()).toContain('The other run is kept');
+  await expect.poll(() => position(element)).toEqual(mine);
+  await expect.poll(() => element.locator('.visit').textContent()).toContain('The other run is kept');
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toEqual(other);
+  await expect.poll(() => position(element)).toEqual(other);
   expect(problems).toEqual([]);
 });
 
@@ -241,12 +241,12 @@ test('a run survives that lies under servers of another design while the page is
   for (let times = 0; times < 2; times++) {
     await page.reload();
     await both();
-    expect(await element.isVisible()).toBe(false);
-    expect(await position(element)).toEqual(mine);
+    await expect.poll(() => element.isVisible()).toBe(false);
+    await expect.poll(() => position(element)).toEqual(mine);
   }
   await page.locator('#experiments').selectOption('scenario=split-brain');
   await element.waitFor();
-  expect(await position(element)).toEqual(mine);
+  await expect.poll(() => position(element)).toEqual(mine);
   expect(problems).toEqual([]);
 });
 
@@ -257,11 +257,11 @@ test('when a part of the page does not come, what was kept waits until it does',
   await page.route(/assets\/session-restore-/, (route) => route.abort());
   await page.reload();
   await element.locator('.fatal [data-do="fresh"]').waitFor();
-  expect(await text('.fatal')).toContain('a part of this page could not be loaded');
+  await expect.poll(() => text('.fatal')).toContain('a part of this page could not be loaded');
   await page.unroute(/assets\/session-restore-/);
   await Promise.all([page.waitForEvent('load'), element.locator('.fatal [data-do="fresh"]').click()]);
   await ready(page);
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
 });
 
 // Only Chromium can be told to do so while a page is open.
@@ -271,11 +271,11 @@ test.runIf(browserName === 'chromium')('where a browser drops its storage, the r
   const { origin } = new URL(site.url);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
-  expect(await stored(page)).toEqual([]);
+  await expect.poll(() => stored(page)).toEqual([]);
   await expect.poll(async () => (await stored(page)).length, { timeout: 10_000 }).toBe(1);
   const before = await position(element);
   await reload();
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
   expect(problems).toEqual([]);
 });
 
@@ -296,7 +296,7 @@ test('another language goes on with the same session', async () => {
   await advance(element, 200);
   const before = await position(element);
   await reload();
-  expect(await position(element)).toEqual(before);
+  await expect.poll(() => position(element)).toEqual(before);
   expect(problems).toEqual([]);
 });
 
@@ -330,7 +330,7 @@ test('a finished sweep survives with what was typed, its failures and what they 
   const before = await found();
   await reload();
   await element.locator('.found [data-do="open-found"]').waitFor();
-  expect(await found()).toEqual(before);
+  await expect.poll(found).toEqual(before);
   await element.locator('.found [data-do="open-found"]').click();
   await element.locator('[data-do="come-back"]').waitFor();
   expect(problems).toEqual([]);
@@ -348,10 +348,10 @@ test('a sweep and a search that were under way are cancelled where they were', a
   await element.locator('.search-facts').waitFor();
   await reload();
   await expect.poll(() => text('.panel.explorer .lab-verdict')).toMatch(/Cancelled after [\d,]+ states?/);
-  expect(await element.locator('.panel.explorer [name="timeouts"]').inputValue()).toBe('5');
+  await expect.poll(() => element.locator('.panel.explorer [name="timeouts"]').inputValue()).toBe('5');
   await show('chaos', '.panel.chaos .lab-verdict');
-  expect(await text('.panel.chaos .lab-verdict')).toMatch(/Cancelled after [1-9][\d,]* of 1,000,000 trials/);
-  expect(await element.locator('[data-do="start-chaos"]').getAttribute('aria-disabled')).toBe('false');
+  await expect.poll(() => text('.panel.chaos .lab-verdict')).toMatch(/Cancelled after [1-9][\d,]* of 1,000,000 trials/);
+  await expect.poll(() => element.locator('[data-do="start-chaos"]').getAttribute('aria-disabled')).toBe('false');
   expect(problems).toEqual([]);
 });
 
@@ -370,7 +370,7 @@ test('a counterexample survives, also a reload during which nobody looks at it',
   await reload();
   await reload();
   await show('explorer', '.panel.explorer .found');
-  expect(await found()).toBe(before);
+  await expect.poll(found).toBe(before);
   expect(problems).toEqual([]);
 });
 
@@ -387,8 +387,8 @@ test('pinned metrics, their window and what lies under the run survive', async (
   await element.locator('[data-do="as-table"][aria-pressed="true"]').waitFor();
   await element.locator('[data-do="as-plots"]').click();
   await element.locator('.plot .line.other').first().waitFor({ state: 'attached' });
-  expect(await text('.overlay-note')).toBe(note);
-  expect(await element.locator('[name="window"]').inputValue()).toBe('50');
+  await expect.poll(() => text('.overlay-note')).toBe(note);
+  await expect.poll(() => element.locator('[name="window"]').inputValue()).toBe('50');
   expect(problems).toEqual([]);
 });
 
@@ -407,7 +407,7 @@ test('two branches that were side by side are so again; another run knows nothin
   const compared = await text('.comparison');
   await reload();
   await element.locator('.compared').waitFor();
-  expect(await text('.comparison')).toBe(compared);
+  await expect.poll(() => text('.comparison')).toBe(compared);
   await openPanel(element, 'inspect');
   await reload();
   await element.locator('[data-do="reset"]').click();
@@ -419,7 +419,7 @@ test('two branches that were side by side are so again; another run knows nothin
     node.refresh();
   });
   await show('branches', '[name="compare"]');
-  expect(await element.locator('.compared').count()).toBe(0);
+  await expect.poll(() => element.locator('.compared').count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -441,7 +441,7 @@ test('the judges say again what they said, and the reader looks at the same stre
   await reload();
   await expect.poll(() => element.locator('.rung').count()).toBe(6);
   await drawn(page);
-  expect(await seen()).toEqual(before);
+  await expect.poll(seen).toEqual(before);
   expect(problems).toEqual([]);
 });
 
@@ -466,8 +466,8 @@ test('the space-time diagram shows the same part of the run', async () => {
   expect(before).not.toBe(following);
   await reload();
   await expect.poll(painted).toBe(before);
-  expect(await element.locator('[name="follow"]').isChecked()).toBe(false);
-  expect(await element.locator('.diagram-detail').textContent()).toBe(told);
+  await expect.poll(() => element.locator('[name="follow"]').isChecked()).toBe(false);
+  await expect.poll(() => element.locator('.diagram-detail').textContent()).toBe(told);
   expect(problems).toEqual([]);
 });
 
@@ -484,7 +484,7 @@ test('a run that is too long to be kept says so once, and all else survives', as
   const since = await page.evaluate(() => Date.now());
   await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(async () => (await stored(page)).some(({ at }) => at >= since)).toBe(true);
-  expect(await notice()).toBe('');
+  await expect.poll(notice).toBe('');
   await show('chaos', '[data-do="start-chaos"]');
   await element.locator('.panel.chaos [name="count"]').fill('42');
   await element.locator('.transport .speed input').focus();
@@ -492,9 +492,9 @@ test('a run that is too long to be kept says so once, and all else survives', as
   const speed = await element.locator('.transport .speed input').inputValue();
   await reload();
   await expect.poll(notice).toContain('has restarted');
-  expect(await position(element)).toMatchObject({ step: 0, headStep: 0 });
-  expect(await element.locator('.panel.chaos [name="count"]').inputValue()).toBe('42');
-  expect(await element.locator('.transport .speed input').inputValue()).toBe(speed);
+  await expect.poll(() => position(element)).toMatchObject({ step: 0, headStep: 0 });
+  await expect.poll(() => element.locator('.panel.chaos [name="count"]').inputValue()).toBe('42');
+  await expect.poll(() => element.locator('.transport .speed input').inputValue()).toBe(speed);
   expect(problems).toEqual([]);
 });
 
@@ -509,13 +509,13 @@ test('whatever is damaged in a session is lost alone, and one of an earlier vers
   const earlier = { panels: undefined, author: undefined };
   for (const change of [{ ...nonsense, panels: Object.fromEntries(names.map((name) => [name, damaged])) }, earlier]) {
     await reloadWith(change);
-    expect(await position(element)).toEqual(before);
+    await expect.poll(() => position(element)).toEqual(before);
     for (const name of names) await openPanel(element, name);
     await show('chaos', '[data-do="start-chaos"]');
     await show('history', '.history-bar');
   }
   await reloadWith({ runs: null });
-  expect(await position(element)).toMatchObject({ step: 0 });
+  await expect.poll(() => position(element)).toMatchObject({ step: 0 });
   expect(problems).toEqual([]);
 });
 
@@ -526,11 +526,11 @@ test('a session that 172bb09 stored opens with its runs, branches and draft', { 
   // An address of that release names no layout, so the session chooses the tab.
   await open('#servers=5');
   await reloadWith(session);
-  expect(await traceHash()).toBe(traceHashes[1]);
+  await expect.poll(traceHash).toBe(traceHashes[1]);
   // The author's tab was open, with a recorded crash of S2 as its draft.
   await expect.poll(() => text('.panel.author')).toMatch(/crash.*S2|S2.*crash/is);
   await element.locator('[data-do="come-back"]').click();
-  expect(await traceHash()).toBe(traceHashes[0]);
+  await expect.poll(traceHash).toBe(traceHashes[0]);
   await expect
     .poll(() => element.locator('[data-do="branch"] option').allTextContents())
     .toEqual(['main', 'one crash']);
@@ -584,7 +584,7 @@ test('without storage everything works, and nothing is said', async () => {
   element = await ready(page);
   await advance(element, 200);
   await reload();
-  expect(await position(element)).toMatchObject({ step: 0 });
+  await expect.poll(() => position(element)).toMatchObject({ step: 0 });
   expect(errors).toEqual([]);
 });
 
@@ -609,7 +609,7 @@ test('old sessions are dropped', async () => {
   );
   await reload();
   await expect.poll(async () => (await stored(page)).length).toBe(21);
-  expect((await stored(page)).filter(({ key }) => key.startsWith('old'))).toEqual([]);
+  await expect.poll(async () => (await stored(page)).filter(({ key }) => key.startsWith('old'))).toEqual([]);
 });
 
 test('an article keeps nothing', async () => {
@@ -617,6 +617,6 @@ test('an article keeps nothing', async () => {
   element = await ready(page, '#split-brain');
   await advance(element, 200);
   await page.waitForLoadState('networkidle');
-  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
-  expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+  await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);
+  await expect.poll(() => page.evaluate(() => sessionStorage.length)).toBe(0);
 });

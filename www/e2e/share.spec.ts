@@ -63,7 +63,9 @@ test('the copied link says its length and opens the run at its moment with what 
   await element.locator('.share-sheet').press('4');
   await expect.poll(() => element.locator('.share-sheet input').first().inputValue()).toContain('&select=S4');
   const length = (await element.locator('.share-sheet input').first().inputValue()).length;
-  expect(await element.locator('.link-length').textContent()).toContain(`${length.toLocaleString('en')} characters`);
+  await expect
+    .poll(() => element.locator('.link-length').textContent())
+    .toContain(`${length.toLocaleString('en')} characters`);
   await element.evaluate((node: Element) => node.seek(40));
   const { hash, step } = await position(element);
   expect(step).toBe(40);
@@ -73,7 +75,7 @@ test('the copied link says its length and opens the run at its moment with what 
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const other = await site.visit(link, { reducedMotion: 'reduce' });
   const there = await ready(other.page);
-  expect(await position(there)).toMatchObject({ step: 40, hash });
+  await expect.poll(() => position(there)).toMatchObject({ step: 40, hash });
   await expect.poll(() => shownPanel(there).locator('h3').first().textContent()).toMatch(/(S|Server )4/);
   expect([...problems, ...other.problems]).toEqual([]);
 });
@@ -124,7 +126,8 @@ test('without a safety rule the dialog and the names of files say that it is mod
   });
   await expect.poll(() => element.locator('.share-sheet .modified-mark').textContent()).toContain('Modified Raft');
   await expect.poll(() => element.locator('.share-sheet textarea').inputValue()).toContain('modified-raft');
-  expect((await take('[data-do="save-recording"]')).name).toMatch(/\.modified-raft\.recording\.json$/);
+  const recording = await take('[data-do="save-recording"]');
+  expect(recording.name).toMatch(/\.modified-raft\.recording\.json$/);
 });
 
 test('what happened without a rule stays modified Raft once the rule is on again, and what was before is Raft', async () => {
@@ -138,8 +141,10 @@ test('what happened without a rule stays modified Raft once the rule is on again
   });
   const mark = element.locator('.scenario .modified');
   await expect.poll(() => mark.textContent()).toContain('Modified Raft');
-  for (const kind of ['[data-do="save-recording"]', '[data-export="mermaid"]', '[data-figure="ring.svg"]'])
-    expect((await take(`.share-sheet ${kind}`)).name).toContain('.modified-raft.');
+  for (const kind of ['[data-do="save-recording"]', '[data-export="mermaid"]', '[data-figure="ring.svg"]']) {
+    const { name } = await take(`.share-sheet ${kind}`);
+    expect(name).toContain('.modified-raft.');
+  }
   await element.evaluate((node: Element, step) => {
     node.cluster?.seek(step);
     node.refresh();
@@ -175,11 +180,11 @@ test('a recording that is dropped is shown, and the run before is one click away
   const before = await position(element);
   await drop(name, text);
   await expect.poll(() => notice().textContent()).toBe(`Opened ${name}.`);
-  expect(await position(element)).toMatchObject({ hash: saved.hash, step: saved.step });
-  expect(await element.locator('.visit').textContent()).toContain('from a file');
+  await expect.poll(() => position(element)).toMatchObject({ hash: saved.hash, step: saved.step });
+  await expect.poll(() => element.locator('.visit').textContent()).toContain('from a file');
   await element.locator('[data-do="closeShare"]').click();
   await element.locator('[data-do="come-back"]').click();
-  expect(await position(element)).toMatchObject({ hash: before.hash, step: before.step });
+  await expect.poll(() => position(element)).toMatchObject({ hash: before.hash, step: before.step });
   expect(problems).toEqual([]);
 });
 
@@ -196,7 +201,7 @@ test('a scenario is opened by the button', async () => {
     buffer: Buffer.from(JSON.stringify(scenario)),
   });
   await expect.poll(() => notice().textContent()).toBe('Opened mine.json.');
-  expect((await position(element)).roles).toHaveLength(3);
+  await expect.poll(async () => (await position(element)).roles).toHaveLength(3);
   expect(problems).toEqual([]);
 });
 
@@ -206,7 +211,7 @@ test('a trace is run again; where it differs from what happens is told in words'
   const { step, hash } = await position(element);
   await drop(name, text);
   await expect.poll(() => notice().textContent()).toMatch(/all [\d,]+ events match/);
-  expect(await position(element)).toMatchObject({ step, hash });
+  await expect.poll(() => position(element)).toMatchObject({ step, hash });
   await drop(name, text.replace('"name":"becomeLeader"', '"name":"becomeFollower"'));
   await expect.poll(() => notice().textContent()).toMatch(/diverges at event \d+/);
   expect(problems).toEqual([]);
@@ -232,11 +237,11 @@ test('what is no run gives a readable message, and the page keeps its state', as
   for (const [name, content, says, size] of bad) {
     await drop(name, content, size);
     await expect.poll(() => notice().textContent()).toMatch(says);
-    expect(await notice().evaluate((node) => node.classList.contains('problem'))).toBe(true);
-    expect(await position(element)).toEqual(before);
+    await expect.poll(() => notice().evaluate((node) => node.classList.contains('problem'))).toBe(true);
+    await expect.poll(() => position(element)).toEqual(before);
   }
-  expect(await element.locator('img').count()).toBe(0);
-  expect(await element.locator('.visit').isHidden()).toBe(true);
+  await expect.poll(() => element.locator('img').count()).toBe(0);
+  await expect.poll(() => element.locator('.visit').isHidden()).toBe(true);
   expect(problems).toEqual([]);
 });
 
@@ -264,9 +269,9 @@ test('an address that leads nowhere is told, and the run stays', async () => {
     await expect
       .poll(() => notice().evaluate((node) => node.classList.contains('problem')), { message: hash })
       .toBe(true);
-    expect(await position(element), hash).toEqual(before);
-    expect(await element.locator('.fatal-card').count(), hash).toBe(0);
-    expect(await element.evaluate((node: Element) => node.playing), hash).toBe(false);
+    await expect.poll(() => position(element), { message: hash }).toEqual(before);
+    await expect.poll(() => element.locator('.fatal-card').count(), { message: hash }).toBe(0);
+    await expect.poll(() => element.evaluate((node: Element) => node.playing), { message: hash }).toBe(false);
     // The next one has a remark of its own.
     await element.locator('[data-do="copy-link"]').click();
     await expect.poll(() => notice().evaluate((node) => node.classList.contains('problem'))).toBe(false);
@@ -281,8 +286,8 @@ test('a moment that is shared stands still, also where things move', async () =>
   const other = await site.visit(link, { reducedMotion: 'no-preference' });
   const there = await ready(other.page);
   await other.page.waitForLoadState('networkidle');
-  expect(await there.evaluate((node: Element) => node.playing)).toBe(false);
-  expect((await position(there)).step).toBe(before.step);
+  await expect.poll(() => there.evaluate((node: Element) => node.playing)).toBe(false);
+  await expect.poll(async () => (await position(there)).step).toBe(before.step);
 });
 
 test('the embed code shows the same run in another page', async () => {
@@ -293,17 +298,19 @@ test('the embed code shows the same run in another page', async () => {
   );
   const { hash } = await position(element);
   const src = /<script type="module" src="([^"]+)"/.exec(html)?.[1] ?? '';
-  expect((await page.request.get(src)).ok()).toBe(true);
+  const response = await page.request.get(src);
+  expect(response.ok()).toBe(true);
   const other = await page.context().newPage();
   await other.route('**/embedding.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));
   await other.goto(new URL('embedding.html', site.url).href);
-  expect((await position(await ready(other))).hash).toBe(hash);
+  const embedded = await ready(other);
+  await expect.poll(() => position(embedded)).toMatchObject({ hash });
 });
 
 test('the panel has no accessibility fault that axe can find, and fits into 360 px', async () => {
   await open('#servers=5&seed=11', { viewport: { width: 360, height: 800 } });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await faultsIn(element.locator('.share-sheet'))).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faultsIn(element.locator('.share-sheet'))).toEqual([]);
   expect(problems).toEqual([]);
 });
 
@@ -343,8 +350,8 @@ test('what the views show is saved as SVG and PNG, with the mark of modified Raf
     const image = await page.context().newPage();
     await image.route('**/figure.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: svg.text }));
     await image.goto(new URL('figure.svg', site.url).href);
-    expect(await image.evaluate(() => document.documentElement.tagName)).toBe('svg');
-    expect(await image.locator('parsererror').count()).toBe(0);
+    await expect.poll(() => image.evaluate(() => document.documentElement.tagName)).toBe('svg');
+    await expect.poll(() => image.locator('parsererror').count()).toBe(0);
     await image.close();
     const { bytes: png } = await saved(element.locator(`.share-sheet [data-figure="${of}.png"]`));
     expect(png.subarray(1, 4).toString()).toBe('PNG');

@@ -76,13 +76,13 @@ test('the lanes fill the Lab, and a spare gets one when it joins', async () => {
   const members = await element.evaluate(
     ({ cluster }: Playground) => cluster?.frame().servers.filter(({ member }) => member !== 0).length ?? 0,
   );
-  expect((await position(element)).roles.length).toBeGreaterThan(members);
-  expect(await lanes()).toBe(members);
+  await expect.poll(async () => (await position(element)).roles.length).toBeGreaterThan(members);
+  await expect(lanes()).resolves.toBe(members);
   await openLayout(element, 'sandbox');
   await element.locator('[data-do="addServer"]').click();
   await element.evaluate((node: Playground) => node.cluster?.advance(300));
   await openPanel(element, 'diagram');
-  expect(await lanes()).toBe(members + 1);
+  await expect(lanes()).resolves.toBe(members + 1);
   expect(problems).toEqual([]);
 });
 
@@ -98,13 +98,13 @@ test('a click on an event chooses it, lights its past and future, and goes to it
   const before = await painted(stage);
   await stage.locator('.diagram-canvas').click({ position: { x, y } });
   await expect.poll(() => element.locator('.chosen-event b').textContent()).toContain('it leads term');
-  expect((await position(element)).step).toBe(events[leader]?.step);
-  expect(await painted(stage)).not.toBe(before);
+  await expect.poll(async () => (await position(element)).step).toBe(events[leader]?.step);
+  await expect.poll(() => painted(stage)).not.toBe(before);
   // What came of it is still there.
   await expect.poll(() => element.locator('.cones').textContent()).toMatch(/Causal future: \d\d+ events on 5 lanes/);
   await stage.locator('.diagram-canvas').click({ position: { x: geometry.width - 12, y: geometry.y(0) } });
   await expect.poll(() => element.locator('.chosen-event').count()).toBe(0);
-  expect((await position(element)).timeMs).toBeGreaterThan(events[leader]?.timeMs ?? 0);
+  await expect.poll(async () => (await position(element)).timeMs).toBeGreaterThan(events[leader]?.timeMs ?? 0);
   expect(problems).toEqual([]);
 });
 
@@ -134,7 +134,7 @@ test('keys move along lanes and messages, and what is reached is spoken', async 
   await page.keyboard.press('Enter');
   const wanted = events.filter((event) => event.text === chosen).map((event) => event.step);
   await expect.poll(async () => wanted.includes((await position(element)).step)).toBe(true);
-  expect((await position(element)).step).toBeLessThan(step);
+  await expect.poll(async () => (await position(element)).step).toBeLessThan(step);
   await page.keyboard.press('Escape');
   await expect.poll(() => element.locator('.chosen-event').count()).toBe(0);
   expect(problems).toEqual([]);
@@ -224,7 +224,7 @@ test('a finger that taps goes to the moment, one that slides pans', async () => 
     touch('pointerup', 340, 1);
   });
   await expect.poll(() => painted(stage)).not.toBe(before);
-  expect(await element.locator('input[name="follow"]').isChecked()).toBe(false);
+  await expect.poll(() => element.locator('input[name="follow"]').isChecked()).toBe(false);
   expect(problems).toEqual([]);
 });
 
@@ -234,18 +234,18 @@ test('quiet stretches are folded until they are opened', async () => {
   const folded = await painted(stage);
   await stage.focus();
   await page.keyboard.press('o');
-  expect(await painted(stage)).not.toBe(folded);
+  await expect.poll(() => painted(stage)).not.toBe(folded);
   await page.keyboard.press('o');
   await element.locator('[data-do="fit"]').click();
-  expect(await painted(stage)).toBe(folded);
+  await expect.poll(() => painted(stage)).toBe(folded);
   await element.locator('input[name="fold"]').uncheck();
-  expect(await painted(stage)).not.toBe(folded);
+  await expect.poll(() => painted(stage)).not.toBe(folded);
 });
 
 test('it follows the playhead while playing, until it is moved by hand', async () => {
   const { page, element, stage } = await open('#servers=5&seed=11', 700);
   const follow = element.locator('input[name="follow"]');
-  expect(await follow.isChecked()).toBe(true);
+  await expect.poll(() => follow.isChecked()).toBe(true);
   const before = await painted(stage);
   await element.evaluate((node: Playground) => node.play());
   await expect.poll(() => painted(stage)).not.toBe(before);
@@ -260,7 +260,7 @@ test('another run is followed from its beginning, in the colours of the theme; t
   const { timeMs } = await position(element);
   await stage.locator('.diagram-canvas').click({ position: { x: 12, y: 34 } });
   await drawn(page);
-  expect((await position(element)).timeMs).toBe(timeMs);
+  await expect.poll(async () => (await position(element)).timeMs).toBe(timeMs);
   const light = await painted(stage);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect.poll(() => painted(stage)).not.toBe(light);
@@ -298,12 +298,14 @@ test('the figure is saved as SVG and PNG, and says when it is not Raft', async (
   expect(svg).toMatch(/^<svg xmlns=/);
   expect(svg).not.toContain('Modified');
   expect(svg).not.toMatch(/var\(|style=/);
-  expect((await save('png')).subarray(1, 4).toString()).toBe('PNG');
+  const png = await save('png');
+  expect(png.subarray(1, 4).toString()).toBe('PNG');
   await element.evaluate((node: Playground) => {
     node.cluster?.setRule('persistVote', false);
     node.refresh();
   });
-  expect((await save('svg')).toString()).toContain('Modified Raft: 1 rule off');
+  const modified = await save('svg');
+  expect(modified.toString()).toContain('Modified Raft: 1 rule off');
   // The page's own policy forbids it to parse text as a document.
   const blank = await page.context().newPage();
   const shown = await blank.evaluate((text) => {
@@ -338,7 +340,7 @@ test('acting in the past begins another picture, and the old one comes back with
     node.cluster?.crash(1);
     node.refresh();
   });
-  expect(await painted(stage)).not.toBe(whole);
+  await expect.poll(() => painted(stage)).not.toBe(whole);
   await element.evaluate((node: Playground) => {
     node.cluster?.switchBranch(0);
     node.refresh();
@@ -351,8 +353,8 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
   const { page, stage } = await open('#sandbox', 900, { viewport: { width: 360, height: 800 } });
   await stage.focus();
   await page.keyboard.press('ArrowLeft');
-  expect(await faults(page)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => faults(page)).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   const styled = await page.evaluate(
     () => document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('[style]').length,
   );

@@ -74,7 +74,7 @@ test('a second tab with the same id waits, then takes over with the stored log',
 
   const duplicate = await open('#node=1');
   await says(duplicate, 'S1 is already running in another tab');
-  expect(await duplicate.locator('.self, form').count()).toBe(0);
+  await expect.poll(() => duplicate.locator('.self, form').count()).toBe(0);
   await runs(await open(), 3);
   const spare = await open();
   await says(spare, 'All three nodes are running');
@@ -120,7 +120,7 @@ test('a late tab catches up from a snapshot, and a reset empties all tabs', asyn
   const late = await open('#node=3');
   await expectCommitted([late], values.toReversed());
   await late.getByText('installed the snapshot').waitFor();
-  expect(await faults(late)).toEqual([]);
+  await expect.poll(() => faults(late)).toEqual([]);
 
   page.once('dialog', (dialog) => dialog.accept());
   const reloaded = [page, second, late].map((tab) => tab.waitForEvent('load'));
@@ -155,8 +155,8 @@ test('a paused tab is shown as not responding, and does not hold up a reset', { 
   await devtools.send('Debugger.pause');
 
   await other.locator(`.node.leader:not(#S${id})`).waitFor();
-  expect(await other.locator('.node.leader').count()).toBe(1);
-  expect(await other.locator(`#S${id} .role`).textContent()).toBe('Not responding');
+  await expect.poll(() => other.locator('.node.leader').count()).toBe(1);
+  await expect.poll(() => other.locator(`#S${id} .role`).textContent()).toBe('Not responding');
 
   other.once('dialog', (dialog) => dialog.accept());
   const reloaded = tabs.map((tab) => tab.waitForEvent('load'));

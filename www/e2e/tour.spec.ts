@@ -70,12 +70,12 @@ test('the tour goes through six real things, forwards and backwards, with the ke
 }, async () => {
   const { page, problems, element, card } = await firstVisit();
   await comes(card);
-  expect(await card.evaluate((dialog) => dialog.matches(':modal'))).toBe(false);
+  await expect.poll(() => card.evaluate((dialog) => dialog.matches(':modal'))).toBe(false);
   const title = () => card.locator('h2').textContent();
-  expect(await title()).toBe('Run the cluster');
-  expect(await focused(page)).toBe('H2');
+  await expect.poll(title).toBe('Run the cluster');
+  await expect.poll(() => focused(page)).toBe('H2');
   for (const [i, target] of TARGETS.entries()) {
-    expect(await card.locator('p').first().textContent()).toContain(`${i + 1} of 6`);
+    await expect.poll(() => card.locator('p').first().textContent()).toContain(`${i + 1} of 6`);
     await expect.poll(() => distance(element, target)).toBeLessThan(2);
     // Nothing lies over the thing, and the card stands beside it.
     await expect.poll(() => isOnTop(element, target)).toBe(true);
@@ -85,15 +85,15 @@ test('the tour goes through six real things, forwards and backwards, with the ke
     if (i < TARGETS.length - 1) await page.keyboard.press('ArrowRight');
   }
   await page.keyboard.press('ArrowLeft');
-  expect(await title()).toBe('Ask why');
+  await expect.poll(title).toBe('Ask why');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
-  expect(await focused(page)).toBe('tourBack');
+  await expect.poll(() => focused(page)).toBe('tourBack');
   await page.keyboard.press('Enter');
-  expect(await title()).toBe('Turn off a rule');
+  await expect.poll(title).toBe('Turn off a rule');
   await page.keyboard.press('Escape');
-  expect(await card.count()).toBe(0);
-  expect(await focused(page)).toBe('play');
+  await expect.poll(() => card.count()).toBe(0);
+  await expect.poll(() => focused(page)).toBe('play');
   expect(problems).toEqual([]);
 });
 
@@ -126,9 +126,9 @@ test('the highlighted button of step 2 crashes the leader, and shortcuts keep wo
   const scrolled = () => page.evaluate(() => scrollY);
   const before = await scrolled();
   // The driver of Firefox scrolls whatever it clicks on to the middle.
-  if (browserName === 'firefox') expect(await isOnTop(element, '[data-do="tourNext"]')).toBe(true);
+  if (browserName === 'firefox') await expect.poll(() => isOnTop(element, '[data-do="tourNext"]')).toBe(true);
   else await card.locator('[data-do="tourNext"]').click({ trial: true });
-  expect(await scrolled()).toBe(before);
+  await expect.poll(scrolled).toBe(before);
   await card.locator('[data-do="tourNext"]').click();
   await expect.poll(() => distance(element, '.inspector [data-act="crash"]')).toBeLessThan(2);
   const leader = (await position(element)).roles.indexOf(3);
@@ -138,9 +138,9 @@ test('the highlighted button of step 2 crashes the leader, and shortcuts keep wo
   await expect.poll(status).toBe(1);
   await page.keyboard.press('c');
   await expect.poll(status).toBe(0);
-  expect(await card.isVisible()).toBe(true);
+  await expect.poll(() => card.isVisible()).toBe(true);
   await card.locator('[data-do="tourBack"]').click();
-  expect(await card.locator('h2').textContent()).toBe('Run the cluster');
+  await expect.poll(() => card.locator('h2').textContent()).toBe('Run the cluster');
 });
 
 test('skipped or finished, it does not come again, but the help sheet brings it back', async () => {
@@ -154,20 +154,20 @@ test('skipped or finished, it does not come again, but the help sheet brings it 
   await other.goto(`${site.url}#sandbox`);
   await offerTour(await ready(other));
   await other.waitForLoadState('networkidle');
-  expect(await other.locator('.tour-card').count()).toBe(0);
+  await expect.poll(() => other.locator('.tour-card').count()).toBe(0);
   await other.close();
 
   await element.locator('[data-do="help"]').click();
   await element.locator('[data-do="takeTour"]').click();
   await comes(card);
-  expect(await focused(page)).toBe('H2');
+  await expect.poll(() => focused(page)).toBe('H2');
   for (const [i] of TARGETS.entries()) {
-    expect(await card.locator('p').first().textContent()).toContain(`${i + 1} of 6`);
+    await expect.poll(() => card.locator('p').first().textContent()).toContain(`${i + 1} of 6`);
     // By key: the card goes where there is room, and a slow mouse would miss it.
     await card.locator('[data-do="tourNext"]').press('Enter');
   }
-  expect(await card.count()).toBe(0);
-  expect(await focused(page)).toBe('help');
+  await expect.poll(() => card.count()).toBe(0);
+  await expect.poll(() => focused(page)).toBe('help');
 });
 
 test('where nothing can be stored it comes once, and choosing another experiment does not repeat it', async () => {
@@ -187,7 +187,7 @@ test('where nothing can be stored it comes once, and choosing another experiment
   await card.locator('[data-do="skipTour"]').click();
   await page.locator('#experiments').selectOption('servers=3&preset=paper');
   await expect.poll(() => element.evaluate((node: Element) => node.cluster?.scenario().cluster.servers)).toBe(3);
-  expect(await card.count()).toBe(0);
+  await expect.poll(() => card.count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -196,7 +196,7 @@ test('without the attribute it is not offered', async () => {
     const { page } = await site.visit(path, { returning: false });
     const card = (await ready(page, '#playground, #split-brain')).locator('.tour-card');
     await page.waitForLoadState('networkidle');
-    expect(await card.count(), path).toBe(0);
+    await expect.poll(() => card.count(), { message: path }).toBe(0);
   }
 });
 
@@ -207,7 +207,7 @@ test('it goes on in the other language', async () => {
   await page.locator('#language').focus();
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => card.locator('h2').textContent()).toBe('让 Leader 宕机');
-  expect(await focused(page)).toBe('SELECT');
+  await expect.poll(() => focused(page)).toBe('SELECT');
 });
 
 test('it has no accessibility fault that axe can find, and fits into 360 px', async () => {
@@ -217,8 +217,8 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
     const box = await card.boundingBox();
     expect(box && box.x >= 0 && box.x + box.width <= 360).toBe(true);
     // What surrounds the cards is the same for all.
-    if (i === 0) expect(await faults(page)).toEqual([]);
-    if (i === 3) expect(await faultsIn(card)).toEqual([]);
+    if (i === 0) await expect.poll(() => faults(page)).toEqual([]);
+    if (i === 3) await expect.poll(() => faultsIn(card)).toEqual([]);
     await card.locator('[data-do="tourNext"]').click();
   }
 });

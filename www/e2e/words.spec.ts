@@ -24,15 +24,15 @@ test('the language follows the browser, then the user, and the choice is kept bu
   const { page, problems } = await site.visit('#sandbox', { locale: 'zh-CN' });
   const element = await ready(page);
   await speaks(element, zh.panels.inspect);
-  expect(await language(page)).toBe('zh-Hans');
-  expect(await page.locator('h1').textContent()).toBe(barStrings.zh.brand);
+  await expect.poll(() => language(page)).toBe('zh-Hans');
+  await expect.poll(() => page.locator('h1').textContent()).toBe(barStrings.zh.brand);
 
   await page.locator('#language').selectOption('en');
   await speaks(element, en.panels.inspect);
-  expect(await language(page)).toBe('en');
+  await expect.poll(() => language(page)).toBe('en');
   await page.reload();
   await speaks(await ready(page), en.panels.inspect);
-  expect(await page.locator('h1').textContent()).toBe('Raft playground');
+  await expect.poll(() => page.locator('h1').textContent()).toBe('Raft playground');
 
   await page.locator('#language').selectOption('zh');
   await speaks(element, zh.panels.inspect);
@@ -56,10 +56,10 @@ test('a run goes on in the other language: same step, same selection, same panel
   await page.locator('#language').focus();
   await page.keyboard.press('ArrowDown');
   await speaks(element, zh.panels.inspect);
-  expect(await position(element)).toEqual(before);
-  expect(await element.locator('[data-panel="rules"]').getAttribute('aria-selected')).toBe('true');
-  expect(await element.locator('[data-server="3"]').getAttribute('class')).toContain('selected');
-  expect(await element.locator('.rule').first().textContent()).toContain('投票前持久化 votedFor');
+  await expect.poll(() => position(element)).toEqual(before);
+  await expect.poll(() => element.locator('[data-panel="rules"]').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => element.locator('[data-server="3"]').getAttribute('class')).toContain('selected');
+  await expect.poll(() => element.locator('.rule').first().textContent()).toContain('投票前持久化 votedFor');
   expect(problems).toEqual([]);
 });
 
@@ -83,11 +83,11 @@ test('the whole page changes, and changes back word for word', async () => {
       .match(/[A-Za-z]{4,}/g) ?? [];
   expect([...new Set(latin)].filter((word) => !NAMES.has(word))).toEqual([]);
   const { title } = JSON.parse(readFileSync(new URL('../../scenarios/figure-8.json', import.meta.url), 'utf8'));
-  expect(await element.locator('[part="title"]').textContent()).toBe(title.zh);
-  expect(await page.locator('#experiments').inputValue()).toBe('scenario=figure-8');
-  expect(await page.locator('#experiments optgroup').first().getAttribute('label')).toBe(
-    readCurriculum().chapters[0]?.zh,
-  );
+  await expect.poll(() => element.locator('[part="title"]').textContent()).toBe(title.zh);
+  await expect.poll(() => page.locator('#experiments').inputValue()).toBe('scenario=figure-8');
+  await expect
+    .poll(() => page.locator('#experiments optgroup').first().getAttribute('label'))
+    .toBe(readCurriculum().chapters[0]?.zh);
   await page.locator('#language').selectOption('en');
   await speaks(element, en.panels.inspect);
   await expect.poll(words).toBe(english);
@@ -113,7 +113,7 @@ test('in Chinese the claims of an experiment and what is refused are said in Chi
   });
   await element.locator('[data-server="1"]').click();
   await page.keyboard.press('t');
-  expect(await element.locator('.notice').textContent()).toBe('S1 已宕机，请先重启');
+  await expect.poll(() => element.locator('.notice').textContent()).toBe('S1 已宕机，请先重启');
   expect(problems).toEqual([]);
 });
 
@@ -127,7 +127,7 @@ test('the words of the other language are fetched only when they are asked for',
         .map(({ name }) => name)
         .filter((name) => /\/zh-[^/]*\.js$/.test(name)),
     );
-  expect(await fetched()).toEqual([]);
+  await expect.poll(fetched).toEqual([]);
   await page.locator('#language').selectOption('zh');
   // Those of the page and those of the playground.
   await expect.poll(async () => (await fetched()).length).toBeGreaterThanOrEqual(2);
@@ -136,13 +136,13 @@ test('the words of the other language are fetched only when they are asked for',
 test('in Chinese there is no accessibility fault that axe can find', async () => {
   const { page } = await site.visit('#sandbox', { locale: 'zh-CN', reducedMotion: 'reduce' });
   await speaks(await ready(page), zh.panels.inspect);
-  expect(await faults(page)).toEqual([]);
+  await expect.poll(() => faults(page)).toEqual([]);
 });
 
 test('in Chinese the page fits into 360 px', async () => {
   const { page } = await site.visit('#sandbox', { locale: 'zh-CN', viewport: { width: 360, height: 800 } });
   await speaks(await ready(page), zh.panels.inspect);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
 const NAMES = new Set([
