@@ -15,9 +15,7 @@ if (names.length === 0) {
   console.error('usage: npm run challenge -- ID|FILE… [--quiet] [--moves=LIST] [--rule-on]');
   process.exit(2);
 }
-const sources = ['challenge', 'engine', 'lessons/describe.ts', 'model/reasons.ts', 'state/lesson-story.ts'];
-const inputs = ['content/lessons', 'scenarios', ...sources.map((name) => `www/src/${name}`)];
-const { checkText } = await loadTool('challenge-tool', 'www/src/challenge/tool.ts', inputs);
+const { checkText } = await loadTool('www/src/challenge/tool.ts');
 for (const name of names) {
   const isFile = /\.(ya?ml|json)$/i.test(name);
   const file = isFile

@@ -15,8 +15,7 @@ if (ids.length === 0) {
   console.error('usage: npm run lesson -- ID… [--quiet] [--trace=RUN]');
   process.exit(2);
 }
-const inputs = ['lessons', 'engine', 'model', 'state', 'panels/drawings'].map((name) => `www/src/${name}`);
-const { checkLesson, traceScript } = await loadTool('lesson-tool', 'www/src/lessons/tool.ts', inputs);
+const { checkLesson, traceScript } = await loadTool('www/src/lessons/tool.ts');
 for (const id of ids) {
   /** @type {string[]} */
   let problems = [];

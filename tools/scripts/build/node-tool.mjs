@@ -1,36 +1,44 @@
 // Loads a tool that is written in TypeScript.
 
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { lessonFiles } from '../site/lesson-files.mjs';
 import { at, generated } from './paths.mjs';
-import { fingerprint, isCurrent, remember } from './stamp.mjs';
 
 /**
- * Node cannot run the TypeScript sources, so they are bundled first: beside the wasm modules, where the engine looks for them.
+ * Node cannot run the TypeScript sources, so they are bundled. That takes a second, so no bundle is kept.
  *
- * @param {string} name
- * @param {string} entry
- * @param {string[]} inputs The paths whose changes outdate the bundle.
+ * @param {string} entry Relative to the repository's root.
+ * @returns {Promise<import('vite').Rolldown.OutputChunk>}
  */
-export async function loadTool(name, entry, inputs) {
-  const file = join(generated, `${name}.mjs`);
-  const print = fingerprint([...inputs, 'www/src/generated/glue.js', 'www/src/generated/workshop-glue.js']);
-  if (!isCurrent(name, print, [file])) {
-    const { build } = await import('vite');
-    await build({
-      configFile: false,
-      logLevel: 'error',
-      plugins: [lessonFiles],
-      ssr: { noExternal: true },
-      build: {
-        ssr: at(entry),
-        outDir: generated,
-        emptyOutDir: false,
-        rolldownOptions: { output: { entryFileNames: `${name}.mjs`, codeSplitting: false } },
-      },
-    });
-    remember(name, print);
-  }
-  return import(pathToFileURL(file).href);
+export async function bundleTool(entry) {
+  // In a fresh clone, the packages are installed after this file has been loaded.
+  const [{ build }, { lessonFiles }] = await Promise.all([import('vite'), import('../site/lesson-files.mjs')]);
+  const result = await build({
+    configFile: false,
+    logLevel: 'error',
+    plugins: [lessonFiles],
+    ssr: { noExternal: true },
+    build: { ssr: at(entry), write: false, rolldownOptions: { output: { codeSplitting: false } } },
+  });
+  return /** @type {import('vite').Rolldown.RolldownOutput} */ (result).output[0];
 }
+
+/**
+ * Runs a bundle from beside the wasm modules, where the engine looks for them, and resolves to its exports.
+ *
+ * @param {{ name: string, code: string }} bundle
+ */
+export async function importBundle({ name, code }) {
+  const file = join(generated, `${name}-${process.pid}.mjs`);
+  mkdirSync(generated, { recursive: true });
+  writeFileSync(file, code);
+  try {
+    return await import(pathToFileURL(file).href);
+  } finally {
+    rmSync(file);
+  }
+}
+
+/** @param {string} entry */
+export const loadTool = async (entry) => importBundle(await bundleTool(entry));

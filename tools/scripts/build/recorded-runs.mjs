@@ -5,23 +5,22 @@
 
 import { deepStrictEqual } from 'node:assert';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { at, generated } from './paths.mjs';
+import { join, relative, sep } from 'node:path';
+import { bundleTool, importBundle, loadTool } from './node-tool.mjs';
+import { at, generated, root } from './paths.mjs';
 import { fingerprint, isCurrent, remember } from './stamp.mjs';
 import { step } from './step.mjs';
 
 const FOLDER = join(generated, 'recorded');
 /** A longer run is left to the engine: reading it would block the page. */
 const MAX_STEPS = 1_000;
-/** What decides a recording, besides its scenario and its lesson. */
-const RECORDER = [
+const RECORDER = 'www/src/record-figure.ts';
+/** What decides a recording, besides the bundled recorder. */
+const INPUTS = [
   'tools/scripts/build/recorded-runs.mjs',
+  'www/src/recorded/columns.ts',
   'www/src/generated/raft_wasm_bg.wasm',
-  'www/src/record-figure.ts',
-  ...['columns', 'figure-file', 'format', 'record', 'shape', 'writer'].map((name) => `www/src/recorded/${name}.ts`),
-  ...['lesson-story', 'source', 'story'].map((name) => `www/src/state/${name}.ts`),
-  ...['highlight', 'lesson'].map((name) => `www/src/model/${name}.ts`),
+  'www/src/generated/raft_workshop_bg.wasm',
 ];
 
 /** @typedef {typeof import('../../../www/src/record-figure.js')} Recorder */
@@ -47,14 +46,15 @@ export const recordBuiltIns = () =>
     mkdirSync(FOLDER, { recursive: true });
     for (const file of readdirSync(FOLDER))
       if (!names.includes(file.replace(/\.js$/, ''))) rmSync(join(FOLDER, file), { recursive: true });
-    const common = fingerprint(RECORDER);
+    const bundle = await bundleTool(RECORDER);
+    const printOf = recordingPrints(bundle.modules);
     /** @type {Recorder | undefined} */
     let recorder;
     let count = 0;
     for (const name of names) {
-      const print = fingerprint([`scenarios/${name}.json`, `content/lessons/${name}.yaml`], [common]);
+      const print = printOf(name);
       if (isCurrent(`recorded-${name}`, print, [join(FOLDER, name)])) continue;
-      recorder ??= await loadRecorder();
+      recorder ??= /** @type {Recorder} */ (await importBundle(bundle));
       await recordScenario(recorder, name);
       remember(`recorded-${name}`, print);
       count++;
@@ -63,30 +63,23 @@ export const recordBuiltIns = () =>
   });
 
 /**
- * Node cannot run the TypeScript sources, so they are bundled: beside the wasm modules, where the engine looks for them.
+ * For a scenario's name, the fingerprint of everything that decides its recordings. The bundle also holds the other scenarios
+ * and lessons. They are left out, so that a change to one lesson records one scenario.
  *
- * @returns {Promise<Recorder>}
+ * @param {Record<string, { code: string | null }>} modules Those of the bundled recorder, by path.
+ * @returns {(name: string) => string}
  */
-export async function loadRecorder() {
-  // In a fresh clone, the packages are installed after this file has been loaded.
-  const [{ build }, { lessonFiles }] = await Promise.all([import('vite'), import('../site/lesson-files.mjs')]);
-  await build({
-    configFile: false,
-    logLevel: 'error',
-    plugins: [lessonFiles],
-    ssr: { noExternal: true },
-    build: {
-      ssr: at('www/src/record-figure.ts'),
-      outDir: generated,
-      emptyOutDir: false,
-      rolldownOptions: { output: { entryFileNames: 'recorder.mjs', codeSplitting: false } },
-    },
-  });
-  const file = join(generated, 'recorder.mjs');
-  const recorder = await import(pathToFileURL(file).href);
-  rmSync(file);
-  return recorder;
+export function recordingPrints(modules) {
+  const code = new Map(
+    Object.entries(modules).map(([id, module]) => [relative(root, id).replaceAll(sep, '/'), module.code ?? '']),
+  );
+  const recorder = [...code].flatMap(([path, text]) => (/^(content|scenarios)\//.test(path) ? [] : text));
+  const common = fingerprint(INPUTS, recorder);
+  return (name) => fingerprint([`scenarios/${name}.json`], [common, code.get(`content/lessons/${name}.yaml`)]);
 }
+
+/** @returns {Promise<Recorder>} */
+export const loadRecorder = () => loadTool(RECORDER);
 
 /** @type {Promise<{ module: typeof import('../../../www/src/recorded/columns.js') }> | undefined} */
 let columnsImport;
