@@ -93,7 +93,10 @@ function reporter(page: Page, problems: string[]): () => Promise<string> {
 export function watch(page: Page, origin: string): string[] {
   const problems: string[] = [];
   page.on('console', (message) => {
-    if (message.type() === 'error') problems.push(`console: ${message.text()} (${message.location().url})`);
+    const { url } = message.location();
+    // The whole Chromium asks for this file when a page names no icon. Its headless shell does not.
+    if (message.type() === 'error' && !url.endsWith('/favicon.ico'))
+      problems.push(`console: ${message.text()} (${url})`);
   });
   page.on('pageerror', (error) => problems.push(`exception: ${error.message}`));
   page.on('requestfailed', (request) => {

@@ -10,17 +10,17 @@ const BROWSERS = {
   chromium: {
     title: 'Chromium',
     variable: 'CHROME_PATH',
-    package: 'chromium-headless-shell',
+    package: 'chromium',
     orElse: 'Chromium or Chrome',
     candidates: [
-      // The same engine without the windows around it: pages open for less than two thirds of the work.
-      'chromium-headless-shell',
       'chromium',
       'chromium-browser',
       'google-chrome',
       'google-chrome-stable',
       '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
       '/Applications/Chromium.app/Contents/MacOS/Chromium',
+      // Last, since users have the whole browser, which behaves differently.
+      'chromium-headless-shell',
     ],
   },
   firefox: {
