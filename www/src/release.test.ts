@@ -1,21 +1,19 @@
 // What the releases offered and stored. Each wrote its own fixtures: never regenerate them.
 
 import { describe, expect, test } from 'vitest';
+import { record } from './build.js';
+import { Attempt, checkedChallenge, decodeMoves } from './challenge/index.js';
 import * as devtools from './devtools.js';
 import * as engine from './engine.js';
 import * as node from './node.js';
-import { fixture, type Release } from './testing/examples.js';
+import { RecordedRun } from './recorded/recorded-run.js';
+import { challengeData } from './state/built-in-challenges.js';
+import { fixture, RELEASES, rows } from './testing/examples.js';
 import * as workshop from './workshop.js';
 
 const MODULES = { 'engine.js': engine, 'workshop.js': workshop, 'node.js': node, 'devtools.js': devtools };
 
-const rows = (release: Release, name: string) =>
-  fixture(release, name)
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-
-describe.each(['172bb09', '4b4f5f8'] as const)('%s', (release) => {
+describe.each(RELEASES)('%s', (release) => {
   test.each(rows(release, 'runs.jsonl'))('$name replays to its hash, as a recording and as a link', async (run) => {
     const { name: _, recording, link, ...expected } = run;
     for (const cluster of [await engine.Cluster.load(recording), await engine.Cluster.fromLink(link)]) {
@@ -39,21 +37,20 @@ describe.each(['172bb09', '4b4f5f8'] as const)('%s', (release) => {
   });
 });
 
-test.each(rows('4b4f5f8', 'nodes.jsonl'))(
-  'a RaftNode restarts from writes of 4b4f5f8 (%#)',
-  async ({ options, state }) => {
+describe.each(RELEASES.slice(1))('%s', (release) => {
+  test.each(rows(release, 'nodes.jsonl'))('a RaftNode restarts from its writes (%#)', async ({ options, state }) => {
     const restarted = await node.RaftNode.create(options);
     const found = { ...restarted.status(), log: restarted.log() };
     restarted.dispose();
     const json = JSON.stringify(found, (_, value) => (value instanceof Uint8Array ? [...value] : value));
     expect(JSON.parse(json)).toMatchObject(state);
-  },
-);
+  });
 
-test('a trace of 4b4f5f8 replays event for event', async () => {
-  const trace = fixture('4b4f5f8', 'trace.json');
-  const { steps, events } = JSON.parse(trace).end;
-  expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
+  test('a trace replays event for event', async () => {
+    const trace = fixture(release, 'trace.json');
+    const { steps, events } = JSON.parse(trace).end;
+    expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
+  });
 });
 
 test('`eager`, `completeEngine` and `isEngineComplete` still work', async () => {
@@ -68,4 +65,27 @@ test('the error for a number outside its range gives the range', async () => {
   using cluster = await engine.Cluster.create({ servers: 3, seed: 1 });
   const details = { path: 'action.server', wanted: { type: 'integer', min: 1, max: 25 }, got: '99' };
   expect(() => cluster.crash(99)).toThrow(expect.objectContaining({ code: 'invalidArgument', details }));
+});
+
+describe('what the pages of 3c1017a stored', () => {
+  const { moves, run, failure } = JSON.parse(fixture('3c1017a', 'pages.json'));
+
+  test.for(Object.entries<string>(moves))('the moves of %s still solve it', async ([id, link]) => {
+    const attempt = await Attempt.start(checkedChallenge(await challengeData(id)));
+    attempt.replay(decodeMoves(link));
+    expect(attempt.status).toMatchObject({ solved: true, refused: null });
+    attempt.dispose();
+  });
+
+  test('a recorded run plays to its last step', () => {
+    const recorded = RecordedRun.parse(run);
+    recorded.seek(JSON.parse(run).steps.length - 1);
+    const [first, second] = recorded.frame().servers;
+    expect([first?.status, second?.role]).toEqual([engine.STATUS.crashed, engine.ROLE.leader]);
+  });
+
+  test('a failure file replays to its hash', () => {
+    const { source, trial, hash } = JSON.parse(failure);
+    expect(record(source, trial).failure?.hash).toBe(hash);
+  });
 });

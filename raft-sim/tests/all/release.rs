@@ -1,4 +1,4 @@
-//! What the releases 172bb09 and 4b4f5f8 stored opens with the hashes that they gave it. Never regenerate these.
+//! What the releases stored opens with the hashes that they gave it. Never regenerate these.
 
 use raft_sim::export::Trace;
 use raft_sim::{Recording, Scenario, Time, Timeline};
@@ -11,7 +11,7 @@ fn fixture(name: &str) -> String {
 /// Goal: stored recordings replay to their hashes, and keep their version when they are continued and saved again.
 #[test]
 fn stored_recordings_replay_and_can_be_continued() {
-    for (release, version) in [("172bb09", 1), ("4b4f5f8", 2)] {
+    for (release, version) in [("172bb09", 1), ("4b4f5f8", 2), ("3c1017a", 3)] {
         for line in fixture(&format!("{release}/runs.jsonl")).lines() {
             let stored: Value = serde_json::from_str(line).unwrap();
             let open = |json: &str| Timeline::replay(&Recording::parse(json).unwrap()).unwrap();
@@ -35,10 +35,12 @@ fn stored_recordings_replay_and_can_be_continued() {
 
 #[test]
 fn a_stored_trace_replays_event_by_event() {
-    let json = fixture("4b4f5f8/trace.json");
-    let trace = Trace::parse(&json).unwrap();
-    let report = trace.replay().unwrap();
-    assert!(report.divergence.is_none() && report.events > 0, "{:?}", report.divergence);
+    for release in ["4b4f5f8", "3c1017a"] {
+        let json = fixture(&format!("{release}/trace.json"));
+        let trace = Trace::parse(&json).unwrap();
+        let report = trace.replay().unwrap();
+        assert!(report.divergence.is_none() && report.events > 0, "{release}: {:?}", report.divergence);
+    }
 }
 
 /// Goal: a run that meets every difference between the versions keeps its trace hash, and the state hash that traces end with.

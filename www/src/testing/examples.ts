@@ -2,7 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 
-export type Release = '172bb09' | '4b4f5f8';
+/** The commits of 0.1.0, 0.1.1 and 0.1.2. */
+export const RELEASES = ['172bb09', '4b4f5f8', '3c1017a'] as const;
+export type Release = (typeof RELEASES)[number];
 
 const ENTRIES = import.meta.glob(['../engine.ts', '../workshop.ts', '../node.ts', '../devtools.ts']);
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
@@ -20,6 +22,14 @@ export function runProgram(code: string, scope: Record<string, unknown> = {}): P
 /** A file that a release wrote. */
 export function fixture(release: Release, name: string): string {
   return readFileSync(new URL(`../../fixtures/${release}/${name}`, import.meta.url), 'utf8');
+}
+
+/** The rows of a release's file in JSON lines. */
+export function rows(release: Release, name: string) {
+  return fixture(release, name)
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 }
 
 /** The code of a release's examples, one after the other: `example('172bb09', 'README.md', 2, 3)`. */

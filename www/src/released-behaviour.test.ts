@@ -1,0 +1,22 @@
+// Today's code does what each release did with the same input. tools/scripts/record-behaviour.mjs wrote the fixtures with the
+// releases' own builds: never regenerate them.
+
+import { describe, expect, test } from 'vitest';
+import { observe } from '../../tools/scripts/checks/behaviour.mjs';
+import { Cluster } from './engine.js';
+import { compile } from './markdown/recorder.js';
+import { RaftNode } from './node.js';
+import { rows } from './testing/examples.js';
+import { Workshop } from './workshop.js';
+
+const build = { Cluster, RaftNode, workshop: Workshop.shared(), compile };
+
+describe.each(['3c1017a'] as const)('%s', (release) => {
+  const cases = rows(release, 'behaviour.jsonl');
+  const kinds = [...new Set(cases.map(({ kind }) => kind))];
+
+  test.each(kinds)('every %s input has the outcome that it had', async (kind) => {
+    for (const { input, outcome } of cases.filter((one) => one.kind === kind))
+      expect.soft(await observe(build, kind, input), JSON.stringify(input)).toEqual(outcome);
+  });
+});
