@@ -39,6 +39,7 @@ export default defineConfig({
         name: 'full',
         description: 'A unit test for `npm run test:full` only: it is slow, or needs the release build.',
       },
+      { name: 'nightly', description: 'For `npm run test:nightly` only. Its file must be in a group of nightly.mjs.' },
       { name: 'chromium', description: 'Needs Chromium, for example its DevTools protocol.' },
     ],
     projects: [

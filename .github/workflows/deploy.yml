@@ -1,4 +1,4 @@
-# Publishes main on GitHub Pages once its tests have passed.
+# Publishes main on GitHub Pages once `npm test` and the browser tests of the built site have passed.
 name: deploy
 
 on:
@@ -19,7 +19,7 @@ jobs:
 
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: read
       pages: read
@@ -31,6 +31,9 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm run build
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - run: npm run test:dist
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

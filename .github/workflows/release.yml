@@ -9,6 +9,19 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+          # The API check compares with the last release.
+          fetch-depth: 0
+      - uses: ./.github/actions/setup
+      - run: cargo install --locked --debug cargo-semver-checks --version '~0.51'
+      - run: npm run test:full
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -33,7 +46,7 @@ jobs:
 
   # Only this job, which runs none of the dependencies' code, may write to the repository.
   attach:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

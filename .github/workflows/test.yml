@@ -11,13 +11,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # The API check compares with the last release.
-          fetch-depth: 0
       - uses: ./.github/actions/setup
       - uses: actions/cache@v5
         with:
@@ -26,5 +24,4 @@ jobs:
             ~/.npm
             target
           key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'package-lock.json') }}
-      - run: cargo install --locked --debug cargo-semver-checks --version '~0.51'
-      - run: npm run test:full
+      - run: npm test

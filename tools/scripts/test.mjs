@@ -1,4 +1,5 @@
-// npm test: sets up what is missing, then runs the quick tier. `npm run test:full` runs every check there is.
+// npm test: sets up what is missing, then runs the quick tier. `npm run test:full` is the gate of a release,
+// and nightly.mjs has the rest.
 //
 // `node tools/scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, package, firefox. `--full` selects the full tier.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
@@ -36,7 +37,8 @@ async function lint(toolchain) {
   await tally.check('biome', web.lint);
   await tally.check('clippy', () => rust.clippyHost(full));
   await tally.check('clippy for xtask', rust.clippyXtask);
-  await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+  // `npm run lint` checks every crate.
+  if (full || asked.includes('lint')) await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
   if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
 }
 
@@ -44,9 +46,7 @@ async function native() {
   await tally.check('Rust tests', () => rust.tests(full));
   await tally.check('Rust doc tests', () => rust.docTests(full));
   await tally.check('raft-core without std', rust.noStd);
-  await tally.check('chaos', () => rust.chaos(full ? 10_000 : 300));
   if (!full) return;
-  await tally.check('leaders stay without the others', rust.outsiders);
   await tally.check('Rust documentation', rust.documentation);
   await tally.check('fuzz targets', rust.fuzzTargets);
   if (rust.hasSemverChecks()) await tally.check('Rust API against the last release', rust.semver);
@@ -67,7 +67,7 @@ async function browsers() {
   if (wanted('package')) await tally.check('the package in other projects', () => web.inConsumers(full));
   if (wanted('firefox')) {
     await ensureBrowser('firefox');
-    await tally.check('end-to-end tests in Firefox', web.inFirefox);
+    await tally.check('end-to-end tests in Firefox', () => web.inFirefox(asked.includes('firefox')));
   }
 }
 
@@ -84,9 +84,10 @@ async function checks() {
     async () => {
       await installPackages();
       if (wanted('web') || needsBrowser) await buildWasm(toolchain, { quick: !full });
-      if (wanted('lint')) await lint(toolchain);
       if (needsBrowser) await buildSite().then(buildPackage);
       if (wanted('web')) await scripts();
+      // Last, since clippy would wait for the lock that the build of the Rust tests holds.
+      if (wanted('lint')) await lint(toolchain);
     },
   );
   if (needsBrowser) await browsers();

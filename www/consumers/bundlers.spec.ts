@@ -19,13 +19,17 @@ async function addPage(project: Project, folder: string, script: 'module' | 'tex
   return project.at(folder);
 }
 
-test.for(['7.3.8', '8.3.8'])('Vite %s: dev and build', { tags: 'quick' }, async (version) => {
+async function expectViteToWork(version: string): Promise<void> {
   const project = await Project.with([`vite@${version}`], 'page');
   await expectAppToWork(await project.serve('vite'));
   await project.tool('vite', 'build');
   await expectWasmFiles(project.at('dist'));
   await expectAppToWork(await serve(project.at('dist')));
-});
+}
+
+test('Vite 8: dev and build', { tags: 'quick' }, () => expectViteToWork('8.3.8'));
+
+test('Vite 7: dev and build', () => expectViteToWork('7.3.8'));
 
 test('webpack 5', async () => {
   const project = await Project.with(['webpack@5.114.3', 'webpack-cli@6.0.1'], 'page');

@@ -55,7 +55,7 @@ async function expectPostToWork(url: string): Promise<void> {
   await expect.poll(() => opened.page.locator('pre:visible').count()).toBe(0);
 }
 
-test('Hexo', async () => {
+test('Hexo', { tags: 'nightly' }, async () => {
   const project = await Project.with(['hexo@8.1.2', 'hexo-renderer-marked@7.0.1'], 'hexo');
   const [config, script] = recipe('Hexo');
   await write(project, {
@@ -69,7 +69,7 @@ test('Hexo', async () => {
   await expectPostToWork(`${await serve(project.at('public'))}post.html`);
 });
 
-test('Hugo', async () => {
+test('Hugo', { tags: 'nightly' }, async () => {
   await need('hugo', 'hugo', 'version');
   const project = await Project.with([]);
   const [head, config] = recipe('Hugo');
@@ -84,7 +84,7 @@ test('Hugo', async () => {
   await expectPostToWork(`${await serve(project.at('public'))}post/`);
 });
 
-test('MkDocs Material with instant navigation', async () => {
+test('MkDocs Material with instant navigation', { tags: 'nightly' }, async () => {
   await need('python3-venv', 'python3', '-c', 'import ensurepip');
   const project = await Project.with([]);
   await project.run('python3', ['-m', 'venv', 'venv']);
@@ -116,7 +116,7 @@ test('MkDocs Material with instant navigation', async () => {
     .toBe(loadedAt);
 });
 
-test('Pandoc', async () => {
+test('Pandoc', { tags: 'nightly' }, async () => {
   await need('pandoc', 'pandoc', '--version');
   const project = await Project.with([]);
   const [head, command = ''] = recipe('Pandoc');
@@ -135,7 +135,7 @@ test('Pandoc', async () => {
   await expect.poll(() => page.getByText('Still here.').isVisible()).toBe(true);
 });
 
-test('reveal.js', { tags: 'quick' }, async () => {
+test('reveal.js', async () => {
   const project = await Project.with(['reveal.js@6.0.2'], 'reveal');
   const deck = await readFile(project.at('index.html'), 'utf8');
   await write(project, {
@@ -158,7 +158,7 @@ test('reveal.js', { tags: 'quick' }, async () => {
     .toBe('dark');
 });
 
-test('Astro without the plugin, with its client-side router', async () => {
+test('Astro without the plugin, with its client-side router', { tags: 'nightly' }, async () => {
   const project = await Project.with(['astro@5.18.2']);
   const [head, config] = recipe('Astro without the plugin');
   const inLayout = (text: string) => `---\nlayout: ../layout.astro\n---\n\n${text}`;
@@ -174,7 +174,7 @@ test('Astro without the plugin, with its client-side router', async () => {
   await expectPostToWork(await serve(project.at('dist')));
 });
 
-test('React: hydration with the scan off, and navigation with the scan on or off', async () => {
+test('React: hydration with the scan off, and navigation with the scan on or off', { tags: 'nightly' }, async () => {
   const project = await Project.with(['react@19.2.0', 'react-dom@19.2.0', 'esbuild@0.28.2'], 'hydrated');
   const [meta, component] = recipe('Sites that hydrate');
   await write(project, { 'fences.js': component });

@@ -16,7 +16,7 @@ const CAPTIONS = [...SOURCE.matchAll(/^> (.*)/gm)].map(([, text]) => text);
 /** Generators remove it before they parse the file. */
 const FRONT_MATTER = '---\ntitle: A post\n---\n\n';
 
-test('Next.js', async () => {
+test('Next.js', { tags: 'nightly' }, async () => {
   const project = await Project.with(['next@16.5.2', '@next/mdx@16.5.2', '@mdx-js/loader@3.1.1', ...REACT], 'next');
   await addRecipe(project, 'next.config.mjs', 'app/raft.js');
   // Only its configuration can keep Next.js from looking for updates.
@@ -28,7 +28,7 @@ test('Next.js', async () => {
 });
 
 // It installs over a thousand packages, and runs webpack twice.
-test('Docusaurus', { timeout: 1_200_000 }, async () => {
+test('Docusaurus', { tags: 'nightly', timeout: 1_200_000 }, async () => {
   const tools = ['@docusaurus/core@3.10.2', '@docusaurus/preset-classic@3.10.2', ...REACT];
   const project = await Project.with(tools, 'docusaurus');
   await addRecipe(project, 'docusaurus.config.js', 'src/raft.js');
@@ -36,7 +36,7 @@ test('Docusaurus', { timeout: 1_200_000 }, async () => {
   await expectPostToWork(`${await serve(project.at('build'))}post/`);
 });
 
-test('Astro, with MDX and with plain Markdown', async () => {
+test('Astro, with MDX and with plain Markdown', { tags: 'nightly' }, async () => {
   const project = await Project.with(['astro@5.18.2', '@astrojs/mdx@4.3.14'], 'astro-mdx');
   await addRecipe(project, 'astro.config.mjs', 'src/layouts/Post.astro');
   const post = `---\nlayout: ../layouts/Post.astro\n---\n\n${POST}`;
@@ -47,14 +47,14 @@ test('Astro, with MDX and with plain Markdown', async () => {
   await expectPostToWork(`${site}plain/`);
 });
 
-test('VitePress', async () => {
+test('VitePress', { tags: 'nightly' }, async () => {
   const project = await Project.with(['vitepress@1.6.4'], 'vitepress');
   await addRecipe(project, '.vitepress/config.mjs', '.vitepress/theme/index.js');
   await build(project, 'post.md', FRONT_MATTER + POST, 'vitepress');
   await expectPostToWork(`${await serve(project.at('.vitepress/dist'))}post.html`);
 });
 
-test('Eleventy', async () => {
+test('Eleventy', { tags: 'nightly' }, async () => {
   const project = await Project.with(['@11ty/eleventy@3.1.8']);
   await addRecipe(project, 'eleventy.config.mjs');
   await project.tool('raft-playground', 'copy', 'public/raft');

@@ -16,7 +16,7 @@ function packagesOf(module: URL, seen = new Set<string>()): string[] {
   });
 }
 
-test.each(['start', 'test', 'build', 'dev', 'bench', 'format', 'prepare'])(
+test.each(['start', 'test', 'nightly', 'test-dist', 'build', 'dev', 'bench', 'format', 'prepare'])(
   'tools/scripts/%s.mjs starts in a fresh clone',
   (name) => {
     expect(packagesOf(new URL(`tools/scripts/${name}.mjs`, ROOT))).toEqual([]);

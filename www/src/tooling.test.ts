@@ -10,8 +10,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { DwarfEngine } from '../../tools/scripts/build/dwarf-engine.mjs';
 import { LateDebugEngine } from '../../tools/scripts/build/late-debug-engine.mjs';
+import { bundleTool } from '../../tools/scripts/build/node-tool.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
+import { recordingPrints } from '../../tools/scripts/build/recorded-runs.mjs';
 import { SUPPORTED_BROWSERS } from '../../tools/scripts/build/supported-browsers.mjs';
+import { NIGHTLY_GROUPS } from '../../tools/scripts/checks/nightly-groups.mjs';
 import { errorsOutside } from '../../tools/scripts/checks/script-types.mjs';
 
 const read = (path: string) => readFileSync(at(path), 'utf8');
@@ -29,8 +32,20 @@ test.each(readdirSync(at('.github/workflows')))('%s builds with the chosen Rust,
 
 test('a deployment waits for the tests', () => {
   const { jobs } = parse(read('.github/workflows/deploy.yml'));
-  expect(jobs.deploy.needs).toContain('test');
+  expect(jobs.deploy.needs).toEqual(['test', 'build']);
   expect(jobs.test.uses).toBe('./.github/workflows/test.yml');
+  expect(parse(read('.github/workflows/test.yml')).jobs.test.steps.at(-1)).toEqual({ run: 'npm test' });
+  expect(jobs.build.steps.slice(-3)).toMatchObject([
+    { run: 'npm run build' },
+    { run: 'npm run test:dist' },
+    { with: { path: 'dist' } },
+  ]);
+});
+
+test('each nightly group has a scheduled job', () => {
+  const { on, jobs } = parse(read('.github/workflows/nightly.yml'));
+  expect(on.schedule).toHaveLength(1);
+  expect(jobs.group.strategy.matrix.group).toEqual(Object.keys(NIGHTLY_GROUPS));
 });
 
 test('type errors count unless their file is excluded', () => {
@@ -90,4 +105,16 @@ test('--dwarf serves its engine from its own folder, once it is built', async ()
 test.each(['README.md', 'docs/element.md'])('%s names the browsers that the build is for', (path) => {
   const { Chrome, Firefox, Safari } = SUPPORTED_BROWSERS;
   expect(read(path)).toContain(`Chrome ${Chrome}, Firefox ${Firefox} or Safari ${Safari}`);
+});
+
+test('a recording is outdated by every module of the recorder and by its own lesson, but not by another lesson', async () => {
+  const { modules } = await bundleTool('www/src/record-figure.ts');
+  const printWithChanged = (path: string) => {
+    expect(modules).toHaveProperty([at(path)]);
+    return recordingPrints({ ...modules, [at(path)]: { code: 'changed' } })('figure-8');
+  };
+  const print = recordingPrints(modules)('figure-8');
+  for (const path of ['www/src/model/story.ts', 'www/src/engine/cluster.ts', 'content/lessons/figure-8.yaml'])
+    expect(printWithChanged(path), path).not.toBe(print);
+  expect(printWithChanged('content/lessons/stale-read.yaml')).toBe(print);
 });

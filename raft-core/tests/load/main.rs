@@ -25,8 +25,8 @@ fn a_few_seeds_meet_every_demand() {
 }
 
 #[test]
-#[ignore = "full tier"]
-fn many_seeds_meet_every_demand() {
+#[ignore = "nightly tier"]
+fn nightly_many_seeds_meet_every_demand() {
     let seeds = std::env::var("LOAD_SEEDS").unwrap_or_else(|_| "0..10000".into());
     let (first, end) = seeds.split_once("..").expect("LOAD_SEEDS is a range, such as 0..100");
     sweep(first.parse().unwrap()..end.parse().unwrap());

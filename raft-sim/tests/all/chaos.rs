@@ -7,7 +7,7 @@ use crate::parallel;
 use raft_sim::chaos::{Chaos, FaultKind, Style, Trial};
 use raft_sim::{Action, EventId, Scenario, Time, Timeline};
 
-/// Ten thousand more are swept by `npm test` with the program.
+/// The nightly tier sweeps 5,000 more of each style.
 const SEEDS: u64 = 300;
 
 fn survives(style: Style, seeds: std::ops::Range<u64>) {
@@ -119,49 +119,59 @@ fn name_of(action: &Action) -> String {
 }
 
 /// Goal: in the fullest style each of the fourteen kinds of fault occurs in at least one run of twenty, and a run has at
-/// least twenty faults on average, not counting what chance does to messages. What mends is no fault. The same is asked of the
-/// ten thousand seeds that `npm test` runs.
+/// least twenty faults on average, not counting what chance does to messages. What mends is no fault.
 #[test]
 fn every_kind_of_fault_occurs() {
-    let seeds = 300;
-    let runs = parallel::over(0..seeds, |seed| {
+    assert_faults_occur(0..300);
+}
+
+/// Runs seeds of the style `Full`. None may fail, and at most one history in a thousand may be undecided.
+fn assert_faults_occur(seeds: std::ops::Range<u64>) {
+    let runs = parallel::over(seeds, |seed| {
         let mut trial = Trial::new(Style::Full, seed);
-        trial.run().expect("all rules are on");
-        Some((trial.faults().clone(), trial.harms() as usize))
+        trial.run().unwrap_or_else(|problem| panic!("Full seed {seed}: {problem}"));
+        Some((trial.faults().clone(), trial.harms() as usize, trial.is_undecided()))
     });
+    let seeds = runs.len();
+    let undecided = runs.iter().filter(|(_, _, is_undecided)| *is_undecided).count();
+    assert!(undecided <= seeds.div_ceil(1_000), "{undecided} of {seeds} histories are undecided");
     for kind in FaultKind::ALL {
-        let share = runs.iter().filter(|(faults, _)| faults.contains_key(kind)).count();
+        let share = runs.iter().filter(|(faults, _, _)| faults.contains_key(kind)).count();
         println!("{kind:?}: in {share} of {seeds} runs");
         assert!(share * 20 >= runs.len(), "{kind:?} occurs in {share} of {seeds} runs only");
     }
-    let faults: usize = runs.iter().map(|(_, by_design)| by_design).sum();
+    let faults: usize = runs.iter().map(|(_, by_design, _)| by_design).sum();
     println!("{faults} faults in {seeds} runs");
     assert!(faults >= 20 * runs.len(), "{faults} faults in {seeds} runs are too few");
 }
 
-/// What goes wrong when some servers stay away for long after the faults, in any way, and come back in the end.
-fn with_outsiders(seeds: std::ops::Range<u64>) -> Vec<String> {
-    parallel::over(seeds, |seed| {
+/// Some servers stay away for long after the faults, in any way, and come back in the end. No trial may fail. Returns the
+/// number of trials in which a leader was seen to stay.
+fn survives_outsiders(seeds: std::ops::Range<u64>) -> usize {
+    let runs = parallel::over(seeds, |seed| {
         let style = [Style::Swarm, Style::Schemes, Style::Full][(seed % 3) as usize];
         let mut trial = Trial::of(Chaos::new(style, seed).with_permanent_outsiders(), &[]);
-        trial.run().err().map(|problem| format!("{style:?} seed {seed} at {}: {problem}", trial.world().now()))
-    })
+        let failure = trial.run().err().map(|problem| format!("{style:?} seed {seed}: {problem}"));
+        Some((failure, trial.stable_leader_checks() > 0))
+    });
+    let failures: Vec<_> = runs.iter().filter_map(|(failure, _)| failure.as_deref()).collect();
+    assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+    runs.iter().filter(|(_, stayed)| *stayed).count()
 }
 
 /// Goal (L1, L6): while a minority is cut off, deaf, mute or frozen for twenty election timeouts, the majority finds a
 /// leader within ten and keeps it, also when the others come back.
 #[test]
 fn outsiders_do_not_depose_a_leader() {
-    let failures = with_outsiders(0..150);
-    assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+    assert!(survives_outsiders(0..150) > 0);
 }
 
-/// Goal: the same for 3,000 seeds, more than a run of all tests has time for.
+/// Goal: the same for 3,000 seeds, of which at least a thousand have a leader to watch.
 #[test]
-#[ignore = "takes minutes; cargo test -p raft-sim --test all -- --ignored outsiders"]
-fn outsiders_do_not_depose_a_leader_in_three_thousand_seeds() {
-    let failures = with_outsiders(10_000..13_000);
-    assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+#[ignore = "nightly tier"]
+fn nightly_outsiders_do_not_depose_a_leader_in_three_thousand_seeds() {
+    let stayed = survives_outsiders(10_000..13_000);
+    assert!(stayed >= 1_000, "only {stayed} leaders were watched");
 }
 
 /// Goal: the recorded actions of a trial are the trial: as the script of a scenario, through JSON, they give the same run
@@ -242,11 +252,14 @@ fn a_leader_that_steps_down_after_the_healing_does_not_shorten_the_deadline() {
     survives(Style::LateMessages, 11_741..11_742);
 }
 
-/// Goal: 5,000 seeds of each style, more than a run of all tests has time for.
+/// Goal: 5,000 seeds of each style break nothing, and those of the fullest style have enough faults.
 #[test]
-#[ignore = "takes minutes"]
-fn five_thousand_seeds_of_each_style() {
+#[ignore = "nightly tier"]
+fn nightly_five_thousand_seeds_of_each_style() {
     for &style in Style::ALL {
-        survives(style, 10_000..15_000);
+        match style {
+            Style::Full => assert_faults_occur(10_000..15_000),
+            _ => survives(style, 10_000..15_000),
+        }
     }
 }

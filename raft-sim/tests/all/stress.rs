@@ -18,8 +18,8 @@ fn clusters_make_progress_under_stress() {
 }
 
 #[test]
-#[ignore = "full tier"]
-fn clusters_make_progress_under_stress_with_10_000_seeds() {
+#[ignore = "nightly tier"]
+fn nightly_clusters_make_progress_under_stress_with_10_000_seeds() {
     assert_progress(10_000);
 }
 

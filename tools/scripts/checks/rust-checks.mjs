@@ -1,15 +1,14 @@
 // Checks of the Rust crates.
 
-import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { at, raftSim, target } from '../build/paths.mjs';
+import { at, target } from '../build/paths.mjs';
 import { ask, run } from '../build/run.mjs';
 import { step } from '../build/step.mjs';
 import { wasmCargo } from '../build/wasm.mjs';
 
 /** The commit whose public API later versions keep. */
-const RELEASE = '4b4f5f8';
+const RELEASE = '3c1017a';
 
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
@@ -58,7 +57,7 @@ const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;
 const REVIEWED = { env: { INSTA_UPDATE: 'no' } };
 
 /**
- * Slow tests are marked `#[ignore = "full tier"]`.
+ * Slow tests are marked `#[ignore = "full tier"]`. Those of the nightly tier are left to `sweeps`.
  *
  * @param {boolean} full
  */
@@ -70,7 +69,7 @@ export function tests(full) {
         ...tested(full),
         '--no-fail-fast',
         '--status-level=fail',
-        ...(full ? ['--run-ignored=all'] : []),
+        ...(full ? ['--run-ignored=all', '-E', 'not test(nightly_)'] : []),
       ]
     : [
         'test',
@@ -80,7 +79,7 @@ export function tests(full) {
         '--bins',
         '--tests',
         '--examples',
-        ...(full ? ['--', '--include-ignored'] : []),
+        ...(full ? ['--', '--include-ignored', '--skip', 'nightly_'] : []),
       ];
   return run('cargo', args, REVIEWED);
 }
@@ -96,31 +95,25 @@ export const buildRaftSim = (full) =>
     note('ready');
   });
 
-/** Runs `raft-sim sweep`, which fails if any trial does, and resolves to its summary. `tests` has built the program. */
-async function sweep(name, ...args) {
-  const file = (ending) => join(target, `sweep-${name}.${ending}`);
-  await run(raftSim, ['sweep', '--jobs', '2', '--out', file('jsonl'), '--summary', file('json'), ...args]);
-  return JSON.parse(readFileSync(file('json'), 'utf8'));
-}
-
 /**
- * Clusters under every fault at once, in which each kind of fault occurs often enough.
+ * The tests whose names start with `nightly_`, in an optimised build.
  *
- * @param {number} seeds
+ * @param {string[]} filters Parts of names, to run only some of them.
  */
-export async function chaos(seeds) {
-  const { trials, harms, undecided, trialsWith } = await sweep('full', '--seeds', `0..${seeds}`, '--style', 'full');
-  const counts = Object.values(trialsWith);
-  assert.equal(counts.length, 14, 'every kind of fault occurs');
-  assert.ok(Math.min(...counts) >= trials / 20, `a kind of fault is too rare: ${JSON.stringify(trialsWith)}`);
-  assert.ok(harms >= 20 * trials, `${harms} faults in ${trials} runs are too few`);
-  assert.ok(undecided <= Math.ceil(trials / 1000), `${undecided} histories are undecided`);
-}
-
-/** Leaders that are watched while some servers stay away for good keep their office, in at least a thousand runs. */
-export async function outsiders() {
-  const { stayed } = await sweep('outsiders', '--seeds', '10000..12500', '--style', 'full', '--outsiders');
-  assert.ok(stayed >= 1000, `only ${stayed} leaders were watched`);
+export function sweeps(filters) {
+  const names = filters.length > 0 ? filters : ['nightly_'];
+  const targets = ['--test', 'all', '--test', 'load'];
+  return run('cargo', [
+    'test',
+    '--profile',
+    'sweep',
+    ...LIBRARIES,
+    ...targets,
+    '--no-fail-fast',
+    '--',
+    '--ignored',
+    ...names,
+  ]);
 }
 
 /**

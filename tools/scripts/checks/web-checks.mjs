@@ -10,24 +10,32 @@ export const types = () => runTool('tsc', ['--noEmit'], { from: 'typescript' }).
 export const lint = () =>
   runTool('biome', ['ci', '--colors=off', '--error-on-warnings', '.'], { from: '@biomejs/biome' }).then(silent);
 
-/** @param {boolean} full */
-export const unitTests = (full) =>
-  runTool('vitest', ['run', '--project', 'unit', ...(full ? [] : ['--tags-filter', 'not full'])]);
+/**
+ * Runs the tests of one project of vitest.config.ts.
+ *
+ * @param {string} project
+ * @param {string} tags Which of them, as in `quick and not chromium`.
+ * @param {string[]} [args]
+ */
+export const vitest = (project, tags, args = []) =>
+  runTool('vitest', ['run', '--project', project, '--tags-filter', tags, ...args]);
 
-const endToEnd = (...args) => runTool('vitest', ['run', '--project', ...args]);
+/** @param {boolean} full */
+export const unitTests = (full) => vitest('unit', full ? 'not nightly' : 'not full and not nightly');
 
 /**
  * The quick tier takes one path through each feature: the tests with the tag `quick`.
  *
  * @param {boolean} full
  */
-export const inChromium = (full) => endToEnd('e2e', ...(full ? [] : ['--tags-filter', 'quick']));
+export const inChromium = (full) => vitest('e2e', full ? 'not nightly' : 'quick');
 
 /**
- * The packed tarball, installed outside the repository. The quick tier takes the script tag and Vite.
+ * The packed tarball, installed outside the repository. The quick tier takes the script tag and Vite 8.
  *
  * @param {boolean} full
  */
-export const inConsumers = (full) => endToEnd('package', ...(full ? [] : ['--tags-filter', 'quick']));
+export const inConsumers = (full) => vitest('package', full ? 'not nightly' : 'quick');
 
-export const inFirefox = () => endToEnd('e2e-firefox', '--tags-filter', 'not chromium');
+/** @param {boolean} all Otherwise the quick tests, which leaves the others to the nightly tier. */
+export const inFirefox = (all) => vitest('e2e-firefox', all ? 'not chromium' : 'quick and not chromium');

@@ -63,7 +63,7 @@ async function expectFairSets(seeds: number) {
 
 test('20 seeds: every answer is decided and right, and guessing does not pay', () => expectFairSets(20));
 
-test('1,000 seeds: the same', { tags: 'full', timeout: 1_800_000 }, () => expectFairSets(1000));
+test('1,000 seeds: the same', { tags: 'nightly', timeout: 1_800_000 }, () => expectFairSets(1000));
 
 // Teachers hand out addresses and printed sheets with a seed.
 test('a seed always gives the same set', async () => {

@@ -48,7 +48,7 @@ const HARMLESS = [
   'hasEntry: index < this.snapshot.index → index <= this.snapshot.index',
 ];
 
-test('only harmless mutants of the last solution pass', { tags: 'full', timeout: 600_000 }, () => {
+test('only harmless mutants of the last solution pass', { tags: 'nightly', timeout: 600_000 }, () => {
   const mutants = mutantsOf(solution(4));
   // docs/mutants.md has both numbers.
   expect([mutants.length, HARMLESS.length]).toEqual([340, 34]);

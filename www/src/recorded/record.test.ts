@@ -88,7 +88,7 @@ async function expectEveryRunOf(file: string) {
 describe('the recording of a built-in run equals the engine at every step', () => {
   test.each(SAMPLE)('%s', expectEveryRunOf);
   for (const file of FILES.filter((name) => !SAMPLE.includes(name)))
-    test(file, { tags: 'full', timeout: 1_800_000 }, () => expectEveryRunOf(file));
+    test(file, { tags: 'nightly', timeout: 1_800_000 }, () => expectEveryRunOf(file));
 });
 
 /** A run by hand, on its second branch, that ends between two steps. */

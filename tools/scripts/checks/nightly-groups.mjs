@@ -1,0 +1,68 @@
+// The groups of the nightly tier. Each does its own set-up, and has a job in .github/workflows/nightly.yml.
+
+import { buildPackage } from '../build/package.mjs';
+import { requireRust } from '../build/prerequisites.mjs';
+import { run } from '../build/run.mjs';
+import { setUp } from '../build/setup.mjs';
+import { buildSite } from '../build/site.mjs';
+import { Missing } from '../build/step.mjs';
+import { ensureBrowser } from './browsers.mjs';
+import { buildRaftSim, sweeps } from './rust-checks.mjs';
+import { vitest } from './web-checks.mjs';
+
+/** Takes arguments for its test runner, and resolves to that runner's output. @typedef {(args: string[]) => Promise<string>} Group */
+
+/** @type {Record<string, Group>} */
+export const NIGHTLY_GROUPS = {
+  sweeps(args) {
+    requireRust();
+    return sweeps(args);
+  },
+  exercises: unit('src/exercises/'),
+  mutants: unit('src/grader/'),
+  recordings: unit('src/recorded/'),
+  async firefox(args) {
+    await buildFor('firefox');
+    await buildRaftSim(false);
+    return vitest('e2e-firefox', 'not quick and not chromium', args);
+  },
+  generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts'),
+  git: inConsumers('consumers/git.spec.ts'),
+  async fuzz() {
+    await run('cargo', ['+nightly', 'fuzz', '--version']).catch(() => {
+      throw new Missing('Fuzzing needs `rustup toolchain install nightly` and `cargo install cargo-fuzz`.');
+    });
+    await run('npm', ['run', 'fuzz']);
+    return run('npm', ['run', 'fuzz:parsers']);
+  },
+};
+
+/**
+ * @param {string} folder
+ * @returns {Group}
+ */
+function unit(folder) {
+  return async (args) => {
+    await setUp({ quick: true });
+    return vitest('unit', 'nightly', [folder, ...args]);
+  };
+}
+
+/**
+ * @param {string[]} files
+ * @returns {Group}
+ */
+function inConsumers(...files) {
+  return async (args) => {
+    await buildFor('chromium');
+    return vitest('package', 'nightly', [...files, ...args]);
+  };
+}
+
+/** @param {import('./browsers.mjs').BrowserName} browser */
+async function buildFor(browser) {
+  await setUp({ quick: true });
+  await buildSite();
+  await buildPackage();
+  await ensureBrowser(browser);
+}
