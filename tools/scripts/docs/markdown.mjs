@@ -76,5 +76,6 @@ function siteLink(link, source, pages) {
   const target = posix.join(posix.dirname(source), path);
   const page = pages.find((one) => one.source === target);
   if (page) return page.file + hash;
-  return target.startsWith('docs/') ? target.slice('docs/'.length) + hash : null;
+  // Of the other files in docs/, the site has only the pictures.
+  return /^docs\/.*\.(png|svg|jpg|webp)$/.test(target) ? target.slice('docs/'.length) + hash : null;
 }
