@@ -138,6 +138,17 @@ test('compare shows the run with and without its rule at the same caption', QUIC
   expect(problems).toEqual([]);
 });
 
+test.each([1366, 390])('compare shows the whole rule name beside a violation at %i px', async (width) => {
+  const { page } = await site.visit('blog-post.html', { viewport: { width, height: 660 } });
+  await page.locator('#restriction').scrollIntoViewIfNeeded();
+  const element = page.locator('#restriction raft-playground');
+  await element.locator('[data-moment]').last().click();
+  const label = element.locator('.run-status:has(.violated) b');
+  const hidden = (node: Element) => [node.scrollWidth - node.clientWidth, node.scrollHeight - node.clientHeight];
+  // Glyphs may reach one pixel beyond their line.
+  await expect.poll(async () => Math.max(...(await label.evaluate(hidden)))).toBeLessThanOrEqual(1);
+});
+
 test('loop starts over, and a figure loads near the viewport and stops outside it', async () => {
   const { page, problems } = await article(
     `<div style="height: 3000px"></div>${figure('show="ring" autoplay loop start="1" speed="1000"')}`,
