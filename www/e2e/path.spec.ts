@@ -35,7 +35,7 @@ async function solve(page: Page, challenge: Challenge): Promise<void> {
     const name = moveText({ move }, 'en', attempt.run, en);
     if (move.type === 'answer') {
       const option = page.locator('[data-do="answer"]').nth(move.option - 1);
-      await expect.poll(async () => (await middleOf(option)).y).toBeLessThan(PHONE.viewport.height);
+      await expect.poll(async () => (await middleOf(option)).y).toBeLessThan(page.viewportSize()?.height ?? 0);
       await tap(option);
     } else if (id) await choose(server(page, id), name);
     else await tap(barButton(page, name));
@@ -44,10 +44,21 @@ async function solve(page: Page, challenge: Challenge): Promise<void> {
   }
   attempt.dispose();
   await page.locator('.win').waitFor();
+  const offScreen = () =>
+    page
+      .locator('[data-server], .win .verdict-title')
+      .evaluateAll((all) =>
+        all
+          .filter(
+            (node) => node.getBoundingClientRect().top < 0 || node.getBoundingClientRect().bottom > innerHeight + 1,
+          )
+          .map((node) => node.getAttribute('data-server') ?? node.textContent),
+      );
+  await expect.poll(offScreen, { message: `${challenge.id}: the win` }).toEqual([]);
 }
 
 test('the whole path is played by touch, from the crash on the home page', async () => {
-  const { page, problems } = await site.visit('', PHONE);
+  const { page, problems } = await site.visit('', { ...PHONE, viewport: { width: 390, height: 664 } });
   const path = readPath();
   await tap(page.locator('.landing [data-server="1"]'));
   await tap(page.locator('.landing:visible .why'));

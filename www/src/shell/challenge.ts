@@ -125,11 +125,14 @@ class ChallengeShell {
       const first = added.find((element) => element.matches('.hint') || !element.closest('.task'));
       // On a phone, the stage may be out of view after a question. The next move, or the replay of a win, is on it.
       const isAnswered = hadQuestion && !this.#root.querySelector('.question');
+      const ring = this.#root.querySelector('[data-view="ring"]');
       for (const element of [
         isAnswered ? this.#root.querySelector('.goal-track') : null,
         // A hint pushes the stage down.
-        first?.matches('.hint') ? this.#root.querySelector('[data-view="ring"]') : null,
+        first?.matches('.hint') ? ring : null,
         first?.closest('.win, .question, [data-verdict="failed"]') ?? first,
+        // The replay of a win and its title matter more than the score below them.
+        ...(first?.closest('.win') ? [ring, first] : []),
       ])
         element?.scrollIntoView({ block: 'nearest' });
       if (news.length > 0) store.host.announce('challenge', news.map(([text]) => text).join(' '));
