@@ -115,12 +115,16 @@ export function membershipOf({ member }: FrameServer, { servers, header }: Frame
   return member & MEMBER.outgoingVoter ? 'both' : 'new';
 }
 
-/** The fraction of its snapshot that a leader has sent to a server; `null` if none is sending one, or nothing of it can arrive. */
+/**
+ * The fraction of its snapshot that a leader has sent to a server. It is `null` if none is sending one, if nothing of it can
+ * arrive, or if the server has installed it and only the leader does not know that yet.
+ */
 export function snapshotProgress(frame: Frame, to: number): number | null {
-  for (const { id, role, status, term } of frame.servers) {
-    if (role !== 3 || status !== 0) continue;
+  const receiver = frame.servers[to - 1];
+  for (const { id, role, status, term, lastIncludedIndex } of frame.servers) {
+    if (role !== 3 || status !== 0 || !receiver || receiver.lastIncludedIndex >= lastIncludedIndex) continue;
     const { state, snapshotSent, snapshotTotal } = frame.progress(id, to);
-    const hasChunks = snapshotSent > 0 && frame.servers[to - 1]?.term === term;
+    const hasChunks = snapshotSent > 0 && receiver.term === term;
     if (frame.cut(id, to) && !hasChunks) continue;
     if (state === SENDING_SNAPSHOT) return snapshotSent / Math.max(1, snapshotTotal);
   }

@@ -19,3 +19,10 @@ test('a follower keeps its part of a snapshot while the link is cut', async () =
   expect(snapshotProgress(frame, 3)).toBeGreaterThan(0);
   expect(snapshotProgress(frame, 3)).toBeLessThan(1);
 });
+
+test('a follower that has installed a snapshot shows no progress, although its reply is still in flight', async () => {
+  const frame = (await atLessonStep({ scenario: 'install-snapshot' }, 5)).frame();
+  expect(frame.servers[2]?.lastIncludedIndex).toBe(6);
+  expect(frame.progress(1, 3).snapshotSent).toBeGreaterThan(0);
+  expect(snapshotProgress(frame, 3)).toBeNull();
+});
