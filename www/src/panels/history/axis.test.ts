@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Action, Marker } from '../../model/index.js';
-import { marksInView, worldMarks } from './axis.js';
+import { marksInView, nameUpTo, worldMarks } from './axis.js';
 
 const WORDS = { data: {}, event: 'restarted' } as const;
 const mark = (kind: Marker['kind'], step: number, text: string, said: object = WORDS): Marker =>
@@ -40,5 +40,14 @@ test('marks of one kind that would lie upon one another are drawn once', () => {
     ['leader', 0],
     ['fault', 0.1],
     ['leader', 50],
+  ]);
+});
+
+test("a leader's name ends before the next mark, or is left out", () => {
+  expect([10, 20, 40].map((distance) => nameUpTo('S2', distance))).toEqual(['', '', 'S2']);
+  expect([30, 80, 200].map((distance) => nameUpTo('Amsterdam', distance))).toEqual([
+    '',
+    expect.stringContaining('…'),
+    'Amsterdam',
   ]);
 });

@@ -9,8 +9,10 @@ import type { Span } from './window.js';
 
 /** Marks of one kind nearer than this are drawn as one. */
 const APART = 5;
-/** A leader's name may reach up to the next mark, and always has room for a few letters. */
+/** A leader's name is left out rather than shortened to less than this. */
 const MIN_NAME_PX = 24;
+/** The part of the distance between two marks that their shapes take. */
+const SHAPES_PX = 13;
 const NAME_SIZE = 11;
 /** The approximate distance between ticks, in pixels. */
 const TIMES_APART = 140;
@@ -53,6 +55,13 @@ export function shape(kind: WorldMark['kind']): string {
   return SHAPES[kind];
 }
 
+/** What fits of a leader's name, if the next mark is `distance` pixels after the leader's. */
+export function nameUpTo(name: string, distance: number): string {
+  const room = distance - SHAPES_PX;
+  if (room < Math.min(MIN_NAME_PX, nameWidth(name, NAME_SIZE))) return '';
+  return fittedNames([name], NAME_SIZE, room)[0] ?? '';
+}
+
 /** The terms, the cluster events and the time scale. */
 export function axis(
   marks: readonly WorldMark[],
@@ -66,13 +75,8 @@ export function axis(
     ({ fromMs, toMs }) => toMs > span.fromMs && fromMs < span.toMs,
   );
   const shown = marksInView(marks, span, width);
-  const nameAt = (server: number, at: number) => {
-    // Of leaders in quick succession, only the last has room for its name.
-    if (shown.some(({ mark, x }) => mark.kind === 'leader' && x > at && x <= at + MIN_NAME_PX)) return '';
-    if (at + MIN_NAME_PX > width) return '';
-    const end = shown.find(({ x }) => x > at + MIN_NAME_PX)?.x ?? width;
-    return fittedNames([t.serverName(server)], NAME_SIZE, Math.max(MIN_NAME_PX, end - at - 14));
-  };
+  const nameAt = (server: number, at: number) =>
+    nameUpTo(t.serverName(server), (shown.find(({ x }) => x > at)?.x ?? width) - at);
   return svg`
     ${terms.map(({ term, fromMs, toMs }) => {
       const left = x(fromMs);
