@@ -33,7 +33,7 @@ runs:
             zh: 当选需要多数派，也就是五票中的三票，而 S5 已经有自己的一票。
         rule: winElection
         claim: { type: all, conditions: [{ type: leader, server: 5, term: 1 }, { type: message, kind: RequestVoteReply, atLeast: 2, atMost: 2 }] }
-        highlight: S5 quorums
+        highlight: S5 quorums S5#1
         en: With two replies and its own vote, S5 has three of five and becomes leader. Nobody else can win term 1, because a rival could collect at most the other two votes. The number on S5's no-op is its term.
         zh: 两张选票加上自己的一票，S5 以五票中的三票当选 Leader。别人最多只能拿到其余两票，所以任期 1 不会有第二个胜者。S5 写入的 no-op 上标着的数字就是任期。
       - at: { when: { type: committed, server: 5, index: 1 }, afterMs: 32 }
