@@ -15,8 +15,8 @@ runs:
           en: S2 and S3 will have the entry on disk long before S1. When does S1 commit it?
           zh: S2 和 S3 会比 S1 早得多地落盘。S1 什么时候提交这个条目？
           options:
-            - { en: After the first acknowledgement, zh: 收到第一个确认时 }
-            - { en: After both acknowledgements, zh: 收到两个确认时, correct: true }
+            - { en: After the first reply, zh: 收到第一个确认时 }
+            - { en: After both replies, zh: 收到两个确认时, correct: true }
             - { en: After its own fsync, zh: 自己落盘之后 }
           reason:
             en: A commit needs a majority of disks, and any majority will do. S1 may not count its own copy yet, so it needs both followers.

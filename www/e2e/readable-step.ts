@@ -51,6 +51,8 @@ export function offScreen({ text, targets }: Needs): string[] {
   if (figure?.checkVisibility() && !hasOnScreen('.view')) problems.push('no view is on the screen');
   if (!paragraph || !isSeen(paragraph, firstLineOf(paragraph)))
     problems.push('the start of the text is not on the screen');
+  for (const option of displayed(document, '[data-state="predict"] .prediction:not([data-answered]) .options button'))
+    if (!isSeen(option)) problems.push(`the option "${option.textContent}" is not on the screen`);
   if (!isSeen(document.querySelector('.controls > .next'))) problems.push('the main button is not on the screen');
   return problems;
 }

@@ -95,6 +95,18 @@ async function goTo(page: Page, place: Place): Promise<void> {
   }, place);
 }
 
+/** Presses Next if that asks a question, and measures the question. */
+async function problemsOfQuestion(page: Page, { run, at }: Place, onPlace?: OnPlace): Promise<string[]> {
+  if (typeof at !== 'number') return [];
+  const question = `.run[data-run="${run}"] li:nth-child(${at + 1}) .prediction:not([data-answered])`;
+  if ((await page.locator(question).count()) === 0) return [];
+  await page.locator('.controls > .next').dispatchEvent('click');
+  await page.locator(question).waitFor();
+  const problems = await problemsAt(page, { text: `${question} .asked`, targets: [] });
+  await onPlace?.(`${run} question ${at + 1}`);
+  return problems.map((problem) => `at the question, ${problem}`);
+}
+
 /** The page has the lesson open, with reduced motion. */
 export async function walkLesson(page: Page, id: string, onPlace?: OnPlace): Promise<string[]> {
   await page.locator('main > [layout="lesson"] .view').first().waitFor({ state: 'attached' });
@@ -108,6 +120,7 @@ export async function walkLesson(page: Page, id: string, onPlace?: OnPlace): Pro
     await onPlace?.(name);
     // A takeaway has the views of the last step.
     if (place.at !== 'takeaway') problems.push(...(await problemsBehindTabs(page, needs)));
+    problems.push(...(await problemsOfQuestion(page, place, onPlace)));
     found.push(...problems.map((problem) => `${name}: ${problem}`));
   }
   return found;
