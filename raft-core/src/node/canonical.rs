@@ -9,7 +9,7 @@ impl Node {
     /// number of writes, the order in which votes arrived, the values of stopped timers, and the random generator if
     /// the rule `randomised-timeout` is off. Afterwards the last durable write has number 0, and the numbers of pending
     /// writes have decreased by the returned amount. A leader also forgets which followers it suspects of having lost
-    /// entries.
+    /// entries. Late vote replies are forgotten too: they only delay a timeout, which a model checker fires at any moment.
     ///
     /// Call it only right after a drain, and only if the rules will not change. A follower must not start reads while
     /// replies to its older reads are in flight.
@@ -48,6 +48,8 @@ impl Node {
         if !self.rules.has(Rule::VoteStickiness) {
             self.timers.leader_silence = Ticks(0);
         }
+        *self.timers.late_replies = 0;
+        *self.timers.extra_timeouts = 0;
         self.reads.reset_positions();
         shift
     }

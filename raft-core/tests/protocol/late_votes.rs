@@ -61,3 +61,15 @@ fn a_term_with_a_leader_clears_the_count() {
         assert_eq!(timeouts_of_next_election(&mut server, &[]), Some(1));
     }
 }
+
+#[test]
+fn the_canonical_form_has_no_late_replies() {
+    let [with, without] = [vec![vote(2, 1, 1, true)], vec![]].map(|replies| {
+        let mut server = candidate_after(Revision::LATEST, replies);
+        server.campaign();
+        let mut node = server.node().clone();
+        node.forget_history();
+        node
+    });
+    assert!(with == without);
+}
