@@ -355,8 +355,9 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
   await page.keyboard.press('ArrowLeft');
   await expect.poll(() => faults(page)).toEqual([]);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  const styled = await page.evaluate(
-    () => document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('[style]').length,
-  );
-  expect(styled).toBe(0);
+  // The site's policy leaves a style in the markup unparsed.
+  const ignored = await page
+    .locator('raft-playground [style]')
+    .evaluateAll((all) => all.filter(({ style }) => style.length === 0).map(({ tagName }) => tagName));
+  expect(ignored).toEqual([]);
 });
