@@ -25,7 +25,8 @@ test.for([
 });
 
 test('no command calls cpSync or rmSync, which can fail in such a folder on Windows', () => {
-  for (const name of readdirSync(at('bin')))
+  // On Windows, go-test runs only in WSL.
+  for (const name of readdirSync(at('bin')).filter((name) => name !== 'go-test'))
     expect(readFileSync(at('bin', name), 'utf8'), name).not.toMatch(/\b(cp|rm)Sync\(/);
 });
 
