@@ -1,4 +1,4 @@
-// The built site in headless Chromium: the first load, the frame rate with 300 messages in flight, and how soon a click is answered.
+// The built site in headless Chromium: the first load, and under two loads the frame rate and how soon a click is answered.
 
 import { loadavg } from 'node:os';
 import { chromium } from 'playwright-core';
@@ -10,13 +10,23 @@ import { filesOf } from './checks/first-load.mjs';
 const PLAYED_MS = 5_000;
 const CLICKS = 5;
 
-/** Nine servers with so much latency that about 300 messages are in flight. */
-const BUSY = {
-  servers: 9,
-  seed: 1,
-  options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 },
-  network: { latencyMs: [370, 390] },
-};
+const SERVERS = 9;
+const STEPS = 10_000;
+const HEARTBEAT_MS = 20;
+
+/** Messages in flight: the load that the README promises, and five times as much. */
+const LOADS = [60, 300];
+
+/** A cluster whose latency keeps about this many heartbeats and replies in flight. @param {number} messages */
+function clusterWith(messages) {
+  const latencyMs = Math.round((messages * HEARTBEAT_MS) / (2 * (SERVERS - 1)));
+  return {
+    servers: SERVERS,
+    seed: 1,
+    options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: HEARTBEAT_MS },
+    network: { latencyMs: [latencyMs - 10, latencyMs + 10] },
+  };
+}
 
 /** What is clicked while the busy cluster plays. */
 const BUTTONS = {
@@ -83,31 +93,29 @@ async function rounds(browser, url, attributes) {
   await page.close();
 }
 
-/** @param {import('playwright-core').Page} page */
-async function frames(page) {
-  const { messages, gaps } = await page.evaluate(
-    async ([cluster, playedMs]) => {
+/** @param {import('playwright-core').Page} page @param {number} load */
+async function frames(page, load) {
+  const { step, messages, gaps } = await page.evaluate(
+    async ([cluster, steps, playedMs]) => {
       const element = document.querySelector('raft-playground');
       const ready = new Promise((resolve) => element.addEventListener('ready', resolve, { once: true }));
       element.load({ version: 3, id: 'busy', title: { en: 'Busy' }, cluster, script: [] });
       await ready;
       element.cluster.timeout(1);
-      element.cluster.advance(5_000);
+      while (element.cluster.frame().header.step < steps) element.cluster.advance(100);
       element.play();
       const frame = () => new Promise(requestAnimationFrame);
       for (let i = 0; i < 30; i++) await frame();
       const times = [await frame()];
       while (times.at(-1) - times[0] < playedMs) times.push(await frame());
-      return {
-        messages: element.cluster.frame().header.messages,
-        gaps: times.slice(1).map((time, i) => time - times[i]),
-      };
+      const { step, messages } = element.cluster.frame().header;
+      return { step, messages, gaps: times.slice(1).map((time, i) => time - times[i]) };
     },
-    [BUSY, PLAYED_MS],
+    [clusterWith(load), STEPS, PLAYED_MS],
   );
   const fps = (1000 * gaps.length) / gaps.reduce((a, b) => a + b);
   console.log(
-    `9 servers, ${messages} messages in flight: ${fps.toFixed(0)} fps; 95% of frames within ${quantile(gaps, 0.95)} ms.`,
+    `\n${SERVERS} servers, ${step} steps, ${messages} messages in flight: ${fps.toFixed(0)} fps; 95% of frames within ${quantile(gaps, 0.95)} ms.`,
   );
 }
 
@@ -145,8 +153,10 @@ main(async () => {
     for (const source of ['scenario="split-brain"', 'source="elect S1"', 'scenario="split-brain" recorded'])
       await rounds(browser, site.url, `${source} show="ring logs caption"`);
     await firstLoad(page, site.url);
-    await frames(page);
-    await clicks(page);
+    for (const load of LOADS) {
+      await frames(page, load);
+      await clicks(page);
+    }
   } finally {
     await browser.close();
     await site.close();
