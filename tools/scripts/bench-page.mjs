@@ -84,7 +84,7 @@ async function rounds(browser, url, attributes) {
   let wasm = 0;
   for (;;) {
     for (let seen = -1; seen !== held.length; await page.waitForTimeout(1_000)) seen = held.length;
-    if (await page.locator('.caption, .opening').count()) break;
+    if (await page.locator('[data-server]').count()) break;
     if (held.length > 0) count++;
     if (held.some((route) => route.request().url().endsWith('.wasm'))) wasm = count;
     await Promise.all(held.splice(0).map((route) => route.continue()));
