@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import type { OperationView } from '../../model/index.js';
 import { labelsOf } from './bars.js';
-import { widthOf } from './labels.js';
+import { labelPx, shorten } from './labels.js';
 import { draw, lay } from './lanes.js';
 
 const en = await withPanelWords(await loadStrings('en'));
@@ -24,11 +24,18 @@ test.each([120, 200, 280, 400, 900])('in %i px no label or sign of a row covers 
     .flatMap((label) => {
       if (!label) return [];
       const { text, x, side, markX } = label;
-      const left = side === 'beside before' ? x - widthOf(text) : x;
-      return [...(text ? [[left, left + widthOf(text)]] : []), ...(markX === null ? [] : [[markX, markX + 10]])];
+      const left = side === 'beside before' ? x - labelPx(text) : x;
+      return [...(text ? [[left, left + labelPx(text)]] : []), ...(markX === null ? [] : [[markX, markX + 10]])];
     })
     .sort(([a = 0], [b = 0]) => a - b);
   expect(boxes.length).toBeGreaterThan(1);
   const edges = [0, ...boxes.flat(), width];
   expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+});
+
+test('a Chinese label is shortened by the width of its characters', () => {
+  expect(shorten('名字=张三', 51)).toBe('名字=张三');
+  expect(shorten('名字=张三', 40)).toBe('名字=…');
+  expect(shorten('x=abc', 40)).toBe('x=abc');
+  expect(shorten('x=abc', 26)).toBe('');
 });

@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { OperationView } from '../../model/index.js';
 import type { ImportedHistory } from './imported.js';
-import { brief, shorten, widthOf } from './labels.js';
+import { brief, labelPx, shorten } from './labels.js';
 import { type Bar, byEnd, type Clump, draw, type Lane, type Placed } from './lanes.js';
 import type { Points } from './points.js';
 import type { Span } from './window.js';
@@ -160,7 +160,7 @@ function labelOf(
   if (scene.labelsBeside && !fits(inside)) {
     if (!fits(after) && fits(before)) return { text, x: left - 3, side: 'beside before', markX, end };
     const part = shorten(text, after);
-    if (after > inside && part) return { text: part, x: end + 3, side: 'beside', markX, end: end + 3 + widthOf(part) };
+    if (after > inside && part) return { text: part, x: end + 3, side: 'beside', markX, end: end + 3 + labelPx(part) };
   }
   return { text: shorten(text, inside), x: left + 5, side: '', markX, end };
 }

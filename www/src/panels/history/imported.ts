@@ -1,7 +1,7 @@
 import { quantile, sort } from 'd3-array';
 import type { HistoryReport, OperationView } from '../../model/index.js';
 import type { HistoryOptions, OperationLocation, ParsedHistory } from '../../workshop.js';
-import { brief, widthOf } from './labels.js';
+import { brief, labelPx } from './labels.js';
 
 /** How many operations decide the scale. */
 const SAMPLE = 2_000;
@@ -51,7 +51,7 @@ export class ImportedHistory {
     this.#hasOneKey = sorted.every(({ key }) => key === sorted[0]?.key);
     const scales = this.operations.slice(0, SAMPLE).map((op) => {
       const duration = Math.max(1, (op.returnedMs ?? 0) - op.calledMs);
-      return (Math.min(widthOf(this.label(op)), MAX_LABEL) + PADDING) / duration;
+      return (Math.min(labelPx(this.label(op)), MAX_LABEL) + PADDING) / duration;
     });
     this.legibleScale = quantile(scales, 0.75) ?? 1;
   }

@@ -1,4 +1,5 @@
 import type { OperationView } from '../../model/index.js';
+import { fitted, widthOf } from '../../ui/figure/letters.js';
 
 /** A value that a key does not have. */
 export const UNSET = '∅';
@@ -21,17 +22,12 @@ export function brief({ kind, key, value, expected, matched, outcome }: Operatio
   }
 }
 
-/** As much of a text as fits into a width, at the size of the labels. */
+const FONT_PX = 11;
+
+export const labelPx = (text: string): number => widthOf(text, FONT_PX, 'monospace');
+
+/** As much of a text as fits into a width, at the size of the labels. Fewer than three letters of it say nothing. */
 export function shorten(text: string, width: number): string {
-  const room = Math.floor(width / LETTER);
-  if (room < Math.min(text.length, LEGIBLE)) return '';
-  return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
+  const part = fitted(text, FONT_PX, width, 'monospace');
+  return part === text || width >= labelPx('abc…') ? part : '';
 }
-
-/** The width of a label in pixels. */
-export const widthOf = (text: string): number => text.length * LETTER;
-
-/** Fewer letters than that say nothing. */
-const LEGIBLE = 4;
-/** Width of a letter of a label. */
-const LETTER = 6.7;

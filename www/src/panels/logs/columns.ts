@@ -125,11 +125,7 @@ const isMeant = (highlight: Highlight, server: number, cell: Cell): boolean =>
 
 export const marksOf = ({ marks }: Columns, cell: Cell): Mark[] => cell.marks.filter((mark) => marks.includes(mark));
 
-/** `widthOf` is an average, which is not enough where every pixel counts. */
-export function textPx(text: string): number {
-  const count = (pattern: RegExp) => text.match(pattern)?.length ?? 0;
-  return widthOf(text, FONT_PX) + 2.5 * (count(/[=+−→≤#mwMW]/g) - count(/[ fijlrt:,-]/g));
-}
+export const textPx = (text: string): number => widthOf(text, FONT_PX, 'tight');
 
 /** The width of an entry with its padding, borders and the gap to the next one. Without a term, those are narrower. */
 export function entryPx(columns: Columns, term: number | null, name: string): number {

@@ -1,10 +1,6 @@
 import { widthOf } from './letters.js';
 
-/** `widthOf` is an average. Names are bold, and capitals, m and w are wider than other letters. */
-export const nameWidth = (name: string, size: number): number =>
-  widthOf(name, size) + size * (0.04 * name.length + 0.15 * count(name, /[A-Z]/g) + 0.36 * count(name, /[mwMW]/g));
-
-const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+export const nameWidth = (name: string, size: number): number => widthOf(name, size, 'bold');
 
 /** A way to write a name in at most `length` letters. */
 type Shortening = (letters: string[], length: number) => string;

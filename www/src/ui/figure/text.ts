@@ -1,4 +1,4 @@
-// Measures and wraps text without knowing the reader's font.
+// Measures and wraps text without knowing the reader's font: an upper bound, for pictures. letters.ts has the average.
 
 /** Widths in em. They are those of a wide font, so text never needs more room than it gets. */
 const WIDTHS: readonly (readonly [RegExp, number])[] = [
