@@ -144,3 +144,10 @@ test('without JavaScript, each figure is a poster, a description or its own text
   }
   expect(problems.filter((problem) => !/\.js\b/.test(problem))).toEqual([]);
 });
+
+test('the figure on the election restriction shows the command that is lost', async () => {
+  const { page } = await site.visit('blog-post.html', { viewport: { width: 1366, height: 660 } });
+  const element = await figure(page, 'restriction');
+  await element.locator('[data-moment]').last().click();
+  await expect.poll(() => element.locator('.overwritten .struck').allTextContents()).toEqual(['1 x=1']);
+});

@@ -13,7 +13,7 @@ export const FONT_PX = 12;
 export const MARK_PX = 14;
 const SLIVER_PX = 5;
 /** The room for a note such as "leader, term 4". */
-const NOTE_PX = 112;
+const NOTE_PX = 110;
 
 /** The visible part of the logs. */
 export interface Columns {
