@@ -1,16 +1,16 @@
 // `go-test` in the labs that build a service on Raft, with the stand-ins of testing/service.
 
-import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { build } from '../../../bin/go-test/build.mjs';
-import { draw } from '../../../bin/go-test/draw.mjs';
 import { findLab } from '../../../bin/go-test/lab.mjs';
 import { Report } from '../../../bin/go-test/report.mjs';
 import { runSeed } from '../../../bin/go-test/seed.mjs';
 import { findGo, supportedGo } from '../../../bin/go-test/toolchain.mjs';
 import { drawingEnv, traceOf } from '../../../bin/go-test/trace.mjs';
+import { recordLabRun } from './record.js';
 import { TESTER_2026, writeFiles } from './testing/tester.js';
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), 'go-service-')));
@@ -77,7 +77,8 @@ describe.skipIf(!supportedGo())('a service', { tags: 'full' }, () => {
     expect(report.text()).toContain('Not checked: all rules, because the test has several Raft groups.');
     const again = await play('TestGroups', 1, drawingEnv(run));
     expect(again.message).toBe(run.message);
-    expect(await draw({ run: again, file: join(folder, 'run.json') })).toBe(false);
+    const about = { test: again.test, seed: again.seed, caption: again.message };
+    expect(recordLabRun(readFileSync(again.traceFile, 'utf8'), about)).toBeUndefined();
     expect((await play('TestGroups', 2)).message).not.toBe(run.message);
   });
 
