@@ -10,7 +10,7 @@ import type { Bug } from './bugs.js';
 import { CLOCKS } from './clocks.js';
 import { DEPARTURES } from './departures.js';
 import { type Edit, edited, STAGES, solution } from './sources.js';
-import { VARIANTS } from './variants.js';
+import { SEPARATE_NODE, VARIANTS } from './variants.js';
 
 export interface SafeStyle {
   name: string;
@@ -21,7 +21,7 @@ export interface SafeStyle {
 }
 
 export const SAFE_STYLES: SafeStyle[] = [
-  ...VARIANTS.map<SafeStyle>(({ name, from, source }) => ({
+  ...VARIANTS.filter((variant) => variant !== SEPARATE_NODE).map<SafeStyle>(({ name, from, source }) => ({
     name,
     from,
     source: (stage, edits) => edited(source(stage), edits),

@@ -17,6 +17,13 @@ const variant = (name: string, from: Stage, edits: Edit[]): Variant => ({
   source: (stage) => edited(solution(stage), edits),
 });
 
+/** It shares no code with the solutions, so their edits do not fit it. */
+export const SEPARATE_NODE: Variant = {
+  name: 'is written in another style, and pipelines',
+  from: 1,
+  source: () => readFileSync(new URL('outbox-node.js', import.meta.url), 'utf8'),
+};
+
 const SEND_TO_ALL = 'for (const peer of this.ctx.peers) this.replicateTo(peer);';
 
 const timer = (name: string, body: string): Edit => ['onTimer', '{', `{ if (name === '${name}') { ${body} }`];
@@ -191,9 +198,5 @@ export const VARIANTS: Variant[] = [
       'if (reply.has) this.recordMatch(from, reply.has); else if (reply.success)',
     ],
   ]),
-  {
-    name: 'is written in another style, and pipelines',
-    from: 1,
-    source: () => readFileSync(new URL('outbox-node.js', import.meta.url), 'utf8'),
-  },
+  SEPARATE_NODE,
 ];
