@@ -3,6 +3,7 @@
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { type Display, withDisplayLink } from '../src/model/display.js';
+import { VIEWS as ALL_VIEWS } from '../src/model/figure.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { drawn, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
@@ -156,5 +157,37 @@ test('the text form names servers, also from S0, and a new text brings its own n
     await expect.poll(() => marked(first, '.server.leader', 'data-server')).toEqual(['2']);
     await expect.poll(() => first.locator('[data-at="1:2:2"] .entry-text').textContent()).toBe('SET 5');
   }
+  expect(problems).toEqual([]);
+});
+
+// src/bake/crossed-features.test.ts crosses these features in pictures, which have neither moves nor every view.
+test.each([
+  ['Rack ', 'en'],
+  ['机房', 'zh'],
+])('names such as "%s1" stay whole in every live view, after given logs and each move', async (stem, language) => {
+  const text = [
+    'servers S1 S2 S3',
+    'logs 1 1 | 1 1 | 1',
+    'elect S1',
+    'add S4 as learner',
+    'write x = 1',
+    '> Look.',
+  ].map((line) => line.replace(/S(\d)/g, `"${stem}$1"`));
+  const attributes = `show="${ALL_VIEWS.join(' ')}" lang="${language}" allow="crash write read partition snapshot"`;
+  const { first, problems } = await openFigures([[attributes, {}]], { reducedMotion: 'reduce' });
+  await first.evaluate((node: RaftPlayground, source) => node.load(source), text.join('\n'));
+  await goTo(first, '1');
+  const caption = () => first.locator('[part="caption"]').textContent();
+  await expect.poll(caption).toBe('Look.');
+  const garbled = new RegExp(`.{0,30}(\\bS\\d|${stem.trim()}(?! ?[\\d…])|undefined|NaN).{0,30}`, 'g');
+  const buttons = ['write', 'read', 'snapshot', 'partition'].map((move) => `[data-move="${move}"]`);
+  for (const target of [...buttons, '.ring [data-server="2"]']) {
+    const before = await caption();
+    await first.locator(target).click();
+    await expect.poll(caption).not.toBe(before);
+    await expect.poll(() => first.evaluate((node: RaftPlayground) => node.playing)).toBe(false);
+    await expect.poll(async () => (await wordsOf(first)).match(garbled)).toBeNull();
+  }
+  await expect.poll(caption).toContain(`${stem}2`);
   expect(problems).toEqual([]);
 });
