@@ -94,6 +94,21 @@ test.each([
   await expect(open(text)).rejects.toMatchObject(fields);
 });
 
+test.each([
+  ['\u001b[32mcrash S1\u001b[0m', 'U+001B', 'notCommandOrCaption'],
+  ['crash S1\u001b[0m', 'U+001B', 'notAServer'],
+  ['parti\u00adtion S1 | S2 S3', 'U+00AD', 'noSuchCommand'],
+  ['wait \u200e1s', 'U+200E', 'notATime'],
+])('the error of %j names %s, and keeps its reason', async (text, character, reason) => {
+  const error = await open(text).catch((thrown) => thrown);
+  expect(error).toMatchObject({ reason, message: expect.stringContaining(character), details: { line: 1 } });
+  expect(chineseError(failureOf(error))).toContain(character);
+});
+
+test('a joined emoji in a value is not blamed for another mistake', async () => {
+  await expect(open('write x = "👩\u200d💻" to S1x')).rejects.toThrow('"S1x" is not a server');
+});
+
 test('a follower refuses a write and answers a read', async () => {
   using cluster = await open('elect S1; write x = 1; write x = 2 to S2; read x from S2');
   cluster.runScript();

@@ -4,7 +4,7 @@ import { failureOf, RaftError } from '../engine/error.js';
 import { checkAllow } from '../model/allow.js';
 import { readCommand } from './commands.js';
 import { ignoredGroups } from './grouping.js';
-import { inLine, Line } from './line.js';
+import { inLine, Line, reworded } from './line.js';
 import { namesByCommas, withNameAdvice } from './name-advice.js';
 import { optionsIn } from './options.js';
 import { textError } from './reasons.js';
@@ -116,6 +116,15 @@ function readLine(number: number, written: string, names: string[], doubts?: Dou
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
     const [word] = MARKUP.exec(written) ?? [];
-    throw word ? line.error('markdownInSource', { word }) : withNameAdvice(error, line);
+    throw word ? line.error('markdownInSource', { word }) : withInvisibleCharacter(withNameAdvice(error, line), line);
   }
+}
+
+/** The word at fault may look right, as with a soft hyphen or a terminal's colour code. */
+function withInvisibleCharacter(error: RaftError, line: Line): RaftError {
+  const word: string = Object(error.details).word ?? '';
+  const code = /(?!\s)[\p{Cc}\p{Cf}]/u.exec(word)?.[0].codePointAt(0);
+  if (code === undefined) return error;
+  const character = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
+  return reworded(error, line.error('invisibleCharacter', { character }, word));
 }

@@ -77,6 +77,10 @@ export const TEXT_FORM = {
     'Markdown has turned this line into HTML ("{word}"); put the text in the source attribute or in a fenced raft block',
   ],
   fenceInSource: ['invalidScenario', 'a Markdown code fence is not part of the text; remove this line'],
+  invisibleCharacter: [
+    'invalidScenario',
+    'this line has the invisible character {character}, perhaps from a terminal or a PDF; type the line again',
+  ],
   highlightWithoutCaption: ['invalidScenario', 'a highlight belongs to the next caption, and none follows'],
   nobodyLeads: ['invalidScenario', 'no server is leader here'],
   noTie: [

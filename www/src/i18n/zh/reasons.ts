@@ -345,6 +345,7 @@ export const REASONS: Templates = {
   restOfServer: '"rest" 后面须为说明文字的序号或时间',
   labelWithValue: '条目的标签不能包含 =',
   markdownInSource: '这一行被 Markdown 转成了 HTML（"{word}"），请把文本写进 source 属性或 raft 代码块',
+  invisibleCharacter: '这一行含有不可见字符 {character}，可能是从终端或 PDF 复制来的，请重新输入这一行',
   fenceInSource: 'Markdown 代码块的起止标记不属于文本，请删除这一行',
   highlightWithoutCaption: 'highlight 作用于下一条说明文字，但后面没有说明文字',
   nobodyLeads: '此时没有 Leader',
