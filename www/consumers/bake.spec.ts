@@ -279,3 +279,19 @@ test.for([
 ] as const)('bake %j is refused', async ([args, code, message]) => {
   await expect(bake(...args)).rejects.toThrow(new RegExp(`exit code ${code}\nraft-playground: ${message}`));
 });
+
+test('a page that was baked without the engine loads the voter table when a script asks for it', {
+  tags: 'quick',
+}, async () => {
+  await write({ 'voters/index.html': HEAD + fence(TEXT) });
+  await bake('voters');
+  const { page, problems } = await visit(await serve(project.at('voters')));
+  await showFigures(page);
+  const before = await downloadsOf(page);
+  await page.locator('raft-playground').evaluate((it: RaftPlayground) => it.highlight('configuration'));
+  await expect.poll(() => page.locator('.voter-table text').allTextContents()).toContain('reaches 3, needs 2');
+  const after = await downloadsOf(page);
+  expect(after.length).toBeGreaterThan(before.length);
+  expect(after.filter(({ url }) => url.endsWith('.wasm'))).toEqual([]);
+  expect(problems).toEqual([]);
+});

@@ -278,16 +278,16 @@ test('on a stage that is scaled down, a drag still joins and parts the servers t
   expect(problems).toEqual([]);
 });
 
-test('a joint configuration tags each voter with its halves', async () => {
+test('a joint configuration has a table of its old and new voters', async () => {
   await open('#scenario=joint-consensus');
   await element.locator('[data-server]').first().waitFor();
-  await expect.poll(() => element.locator('.half').count()).toBe(0);
+  await expect.poll(() => element.locator('.voter-table').count()).toBe(0);
   await act((cluster) => {
     for (let i = 0; i < 20_000 && cluster.frame().header.joint === 0; i++) cluster.step();
   });
-  await expect.poll(() => element.locator('.half.old').count()).toBe(3);
-  await expect.poll(() => element.locator('.half.new').count()).toBe(3);
-  await expect.poll(() => element.locator('.decided .joint').textContent()).toMatch(/C_old: S1 .*C_new: S/s);
+  await expect
+    .poll(() => element.locator('.voter-table').getAttribute('aria-label'))
+    .toMatch(/old voters of S1: S1, S2, S3;.*new voters of S1: S3, S4, S5;/);
   await expect
     .poll(() => element.locator('[data-server="1"]').getAttribute('aria-label'))
     .toContain('old configuration only');

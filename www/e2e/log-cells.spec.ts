@@ -54,7 +54,7 @@ test.each([
 test('a name with a space stays whole in a configuration entry', async () => {
   const page = await openFigure('servers "Node 1" "Node 2" "Node 3"\nelect "Node 1"\nadd "Node 4"\n> Added.');
   await page.setViewportSize({ width: 1366, height: 660 });
-  await expect.poll(() => commandsOf(page, 1)).toContain('+ learner Node 4');
+  await expect.poll(() => commandsOf(page, 1)).toContain('learner Node 4');
 });
 
 const writes = Array.from({ length: 40 }, (_, i) => `write x = ${i + 1}`);

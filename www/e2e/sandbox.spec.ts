@@ -46,7 +46,7 @@ test('a server is added as a learner, is promoted, and votes', { tags: 'quick' }
   await openPlaying();
   await expect.poll(() => element.locator('[data-who]').count()).toBe(3);
   await click('[data-do="addServer"]');
-  await expect.poll(() => logOf(4)).toEqual(['no-op', '+ learner S4', '+ voter S4']);
+  await expect.poll(() => logOf(4)).toEqual(['no-op', 'learner S4', 'voter S4']);
   await expect.poll(() => element.locator('[part="title"]').textContent()).toBe('4 servers');
   await expect.poll(() => element.locator('.joining').count()).toBe(0);
   await expect.poll(() => element.locator('.notice').textContent()).toBe('');
@@ -98,7 +98,7 @@ test('a joint change goes from three voters to five', { tags: 'quick' }, async (
   await click('[data-sheet="membership"]');
   for (const id of [4, 5]) await element.locator(`[name="voter"][value="${id}"]`).check();
   await click('[data-do="changeVoters"]');
-  await expect.poll(async () => (await logOf(5)).slice(-2)).toEqual(['C_old,new +S4 +S5', 'C_new S1 S2 S3 S4 S5']);
+  await expect.poll(async () => (await logOf(5)).slice(-2)).toEqual(['C_old,new', 'C_new']);
   await expect.poll(voters).toEqual([1, 2, 3, 4, 5]);
   expect(problems).toEqual([]);
 });

@@ -117,6 +117,8 @@ function needsOf(runs: RecordedRun[], attributes: Attributes, prose: string[], l
   const parts: Part[] = ['figure', `words:${language}`, ...views];
   if (views.includes('history')) parts.push(`application:${language}`);
   if (figure.allow !== null) parts.push('play');
+  // A script or a mention can ask for the voter table at any time.
+  if (viewsIn(figure.show).includes('ring')) parts.push('voters');
   if (drawingHost(figure.show)) parts.push(...drawings.map((name) => `drawing:${name}` as const));
   // The key Q shows them too.
   if (hasEvents) parts.push('quorums');

@@ -4,6 +4,7 @@ import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { isSpare } from '../model/index.js';
 import { isDefaultTitle } from '../model/title.js';
 import { minimumSize } from '../panels/stage/geometry.js';
+import { asksForVoters, mostRows, tableHeight } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { opened } from '../state/recording-in-figure.js';
@@ -42,9 +43,12 @@ export function sizeOf(
   const members = new Set<number>();
   for (const server of serverStates(runs)) if (!isSpare(server)) members.add(server.id);
   const servers = members.size;
+  const rows = Math.max(
+    ...scenes.map(({ run, story, highlight }) => mostRows(run, story, asksForVoters(run, story, highlight))),
+  );
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
   const views = Object.entries({
-    ring: Math.min(MAX_RING, minimumSize(servers).height),
+    ring: Math.min(MAX_RING, minimumSize(servers).height + tableHeight(rows)),
     logs: 30 + Math.min(26 * servers, 50 + 16 * servers) + belowLogs + drawingIn('logs'),
     diagram: Math.max(220, 80 + 28 * servers) + drawingIn('diagram'),
     sequence: hasSequence(figure) ? Math.min(MAX_SEQUENCE, Math.max(...scenes.map(sequenceHeight))) : 0,

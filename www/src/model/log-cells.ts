@@ -1,3 +1,4 @@
+import type { Configuration } from './configurations.js';
 import type { Appearance, LogEntryView, LogWindow } from './index.js';
 
 /** What each cell of the logs says, found from windows that begin at the same index. */
@@ -11,6 +12,8 @@ export const LETTER: Record<Mark, string> = { commit: 'C', applied: 'A', durable
 export interface Overwritten {
   entry: LogEntryView;
   was: 'uncommitted' | 'committed' | 'acknowledged';
+  /** If it is a configuration: the one that it replaced. */
+  before?: Configuration | undefined;
 }
 
 export interface LogRow {
@@ -36,7 +39,7 @@ export interface LogRow {
   committed: ReadonlySet<number>;
   /** By index. */
   overwritten: ReadonlyMap<number, Overwritten>;
-  /** What each entry of `log` says, by index; see `labelsOf`. */
+  /** What each entry of `log` says, by index; see `describeWindow`. */
   labels: ReadonlyMap<number, readonly string[]>;
   /** The keys and values in its snapshot, if they are asked for. */
   snapshotState?: string | undefined;

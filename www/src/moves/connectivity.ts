@@ -17,6 +17,16 @@ export interface Tally {
 export const hasMajorityRule = (run: RunState): boolean =>
   !run.rules().some(({ name, on }) => name === 'majority' && !on);
 
+/** How many of `voters` servers a decision needs. */
+export const quorumSize = (voters: number, needsMajority: boolean): number =>
+  Math.max(1, Math.floor(voters / 2) + Number(needsMajority));
+
+/** Whether the link between two servers carries messages in both directions. */
+export function exchangeMessages(frame: Frame, a: number, b: number): boolean {
+  const isOpen = (from: number, to: number) => !frame.cut(from, to) && !frame.link(from, to)?.held;
+  return a === b || (isOpen(a, b) && isOpen(b, a));
+}
+
 /** It describes one step, and is invalid once the run has moved. */
 export class Connectivity {
   /** Voters and learners. */
@@ -49,17 +59,15 @@ export class Connectivity {
 
   /** The running members that exchange messages with a server in both directions, itself included. */
   reachedBy({ id }: FrameServer): FrameServer[] {
-    const isOpen = (from: number, to: number) => !this.#frame.cut(from, to) && !this.#frame.link(from, to)?.held;
-    return this.members.filter((one) => isUp(one) && (one.id === id || (isOpen(id, one.id) && isOpen(one.id, id))));
+    return this.members.filter((one) => isUp(one) && exchangeMessages(this.#frame, id, one.id));
   }
 
   /** In a joint configuration, it counts in the set of voters that is furthest from a quorum. */
   tally(group: readonly FrameServer[]): Tally {
     return this.#voterSets
       .map((set) => {
-        const half = Math.floor(set.length / 2);
         const have = set.filter((server) => group.includes(server)).length;
-        return { have, total: set.length, need: this.#needsMajority ? half + 1 : Math.max(1, half) };
+        return { have, total: set.length, need: quorumSize(set.length, this.#needsMajority) };
       })
       .reduce((worst, one) => (one.have - one.need < worst.have - worst.need ? one : worst));
   }

@@ -1,4 +1,7 @@
+import type { Run } from '../engine/run.js';
+import { type Configuration, configurationIndexes, initialConfiguration, isVoter } from '../model/configurations.js';
 import type { EventView, Frame, Marker } from '../model/index.js';
+import { readMembership } from '../model/membership.js';
 import type { Commit, Election, Quorums } from '../model/stage-facts.js';
 
 export interface EventSource {
@@ -8,7 +11,6 @@ export interface EventSource {
 /** Events are read backwards in batches, up to a limit. */
 const BATCH = 250;
 const MAX_BATCHES = 80;
-const LEARNER = 4;
 
 /** Finds in the events of a run who elected the last leader, and who stored the last committed entry when it was committed. */
 export class QuorumFinder {
@@ -17,11 +19,7 @@ export class QuorumFinder {
   #commitKey = '';
   #found: Quorums = { election: null, commit: null };
 
-  find(
-    source: EventSource & { lastDecision(): EventView | null },
-    { header, servers }: Frame,
-    markers: readonly Marker[],
-  ): Quorums {
+  find(source: Run, { header }: Frame, markers: readonly Marker[]): Quorums {
     const elected = markers.findLast(({ kind, step }) => kind === 'leader' && step <= header.step);
     const committed = source.lastDecision();
     const electionKey = `${header.branch} ${elected?.step}`;
@@ -30,17 +28,21 @@ export class QuorumFinder {
     const reader = new Reader(source, header.events);
     let { election, commit } = this.#found;
     if (isNew || electionKey !== this.#electionKey) election = elected ? reader.election(elected) : null;
-    if (isNew || commitKey !== this.#commitKey) {
-      // Learners acknowledge entries too, but are not counted.
-      const learners = new Set(servers.filter(({ member }) => member === LEARNER).map(({ id }) => id));
-      commit = committed && reader.commit(committed, learners);
-    }
+    if (isNew || commitKey !== this.#commitKey)
+      commit = committed && reader.commit(committed, votersAt(source, committed));
     this.#source = source;
     this.#electionKey = electionKey;
     this.#commitKey = commitKey;
     this.#found = { election, commit };
     return this.#found;
   }
+}
+
+/** The configuration with which a leader counted for a commit. In the step of the commit, it may already append the next one. */
+function votersAt(run: Run, { step, server }: EventView): Configuration {
+  const indexes = configurationIndexes(run);
+  const members = indexes.length > 0 ? readMembership(run.at(Math.max(0, step - 1)), indexes).servers : [];
+  return members[(server ?? 0) - 1]?.configuration ?? initialConfiguration(run);
 }
 
 /** Reads backwards from an event. */
@@ -73,24 +75,21 @@ class Reader {
     return elected && isWhole ? { leader: server, term: elected.term ?? term, servers: sorted(servers) } : null;
   }
 
-  commit({ step, server, index }: EventView, learners: ReadonlySet<number>): Commit | null {
+  commit({ step, server, index }: EventView, voters: Configuration): Commit | null {
     if (server === null || index === null) return null;
     const servers = new Set<number>();
     /** The writes of the leader's own disk after it appended the entry, the last one first. */
     const writes: DiskEvent[] = [];
     let committed = false;
     let isWhole = false;
-    // A leader that its entry removes does not count itself, and steps down at once.
-    let leaves = false;
     for (const event of this.#backwards(step)) {
       if (event.server !== server) continue;
       if (!committed) {
-        leaves ||= event.kind === 'becomeFollower' && event.step === step && event.data.reason.type === 'notAVoter';
         committed = event.kind === 'commitAdvanced' && event.step === step && event.index === index;
       } else if (event.kind === 'delivered') {
         const { kind, from, index: upTo, success } = event.data;
         const holds = success === true && (kind === 'AppendEntriesReply' || kind === 'InstallSnapshotReply');
-        if (holds && upTo >= index && !learners.has(from)) servers.add(from);
+        if (holds && upTo >= index && isVoter(voters, from)) servers.add(from);
       } else if (event.kind === 'writeStarted' || event.kind === 'writeDurable') writes.push(event);
       else if (
         event.kind === 'becomeLeader' ||
@@ -101,7 +100,7 @@ class Reader {
       }
     }
     if (!isWhole) return null;
-    if (!leaves && isDurable(writes)) servers.add(server);
+    if (isVoter(voters, server) && isDurable(writes)) servers.add(server);
     return { leader: server, index, servers: sorted(servers) };
   }
 

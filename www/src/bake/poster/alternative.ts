@@ -4,8 +4,10 @@ import { namesIn } from '../../i18n/named.js';
 import { isInventedCommit } from '../../model/given-logs.js';
 import { appearance, isSpare } from '../../model/index.js';
 import type { Overwritten } from '../../model/log-cells.js';
+import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
 import type { Arrow } from '../../panels/diagram/history.js';
-import { groupsOf, membershipOf } from '../../panels/stage/facts.js';
+import { groupsOf } from '../../panels/stage/facts.js';
+import { describeServer } from '../../ui/describe-server.js';
 import { languageIn } from '../../util/language.js';
 import type { Scene } from './view.js';
 
@@ -44,18 +46,23 @@ export const sentences = (all: string[], t: Scene['t']): string =>
   WORDS[languageIn(t.tag)].sentences(all.map((one) => one.replace(/[.。]$/, '')));
 
 /** `details` are those of the servers from 1 on. */
-export function describeRing({ run, t, story }: Scene, details: { text: string }[][]): string {
+export function describeRing(
+  { run, t, story }: Scene,
+  membership: ClusterMembership,
+  details: { text: string }[][],
+): string {
   const frame = run.frame();
   const words = WORDS[languageIn(t.tag)];
   const servers = frame.servers
     .filter((server) => !isSpare(server))
     .map((server) => {
-      const notes = { member: membershipOf(server, frame), elected: false, commits: false, picked: false };
+      const status = membership.servers[server.id - 1] as MemberStatus;
+      const notes = t.cluster.serverNotes({ ...status, elected: false, commits: false, picked: false });
       const whole = t.serverLabel(server, appearance(server));
       // The label ends with the commitIndex.
       const label = isInventedCommit(story?.given, server.commitIndex) ? whole.replace(/[,，][^,，]*$/, '') : whole;
       const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
-      return words.list([label, ...t.cluster.serverNotes(notes), ...more]);
+      return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
     });
   const groups = groupsOf(frame).map((ids) => ids.map((id) => `S${id}`).join(' '));
   return words.sentences([...servers, ...(groups.length > 1 ? [words.partition(namesIn(groups.join(' | '), t))] : [])]);

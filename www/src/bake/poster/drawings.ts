@@ -75,7 +75,7 @@ function drawVote(facts: VoteFacts, context: ViewContext, room: number): Block[]
 }
 
 function drawCopies(facts: CopiesFacts, context: ViewContext, room: number): Block[] {
-  const { w, owner, outcome, tone, note } = copiesText(facts, context);
+  const { w, owner, outcome, tone, note, totalOf } = copiesText(facts, context);
   const looks = {
     stored: tintOf(facts.term),
     unsynced: { ...tintOf(facts.term), dash: [3, 2], fillOpacity: 0.55 },
@@ -87,7 +87,7 @@ function drawCopies(facts: CopiesFacts, context: ViewContext, room: number): Blo
       count[state].map((id) => boxed(paragraph(context.t.serverName(id), room - 12, { size: 11 }), looks[state])),
     );
     const name = centred(paragraph(w.of[count.of], room, BOLD), 30);
-    const total = padded(paragraph(w.count(count.stored.length, count.needed), room), 3, 0);
+    const total = padded(paragraph(totalOf(count), room), 3, 0);
     return flow([name, ...voters.toSpliced(count.needed, 0, threshold), total], 3, room);
   };
   return [

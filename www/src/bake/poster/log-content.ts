@@ -4,7 +4,7 @@ import { isGivenEntry } from '../../model/given-logs.js';
 import { hasEntry, reveals } from '../../model/highlight.js';
 import type { LogEntryView, LogWindow } from '../../model/index.js';
 import { type Commits, commitsOf } from '../../panels/logs/commits.js';
-import { initialConfiguration, labelsOf } from '../../panels/logs/labels.js';
+import { describeWindow } from '../../panels/logs/labels.js';
 import { LogHistory } from '../../panels/logs/log-history.js';
 import { stateText } from '../../panels/logs/snapshots.js';
 import type { Scene } from './view.js';
@@ -22,15 +22,12 @@ export function historyOf({ run, story, highlight }: Scene): { history: LogHisto
   return { history, commits: commitsOf(history, story?.given, reveals(highlight, 'commit')) };
 }
 
-export function cellsOf({ run, t, highlight, story }: Scene, { server, entries, firstIndex }: LogWindow): Cell[] {
-  const textOf = ({ text }: LogEntryView) =>
-    text.endsWith('=') && t.isLabel(text.slice(0, -1), '') ? text.slice(0, -1) : text;
-  const voters = firstIndex === 1 ? initialConfiguration(run.experiment.cluster.servers) : null;
-  const shown = entries.map((entry) => ({ ...entry, text: textOf(entry) }));
-  const labels = labelsOf(shown, voters, t);
+export function cellsOf({ run, t, highlight, story }: Scene, log: LogWindow): Cell[] {
+  const { server, entries } = log;
+  const described = describeWindow(run, log, t);
   return entries.map((entry) => {
     // The commands of the paper's Figure 7 are their terms.
-    const texts = labels.get(entry.index)?.filter((text) => text !== String(entry.term)) ?? [];
+    const texts = described.get(entry.index)?.labels.filter((text) => text !== String(entry.term)) ?? [];
     const isMeant = hasEntry(highlight, server, entry.index, entry.index);
     return { entry, texts: isGivenEntry(story?.given, entry) ? [] : texts, isMeant };
   });

@@ -1,6 +1,6 @@
 // How wide the columns of the logs are in a poster or a picture, and how their texts are broken into lines.
 
-import { shortened, twoLines } from '../../panels/logs/labels.js';
+import { linesOfLabel, shortened } from '../../panels/logs/labels.js';
 import { measure, wrapped } from '../../ui/figure/text.js';
 import type { Cell } from './log-content.js';
 
@@ -32,7 +32,7 @@ export const textWidth = (lines: string[]): number =>
 
 function cellWidth(cell: Cell, text: string, lines: number): number {
   if (lines === 1) return Math.ceil(termWidth(cell)) + textWidth([text]);
-  return textWidth(lines > 2 ? twoLines(text) : [text]);
+  return textWidth(lines > 2 ? linesOfLabel(text, cell.entry.kind) : [text]);
 }
 
 /** A column with room for one form of its texts. `form` is a place in `texts`. */
@@ -100,7 +100,8 @@ export function textIn(cell: Cell, width: number, lines: number): string[] {
   const fits = (text: string) => cellWidth(cell, text, Math.min(lines, 2)) <= width;
   for (const text of cell.texts) {
     if (fits(text)) return [text];
-    if (lines > 2 && textWidth(twoLines(text)) <= width) return twoLines(text);
+    const broken = linesOfLabel(text, cell.entry.kind);
+    if (lines > 2 && textWidth(broken) <= width) return broken;
   }
   const cut = (text: string) => (cell.entry.kind !== 'noop' && shortened(text, fits)) || '…';
   if (lines <= 2 || width < USUAL_CELL) return [cut(shortest)];

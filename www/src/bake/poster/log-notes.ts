@@ -1,13 +1,14 @@
 // The lines below the logs of a poster or a picture.
 
+import { isGivenEntry } from '../../model/given-logs.js';
 import { hasEntry } from '../../model/highlight.js';
 import type { LogWindow } from '../../model/index.js';
+import { describeEntry } from '../../panels/logs/labels.js';
 import type { LogHistory } from '../../panels/logs/log-history.js';
 import { fitted } from '../../ui/figure/letters.js';
 import { languageIn } from '../../util/language.js';
 import { describeOverwritten, sentences } from './alternative.js';
 import { type Block, chip, paragraph } from './blocks.js';
-import { cellsOf } from './log-content.js';
 import { QUIET, type Scene } from './view.js';
 
 const MAX_NOTES = 2;
@@ -50,8 +51,9 @@ export function overwrittenNotes(
   const lost = logs.flatMap((log) =>
     [...history.overwritten(log, log.firstIndex, last)]
       .filter(([index, { was }]) => was !== 'uncommitted' || hasEntry(highlight, log.server, index, index))
-      .map(([index, { entry, was }]) => {
-        const command = cellsOf(scene, { ...log, entries: [entry] })[0]?.texts.at(-1) ?? '';
+      .map(([index, { entry, was, before }]) => {
+        const [label = ''] = describeEntry(entry, before, t).labels;
+        const command = isGivenEntry(scene.story?.given, entry) || label === String(entry.term) ? '' : label;
         return {
           key: `${index} ${entry.term}`,
           server: log.server,

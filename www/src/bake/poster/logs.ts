@@ -5,9 +5,11 @@ import { isGivenEntry } from '../../model/given-logs.js';
 import { hasServer, reveals, targetsOf } from '../../model/highlight.js';
 import { appearance, type FrameServer, isSpare, type LogWindow } from '../../model/index.js';
 import { conflictOf } from '../../model/log-cells.js';
+import { type MemberStatus, readMembership } from '../../model/membership.js';
 import type { Commits } from '../../panels/logs/commits.js';
 import { referenceOf } from '../../panels/logs/log-conflicts.js';
 import { type SnapshotForm, snapshotForms } from '../../panels/logs/snapshots.js';
+import { describeLogRow } from '../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../ui/figure/marks.js';
 import { fittedNames, nameWidth } from '../../ui/figure/names.js';
 import { measure } from '../../ui/figure/text.js';
@@ -123,8 +125,9 @@ function tableOf(scene: Scene, width: number, hasRoles: boolean) {
   const frame = run.frame();
   const servers = frame.servers.filter((server) => !isSpare(server));
   const names = fittedNames(serverNames(frame.header.servers, t), 12, MAX_NAME);
+  const members = readMembership(run).servers;
   const roleOf = (server: FrameServer) =>
-    hasRoles && appearance(server) !== 'follower' ? t.role[appearance(server)] : '';
+    hasRoles ? describeLogRow(server, members[server.id - 1] as MemberStatus, t, false) : '';
   const left = Math.ceil(Math.max(...names.map((name) => nameWidth(name, 12)))) + 12;
   const right = Math.max(2, ...servers.map(roleOf).map((role) => (role ? textWidth([role]) : 0)));
   const room = width - left - right;

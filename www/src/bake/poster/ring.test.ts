@@ -34,16 +34,3 @@ test('clients have their replies, and three Chinese characters fit into a server
   expect(texts.join(' ')).toMatch(/put x = 1 → (?!OK)/);
   expect(texts.join(' ')).toContain('put x = 2 → OK');
 });
-
-test('each server has the voters that it knows', async () => {
-  const texts = await textsOf(
-    'servers 3; rule joint-consensus off; elect S3; add S4 as learner; add S5 as learner; partition S1 S2 | S3 S4 S5; ' +
-      'change S1 S2 S3 S4 S5 nowait; wait 200ms; elect S1; elect S5; highlight configuration',
-  );
-  expect([count(texts, 'voters: S1–S3'), count(texts, 'voters: S1–S5')]).toEqual([2, 3]);
-});
-
-test('a joint configuration has both sets of voters', async () => {
-  const texts = await textsOf('servers A B C; elect A; change C D E nowait; highlight configuration');
-  expect([count(texts, 'C_old: A, B, C'), count(texts, 'C_new: C, D, E')]).toEqual([1, 1]);
-});

@@ -3,16 +3,17 @@
 import { serverNames } from '../../i18n/named.js';
 import { hasServer, targetsOf } from '../../model/highlight.js';
 import { appearance, type FrameServer } from '../../model/index.js';
+import { type MemberStatus, readMembership } from '../../model/membership.js';
 import { captionOf } from '../../panels/stage/caption.js';
-import { groupsOf, membershipOf } from '../../panels/stage/facts.js';
+import { groupsOf } from '../../panels/stage/facts.js';
 import { type Geometry, layOut, minimumSize, placeOf } from '../../panels/stage/geometry.js';
 import { hasLongName, type Inscriptions, inscriptionsOf } from '../../panels/stage/names.js';
 import { type Box, IMPORTANCE, place } from '../../panels/stage/placement.js';
 import { circle, shapeOf, signOf } from '../../panels/stage/server-shapes.js';
 import { alongWalls, corners, MIN_FONT, outsideRing, sizeOf } from '../../panels/stage/spots.js';
 import { between, partitionOf } from '../../panels/stage/walls.js';
+import { describeServer } from '../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../ui/figure/marks.js';
-import { withEllipsis } from '../../ui/figure/names.js';
 import { measure } from '../../ui/figure/text.js';
 import { describeRing, sentences } from './alternative.js';
 import { type Block, column, flow, moved, paragraph } from './blocks.js';
@@ -23,6 +24,7 @@ import { at, line, type Part, type RingLabel, textIn } from './ring-part.js';
 import { statesOf } from './ring-states.js';
 import { detailsOf, type ServerDetail } from './server-details.js';
 import { label, type Scene } from './view.js';
+import { drawVoters } from './voters.js';
 
 /** Room above and below the ring for further lines of labels. What stays free is cut off. */
 const MARGIN = 56;
@@ -34,11 +36,21 @@ export function drawRing(scene: Scene, width: number): Block {
   const fullNames = serverNames(frame.header.servers, t);
   const geometry = geometryOf(groups, width, hasLongName(fullNames), scene.isPoster);
   const names = inscriptionsOf(fullNames, geometry, measure);
-  const details = detailsOf(scene, (id) => withEllipsis(names.texts[id - 1] ?? '', t.serverName(id)));
+  const membership = readMembership(run);
+  const details = detailsOf(scene, membership);
   const network = links(scene, geometry, groups);
   const servers = frame.servers
     .filter(({ id }) => geometry.places.has(id))
-    .map((server) => serverPart(scene, geometry, server, names, details[server.id - 1] ?? []));
+    .map((server) =>
+      serverPart(
+        scene,
+        geometry,
+        server,
+        membership.servers[server.id - 1] as MemberStatus,
+        names,
+        details[server.id - 1] ?? [],
+      ),
+    );
   const { standing, states, clients } = standingLabels(
     scene,
     geometry,
@@ -70,11 +82,12 @@ export function drawRing(scene: Scene, width: number): Block {
   const notes = [...standing.notes, ...moving.notes].map(({ text, fill }) =>
     paragraph(text, width, { size: 11, fill }),
   );
-  const described = detailsOf(scene).map((own, i) => [...own, ...(states.get(i + 1) ?? []).map((text) => ({ text }))]);
+  const described = details.map((own, i) => [...own, ...(states.get(i + 1) ?? []).map((text) => ({ text }))]);
   const said = [...clients, ...traffic.labels].flatMap(({ note }) => (note ? sentences([note], t) : []));
+  const table = drawVoters(scene, membership, width);
   return {
-    ...column([{ ...size, marks: moved(marks, 0, -top), alternative: '' }, flow(notes, 14, width)], 2),
-    alternative: [describeRing(scene, described), ...said].join(' '),
+    ...column([{ ...size, marks: moved(marks, 0, -top), alternative: '' }, flow(notes, 14, width), table], 2),
+    alternative: [describeRing(scene, membership, described), ...said, table.alternative].join(' ').trim(),
   };
 }
 
@@ -159,9 +172,10 @@ function links({ run, t, highlight }: Scene, geometry: Geometry, groups: number[
 }
 
 function serverPart(
-  { run, t, highlight }: Scene,
+  { t, highlight }: Scene,
   geometry: Geometry,
   server: FrameServer,
+  status: MemberStatus,
   names: Inscriptions,
   details: ServerDetail[],
 ): Part {
@@ -169,26 +183,32 @@ function serverPart(
   const center = placeOf(geometry, server.id);
   const name = names.texts[server.id - 1] ?? '';
   const look = appearance(server);
-  const member = membershipOf(server, run.frame());
+  const { role, notes, outline, ...description } = describeServer(server, status, t);
   const matrix = at(center);
-  const [isLearner, isOutsider] = [member === 'learner', member === 'outsider'].map((is) => is && look === 'follower');
-  const colour = LIGHT[isOutsider ? 'crashed' : look === 'preCandidate' ? 'precandidate' : look];
-  const isHollow = isLearner || isOutsider || look === 'crashed' || look === 'preCandidate';
+  const colour = LIGHT[description.colour];
+  const isHollow = outline !== 'filled';
   const marks: Mark[] = [];
   if (hasServer(highlight, server.id))
     marks.push(path(circle(radius + 6), { matrix, fill: LIGHT.accent, fillOpacity: 0.15, stroke: LIGHT.accent }));
-  const hollow = { fill: look === 'crashed' ? LIGHT.sunken : LIGHT.surface, stroke: colour, strokeWidth: 2 };
-  marks.push(path(shapeOf(look, radius), { matrix, ...(isHollow ? { ...hollow, dash: [5, 3.5] } : { fill: colour }) }));
+  const hollow = {
+    fill: look === 'crashed' ? LIGHT.sunken : LIGHT.surface,
+    stroke: colour,
+    ...(outline === 'dashed' && { strokeWidth: 2, dash: [5, 3.5] }),
+  };
+  marks.push(path(shapeOf(look, radius), { matrix, ...(isHollow ? hollow : { fill: colour }) }));
   const onShape = isHollow ? colour : LIGHT['on-role'];
   const sign = signOf(look, radius);
-  if (sign) marks.push(path(sign, { matrix, stroke: onShape, strokeWidth: 2, strokeOpacity: isHollow ? 0.25 : 1 }));
+  const strokeOpacity = look === 'crashed' ? 0.25 : 1;
+  if (sign) marks.push(path(sign, { matrix, stroke: onShape, strokeWidth: 2, strokeOpacity }));
   marks.push(label(name, center.x, center.y, { fill: onShape, size: Math.floor(names.size), weight: '600' }));
   const fullName = t.serverName(server.id);
   const noteOf = ({ text, isNeeded }: ServerDetail) =>
     text === fullName ? `${name}: ${text}` : isNeeded ? `${fullName}: ${text}` : undefined;
+  const membership = notes.map((text) => ({ text, fill: LIGHT.muted, isNeeded: true }));
   // A crowd has no room for labels.
   const nowhere = { key: '', importance: IMPORTANCE.extra, spots: () => [], draw: () => [] };
-  if (lines === 0) return { marks, labels: details.map((detail) => ({ ...nowhere, note: noteOf(detail) })) };
+  if (lines === 0)
+    return { marks, labels: [...membership, ...details].map((detail) => ({ ...nowhere, note: noteOf(detail) })) };
 
   const term = t.termShort(server.term);
   const pill = {
@@ -202,12 +222,9 @@ function serverPart(
       label(term, x, y, { size: MIN_FONT, weight: '600' }),
     ],
   };
-  const role = isLearner ? t.cluster.learner : isOutsider ? t.cluster.outsider : t.role[look];
-  const { old, new: next } = t.cluster.half;
-  const half = { old, new: next, both: `${old} + ${next}` }[String(member)];
   const all = [
     ...(fullName === name || fullName === role ? [] : [{ text: fullName, fill: LIGHT.ink, isNeeded: false }]),
-    ...(half ? [{ text: half, fill: LIGHT.muted, isNeeded: true }] : []),
+    ...membership,
     ...details,
   ];
   const parts = all.map(({ text, isNeeded }) => ({

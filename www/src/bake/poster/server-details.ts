@@ -2,8 +2,9 @@
 
 import { can } from '../../engine/run.js';
 import { reveals } from '../../model/highlight.js';
+import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
 import { NO_FACTS } from '../../model/stage-facts.js';
-import { configurationsOf, membershipOf, NO_STATE, snapshotProgress } from '../../panels/stage/facts.js';
+import { NO_STATE, snapshotProgress } from '../../panels/stage/facts.js';
 import { activity, revealed, type ServerNotes } from '../../panels/stage/server-mark.js';
 import { markersOf } from '../../state/marker-feed.js';
 import { QuorumFinder } from '../../state/quorum-finder.js';
@@ -18,11 +19,10 @@ export interface ServerDetail {
   isNeeded: boolean;
 }
 
-/** For the servers from 1 on. `nameOf` names the voters. */
-export function detailsOf(scene: Scene, nameOf = scene.t.serverName): ServerDetail[][] {
+/** For the servers from 1 on. */
+export function detailsOf(scene: Scene, membership: ClusterMembership): ServerDetail[][] {
   const { run, t, highlight } = scene;
   const { written } = dataOf(scene);
-  const configurations = configurationsOf(run, highlight);
   const showsQuorums = reveals(highlight, 'quorums') && can(run, 'events');
   const { election, commit } = showsQuorums
     ? new QuorumFinder().find(run, run.frame(), markersOf(run))
@@ -32,9 +32,8 @@ export function detailsOf(scene: Scene, nameOf = scene.t.serverName): ServerDeta
     const { id } = server;
     const notes: ServerNotes = {
       ...{ selected: false, highlighted: false, picked: false, elected: false, commits: false, stale: false },
-      member: membershipOf(server, frame),
+      ...(membership.servers[id - 1] as MemberStatus),
       state: NO_STATE,
-      configuration: configurations.get(id),
       written: written.get(id) ?? 0,
       receiving: snapshotProgress(frame, id),
       showsVote: reveals(highlight, 'votes') ? 'any' : null,
@@ -43,7 +42,7 @@ export function detailsOf(scene: Scene, nameOf = scene.t.serverName): ServerDeta
       hasMenu: false,
       design: null,
     };
-    const asked = revealed(server, notes, t, nameOf);
+    const asked = revealed(server, notes, t);
     if (election?.servers.includes(id)) asked.push(t.cluster.quorumKey.elected(election.leader));
     if (commit?.servers.includes(id)) asked.push(t.cluster.quorumKey.commits(commit.index));
     return [...new Set([...asked, ...activity(server, notes, t)])].map((text) => {

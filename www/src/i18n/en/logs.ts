@@ -5,11 +5,17 @@ export const logs = {
   title: 'Logs',
   label: 'Logs of all servers, aligned by index',
   noop: 'no-op',
-  configuration: 'config',
   joint: 'joint',
-  voter: (name: string): string => `+ voter ${name}`,
-  learner: (name: string): string => `+ learner ${name}`,
-  members: (voters: string, learners: string): string => `${voters}${learners ? `, learner ${learners}` : ''}`,
+  /** What a configuration entry does to some servers. */
+  change: {
+    learner: (names: string): string => `learner ${names}`,
+    voter: (names: string): string => `voter ${names}`,
+    demote: (names: string): string => `demote ${names}`,
+    remove: (names: string): string => `remove ${names}`,
+  },
+  /** A whole configuration. `old` is empty unless it is joint. */
+  members: (voters: string, old: string, learners: string): string =>
+    `${old && `old voters ${old}; new `}voters ${voters}${learners && `; learners ${learners}`}`,
   snapshotThrough: (index: number, term?: number): string => `snapshot through ${index}${term ? `, term ${term}` : ''}`,
   safe: (last: number): string =>
     last === 0

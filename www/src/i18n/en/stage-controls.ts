@@ -55,8 +55,6 @@ export const stageControls = {
   shared: (ids: readonly number[]): string =>
     ids.length === 0 ? 'No server is in both quorums' : `In both quorums: ${names(ids)}`,
   nothingDecided: 'No leader has been elected yet.',
-  joint: (old: readonly number[], next: readonly number[]): string =>
-    `Joint consensus needs a majority of\nC_old: ${names(old)} and of\nC_new: ${names(next)}`,
 };
 
 function names(ids: readonly number[]): string {

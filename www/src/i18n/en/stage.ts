@@ -21,12 +21,19 @@ export const cluster = {
   healHint: 'Reconnect all links (H)',
 
   learner: 'Learner',
+  /** Follows another role. */
+  learnerNote: 'learner',
   outsider: 'not a member',
-  /** The halves of a joint configuration. */
-  voters: (servers: string) => `voters: ${servers}`,
+  leaving: 'leaving',
+  removed: 'removed',
+  behind: (entries: number): string => `${entries} ${entries === 1 ? 'entry' : 'entries'} behind`,
+  /** A candidate's votes in one half of a joint configuration. */
+  half: {
+    old: (granted: number, voters: number): string => `old ${granted} of ${voters}`,
+    new: (granted: number, voters: number): string => `new ${granted} of ${voters}`,
+  },
   /** `null` stands for all servers. */
   stateOf: (servers: string | null, values: string) => `${servers ?? 'All servers'}: ${values}`,
-  half: { old: 'old', new: 'new' },
   writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
   receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,
   serverNotes: (notes: {
@@ -36,7 +43,7 @@ export const cluster = {
     picked: boolean;
   }): string[] => [
     ...(notes.picked ? ['picked for one side of a partition'] : []),
-    ...(notes.member ? [MEMBERS[notes.member]] : []),
+    ...(notes.member && notes.member !== 'outsider' ? [MEMBERS[notes.member]] : []),
     ...(notes.elected ? ['in the quorum of the last election'] : []),
     ...(notes.commits ? ['in the quorum of the last commit'] : []),
   ],
@@ -59,12 +66,11 @@ export const cluster = {
   },
 };
 
-const MEMBERS: Record<Membership, string> = {
+const MEMBERS = {
   old: 'votes in the old configuration only',
   new: 'votes in the new configuration only',
   both: 'votes in both configurations',
   learner: 'learner without a vote',
-  outsider: 'not a member of the cluster',
 };
 
 function way(state: WayState): string {

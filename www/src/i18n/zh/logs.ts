@@ -6,11 +6,15 @@ export const logs: Strings['logs'] = {
   title: '日志',
   label: '所有节点的日志，按索引对齐',
   noop: 'no-op',
-  configuration: '配置',
   joint: '联合',
-  voter: (name: string): string => `${name} 可投票`,
-  learner: (name: string): string => `加入 Learner ${name}`,
-  members: (voters: string, learners: string): string => `${voters}${learners ? `，不投票：${learners}` : ''}`,
+  change: {
+    learner: (names) => `Learner ${names}`,
+    voter: (names) => `提升 ${names}`,
+    demote: (names) => `降级 ${names}`,
+    remove: (names) => `移除 ${names}`,
+  },
+  members: (voters, old, learners) =>
+    `${old ? `旧配置 ${old}；新配置` : '投票成员'} ${voters}${learners && `；Learner ${learners}`}`,
   snapshotThrough: (index: number, term?: number): string => `快照（至索引 ${index}${term ? `，任期 ${term}` : ''}）`,
   safe: (last: number): string =>
     last === 0 ? '所有条目都可能被覆盖' : `之后的每个 Leader 都有条目 ${last > 1 ? `1 至 ${last}` : '1'}`,

@@ -52,7 +52,6 @@ export const stageControls: typeof english = {
   committedBy: ({ leader, index, servers }) => `S${leader} 提交日志 ${index} 时，它已复制到 ${names(servers)}`,
   shared: (ids) => (ids.length === 0 ? '两个多数派没有交集' : `两个多数派的交集：${names(ids)}`),
   nothingDecided: '尚未选出 Leader。',
-  joint: (old, next) => `联合共识，需同时获得两个多数派\nC_old：${names(old)}\nC_new：${names(next)}`,
 };
 
 function names(ids: readonly number[]): string {

@@ -21,15 +21,21 @@ export const cluster: typeof english = {
   healHint: '恢复所有链路（H）',
 
   learner: 'Learner',
+  learnerNote: 'Learner',
   outsider: '非成员',
-  voters: (servers) => `投票成员：${servers}`,
+  leaving: '正在移除',
+  removed: '已移除',
+  behind: (entries) => `落后 ${entries} 条`,
+  half: {
+    old: (granted, voters) => `旧配置 ${granted}/${voters} 票`,
+    new: (granted, voters) => `新配置 ${granted}/${voters} 票`,
+  },
   stateOf: (servers, values) => `${servers ?? '所有节点'}：${values}`,
-  half: { old: '旧', new: '新' },
   writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,
   serverNotes: ({ elected, commits, member, picked }) => [
     ...(picked ? ['已选入分区的一侧'] : []),
-    ...(member ? [MEMBERS[member]] : []),
+    ...(member && member !== 'outsider' ? [MEMBERS[member]] : []),
     ...(elected ? ['属于最近一次选举的多数派'] : []),
     ...(commits ? ['属于最近一次提交的多数派'] : []),
   ],
@@ -56,7 +62,6 @@ const MEMBERS = {
   new: '只在新配置中投票',
   both: '在两个配置中都投票',
   learner: 'Learner，没有投票权',
-  outsider: '不是集群成员',
 };
 
 function way(state: Parameters<(typeof english)['linkLabel']>[2]): string {

@@ -178,7 +178,18 @@ export function copiesText(facts: CopiesFacts, { t, language }: ViewContext) {
   const name = t.serverName(facts.server);
   const [outcome, tone] = outcomeOf(facts, w, name);
   const unsynced = [...new Set(facts.counts.flatMap((count) => count.unsynced))].map((id) => t.serverName(id));
-  return { w, owner: w.owner(name, facts.leads), outcome, tone, note: unsynced.length > 0 ? w.unsynced(unsynced) : '' };
+  const totalOf = (count: Count): string =>
+    count.of === 'all'
+      ? w.count(count.stored.length, count.needed)
+      : `${w.shortCount(count.stored.length, count.needed)}\u00a0${isReached(count) ? '✓' : '✗'}`;
+  return {
+    w,
+    totalOf,
+    owner: w.owner(name, facts.leads),
+    outcome,
+    tone,
+    note: unsynced.length > 0 ? w.unsynced(unsynced) : '',
+  };
 }
 
 export const drawing: Drawing<CopiesFacts> = {
@@ -205,20 +216,18 @@ export const drawing: Drawing<CopiesFacts> = {
   },
   view(facts, context) {
     const { t } = context;
-    const { w, owner, outcome, tone, note } = copiesText(facts, context);
+    const { w, owner, outcome, tone, note, totalOf } = copiesText(facts, context);
     const { index, term, counts } = facts;
     const names = (ids: number[]) => ids.map((id) => t.serverName(id));
     const isJoint = counts.length > 1;
     const row = (count: Count) => {
-      const { of, stored, needed } = count;
+      const { of, needed } = count;
       const copies = (['stored', 'unsynced', 'missing'] as const).flatMap((state) =>
         names(count[state]).map((holder) => html`<span class="copy ${state}">${holder}</span>`),
       );
       const slots = html`<div class="line slots ${termTint(term)}">${copies.toSpliced(needed, 0, html`<span class="needed"></span>`)}</div>`;
-      if (!isJoint)
-        return html`<div class="line counted">${slots}<b class="count">${w.count(stored.length, needed)}</b></div>`;
-      const total = `${w.shortCount(stored.length, needed)}\u00a0${isReached(count) ? '✓' : '✗'}`;
-      return html`<div class="line"><b>${w.of[of]}</b>${slots}<span class="count">${total}</span></div>`;
+      if (!isJoint) return html`<div class="line counted">${slots}<b class="count">${totalOf(count)}</b></div>`;
+      return html`<div class="line"><b>${w.of[of]}</b>${slots}<span class="count">${totalOf(count)}</span></div>`;
     };
     const holders = counts.map(({ of, stored, needed }) =>
       w.holders(of, w.count(stored.length, needed), names(stored)),

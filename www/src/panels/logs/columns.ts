@@ -2,9 +2,10 @@
 
 import type { CoreStrings } from '../../i18n/index.js';
 import { type Highlight, hasEntry, reveals } from '../../model/highlight.js';
+import type { LogEntryView } from '../../model/index.js';
 import type { Cell, LogRow, Mark, Overwritten } from '../../model/log-cells.js';
 import { widthOf } from '../../ui/figure/letters.js';
-import { twoLines } from './labels.js';
+import { linesOfLabel } from './labels.js';
 import { type SnapshotForm, snapshotForms } from './snapshots.js';
 
 /** The font size of a cell, as in logs.css, with a margin for wide fonts. */
@@ -128,10 +129,10 @@ export const marksOf = ({ marks }: Columns, cell: Cell): Mark[] => cell.marks.fi
 export const textPx = (text: string): number => widthOf(text, FONT_PX, 'tight');
 
 /** The width of an entry with its padding, borders and the gap to the next one. Without a term, those are narrower. */
-export function entryPx(columns: Columns, term: number | null, name: string): number {
+export function entryPx(columns: Columns, term: number | null, name: string, kind?: LogEntryView['kind']): number {
   const { lines } = columns;
   if (lines === 1) return term === null ? textPx(name) + 7 : oneLinePx(columns, term, name);
-  const texts = [String(term ?? ''), ...(lines > 2 ? twoLines(name) : [name])];
+  const texts = [String(term ?? ''), ...(lines > 2 ? linesOfLabel(name, kind) : [name])];
   return Math.max(oneLinePx(columns, term ?? 0, ''), ...texts.map((text) => textPx(text) + 7));
 }
 
@@ -155,10 +156,9 @@ export function tracesOf(
   { entry, was }: Overwritten,
 ): { text: string; remark: string; px: number }[] {
   const { t } = columns;
-  const label = entry.kind === 'configuration' ? t.logs.configuration : entry.text;
   return [
-    [label, was === 'uncommitted' ? '' : t.logs.was[was]],
-    [label, ''],
+    [entry.text, was === 'uncommitted' ? '' : t.logs.was[was]],
+    [entry.text, ''],
     ['', ''],
   ].map(([text = '', remark = '']) => ({ text, remark, px: oneLinePx(columns, entry.term, `${text} ${remark}`) + 1 }));
 }
@@ -207,8 +207,10 @@ function cellPx(columns: Columns, row: LogRow, cell: Cell, { name, trace }: Form
   const { term, kind, index } = cell.entry;
   const labels = row.labels.get(index) ?? [];
   if (name === 'bare')
-    return besides + entryPx(columns, repeatsTerm(row, index, columns.first) ? null : term, labels.at(-1) ?? '');
+    return besides + entryPx(columns, repeatsTerm(row, index, columns.first) ? null : term, labels.at(-1) ?? '', kind);
   const isNamed =
     name === 'all' || (name === 'members' ? kind === 'configuration' : name !== 'none' && kind !== 'noop');
-  return besides + entryPx(columns, term, (isNamed && labels.at(name === 'all' || name === 'command' ? 0 : -1)) || '');
+  return (
+    besides + entryPx(columns, term, (isNamed && labels.at(name === 'all' || name === 'command' ? 0 : -1)) || '', kind)
+  );
 }

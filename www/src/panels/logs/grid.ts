@@ -20,7 +20,7 @@ import {
   tracesOf,
   widestTrace,
 } from './columns.js';
-import { shortened, twoLines } from './labels.js';
+import { linesOfLabel, shortened } from './labels.js';
 
 /** A cell, by its server and one of its indexes. */
 export interface Place {
@@ -177,7 +177,7 @@ function entryOf(
   const isSafe = committed && grid.state.safeIndex !== undefined;
   const look = `${committed ? 'committed' : 'pending'}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}${isSafe ? ' safe' : ''}`;
   const labels = row.labels.get(entry.index) ?? [];
-  const fitting = (term: number | null) => labels.find((label) => entryPx(grid, term, label) <= widthPx);
+  const fitting = (term: number | null) => labels.find((label) => entryPx(grid, term, label, entry.kind) <= widthPx);
   const beside = fitting(entry.term);
   const alone = !beside && mayBeBare ? fitting(null) : undefined;
   const shortest = labels.at(-1) ?? '';
@@ -187,7 +187,8 @@ function entryOf(
   // The commands of the paper's Figure 7 are their terms.
   const isTerm = text === String(entry.term);
   const omits = !text && shortest !== '' && shortest !== String(entry.term);
-  const linesOf = (label: string) => (grid.lines > 2 && textPx(label) + 7 > widthPx ? twoLines(label) : [label]);
+  const linesOf = (label: string) =>
+    grid.lines > 2 && textPx(label) + 7 > widthPx ? linesOfLabel(label, entry.kind) : [label];
   return html`
     <span class="entry ${termTint(entry.term)} ${look}${alone ? ' bare' : ''}${omits ? ' omits' : ''}" role="img" aria-label=${description}>
       ${alone && !isTerm ? nothing : html`<span class="entry-term${isTerm ? ' entry-text' : ''}">${entry.term}</span>`}${text && !isTerm ? html` ${textOf(linesOf(text))}` : nothing}

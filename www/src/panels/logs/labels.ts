@@ -1,72 +1,91 @@
+import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import type { LogEntryView, ServerDetails } from '../../model/index.js';
+import {
+  type Configuration,
+  configurationBefore,
+  isJoint,
+  isMember,
+  parseConfiguration,
+} from '../../model/configurations.js';
+import type { LogEntryView, LogWindow, ServerDetails } from '../../model/index.js';
 
-/** The ids of the members in a configuration entry. */
-interface Members {
-  voters: number[];
-  /** The voters of C_old; empty unless the configuration is joint. */
-  outgoing: number[];
-  learners: number[];
+/** What the page and the pictures say about a log entry. */
+export interface EntryDescription {
+  /** For its cell: the full text first, then shorter ones for narrow cells. */
+  labels: string[];
+  /** For screen readers. Of a configuration, it also lists the members. */
+  spoken: string;
 }
 
-/** Reads the engine's text of a configuration, which has ids and never an author's names: `S1 S2 S4 · C_old S1 S2 S3 + S5`. */
-function parse(text: string): Members {
-  const [voting = '', learners = ''] = text.split(' + ');
-  const [voters = '', outgoing = ''] = voting.split(' · C_old ');
-  const ids = (list: string) => list.match(/\d+/g)?.map(Number) ?? [];
-  return { voters: ids(voters), outgoing: ids(outgoing), learners: ids(learners) };
-}
-
-/** The engine's text of the configuration that a cluster starts with. */
-export const initialConfiguration = (servers: number): string =>
-  Array.from({ length: servers }, (_, i) => `S${i + 1}`).join(' ');
-
-const without = (list: number[], other: number[]): number[] => list.filter((id) => !other.includes(id));
-
-/**
- * What the cells of a log say, by index: the full text first, then shorter ones for narrow cells.
- *
- * Configurations must have the engine's text. `before` is the one before the first entry, or `null` if that is not known.
- * An entry that is among `serials` also says its client and serial number.
- */
-export function labelsOf(
-  entries: readonly LogEntryView[],
-  before: string | null,
+/** Describes the entries of a window, by index. An entry that is among `serials` also says its client and serial number. */
+export function describeWindow(
+  run: Run,
+  { server, entries }: LogWindow,
   t: CoreStrings,
   serials: ServerDetails['serials'] = [],
-): Map<number, string[]> {
-  let previous = before === null ? null : parse(before);
+): Map<number, EntryDescription> {
+  let before: Configuration | undefined;
   return new Map(
-    entries.map(({ index, kind, text }) => {
-      const sent = serials.find((serial) => serial.index === index);
-      if (sent) return [index, [`${sent.client}#${sent.serial} ${text}`, `${sent.client}#${sent.serial}`]];
-      if (kind !== 'configuration') return [index, [kind === 'noop' ? t.logs.noop : text]];
-      const members = parse(text);
-      const labels = describeChange(previous, members, t);
-      previous = members;
-      return [index, labels];
+    entries.map((entry) => {
+      const isConfiguration = entry.kind === 'configuration';
+      if (isConfiguration) before ??= configurationBefore(run, server, entry.index);
+      const description = describeEntry(entry, before, t);
+      if (isConfiguration) before = parseConfiguration(entry);
+      const sent = serials.find(({ index }) => index === entry.index);
+      const serial = sent && `${sent.client}#${sent.serial}`;
+      if (serial) description.labels = [`${serial} ${description.spoken}`, serial];
+      return [entry.index, description];
     }),
   );
 }
 
-function describeChange(previous: Members | null, { voters, outgoing, learners }: Members, t: CoreStrings): string[] {
-  const words = t.logs;
-  const names = (ids: number[]) => ids.map((id) => t.serverName(id));
-  const signed = (sign: string, ids: number[]) => names(ids).map((name) => `${sign}${name}`);
-  const list = (ids: number[]) => names(ids).join(names(ids).some((name) => name.includes(' ')) ? ', ' : ' ');
-  if (outgoing.length > 0) {
-    const change = [...signed('+', without(voters, outgoing)), ...signed('−', without(outgoing, voters))];
-    return [`C_old,new ${change.join(' ')}`, 'C_old,new', words.joint];
+/** `before` is the configuration that a configuration entry replaces. */
+export function describeEntry(
+  entry: LogEntryView,
+  before: Configuration | undefined,
+  t: CoreStrings,
+): EntryDescription {
+  if (entry.kind !== 'configuration' || !before) {
+    // An entry that is only a label has no sign after it.
+    const isLabel = entry.text.endsWith('=') && t.isLabel(entry.text.slice(0, -1), '');
+    const text = entry.kind === 'noop' ? t.logs.noop : isLabel ? entry.text.slice(0, -1) : entry.text;
+    return { labels: [text], spoken: text };
   }
-  if (!previous) return [words.members(list(voters), list(learners)), words.configuration];
-  if (previous.outgoing.length > 0) return [`C_new ${list(voters)}`, 'C_new'];
-  const promoted = without(voters, previous.voters);
-  const added = without(learners, previous.learners);
-  const removed = without([...previous.voters, ...previous.learners], [...voters, ...learners]);
-  const long = [...names(promoted).map(words.voter), ...names(added).map(words.learner), ...signed('−', removed)];
-  if (long.length === 0) return [words.members(list(voters), list(learners)), words.configuration];
-  return [long.join(' '), [...signed('+', [...promoted, ...added]), ...signed('−', removed)].join(' ')];
+  const next = parseConfiguration(entry);
+  const members = t.logs.members(listOf(next.voters, t), listOf(next.votersOutgoing, t), listOf(next.learners, t));
+  const labels = describeChange(before, next, t) ?? [members];
+  return { labels, spoken: labels[0] === members ? members : `${labels[0]} (${members})` };
 }
+
+const SIGNS = { voter: '+', learner: '+', demote: '↓', remove: '−' };
+
+/** `null` if nothing changes, which takes a rule that is off. */
+function describeChange(before: Configuration, next: Configuration, t: CoreStrings): string[] | null {
+  if (isJoint(next)) return ['C_old,new', t.logs.joint];
+  if (isJoint(before)) return ['C_new'];
+  const changes = (
+    [
+      ['voter', next.voters.filter((id) => !before.voters.includes(id))],
+      ['learner', next.learners.filter((id) => !isMember(before, id))],
+      ['demote', next.learners.filter((id) => before.voters.includes(id))],
+      ['remove', [...before.voters, ...before.learners].filter((id) => !isMember(next, id))],
+    ] as const
+  ).filter(([, ids]) => ids.length > 0);
+  if (changes.length === 0) return null;
+  return [
+    changes.map(([kind, ids]) => t.logs.change[kind](listOf(ids, t))).join(', '),
+    changes.flatMap(([kind, ids]) => ids.map((id) => SIGNS[kind] + t.serverName(id))).join(' '),
+  ];
+}
+
+function listOf(ids: readonly number[], t: CoreStrings): string {
+  const names = ids.map((id) => t.serverName(id));
+  return names.join(names.some((name) => name.includes(' ')) ? ', ' : ' ');
+}
+
+/** The lines of a label in a cell that has room for two. That of a configuration stays on one. */
+export const linesOfLabel = (label: string, kind: LogEntryView['kind'] | undefined): string[] =>
+  kind === 'configuration' ? [label] : twoLines(label);
 
 /** A shorter label is not worth breaking. */
 const MIN_BROKEN = 5;

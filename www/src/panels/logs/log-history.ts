@@ -1,4 +1,5 @@
 import type { Run } from '../../engine/run.js';
+import { type Configuration, configurationBefore, configurationIndexes } from '../../model/configurations.js';
 import type { EventView, LogEntryView, LogWindow } from '../../model/index.js';
 import type { Overwritten } from '../../model/log-cells.js';
 import { findSnapshotState, type SnapshotState } from './snapshots.js';
@@ -30,6 +31,7 @@ export class LogHistory {
   #highest = 0;
   /** Entries at earlier steps, by step, server and index. */
   readonly #entries = new Map<string, LogEntryView | undefined>();
+  readonly #configurations = new Map<string, Configuration>();
   /** By server and last index. */
   readonly #snapshots = new Map<string, SnapshotState | null>();
 
@@ -46,6 +48,7 @@ export class LogHistory {
       this.#read.events = 0;
       this.#events = [];
       this.#entries.clear();
+      this.#configurations.clear();
       this.#snapshots.clear();
     }
     const since = this.#read.events;
@@ -94,9 +97,20 @@ export class LogHistory {
       for (let index = Math.max(first, data.first, log.firstIndex); index <= Math.min(last, data.last); index++) {
         const entry = this.#entryAt(step - 1, log.server, index);
         if (entry && !isSame(log.entries[index - log.firstIndex], entry))
-          found.set(index, { entry, was: this.#stateOf(entry) });
+          found.set(index, { entry, was: this.#stateOf(entry), before: this.#before(step - 1, log.server, entry) });
       }
     return found;
+  }
+
+  /** The configuration that an entry replaced, in a server's log at an earlier step. */
+  #before(step: number, server: number, { kind, index }: LogEntryView): Configuration | undefined {
+    if (kind !== 'configuration') return undefined;
+    const key = `${step} ${server} ${index}`;
+    if (!this.#configurations.has(key)) {
+      const indexes = configurationIndexes(this.#run);
+      this.#configurations.set(key, configurationBefore(this.#run.at(Math.max(0, step)), server, index, indexes));
+    }
+    return this.#configurations.get(key);
   }
 
   #stateOf(entry: LogEntryView): Overwritten['was'] {

@@ -1,7 +1,7 @@
-import { MEMBER, ROLE, STATUS } from '../../engine/frame.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { namesIn, serverNames } from '../../i18n/named.js';
+import { serverNames } from '../../i18n/named.js';
 import { type GivenLogs, isGivenEntry } from '../../model/given-logs.js';
 import { reveals, targetsOf } from '../../model/highlight.js';
 import {
@@ -14,12 +14,14 @@ import {
   type Selection,
 } from '../../model/index.js';
 import type { LogRow } from '../../model/log-cells.js';
+import { type MemberStatus, readMembership } from '../../model/membership.js';
 import { whileAlive } from '../../state/failure.js';
+import { describeLogRow } from '../../ui/describe-server.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import type { ViewHost } from '../../ui/view.js';
 import { extentOf } from './axis.js';
 import { commitsOf } from './commits.js';
-import { initialConfiguration, labelsOf } from './labels.js';
+import { describeEntry, describeWindow } from './labels.js';
 import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
 import { LogHistory } from './log-history.js';
 import { type LogJumps, type LogsLook, LogsView } from './logs.js';
@@ -127,13 +129,17 @@ class LogsPane {
     const { first, count } = window;
     const logs = frame.servers.map(({ id }) => run.log(id, first, count));
     const commits = commitsOf(history, this.#given, this.#showsCommits);
+    const { servers: members } = readMembership(run);
     const row = (server: FrameServer): LogRow => {
       const log = logs[server.id - 1] as LogWindow;
       const shown = (entry: LogEntryView): LogEntryView =>
-        isGivenEntry(this.#given, entry) ? { ...entry, kind: 'command', text: '' } : asShown(entry, this.#t);
+        isGivenEntry(this.#given, entry) ? { ...entry, kind: 'command', text: '' } : entry;
       const traces = [...history.overwritten(log, first, first + count - 1)];
       return {
-        ...this.#row(run, server, reference, { ...log, entries: log.entries.map(shown) }),
+        ...this.#row(run, server, members[server.id - 1] as MemberStatus, reference, {
+          ...log,
+          entries: log.entries.map(shown),
+        }),
         ...(!commits.showsIndex(server.commitIndex) && { commitIndex: -1, lastApplied: 0 }),
         ...(this.#showsSnapshots &&
           log.lastIncludedIndex >= first && {
@@ -141,7 +147,10 @@ class LogsPane {
           }),
         committed: new Set(log.entries.filter((entry) => commits.isCommitted(entry, logs)).map(({ index }) => index)),
         overwritten: new Map(
-          traces.map(([index, { entry, was }]) => [index, { entry: withServerNames(shown(entry), this.#t), was }]),
+          traces.map(([index, { entry, was, before }]) => {
+            const [text = ''] = describeEntry(shown(entry), before, this.#t).labels;
+            return [index, { entry: { ...entry, text }, was }];
+          }),
         ),
       };
     };
@@ -156,17 +165,19 @@ class LogsPane {
   #row(
     run: Run,
     server: FrameServer,
+    status: MemberStatus,
     reference: FrameServer,
     log: LogWindow,
   ): Omit<LogRow, 'committed' | 'overwritten'> {
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
     const known = leads(reference) && reference.id !== id ? run.frame().progress(reference.id, id) : undefined;
+    const described = describeWindow(run, log, this.#t, this.#showsSerials ? run.details(id).serials : []);
     return {
       id,
       look: appearance(server),
-      isLearner: isLearner(server),
+      isLearner: status.member === 'learner' && appearance(server) === 'follower',
       alias: ALIASES.get(run.experiment.id)?.[id],
-      note: noteOf(server, this.#t),
+      note: describeLogRow(server, status, this.#t) || undefined,
       commitIndex,
       lastApplied,
       durableIndex,
@@ -174,13 +185,11 @@ class LogsPane {
       // The leader tracks no progress for a server outside its configuration.
       progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
       firstConflict: this.#conflicts.get(id) ?? null,
-      log: { ...log, entries: log.entries.map((entry) => withServerNames(entry, this.#t)) },
-      labels: labelsOf(
-        log.entries,
-        log.firstIndex === 1 ? initialConfiguration(run.experiment.cluster.servers) : null,
-        this.#t,
-        this.#showsSerials ? run.details(id).serials : [],
-      ),
+      log: {
+        ...log,
+        entries: log.entries.map((entry) => ({ ...entry, text: described.get(entry.index)?.spoken ?? '' })),
+      },
+      labels: new Map([...described].map(([index, { labels }]) => [index, labels])),
     };
   }
 
@@ -230,25 +239,6 @@ function keyOf(frame: Frame, selection: Selection | null): string {
   });
   const chosen = selection?.kind === 'server' ? selection.id : 0;
   return [branch, logVersion, rulesOff, violations, chosen, reference?.id, ...servers].join(' ');
-}
-
-const isLearner = (server: FrameServer): boolean =>
-  server.member === MEMBER.learner && appearance(server) === 'follower';
-
-/** A follower needs no note. */
-function noteOf(server: FrameServer, t: CoreStrings): string | undefined {
-  const look = appearance(server);
-  if (look === 'follower') return isLearner(server) ? t.cluster.learner : undefined;
-  return server.status === STATUS.up ? t.logs.roleInTerm(t.role[look], server.term) : t.role[look];
-}
-
-const withServerNames = (entry: LogEntryView, t: CoreStrings): LogEntryView =>
-  entry.kind === 'configuration' ? { ...entry, text: namesIn(entry.text, t) } : entry;
-
-/** The entry without the sign after a label. */
-function asShown(entry: LogEntryView, t: CoreStrings): LogEntryView {
-  const { text } = entry;
-  return text.endsWith('=') && t.isLabel(text.slice(0, -1), '') ? { ...entry, text: text.slice(0, -1) } : entry;
 }
 
 function comparable(run: Run, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {

@@ -1,11 +1,10 @@
-import { html, nothing, render, svg, type TemplateResult } from 'lit';
+import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { showsText } from '../../model/figure.js';
 import { targetsOf } from '../../model/highlight.js';
 import { endOf, hasReached, type Story } from '../../model/story.js';
-import type { Mark } from '../../ui/figure/marks.js';
-import { COLOURS, type Palette } from '../../ui/figure/palette.js';
+import { markView, THEME } from '../../ui/figure/mark-view.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { layOut, type Strip } from './layout.js';
@@ -22,7 +21,6 @@ const PAGE = 60;
 /** The part of the view that stays below the present row. */
 const LOOK_AHEAD = 0.2;
 const PRINT_EVENTS = ['beforeprint', 'afterprint'];
-const PALETTE = Object.fromEntries(COLOURS.map((name) => [name, `var(--raft-${name})`])) as Palette;
 
 export const mount = (context: PanelContext<CoreStrings>): RunPanel => new SequencePanel(context);
 
@@ -104,7 +102,7 @@ class SequencePanel implements RunPanel {
   #draw(whole: Sequence, [first, end]: Range, room: number) {
     const { t } = this.#context;
     const sequence = excerpt(whole, first, end, t);
-    const { width, header, rows } = layOut(sequence, room, PALETTE, t);
+    const { width, header, rows } = layOut(sequence, room, THEME, t);
     const picture = (strip: Strip) =>
       html`<svg width=${width} height=${strip.height} viewBox="0 0 ${width} ${strip.height}" aria-hidden="true">${strip.marks.map(markView)}</svg>`;
     const head = picture(header);
@@ -140,10 +138,4 @@ function follow(scroller: HTMLElement): void {
   const latest = row ? row.offsetTop - header : 0;
   const earliest = row ? row.offsetTop + row.offsetHeight - (1 - LOOK_AHEAD) * scroller.clientHeight : 0;
   scroller.scrollTop = Math.min(latest, earliest);
-}
-
-function markView(mark: Mark): TemplateResult {
-  if (mark.kind === 'text')
-    return svg`<text x=${mark.x} y=${mark.y} fill=${mark.fill} font-size=${mark.size} font-weight=${mark.weight} text-anchor=${mark.anchor}>${mark.text}</text>`;
-  return svg`<path d=${mark.d} fill=${mark.fill ?? 'none'} stroke=${mark.stroke ?? nothing} stroke-width=${mark.strokeWidth} stroke-dasharray=${mark.dash.join(' ') || nothing}></path>`;
 }

@@ -1,11 +1,9 @@
-import { MEMBER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { displayOf } from '../../model/display.js';
 import type { GivenLogs } from '../../model/given-logs.js';
-import { type Highlight, reveals } from '../../model/highlight.js';
-import { type Frame, type FrameServer, isSpare, type ViolationView } from '../../model/index.js';
+import { type Frame, isSpare, type ViolationView } from '../../model/index.js';
 import { latestRequests, recentOperations } from '../../model/requests.js';
-import type { ClientFact, LinkQualities, Membership } from '../../model/stage-facts.js';
+import type { ClientFact, LinkQualities } from '../../model/stage-facts.js';
 import { entryText } from '../../ui/request-text.js';
 
 const MAX_VALUES = 8;
@@ -24,12 +22,6 @@ export interface State {
 }
 
 export const NO_STATE: State = { values: [], whole: [], size: 0 };
-
-/** The voters as one server knows them. Only a joint configuration has `votersOutgoing`. */
-export interface Voters {
-  voters: readonly number[];
-  votersOutgoing: readonly number[];
-}
 
 /** The state machines and the clients at one step. */
 export interface Data {
@@ -67,12 +59,6 @@ export function readData(
   return { states, clients: latestRequests(run, operations, violations, named), written: snapshotsWritten(run) };
 }
 
-/** By server id. It is empty unless the highlight asks for them. */
-export function configurationsOf(run: Run, highlight: Highlight): Map<number, Voters> {
-  const servers = reveals(highlight, 'configuration') ? run.frame().servers.filter(({ voters }) => voters !== 0) : [];
-  return new Map(servers.map(({ id }) => [id, run.inspect(id).configuration]));
-}
-
 /** Writing a snapshot takes the time that the cluster's options name. */
 export function snapshotsWritten(run: Run): Map<number, number> {
   const { header, servers } = run.frame();
@@ -98,14 +84,6 @@ export function groupsOf(frame: Frame): number[][] {
     groups.push(group.sort((a, b) => a - b));
   }
   return groups;
-}
-
-export function membershipOf({ member }: FrameServer, { servers, header }: Frame): Membership | null {
-  if (member === 0) return servers.some((other) => other.member !== 0) ? 'outsider' : null;
-  if (member === MEMBER.learner) return 'learner';
-  if (!header.joint) return null;
-  if (!(member & MEMBER.voter)) return 'old';
-  return member & MEMBER.outgoingVoter ? 'both' : 'new';
 }
 
 /**

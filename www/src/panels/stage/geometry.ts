@@ -44,11 +44,14 @@ export interface Plan {
   hasFooter: boolean;
   /** Labels need a line for the server's name. */
   hasLongNames?: boolean;
+  /** The height of the voter table, in CSS pixels. The ring leaves it free. */
+  below?: number;
 }
 
 /** From this number of servers on there is no room for labels. */
 export const CROWD = 10;
 const WIDE = 620;
+const WIDE_WITH_TABLE = 800;
 const FOOTER = 27;
 /** The least distance between the centers of two servers. */
 export const MIN_DISTANCE = 56;
@@ -98,7 +101,7 @@ export function layOut(plan: Plan): Geometry {
   // A stage that has not been measured yet has no size.
   const [w, h] = scale > 0 ? [width, height] : [600, 400];
   for (scale ||= 1; ; scale *= 0.97) {
-    const geometry = arrange(all, { ...plan, width: w / scale, height: h / scale });
+    const geometry = arrange(all, { ...plan, width: w / scale, height: h / scale, below: (plan.below ?? 0) / scale });
     const places = [...geometry.places.values()];
     if (places.some((a, i) => places.slice(i + 1).some((b) => distance(a, b) < MIN_DISTANCE + 0.5))) continue;
     const taken = new Map([...geometry.places].filter(([id]) => shown.includes(id)));
@@ -106,21 +109,25 @@ export function layOut(plan: Plan): Geometry {
   }
 }
 
-function arrange(ids: readonly number[], { width, height, hasFooter, hasLongNames }: Plan) {
+/** The height that stays free for the buttons in the bottom corners. On a wide stage, the ring and the table fit between them. */
+export const footerOf = (width: number, hasFooter: boolean, hasTable: boolean): number =>
+  hasFooter && width < (hasTable ? WIDE_WITH_TABLE : WIDE) ? FOOTER : 0;
+
+function arrange(ids: readonly number[], { width, height, hasFooter, hasLongNames, below = 0 }: Plan) {
   const count = ids.length;
   const isWide = width >= WIDE;
   const gutter = isWide ? clamp((width - (count < CROWD ? 420 : CROWD_WIDTH)) / 2, 0, Math.min(width * 0.185, 250)) : 0;
   const areaWidth = width - 2 * gutter;
-  const areaHeight = height - (!isWide && hasFooter ? FOOTER : 0);
+  const areaHeight = height - below - footerOf(width, hasFooter, below > 0);
 
   const share = count <= 5 ? 1 : count <= 7 ? 0.88 : 0.8;
   // Three Chinese characters need a radius of 19, for which a flat ring of many servers has no room.
-  const least = hasLongNames && (count <= 3 || (count <= 5 && height >= 220)) ? 19 : 17;
+  const least = hasLongNames && (count <= 3 || (count <= 5 && height - below >= 220)) ? 19 : 17;
   const roomy = Math.round(clamp(Math.min(areaHeight * 0.086, areaWidth * 0.053, 36) * share, least, 36));
   const radius = count < CROWD ? roomy : CROWD_RADIUS;
   const timer = radius < 20 || count >= CROWD ? 4 : 5;
   const font = radius >= 30 ? 14 : radius >= 23 ? 13 : radius >= 18 || isWide ? 12 : 11;
-  const isFlat = width >= 480 && width / count >= 130 && height < 360 && !hasLongNames;
+  const isFlat = width >= 480 && width / count >= 130 && height - below < 360 && !hasLongNames;
   const lines = count >= CROWD ? 0 : isFlat ? 1 : 2;
   const reach = radius + timer;
   const spread = clamp(areaHeight - 2 * (reach + 4 + lines * lineHeight(font)), 0, count < CROWD ? 440 : height);

@@ -1,5 +1,4 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
-import { MEMBER } from '../../engine/frame.js';
 import type { Frame } from '../../model/index.js';
 import { type LinkQuality, type Quorums, sharedBy } from '../../model/stage-facts.js';
 import { KEYS, keyItem } from '../../ui/log-keys.js';
@@ -17,11 +16,10 @@ export interface LegendState {
   network: LinkQuality | null;
 }
 
-/** The bottom edge of the stage: the legend, notes on quorums and the configuration, and the way to an explanation. */
+/** The bottom edge of the stage: the legend, notes on quorums and links, and the way to an explanation. */
 export class LegendView extends View {
   update({ frame, isLesson, quorums, network }: LegendState): void {
     const { t } = this;
-    const having = (bit: number) => frame.servers.filter(({ member }) => member & bit).map(({ id }) => id);
     const term = Math.max(1, ...frame.servers.map(({ lastTerm }) => lastTerm));
     render(
       html`<details class="stage-legend">
@@ -46,7 +44,6 @@ export class LegendView extends View {
           @click=${() => this.emit('quorums', quorums === null)}>${t.cluster.quorums}</button>
         <ul class="decided">
           ${quorums ? this.#quorums(quorums) : nothing}
-          ${frame.header.joint ? html`<li class="joint">${t.cluster.joint(having(MEMBER.outgoingVoter), having(MEMBER.voter))}</li>` : nothing}
           ${network ? html`<li class="all-links">${t.cluster.allLinks(t.cluster.linkQuality(network))}</li>` : nothing}
         </ul>
         <button type="button" class="small ask-why" @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`

@@ -2,14 +2,16 @@ import { atHead, can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { reveals, targetsOf } from '../../model/highlight.js';
 import { isSpare } from '../../model/index.js';
+import { readMembership } from '../../model/membership.js';
 import type { DesignLabels, Loss } from '../../model/stage-facts.js';
 import type { Store } from '../../state/store.js';
 import type { Actor } from '../../ui/actor.js';
 import { childHost, type PanelContext, type RunPanel } from '../../ui/panel.js';
 import { messagesAtRest } from './at-rest.js';
-import { configurationsOf, readData, withCommonQuality } from './facts.js';
+import { readData, withCommonQuality } from './facts.js';
 import { Losses } from './losses.js';
 import { type RingHooks, RingView } from './ring.js';
+import { VoterSlot } from './voters/slot.js';
 
 export const showsQuorums = ({ state }: Store): boolean => state.quorums || reveals(state.highlight, 'quorums');
 
@@ -23,7 +25,10 @@ export function mountRing(
   const { store, invalidate, isCompact: compact } = context;
   const ring = new RingView(childHost(context, 'ring-view'), { invalidate, ...hooks });
   const losses = new Losses();
+  const voters = new VoterSlot(context);
   let facts: ReturnType<typeof readFacts> | undefined;
+
+  let lastMembers = '';
 
   /** The spares that have joined by the end of a figure's story. */
   function reservedIn(run: Run): number[] {
@@ -44,7 +49,7 @@ export function mountRing(
       run,
       ...data,
       clients: data.clients.filter(({ operation }) => operation.calledMs >= sinceMs),
-      configurations: configurationsOf(run, store.state.highlight),
+      membership: readMembership(run),
       reserved: reservedIn(run),
       highlight: store.state.highlight,
       quorums: showsQuorums(store) ? summary.facts.quorums : null,
@@ -58,8 +63,11 @@ export function mountRing(
     // A figure has no inspector, so a selection would mean nothing.
     const selection = compact ? null : store.state.selection;
     const isNew = run !== facts?.run;
-    if (!facts || isNew || !playing || highlight !== facts.highlight) facts = readFacts(run);
     const frame = run.frame();
+    // A server's role and its configuration must be of the same step.
+    const members = frame.servers.map(({ member, voters }) => `${member} ${voters}`).join();
+    if (!facts || isNew || !playing || highlight !== facts.highlight || members !== lastMembers) facts = readFacts(run);
+    lastMembers = members;
     const jumps = still || isNew || isExport;
     const { story } = store;
     const atRest = compact && !actor && !playing && !labelsOf ? messagesAtRest(run, story, highlight) : null;
@@ -77,6 +85,7 @@ export function mountRing(
       compact,
       interactive: context.isInteractive && acts,
       hasGestures: acts && (hooks.partitions?.areOffered() ?? !compact),
+      voters: labelsOf ? { room: 0 } : voters.read(run, facts.membership),
       design: labelsOf?.(run) ?? null,
       losses: losses.recent(run, frame).filter(isShown),
     });
@@ -89,7 +98,7 @@ export function mountRing(
     },
     figure() {
       if (store.run) draw(store.run, true);
-      return ring.svg;
+      return voters.isLoading ? null : ring.svg;
     },
     avoid: (elements) => ring.avoid(elements),
     dispose: () => ring.dispose(),

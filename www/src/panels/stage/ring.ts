@@ -8,7 +8,7 @@ import type { Actor } from '../../ui/actor.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { type DrawnLabel, drawn } from './drawn-label.js';
 import { groupsOf } from './facts.js';
-import { blend, CROWD, type Geometry, layOut, spanOf } from './geometry.js';
+import { blend, CROWD, footerOf, type Geometry, layOut, spanOf } from './geometry.js';
 import type { Gestures } from './gestures.js';
 import { linkMark } from './link-mark.js';
 import { drawLoss } from './loss-mark.js';
@@ -21,11 +21,14 @@ import { serverMark } from './server-mark.js';
 import type { Measure } from './spots.js';
 import { svg } from './svg.js';
 import { Traffic } from './traffic.js';
+import type { VoterState } from './voters/slot.js';
 
 /** From this number of messages on, the view has the part `dense`. */
 const DENSE = 20;
 /** How long servers take to move to new places. */
 const MOVE_MS = 320;
+/** The voter table leaves room for the buttons beside it. */
+const MAX_TABLE_WIDTH = 440;
 const MARKS = '[data-server], [data-message], [data-link]';
 
 export interface RingState extends SceneState {
@@ -35,6 +38,7 @@ export interface RingState extends SceneState {
   hasGestures: boolean;
   /** Servers that join later in the story. */
   reserved: readonly number[];
+  voters: VoterState;
 }
 
 export interface RingHooks {
@@ -63,6 +67,7 @@ export class RingView extends View<CoreStrings> {
   readonly #front = svg('g');
   /** Above the messages, which would otherwise hide a server's name as they pass. */
   readonly #names = svg('g', { 'aria-hidden': 'true' });
+  readonly #voters = svg('g');
   readonly #heal = document.createElement('button');
   readonly #traffic = new Traffic();
   readonly #hooks: RingHooks;
@@ -96,7 +101,7 @@ export class RingView extends View<CoreStrings> {
         parted: (group) => this.#partition(group),
         joined: (a, b) => this.#join(a, b),
       });
-    this.svg.append(this.#back, this.#links, this.#front, this.#traffic.element, this.#names);
+    this.svg.append(this.#back, this.#links, this.#front, this.#traffic.element, this.#names, this.#voters);
     if (gestures) this.svg.append(gestures.element);
     const { heal: textContent, cluster } = this.t;
     Object.assign(this.#heal, { type: 'button', className: 'small heal-wall', textContent, title: cluster.healHint });
@@ -173,15 +178,14 @@ export class RingView extends View<CoreStrings> {
   }
 
   /** The layout of this frame. When a member is added, servers move to their new places. */
-  #layOut(
-    { frame, reserved, compact, interactive, design, jumps, quorums }: RingState,
-    names: readonly string[],
-  ): Geometry {
+  #layOut(state: RingState, names: readonly string[]): Geometry {
+    const { frame, reserved, jumps, voters } = state;
     const plan = {
       ...this.#size,
       groups: groupsOf(frame),
       reserved,
-      hasFooter: ((!compact || interactive) && !design) || quorums !== null,
+      hasFooter: hasFooter(state),
+      below: voters.room,
       hasLongNames: hasLongName(names),
     };
     const key = JSON.stringify(plan);
@@ -237,6 +241,7 @@ export class RingView extends View<CoreStrings> {
       width: box.width * width,
       height: box.height * height,
     }));
+    controls.push(...this.#drawVoters(state, geometry, measure));
     const hasHeal = label !== null && state.hasGestures && !state.compact;
     // The button keeps its size when the cluster is scaled down.
     const heal = hasHeal ? { width: (measure(t.heal, 13, true) + 22) / scale, height: 30 / scale } : null;
@@ -246,6 +251,20 @@ export class RingView extends View<CoreStrings> {
     const at = scene.placement.get('wall')?.spot[1] ?? label;
     if (hasHeal && at) this.#heal.style.translate = `calc(${at.x * scale}px - 50%) calc(${at.y * scale}px - 50%)`;
     return scene;
+  }
+
+  /** Draws the voter table, which keeps its size when the cluster is scaled down. Returns the box that it covers. */
+  #drawVoters(state: RingState, { width, height, scale }: Geometry, measure: Measure): Box[] {
+    const table = state.voters.draw?.(Math.min(width * scale - 2, MAX_TABLE_WIDTH), measure);
+    if (!table) {
+      render(nothing, this.#voters);
+      return [];
+    }
+    const size = { width: table.width / scale, height: table.height / scale };
+    const top = height - footerOf(width, hasFooter(state), true) - size.height - 1;
+    this.#voters.setAttribute('transform', `translate(${(width - size.width) / 2} ${top}) scale(${1 / scale})`);
+    render(table.content, this.#voters);
+    return [{ ...size, x: width / 2, y: top + size.height / 2 }];
   }
 
   #draw({ frame, quorums }: RingState, scene: Scene): void {
@@ -366,3 +385,6 @@ export class RingView extends View<CoreStrings> {
     else if (link) this.#activate(link, null);
   }
 }
+
+const hasFooter = ({ compact, interactive, design, quorums }: RingState): boolean =>
+  ((!compact || interactive) && !design) || quorums !== null;

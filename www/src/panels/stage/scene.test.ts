@@ -9,6 +9,7 @@ import { Cluster } from '../../engine.js';
 import { loadStrings, type Strings } from '../../i18n/index.js';
 import { serverNames, withNames } from '../../i18n/named.js';
 import { type Highlight, parseHighlight, reveals, targetsOf } from '../../model/highlight.js';
+import { readMembership } from '../../model/membership.js';
 import { openBaseline } from '../../state/contrast-source.js';
 import { lessonFor } from '../../state/lessons.js';
 import { QuorumFinder } from '../../state/quorum-finder.js';
@@ -20,7 +21,7 @@ import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
 import { nameWidth } from '../../ui/figure/names.js';
 import { stageLabels } from '../baseline/labels.js';
-import { configurationsOf, groupsOf, readData, withCommonQuality } from './facts.js';
+import { groupsOf, readData, withCommonQuality } from './facts.js';
 import { layOut, minimumSize, placeOf } from './geometry.js';
 import { Losses } from './losses.js';
 import { hasLongName } from './names.js';
@@ -45,7 +46,7 @@ function stateOf(run: Run, highlight: Highlight, more: Partial<SceneState> = {})
   const frame = run.frame();
   return {
     ...readData(run, violations, named),
-    configurations: configurationsOf(run, highlight),
+    membership: readMembership(run),
     frame,
     highlight,
     selection: null,

@@ -3,11 +3,12 @@
 import type { CoreStrings } from '../../i18n/index.js';
 import { serverNames } from '../../i18n/named.js';
 import { hasServer, reveals } from '../../model/highlight.js';
+import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
 import type { Loss, Quorums } from '../../model/stage-facts.js';
 import { entryText } from '../../ui/request-text.js';
 import { type ClientLabel, clientLabels } from './client-mark.js';
 import type { DrawnLabel, LabelContext } from './drawn-label.js';
-import { type Data, membershipOf, NO_STATE, snapshotProgress, type Voters } from './facts.js';
+import { type Data, NO_STATE, snapshotProgress } from './facts.js';
 import { countLabels, type Flight, type FlightsState, flightsOf, nameLabel } from './flights.js';
 import type { Geometry } from './geometry.js';
 import { quorumKey, wallLabel } from './keys.js';
@@ -32,8 +33,7 @@ export interface SceneState extends Data, FlightsState, LinksState {
   /** `null` unless quorums and votes are shown. */
   quorums: Quorums | null;
   losses: readonly Loss[];
-  /** By server id. */
-  configurations: ReadonlyMap<number, Voters>;
+  membership: ClusterMembership;
 }
 
 /** What the page adds to the state. */
@@ -147,9 +147,8 @@ function notesOf(id: number, state: SceneState): ServerNotes {
     picked: picked?.has(id) ?? false,
     elected: quorums?.election?.servers.includes(id) ?? false,
     commits: quorums?.commit?.servers.includes(id) ?? false,
-    member: server ? membershipOf(server, frame) : null,
+    ...(state.membership.servers[id - 1] as MemberStatus),
     state: own,
-    configuration: state.configurations.get(id),
     stale: clients.some(
       ({ stale, operation: read }) => stale && read.server === id && entryText(read.key, read.value) === own.values[0],
     ),

@@ -1,5 +1,6 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { appearance, type FrameServer, termTint } from '../../model/index.js';
+import { type FrameServer, termTint } from '../../model/index.js';
+import { describeServer } from '../../ui/describe-server.js';
 import { fittedNames, withEllipsis } from '../../ui/figure/names.js';
 import { type CaptionPart, captionOf } from './caption.js';
 import { type DrawnLabel, drawn, type LabelContext } from './drawn-label.js';
@@ -20,7 +21,7 @@ export interface ServerLabels {
   server: FrameServer;
   notes: ServerNotes;
   role: DrawnLabel[];
-  /** The term, the halves of a joint configuration and the badges of quorums. */
+  /** The term and the badges of quorums. */
   tags: DrawnLabel[];
   details: DrawnLabel[];
   /** Those of `details` that show its state machine. */
@@ -54,7 +55,7 @@ export function serverText(
 ): SVGTemplateResult {
   const { radius: r, lines } = geometry;
   const { receiving } = notes;
-  return svg`<g class="${classOf(server, notes)} labels" transform=${translate(placeOf(geometry, server.id))}>
+  return svg`<g class="${classOf(server, notes)} labels" data-outline=${describeServer(server, notes, t).outline} transform=${translate(placeOf(geometry, server.id))}>
     <text class="name" y=${lines ? Math.min(r * 0.21, size * 0.35) : 0} font-size=${size}>${texts[server.id - 1]}</text>
     ${lines ? nothing : svg`<text class="letter" y=${r * 0.58} font-size=${Math.max(MIN_FONT, r * 0.5)}>${notes.design?.tag ?? t.termShort(server.term)}</text>`}
     ${[...tags, ...role, ...details].map((label) => drawn(label, placement))}
@@ -110,8 +111,6 @@ function tagsOf({ id, term }: FrameServer, notes: ServerNotes, context: LabelCon
   };
   const text = notes.design?.tag ?? t.termShort(term);
   const tags = text ? [pill(`term ${termTint(term)}`, text, -1)] : [];
-  for (const half of ['old', 'new'] as const)
-    if (notes.member === half || notes.member === 'both') tags.push(pill(`half ${half}`, t.cluster.half[half], 1));
   const has = { elected: notes.elected, commits: notes.commits, star: notes.elected && notes.commits };
   const badges = (['elected', 'commits', 'star'] as const).filter((name) => has[name]);
   if (badges.length === 0) return tags;
@@ -131,9 +130,8 @@ function captionLabels(
 ): (DrawnLabel & { isValue: boolean })[] {
   const { id, votedFor } = server;
   const { font } = geometry;
-  const look = appearance(server);
-  const role =
-    notes.design?.role ?? (notes.member === 'learner' && look === 'follower' ? t.cluster.learner : t.role[look]);
+  const description = describeServer(server, notes, t);
+  const role = notes.design?.role ?? description.role;
   // A vote names its candidate as the candidate's shape does.
   const briefName = (other: number) => withEllipsis(inscribed[other - 1] ?? t.serverName(other), t.serverName(other));
   const vote = t.votedFor(votedFor);
@@ -145,18 +143,18 @@ function captionLabels(
     const texts = [name, ...TITLE_WIDTHS.flatMap((room) => fittedNames([name], font, room))];
     parts.push({ texts, kind: 'title', importance: IMPORTANCE.term, isBold: true });
   }
-  const asked = revealed(server, notes, t, briefName);
+  parts.push(...description.notes.map((text) => ({ texts: [text], kind: 'detail', importance: IMPORTANCE.term })));
+  const asked = revealed(server, notes, t);
   parts.push(
     ...asked.map((text) => ({ texts: [brief(text)], kind: 'detail revealed', importance: IMPORTANCE.highlighted })),
   );
-  const others = [
-    ...(notes.member === 'outsider' ? [t.cluster.outsider] : []),
-    ...activity(server, notes, t).filter((text) => !asked.includes(text)),
-  ].map((text) => ({ texts: [brief(text)], kind: 'detail', importance: IMPORTANCE.detail }));
+  const others = activity(server, notes, t)
+    .filter((text) => !asked.includes(text))
+    .map((text) => ({ texts: [brief(text)], kind: 'detail', importance: IMPORTANCE.detail }));
   const { showsState, stale } = notes;
   const values = notes.state.values.slice(0, USUAL_KEYS).map((text, i) => {
     // Of a state machine, only the first key is sure of its room.
-    const isSure = showsState || asked.length + others.length + i === 0;
+    const isSure = showsState || description.notes.length + asked.length + others.length + i === 0;
     const usual = isSure ? IMPORTANCE.detail : IMPORTANCE.extra;
     const kind = `detail${stale && i === 0 ? ' stale' : ''}${showsState ? ' revealed' : ''}`;
     return {

@@ -1,29 +1,27 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { STATUS, TIMER } from '../../engine/frame.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { appearance, countBits, type FrameServer } from '../../model/index.js';
-import type { DesignLabels, Membership } from '../../model/stage-facts.js';
-import type { State, Voters } from './facts.js';
+import { hasBit, isJoint } from '../../model/configurations.js';
+import { appearance, type FrameServer } from '../../model/index.js';
+import type { MemberStatus } from '../../model/membership.js';
+import type { DesignLabels } from '../../model/stage-facts.js';
+import { describeServer } from '../../ui/describe-server.js';
+import type { State } from './facts.js';
 import { type Geometry, placeOf } from './geometry.js';
-import { serverList } from './labels.js';
 import { tick } from './message-mark.js';
 import { circle, n, shapeOf, signOf } from './server-shapes.js';
 import { marked, USUAL_KEYS } from './states.js';
 import { translate } from './svg.js';
 
 /** What is shown about a server besides its frame. */
-export interface ServerNotes {
+export interface ServerNotes extends MemberStatus {
   selected: boolean;
   highlighted: boolean;
   picked: boolean;
   /** It is in the quorum of the last election; of the last commit. */
   elected: boolean;
   commits: boolean;
-  /** `null` for an ordinary voter. */
-  member: Membership | null;
   state: State;
-  /** Its configuration, if a highlight asks for it. */
-  configuration: Voters | undefined;
   /** It has answered a stale read with the first value of its state. */
   stale: boolean;
   /** The fraction of a snapshot that the leader has sent it. */
@@ -65,14 +63,16 @@ export function serverMark(
   const left = isRunning ? Math.min(1, timerRemainingMs / timerTotalMs) : 0;
   const arc = radius + timer + (look === 'leader' ? 1 : 0);
   const turn = 2 * Math.PI * arc;
+  const description = describeServer(server, notes, t);
   const name = [
     ...(notes.design ? [t.serverName(server.id), notes.design.role, notes.design.tag] : [t.serverLabel(server, look)]),
     ...t.cluster.serverNotes(notes),
+    ...description.notes,
     ...revealed(server, notes, t),
     ...activity(server, notes, t),
     ...marked(notes.state, notes.showsState ? notes.state.size : USUAL_KEYS, notes.showsState),
   ];
-  return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} transform=${translate(placeOf(geometry, server.id))}
+  return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} data-outline=${description.outline} transform=${translate(placeOf(geometry, server.id))}
       class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}${notes.highlighted ? ' highlighted' : ''}"
       aria-label=${[...new Set(name)].filter(Boolean).join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
     ${t.serverName(server.id) === `S${server.id}` ? nothing : svg`<title>${t.serverName(server.id)}</title>`}
@@ -84,41 +84,38 @@ export function serverMark(
   </g>`;
 }
 
-/** The details that a highlight asks for, except the state machine. `nameOf` names the voters. */
-export function revealed(server: FrameServer, notes: ServerNotes, t: CoreStrings, nameOf = t.serverName): string[] {
+/** The details that a highlight asks for, except the state machine. */
+export function revealed(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
   const { status, timerKind, timerTotalMs, votedFor } = server;
   const hasTimeout = status === STATUS.up && timerKind === TIMER.election;
   return [
     ...(notes.showsTimeout && hasTimeout ? [`${Math.round(timerTotalMs)} ms`] : []),
-    ...(notes.showsVote === 'any' && status !== STATUS.crashed && isCampaigning(server) ? [tally(server, t)] : []),
+    ...(notes.showsVote === 'any' && status !== STATUS.crashed && isCampaigning(server) ? tally(server, notes, t) : []),
     ...(notes.showsVote === 'any' ? [votedFor > 0 ? t.votedFor(votedFor) : t.cluster.noVote] : []),
-    ...(notes.configuration ? votersText(notes.configuration, t, nameOf) : []),
   ];
-}
-
-function votersText({ voters, votersOutgoing }: Voters, t: CoreStrings, nameOf: (id: number) => string): string[] {
-  const [old, next] = [serverList(votersOutgoing, nameOf), serverList(voters, nameOf)];
-  return old ? [`C_old: ${old}`, `C_new: ${next}`] : [t.cluster.voters(next)];
 }
 
 const isCampaigning = ({ role }: FrameServer): boolean => role === 1 || role === 2;
 
-/** In a joint configuration the voters of C_old answer too; the count is that of C_new. */
-const tally = ({ votesGranted, voters }: FrameServer, t: CoreStrings): string =>
-  t.votes(countBits(votesGranted & voters), countBits(voters));
+/** A candidate's votes. In a joint configuration it has two counts. */
+function tally({ votesGranted }: FrameServer, { configuration }: ServerNotes, t: CoreStrings): string[] {
+  const { voters, votersOutgoing } = configuration;
+  const count = (ids: readonly number[]) => [ids.filter((id) => hasBit(votesGranted, id)).length, ids.length] as const;
+  const { half } = t.cluster;
+  return isJoint(configuration)
+    ? [half.old(...count(votersOutgoing)), half.new(...count(voters))]
+    : [t.votes(...count(voters))];
+}
 
 /** Snapshots and votes. */
-export function activity(
-  server: FrameServer,
-  { receiving, written, showsVote }: ServerNotes,
-  t: CoreStrings,
-): string[] {
+export function activity(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
   const { id, status, votedFor } = server;
+  const { receiving, written, showsVote } = notes;
   if (status === 1) return [];
   const texts: string[] = [];
   if (receiving !== null) texts.push(t.cluster.receivingSnapshot(Math.round(receiving * 100)));
   if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot(Math.round(written * 100)));
-  if (isCampaigning(server)) texts.push(tally(server, t));
+  if (isCampaigning(server)) texts.push(...tally(server, notes, t));
   else if (showsVote === 'others' && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
   return texts;
 }

@@ -1,0 +1,90 @@
+// What the voter table says about one step.
+
+import { ROLE, STATUS } from '../../../engine/frame.js';
+import type { RunState } from '../../../engine/run.js';
+import { hasBit, isJoint, isVoter } from '../../../model/configurations.js';
+import type { Frame, FrameServer } from '../../../model/index.js';
+import type { ClusterMembership } from '../../../model/membership.js';
+import { exchangeMessages, hasMajorityRule, quorumSize } from '../../../moves/connectivity.js';
+import { countsVoters, type VoterGroup } from './room.js';
+
+/** One set of voters. */
+export interface VoterRow {
+  /** The leader or candidate that counts them, or else all followers that use them. */
+  owners: number[];
+  /** What is counted: the voters that a leader reaches, or a candidate's votes. Followers count nothing. */
+  counts: 'reach' | 'votes' | null;
+  of: 'all' | 'old' | 'new';
+  voters: readonly number[];
+  counted: number[];
+  needed: number;
+}
+
+export type VoterHeading =
+  | { kind: 'disjoint' | 'differ' }
+  /** `index` is the entry that removed it, if a log still has that. */
+  | { kind: 'removed'; server: number; index: number | null }
+  /** `server` is `null` if there is no leader or candidate. */
+  | { kind: 'joint' | 'plain'; server: number | null };
+
+export interface VoterFacts {
+  heading: VoterHeading;
+  /** The rows of each group. */
+  groups: VoterRow[][];
+  /** False if the rule `majority` is off. */
+  needsMajority: boolean;
+}
+
+export function voterFacts(run: RunState, membership: ClusterMembership, groups: readonly VoterGroup[]): VoterFacts {
+  const frame = run.frame();
+  const needsMajority = frame.header.rulesOff === 0 || hasMajorityRule(run);
+  const rows = groups.map((group) => groupRows(frame, group, needsMajority));
+  return { heading: findHeading(frame, membership, groups, rows), groups: rows, needsMajority };
+}
+
+function groupRows(frame: Frame, { configuration, servers }: VoterGroup, needsMajority: boolean): VoterRow[] {
+  const [owner] = servers;
+  const counts = !countsVoters(owner) ? null : owner.role === ROLE.leader ? 'reach' : 'votes';
+  const isCounted = (id: number) =>
+    counts === 'reach'
+      ? frame.servers[id - 1]?.status === STATUS.up && exchangeMessages(frame, owner.id, id)
+      : counts === 'votes' && hasBit(owner.votesGranted, id);
+  const row = (of: VoterRow['of'], voters: readonly number[]): VoterRow => ({
+    owners: counts ? [owner.id] : servers.map(({ id }) => id).sort((a, b) => a - b),
+    counts,
+    of,
+    voters,
+    counted: voters.filter(isCounted),
+    needed: quorumSize(voters.length, needsMajority),
+  });
+  const { voters, votersOutgoing } = configuration;
+  return isJoint(configuration) ? [row('old', votersOutgoing), row('new', voters)] : [row('all', voters)];
+}
+
+function findHeading(
+  frame: Frame,
+  { servers }: ClusterMembership,
+  groups: readonly VoterGroup[],
+  rows: VoterRow[][],
+): VoterHeading {
+  const termOf = (id = 0) => frame.servers[id - 1]?.term ?? 0;
+  // A voter that is in a later term refuses the leader, although it is reached.
+  const quorums = rows.flatMap((own) => {
+    const sets = own.map(({ counted, owners }) => counted.filter((id) => termOf(id) <= termOf(owners[0])));
+    return own.every(({ needed }, i) => (sets[i]?.length ?? 0) >= needed) ? [sets.flat()] : [];
+  });
+  if (quorums.some((a) => quorums.some((b) => !a.some((id) => b.includes(id))))) return { kind: 'disjoint' };
+
+  for (const { configuration, servers: own } of groups) {
+    const isUnaware = ({ id }: FrameServer) => servers[id - 1]?.exit === 'removed' && isVoter(configuration, id);
+    const unaware = own.find(isUnaware);
+    if (unaware && (countsVoters(unaware) || !countsVoters(own[0])))
+      return { kind: 'removed', server: unaware.id, index: servers[unaware.id - 1]?.removedAt ?? null };
+  }
+  const counting = groups.filter((group) => countsVoters(group.servers[0]));
+  const joint = counting.find((group) => isJoint(group.configuration));
+  if (joint) return { kind: 'joint', server: joint.servers[0].id };
+  if (groups.length > 1) return { kind: 'differ' };
+  const kind = groups.some((group) => isJoint(group.configuration)) ? 'joint' : 'plain';
+  return { kind, server: counting[0]?.servers[0].id ?? null };
+}

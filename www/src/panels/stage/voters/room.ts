@@ -1,0 +1,73 @@
+// When the voter table is shown, and how much room it takes. Every ring has this part; the table itself loads on demand.
+
+import { ROLE, STATUS } from '../../../engine/frame.js';
+import { atHead, type Run } from '../../../engine/run.js';
+import { type Configuration, configurationIndexes, isJoint, isVoter } from '../../../model/configurations.js';
+import { displayOf } from '../../../model/display.js';
+import { captionHighlights, type Highlight, reveals } from '../../../model/highlight.js';
+import { countBits, type Frame, type FrameServer, isSpare } from '../../../model/index.js';
+import { type ClusterMembership, hasSameVoters, readMembership } from '../../../model/membership.js';
+import { endOf, type Story, startOf } from '../../../model/story.js';
+
+/** Further rows are only counted in the heading, and are in the text alternative. */
+export const MAX_ROWS = 4;
+export const HEADING = 22;
+export const ROW = 20;
+/** Below the last row, and between the table and the ring. */
+export const MARGIN = 3;
+
+/** The servers that use one set of voters, or one pair of sets. */
+export interface VoterGroup {
+  configuration: Configuration;
+  /** A leader is first, or else the candidate of the latest term. */
+  servers: [FrameServer, ...FrameServer[]];
+}
+
+/** Whether it is a running leader or candidate. */
+export const countsVoters = ({ role, status }: FrameServer): boolean => role !== ROLE.follower && status === STATUS.up;
+
+export const rowsIn = (groups: readonly VoterGroup[]): number =>
+  groups.reduce((rows, { configuration }) => rows + (isJoint(configuration) ? 2 : 1), 0);
+
+export const tableHeight = (rows: number): number => rows && HEADING + Math.min(rows, MAX_ROWS) * ROW + 2 * MARGIN;
+
+/** The groups that get rows; none if the table is not shown. `isAsked`: a highlight asks for it, with the followers' rows. */
+export function voterGroups(frame: Frame, { servers }: ClusterMembership, isAsked: boolean): VoterGroup[] {
+  const rank = (server: FrameServer) => (countsVoters(server) ? (server.role === ROLE.leader ? 2 : 1) : 0);
+  const candidates = frame.servers
+    .filter((server) => (isAsked ? !isSpare(server) : countsVoters(server)))
+    .sort((a, b) => rank(b) - rank(a) || b.term - a.term || countBits(b.votesGranted) - countBits(a.votesGranted));
+  const groups: VoterGroup[] = [];
+  for (const server of candidates) {
+    const configuration = servers[server.id - 1]?.configuration;
+    if (!configuration?.voters.length) continue;
+    const group = groups.find((other) => hasSameVoters(other.configuration, configuration));
+    if (group) group.servers.push(server);
+    else groups.push({ configuration, servers: [server] });
+  }
+  const isNeeded = ({ configuration, servers: own }: VoterGroup) =>
+    isJoint(configuration) || own.some(({ id }) => servers[id - 1]?.exit === 'removed' && isVoter(configuration, id));
+  return isAsked || groups.length > 1 || groups.some(isNeeded) ? groups : [];
+}
+
+/** Whether the table is asked for now, or by one of the story's captions. */
+export function asksForVoters(run: Run, story: Story | null | undefined, highlight: Highlight): boolean {
+  const ofMoments = story?.moments.flatMap((moment) => moment.highlight ?? []) ?? [];
+  return reveals([...highlight, ...ofMoments, ...captionHighlights(displayOf(run)).flat()], 'configuration');
+}
+
+/** The most rows that the table has at any step of a story. */
+export function mostRows(run: Run, story: Story | null | undefined, isAsked: boolean): number {
+  const indexes = configurationIndexes(atHead(run));
+  if (indexes.length === 0) return Number(isAsked);
+  const [first, last] = story ? [startOf(story).step, endOf(story).step] : [0, run.frame().header.headStep];
+  let most = 0;
+  for (let step = first, seen = ''; step <= last && most < MAX_ROWS; step++) {
+    const state = run.at(step);
+    const frame = state.frame();
+    const key = `${frame.header.logVersion} ${frame.servers.map(({ role, status, member }) => [role, status, member])}`;
+    if (key !== seen) most = Math.max(most, rowsIn(voterGroups(frame, readMembership(state, indexes), isAsked)));
+    seen = key;
+  }
+  return most;
+}

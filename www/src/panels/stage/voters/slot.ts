@@ -1,0 +1,81 @@
+import type { Run } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import { reveals } from '../../../model/highlight.js';
+import type { ClusterMembership } from '../../../model/membership.js';
+import { errorText, part } from '../../../state/failure.js';
+import type { PanelContext } from '../../../ui/panel.js';
+import type { Measure } from '../spots.js';
+import { asksForVoters, mostRows, rowsIn, tableHeight, voterGroups } from './room.js';
+import type { VoterTableView } from './view.js';
+
+/** The voter table of one frame. */
+export interface VoterState {
+  /** The height that the ring leaves free for it, in CSS pixels. */
+  room: number;
+  /** Absent while the table is not shown. */
+  draw?(width: number, measure: Measure): VoterTableView;
+}
+
+/** Keeps room for the voter table of a ring, and downloads the table's code when there is some. */
+export class VoterSlot {
+  readonly #context: PanelContext<CoreStrings>;
+  #code: typeof import('./view.js') | 'loading' | 'failed' | undefined;
+  /** The rows that are kept free, and what that was decided for. */
+  #reserved: { inputs: readonly unknown[]; rows: number } = { inputs: [], rows: 0 };
+  #drawn: { key: string; measure: Measure; view: VoterTableView } | undefined;
+
+  constructor(context: PanelContext<CoreStrings>) {
+    this.#context = context;
+  }
+
+  get isLoading(): boolean {
+    return this.#code === 'loading';
+  }
+
+  read(run: Run, membership: ClusterMembership): VoterState {
+    const { store, t, isCompact } = this.#context;
+    const { story, state } = store;
+    const frame = run.frame();
+    const groups = voterGroups(frame, membership, reveals(state.highlight, 'configuration'));
+    const inputs = [run, story, state.highlight];
+    if (inputs.some((input, i) => input !== this.#reserved.inputs[i])) this.#reserve(run, inputs, isCompact);
+    // The room stays free after the table has gone, so that the servers move only once.
+    this.#reserved.rows = Math.max(this.#reserved.rows, rowsIn(groups));
+    const room = tableHeight(this.#reserved.rows);
+    if (room > 0 && !this.#code) void this.#download();
+    const code = this.#code;
+    if (groups.length === 0 || typeof code !== 'object') return { room };
+    const facts = code.voterFacts(run, membership, groups);
+    const { servers } = frame.header;
+    return {
+      room,
+      draw: (width, measure) => {
+        const key = JSON.stringify([facts, width, frame.servers.map(({ id }) => t.serverName(id))]);
+        if (this.#drawn?.key !== key || this.#drawn.measure !== measure)
+          this.#drawn = { key, measure, view: code.voterTableView(facts, width, { t, measure, servers }) };
+        return this.#drawn.view;
+      },
+    };
+  }
+
+  #reserve(run: Run, inputs: unknown[], isFigure: boolean): void {
+    const { story, state } = this.#context.store;
+    const isAsked = asksForVoters(run, story, state.highlight);
+    const [lastRun, lastStory, , wasAsked] = this.#reserved.inputs;
+    const isSame = run === lastRun && story === lastStory && isAsked === wasAsked;
+    const rows = isSame ? this.#reserved.rows : isFigure ? mostRows(run, story, isAsked) : 0;
+    this.#reserved = { inputs: [...inputs, isAsked], rows };
+  }
+
+  async #download(): Promise<void> {
+    const { store, t, invalidate } = this.#context;
+    this.#code = 'loading';
+    try {
+      this.#code = await part(import('./view.js'));
+    } catch (error) {
+      this.#code = 'failed';
+      store.say(errorText(error, t), true);
+    }
+    invalidate();
+  }
+}

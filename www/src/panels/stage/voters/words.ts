@@ -1,0 +1,63 @@
+// The words of the voter table. Where there are several forms, the fullest is first.
+
+import type { VoterRow } from './facts.js';
+
+const en = {
+  title: 'Voters',
+  disjoint: (isMajority: boolean) => [
+    `Two ${isMajority ? 'majorities' : 'quorums'} with no server in common`,
+    `Two separate ${isMajority ? 'majorities' : 'quorums'}`,
+  ],
+  differ: 'The servers count different voters',
+  lacks: (name: string, index: number) => `${name} lacks entry ${index}, which removed it`,
+  unaware: (name: string) => [`${name} does not know that it was removed`, `${name} missed its removal`],
+  joint: (name: string | null, isMajority: boolean) => [
+    `${name ?? 'A decision'} needs ${isMajority ? 'a majority' : 'half'} of old and of new`,
+    `${name ?? 'A decision'} needs both ${isMajority ? 'majorities' : 'quorums'}`,
+  ],
+  plain: (name: string | null, isMajority: boolean) => [
+    `${name ?? 'A decision'} needs ${isMajority ? 'a majority' : 'half'} of the voters`,
+    `${name ?? 'A decision'} needs ${isMajority ? 'a majority' : 'half'}`,
+  ],
+  more: (rows: number) => ` (+${rows} ${rows === 1 ? 'row' : 'rows'})`,
+  of: { all: 'voters', old: 'old', new: 'new' },
+  owned: (name: string, of: VoterRow['of']) => (of === 'all' ? `${name}’s voters` : `${name}: ${of}`),
+  reach: (have: number, needed: number) => [`reaches ${have}, needs ${needed}`, `${have}, needs ${needed}`],
+  votes: (have: number, needed: number) => [
+    `${have} ${have === 1 ? 'vote' : 'votes'}, needs ${needed}`,
+    `${have}, needs ${needed}`,
+  ],
+  needs: (needed: number) => `needs ${needed}`,
+  size: (voters: number) => `${voters} ${voters === 1 ? 'voter' : 'voters'}`,
+  list: (names: string[]) => names.join(', '),
+  /** A row for screen readers. */
+  row: (owners: string, of: VoterRow['of'], voters: string, count: string, counted: string) =>
+    `${of === 'all' ? 'Voters' : `The ${of} voters`} of ${owners}: ${voters}; ${count}${counted && `; counted: ${counted}`}`,
+  sentences: (all: string[]) => `${all.join('. ')}.`,
+};
+
+const zh: typeof en = {
+  title: '投票成员',
+  disjoint: (isMajority) => [`两个${isMajority ? '多数派' : '法定人数集合'}没有交集`],
+  differ: '各节点认定的投票成员不同',
+  lacks: (name, index) => `${name} 没有收到移除它的条目 ${index}`,
+  unaware: (name) => [`${name} 不知道自己已被移除`],
+  joint: (name, isMajority) => [
+    `${name ? `${name} ` : '任何决定都'}需要新旧配置各自的${isMajority ? '多数派' : '半数'}`,
+  ],
+  plain: (name, isMajority) => [`${name ? `${name} ` : '任何决定都'}需要投票成员的${isMajority ? '多数派' : '半数'}`],
+  more: (rows) => `（另有 ${rows} 行）`,
+  of: { all: '投票成员', old: '旧', new: '新' },
+  owned: (name, of) => (of === 'all' ? `${name} 的配置` : `${name}：${zh.of[of]}`),
+  reach: (have, needed) => [`可达 ${have}，需要 ${needed}`, `有 ${have}，需 ${needed}`],
+  votes: (have, needed) => [`得票 ${have}，需要 ${needed}`, `有 ${have}，需 ${needed}`],
+  needs: (needed) => `需要 ${needed}`,
+  size: (voters) => `共 ${voters} 个`,
+  list: (names) => names.join('、'),
+  row: (owners, of, voters, count, counted) =>
+    `${owners} 的${of === 'all' ? '' : `${zh.of[of]}配置`}投票成员：${voters}；${count}${counted && `；已计入：${counted}`}`,
+  sentences: (all) => `${all.join('。')}。`,
+};
+
+export const WORDS = { en, zh };
+export type VoterWords = typeof en;
