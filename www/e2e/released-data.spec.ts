@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../tools/scripts/build/paths.mjs';
 import { fixture, RELEASES, rows } from '../src/testing/examples.js';
 import { chooseFile, openBuild, shownCode } from './build-page.js';
-import { useSite } from './harness.js';
+import { useSite, type VisitOptions } from './harness.js';
 import { startStaticHost } from './static-host.js';
 
 const site = useSite();
@@ -85,6 +85,19 @@ describe.each(RELEASES.slice(3))('the modules and challenges of %s', (release) =
   });
 });
 
+/** Opens a page that a release has baked, with today's `scripts` in place of that release's. */
+async function visitBaked(file: string, scripts: string, options?: VisitOptions) {
+  const host = await startStaticHost();
+  await cp(scripts, join(host.folder, 'blog/raft'), { recursive: true });
+  await cp(at(`www/fixtures/${dirname(file)}`), join(host.folder, 'blog'), { recursive: true });
+  const visit = await site.visit(`${host.url}blog/${basename(file)}`, options);
+  const moments = () =>
+    visit.page.evaluate(() =>
+      document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]),
+    );
+  return { ...visit, host, moments, caption: () => visit.page.locator('[part~="caption"]').innerText() };
+}
+
 test.for([
   { file: 'e11a81e3/baked/index.html', steps: [57, 229], captions: ['已提交', 'Healed.'] },
   { file: 'd11af528/baked/index.html', steps: [57, 219], captions: ['已提交', 'Healed.'] },
@@ -99,17 +112,66 @@ test.for([
     captions: ['Elected.', 'Written.'],
     label: /leaderId=Node\s1/,
   },
+  { file: 'e370c1df/baked/index.html', steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
+  { file: 'e370c1df/baked/logs.html', steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
+  {
+    file: 'e370c1df/baked/sequence.html',
+    steps: [17, 34],
+    captions: ['Chosen.', 'Stored.'],
+    label: /leaderId=Rack\sB/,
+  },
 ])("$file plays its stored recording with today's scripts", async ({ file, steps, captions, label }) => {
-  const host = await startStaticHost();
-  await cp(join(dist, 'light'), join(host.folder, 'blog/raft'), { recursive: true });
-  await cp(at(`www/fixtures/${dirname(file)}`), join(host.folder, 'blog'), { recursive: true });
-  const { page, problems } = await site.visit(`${host.url}blog/${basename(file)}`);
-  const moments = () =>
-    page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+  const { page, problems, moments, caption } = await visitBaked(file, join(dist, 'light'));
   await expect.poll(moments).toEqual(steps.map((step, i) => [step, captions[i]]));
   await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
-  await expect.poll(() => page.locator('[part~="caption"]').innerText()).toContain(captions[0]);
+  await expect.poll(caption).toContain(captions[0]);
   if (label) await expect.poll(() => page.locator('.sequence-view').textContent()).toMatch(label);
+  expect(problems).toEqual([]);
+});
+
+test('a joint change with a snapshot that e370c1df baked plays without the engine', async () => {
+  const { page, problems, host, moments, caption } = await visitBaked('e370c1df/baked/joint.html', join(dist, 'light'));
+  await expect.poll(moments).toEqual([
+    [99, 'Both majorities count.'],
+    [138, 'C has a snapshot.'],
+    [156, 'D leads C and E.'],
+  ]);
+  const ids = (selector: string, name: string) =>
+    page.locator(selector).evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
+  // A cell's `data-at` has its server, its first index and its last index.
+  const shown = async () => ({
+    servers: await page.locator('[part~="node"]').count(),
+    leaders: await ids('[part~="node"].leader', 'data-server'),
+    snapshots: await ids('.log-cell:has(.compacted)', 'data-at'),
+  });
+
+  await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
+  await expect.poll(caption).toContain('Both majorities count.');
+  await expect.poll(shown).toEqual({ servers: 5, leaders: ['1'], snapshots: [] });
+  await page.evaluate(() => document.querySelector('raft-playground')?.playTo(3));
+  await expect.poll(caption).toContain('D leads C and E.');
+  await expect.poll(shown).toEqual({ servers: 5, leaders: ['4'], snapshots: ['3:1:7'] });
+  expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test('a playable figure that e370c1df baked takes each of its moves, and Reset discards them', async () => {
+  const { page, problems, moments, caption } = await visitBaked('e370c1df/baked-playable/index.html', dist, {
+    reducedMotion: 'reduce',
+  });
+  await expect.poll(moments).toEqual([[57, 'S2 leads. Try to stop it.']]);
+  const moves: [target: string, caption: RegExp][] = [
+    ['[data-move="read"]', /\by\b.*\b7\b/],
+    ['[data-move="write"]', /y = 8: confirmed/],
+    ['[data-move="snapshot"]', /snapshot/i],
+    ['[part~="node"][data-server="2"]', /You crashed S2\. S\d is the new leader/],
+    ['[data-move="partition"]', /cut off/],
+    ['[data-move="reset"]', /S2 leads\. Try to stop it\./],
+  ];
+  for (const [target, expected] of moves) {
+    await page.click(target);
+    await expect.poll(caption).toMatch(expected);
+  }
   expect(problems).toEqual([]);
 });
 
@@ -122,6 +184,7 @@ test.for(RELEASES.slice(4))('a run that `go-test` of %s wrote shows its finding'
     <raft-playground src="run.json" controls="full" start="1"></raft-playground>`,
   );
   const { page, problems } = await site.visit(`${host.url}run.html`);
-  await page.getByText('S1 removed entry 4 from its log').filter({ visible: true }).first().waitFor();
+  const [finding] = JSON.parse(fixture(release, 'go-test-run.json')).moments;
+  await page.getByText(finding.text.en).filter({ visible: true }).first().waitFor();
   expect(problems).toEqual([]);
 });

@@ -18,6 +18,7 @@ import * as node from './node.js';
 import { RecordedRun } from './recorded/recorded-run.js';
 import { challengeData } from './state/built-in-challenges.js';
 import { fixture, RELEASES, rows } from './testing/examples.js';
+import { optionsIn } from './text-form/options.js';
 import * as workshop from './workshop.js';
 
 const MODULES = { 'engine.js': engine, 'workshop.js': workshop, 'node.js': node, 'devtools.js': devtools };
@@ -128,7 +129,10 @@ describe.each(RELEASES.slice(3))('the texts, modules and challenges of %s', (rel
     const attempt = await Attempt.start(challenge);
     attempt.replay(moves);
     expect(attempt.status).toMatchObject({ solved: true, refused: null });
-    expect(scoreOf(moves)).toBe(7);
+    expect([challenge.id, scoreOf(moves)]).toBeOneOf([
+      ['fewest-cuts', 7],
+      ['tie-the-vote', 4],
+    ]);
     attempt.dispose();
   });
 });
@@ -147,16 +151,18 @@ describe.each(RELEASES.slice(4))('the pictures and Go runs of %s', (release) => 
   test('a run of `go-test` plays to its finding', () => {
     const text = fixture(release, 'go-test-run.json');
     const recorded = RecordedRun.parse(text);
-    const { step } = JSON.parse(text).moments[0];
+    const { step, text: caption } = JSON.parse(text).moments[0];
     const logsAt = (step: number) => {
       recorded.seek(step);
       return recorded
         .frame()
         .servers.map(({ lastIndex, commitIndex }) => `${lastIndex} entries, commit ${commitIndex}`);
     };
-    const whole = '4 entries, commit 4';
+    // The finding is that the second server has removed its last entry, which was committed.
+    const last = Number(/removed entry (\d+)/.exec(caption.en)?.[1]);
+    const whole = `${last} entries, commit ${last}`;
     expect(logsAt(step - 2)).toEqual([whole, whole, whole]);
-    expect(logsAt(step)).toEqual([whole, '3 entries, commit 4', whole]);
+    expect(logsAt(step)).toEqual([whole, `${last - 1} entries, commit ${last}`, whole]);
   });
 });
 
@@ -168,4 +174,9 @@ test("a recorded run of d829e1a7 keeps the lab's own fields in `rpc`", () => {
     return recorded.messages().map(({ rpc }) => rpc);
   });
   expect(rpcs).toContainEqual({ Term: '1', PrevLogIdx: '2', LeaderCommit: '3', 'len(Entries)': '2' });
+});
+
+test('the texts of e370c1df keep their `allow`, with and without words', () => {
+  const allowed = rows('e370c1df', 'texts.jsonl').map(({ text }) => optionsIn(text).allow);
+  expect(allowed).toEqual([undefined, undefined, 'crash write read partition snapshot', '']);
 });

@@ -124,12 +124,13 @@ describe('4b4f5f8', () => {
   });
 });
 
-describe.each<Release>(['e11a81e3', 'd11af528', 'd829e1a7'])('%s', (release) => {
+describe.each<Release>(['e11a81e3', 'd11af528', 'd829e1a7', 'e370c1df'])('%s', (release) => {
   test.for([
     ['docs/engine.md', [1]],
     ['docs/engine.md', [2]],
     ['docs/engine.md', [3]],
     ['docs/engine.md', [4]],
+    ...(release === 'e370c1df' ? ([['docs/engine.md', [5]]] as const) : []),
     ['docs/formats.md', [1]],
     ['docs/logs.md', [1]],
     ['docs/node.md', [1, 2, 3, 4, 5, 6, 7]],

@@ -11,9 +11,15 @@ fn fixture(name: &str) -> String {
 /// Goal: stored recordings replay to their hashes, and keep their version when they are continued and saved again.
 #[test]
 fn stored_recordings_replay_and_can_be_continued() {
-    for (release, version) in
-        [("172bb09", 1), ("4b4f5f8", 2), ("3c1017a", 3), ("e11a81e3", 4), ("d11af528", 5), ("d829e1a7", 5)]
-    {
+    for (release, version) in [
+        ("172bb09", 1),
+        ("4b4f5f8", 2),
+        ("3c1017a", 3),
+        ("e11a81e3", 4),
+        ("d11af528", 5),
+        ("d829e1a7", 5),
+        ("e370c1df", 5),
+    ] {
         for line in fixture(&format!("{release}/runs.jsonl")).lines() {
             let stored: Value = serde_json::from_str(line).unwrap();
             let open = |json: &str| Timeline::replay(&Recording::parse(json).unwrap()).unwrap();
@@ -37,7 +43,7 @@ fn stored_recordings_replay_and_can_be_continued() {
 
 #[test]
 fn a_stored_trace_replays_event_by_event() {
-    for release in ["4b4f5f8", "3c1017a", "e11a81e3", "d11af528", "d829e1a7"] {
+    for release in ["4b4f5f8", "3c1017a", "e11a81e3", "d11af528", "d829e1a7", "e370c1df"] {
         let json = fixture(&format!("{release}/trace.json"));
         let trace = Trace::parse(&json).unwrap();
         let report = trace.replay().unwrap();
