@@ -19,6 +19,7 @@ async function show(page: Page, attributes: Record<string, string>): Promise<voi
   await page.evaluate(async (given) => {
     const figure = document.createElement('raft-playground');
     for (const [name, value] of Object.entries(given)) figure.setAttribute(name, value);
+    figure.style.inlineSize = 'calc(100vw - 32px)';
     document.body.replaceChildren(figure);
     await new Promise((resolve) => figure.addEventListener('ready', resolve));
   }, attributes);
@@ -78,12 +79,11 @@ async function onPage(page: Page) {
 
 test('the page and a picture say the same about each role in each kind of membership', { tags: 'quick' }, async () => {
   const { page, problems } = await site.visit('host-page.html', { viewport: { width: 1366, height: 660 } });
-  await page.addStyleTag({ content: 'body { max-width: none } raft-playground { --raft-height: 520px }' });
   for (const scene of MEMBERSHIP_SCENES) {
     const figure = await record(textOf(scene));
     const expected = inPicture(pictureOf(figure, { language: 'en', width: 1100 }));
     expect(expected.servers.length).toBeGreaterThan(2);
-    await show(page, figure.attributes);
+    await show(page, { ...figure.attributes, height: '520' });
     await expect.poll(() => onPage(page), { message: scene }).toEqual(expected);
   }
   expect(problems).toEqual([]);

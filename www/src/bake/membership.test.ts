@@ -38,7 +38,7 @@ test.each<[string, Record<string, number>]>([
     { 'Entry 2 (remove S3': 1 },
   ],
   ['show logs; servers 3; elect S1; add S4 as learner', { Learner: 1 }],
-  ['servers 3; elect S1; change S3 S4 S5 nowait; highlight copies', { '✗': 4 }],
+  ['servers 3; elect S1; change S3 S4 S5 nowait; highlight copies', { '✗': 2, '✓': 2 }],
   ['show ring; servers 3; elect S1; add S4 as learner; crash S4', { Crashed: 1, learner: 1 }],
   ['show ring; servers 3; elect S1; write x = 1; add S4 as learner nowait', { '3 entries behind': 1 }],
   ['servers 3; elect S1', { needs: 0 }],
@@ -51,7 +51,7 @@ test.each<[string, Record<string, number>]>([
 
 test('the voter table speaks Chinese, and uses the names of the servers', async () => {
   const texts = await textsOf('show ring; servers 北京 上海 广州; elect 北京; change 广州 深圳 杭州 nowait', 'zh');
-  expect(texts).toEqual(expect.arrayContaining(['北京 需要新旧配置各自的多数派', '旧', '新']));
+  expect(texts).toEqual(expect.arrayContaining(['北京需要新旧配置各自的多数派', '旧', '新']));
   expect([count(texts, '广州'), count(texts, '深圳')].map((times) => times > 1)).toEqual([true, true]);
 });
 

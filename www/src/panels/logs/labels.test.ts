@@ -41,6 +41,8 @@ test('names with spaces and signs stay whole', () => {
   const t = withNames(en, () => ({ names: ['Node 1', 'a + b', 'S1', 'Node 4'] }));
   const texts = ['S1 S2 S3', 'S1 S2 S3 + S4', 'S1 S2 S3 S4', 'S1 S3 S4', 'S3'];
   const entries = texts.map((text, i) => ({ index: i + 1, term: 1, kind: 'configuration' as const, text }));
-  const labels = entries.slice(1).map((entry, i) => describeEntry(entry, parseConfiguration(entries[i]), t).labels[0]);
+  const labels = entries
+    .slice(1)
+    .map((entry, i) => describeEntry(entry, parseConfiguration(entries[i] ?? entry), t).labels[0]);
   expect(labels).toEqual(['learner Node 4', 'voter Node 4', 'remove a + b', 'remove Node 1, Node 4']);
 });

@@ -38,12 +38,25 @@ export interface VoterFacts {
 export function voterFacts(run: RunState, membership: ClusterMembership, groups: readonly VoterGroup[]): VoterFacts {
   const frame = run.frame();
   const needsMajority = frame.header.rulesOff === 0 || hasMajorityRule(run);
-  const rows = groups.map((group) => groupRows(frame, group, needsMajority));
+  const rows = groups.map((group) => chooseRows(frame, group, needsMajority));
   return { heading: findHeading(frame, membership, groups, rows), groups: rows, needsMajority };
 }
 
-function groupRows(frame: Frame, { configuration, servers }: VoterGroup, needsMajority: boolean): VoterRow[] {
-  const [owner] = servers;
+/** The rows are those of a leader that reaches enough voters, or else of the leader or candidate with the latest term. */
+function chooseRows(frame: Frame, group: VoterGroup, needsMajority: boolean): VoterRow[] {
+  const [first] = group.servers;
+  const rows = rowsOf(frame, group, first, needsMajority);
+  if (rows.every(({ counted, needed }) => counted.length >= needed)) return rows;
+  const latest = group.servers.find((server) => countsVoters(server) && server.term > first.term);
+  return latest ? rowsOf(frame, group, latest, needsMajority) : rows;
+}
+
+function rowsOf(
+  frame: Frame,
+  { configuration, servers }: VoterGroup,
+  owner: FrameServer,
+  needsMajority: boolean,
+): VoterRow[] {
   const counts = !countsVoters(owner) ? null : owner.role === ROLE.leader ? 'reach' : 'votes';
   const isCounted = (id: number) =>
     counts === 'reach'
@@ -81,10 +94,10 @@ function findHeading(
     if (unaware && (countsVoters(unaware) || !countsVoters(own[0])))
       return { kind: 'removed', server: unaware.id, index: servers[unaware.id - 1]?.removedAt ?? null };
   }
-  const counting = groups.filter((group) => countsVoters(group.servers[0]));
-  const joint = counting.find((group) => isJoint(group.configuration));
-  if (joint) return { kind: 'joint', server: joint.servers[0].id };
+  const counting = rows.flat().filter(({ counts }) => counts !== null);
+  const joint = counting.find(({ of }) => of !== 'all');
+  if (joint) return { kind: 'joint', server: joint.owners[0] ?? null };
   if (groups.length > 1) return { kind: 'differ' };
   const kind = groups.some((group) => isJoint(group.configuration)) ? 'joint' : 'plain';
-  return { kind, server: counting[0]?.servers[0].id ?? null };
+  return { kind, server: counting[0]?.owners[0] ?? null };
 }

@@ -7,6 +7,7 @@ import { Random } from '../../../exercises/random.js';
 import { en } from '../../../i18n/en/index.js';
 import { withNames } from '../../../i18n/named.js';
 import { zh } from '../../../i18n/zh/index.js';
+import type { Configuration } from '../../../model/configurations.js';
 import { isSpare } from '../../../model/index.js';
 import { readMembership } from '../../../model/membership.js';
 import { record } from '../../../recorded/record.js';
@@ -16,11 +17,12 @@ import { testSample } from '../../../testing/sample.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import { THEME } from '../../../ui/figure/mark-view.js';
 import { measure } from '../../../ui/figure/text.js';
-import { describeWindow } from '../../logs/labels.js';
-import { voterFacts } from './facts.js';
+import { describeWindow, type EntryDescription } from '../../logs/labels.js';
+import { type VoterRow, voterFacts } from './facts.js';
 import { mostRows, rowsIn, voterGroups } from './room.js';
 import { drawVoterTable } from './table.js';
 
+const at = <T>(items: readonly T[], index: number) => items[index] as T;
 const IDS = [1, 2, 3, 4, 5, 6];
 
 async function randomRun(seed: number): Promise<Cluster> {
@@ -33,6 +35,8 @@ async function randomRun(seed: number): Promise<Cluster> {
     const down = servers.find(({ status }) => status !== 0)?.id;
     const members = servers.filter(({ member }) => member !== 0).map(({ id }) => id);
     const group = some();
+    const { status, lastApplied, lastIncludedIndex, lastIndex, voters } = at(servers, server - 1);
+    const canCompact = status === 0 && voters > 0 && lastApplied === lastIndex && lastApplied > lastIncludedIndex;
     random.pick([
       () => cluster.changeMembership({ addLearner: server }),
       () => cluster.changeMembership({ addLearner: server }),
@@ -42,7 +46,7 @@ async function randomRun(seed: number): Promise<Cluster> {
         cluster.changeMembership({
           voters: [...new Set([members[0] ?? 1, ...members.filter((id) => group.includes(id))])],
         }),
-      () => cluster.act({ type: 'snapshot', server }),
+      () => canCompact && cluster.act({ type: 'snapshot', server }),
       () => (down ? cluster.restart(down) : cluster.crash(server)),
       () =>
         cluster.frame().hasBadLink || group.length % IDS.length === 0
@@ -60,9 +64,9 @@ function drawn(run: Run) {
   const tableOf = (isAsked: boolean) => voterFacts(run, membership, voterGroups(frame, membership, isAsked));
   return {
     members: membership.servers,
-    servers: membership.servers.map((status, i) => describeServer(frame.servers[i], status, en)),
+    servers: membership.servers.map((status, i) => describeServer(at(frame.servers, i), status, en)),
     labels: IDS.map((id) => [...describeWindow(run, run.log(id), en)]),
-    tables: [tableOf(false), tableOf(true)],
+    tables: [tableOf(false), tableOf(true)] as const,
   };
 }
 
@@ -73,7 +77,7 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
   async (seed) => {
     using cluster = await randomRun(seed);
     const recorded = RecordedRun.parse(record(cluster, { allEvents: false, details: false }));
-    const labels = new Map<string, unknown>();
+    const labels = new Map<string, EntryDescription>();
     let rows = 0;
     cluster.seek(0);
     for (let step = 0; step <= recorded.frame().header.headStep; step++) {
@@ -85,33 +89,35 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
       const frame = cluster.frame();
 
       for (const [i, id] of IDS.entries()) {
-        for (const [index, description] of shown.labels[i]) {
+        for (const [index, description] of at(shown.labels, i)) {
           const window = cluster.log(id, index, 1);
-          const key = `${index} ${window.entries[0].term}`;
+          const key = `${index} ${at(window.entries, 0).term}`;
           if (!labels.has(key)) labels.set(key, description);
           expect(description).toEqual(labels.get(key));
-          if (window.entries[0].kind === 'configuration')
+          if (at(window.entries, 0).kind === 'configuration')
             expect(describeWindow(cluster, window, en).get(index)).toEqual(description);
         }
-        if (isSpare(frame.servers[i])) continue;
-        const { voters, votersOutgoing, learners } = views[i].configuration;
-        const words = [shown.servers[i].role, ...shown.servers[i].notes].join(' ');
+        if (isSpare(at(frame.servers, i))) continue;
+        const { voters, votersOutgoing, learners } = at(views, i).configuration;
+        const words = [at(shown.servers, i).role, ...shown.servers[i].notes].join(' ');
         // The members that a majority of some server's voters have in their own configurations.
         const lacksIt = (other: number) => {
-          const own = views[other - 1].configuration;
+          const own = at(views, other - 1).configuration;
           return ![...own.voters, ...own.votersOutgoing, ...own.learners].includes(id);
         };
         const isRemoved = /removed/.test(words);
         if (isRemoved)
-          expect(IDS.some((other) => views[other - 1].configuration.voters.length > 0 && lacksIt(other))).toBe(true);
+          expect(IDS.some((other) => at(views, other - 1).configuration.voters.length > 0 && lacksIt(other))).toBe(
+            true,
+          );
         else if ([...voters, ...votersOutgoing].includes(id)) expect(words).not.toMatch(/earner|member/);
         else if (learners.includes(id)) expect(words).toMatch(/earner/);
         // A leader that has committed its whole log knows who is removed.
         const settled = views.find(
-          ({ role, status, commitIndex, currentTerm }, at) =>
+          ({ role, status, commitIndex, currentTerm }, position) =>
             role === 'leader' &&
             status === 'up' &&
-            commitIndex === frame.servers[at].lastIndex &&
+            commitIndex === at(frame.servers, position).lastIndex &&
             frame.servers.every(({ lastTerm }) => lastTerm <= currentTerm),
         );
         const entries = settled ? cluster.log(settled.id).entries : [];
@@ -122,11 +128,11 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
       }
 
       for (const row of shown.tables.flatMap(({ groups }) => groups.flat())) {
-        const owner = views[row.owners[0] - 1];
+        const owner = at(views, at(row.owners, 0) - 1);
         const voters = row.of === 'old' ? owner.configuration.votersOutgoing : owner.configuration.voters;
         const reaches = (id: number) =>
-          views[id - 1].status === 'up' && !frame.cut(owner.id, id) && !frame.cut(id, owner.id);
-        const hasVoted = (id: number) => frame.servers[owner.id - 1].votesGranted & (1 << (id - 1));
+          at(views, id - 1).status === 'up' && !frame.cut(owner.id, id) && !frame.cut(id, owner.id);
+        const hasVoted = (id: number) => at(frame.servers, owner.id - 1).votesGranted & (1 << (id - 1));
         const counted = owner.role === 'follower' ? [] : voters.filter(owner.role === 'leader' ? reaches : hasVoted);
         expect(row).toMatchObject({ voters, counted, needed: Math.floor(voters.length / 2) + 1 });
       }
@@ -139,7 +145,7 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
         expect(usual.groups).toHaveLength(sets.size);
       expect(asked.heading.kind).not.toBe('disjoint');
       // A candidate with enough votes in every row would have won.
-      for (const group of asked.groups.filter(([{ counts }]) => counts === 'votes'))
+      for (const group of asked.groups.filter(([row]) => row?.counts === 'votes'))
         expect(group.every(({ counted, needed }) => counted.length >= needed)).toBe(false);
       rows = Math.max(rows, rowsIn(voterGroups(frame, readMembership(cluster), false)));
     }
@@ -149,12 +155,12 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
 );
 
 /** The engine's view of a configuration has further fields, in another order. */
-const withoutEngineFields = (key: string, value: unknown) =>
+const withoutEngineFields = (key: string, value: Configuration) =>
   key === 'configuration' ? [value.voters, value.votersOutgoing, value.learners] : value;
 
 test('a recorded run that gives only `member` and `joint` is drawn by them', () => {
-  const writer = new RunWriter({ id: 'own', title: { en: 'Own' }, cluster: { servers: 4 }, script: [] });
-  const servers = [{ role: 'leader', member: 3 }, { member: 2 }, { member: 1 }, { member: 4 }];
+  const writer = new RunWriter({ id: 'own', title: { en: 'Own' }, cluster: { servers: 4 } });
+  const servers = [{ role: 'leader' as const, member: 3 }, { member: 2 }, { member: 1 }, { member: 4 }];
   writer.add({ timeMs: 0, state: { joint: true, servers } });
   const run = RecordedRun.parse(writer.text({}));
   const membership = readMembership(run);
@@ -173,7 +179,7 @@ test.each([
 ])('with %s, nine servers and three configurations, no text of the table overlaps another', (_, names, strings) => {
   const t = withNames(strings, () => ({ names }));
   const all = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-  const row = (owner, counts, of, voters) => ({
+  const row = (owner: number, counts: VoterRow['counts'], of: VoterRow['of'], voters: number[]) => ({
     owners: [owner],
     counts,
     of,
@@ -188,7 +194,7 @@ test.each([
     [row(8, 'votes', 'all', all)],
   ];
   for (const room of [294, 330, 440]) {
-    const facts = { heading: { kind: 'joint', server: 1 }, groups, needsMajority: true };
+    const facts = { heading: { kind: 'joint' as const, server: 1 }, groups, needsMajority: true };
     const { marks, width, alternative } = drawVoterTable(facts, room, { t, palette: THEME, measure, servers: 9 });
     const boxes = marks.flatMap((mark) => {
       if (mark.kind !== 'text') return [];
@@ -201,7 +207,7 @@ test.each([
     expect(
       boxes.filter((a) => boxes.some((b) => a !== b && a.y === b.y && a.left < b.right && b.left < a.right)),
     ).toEqual([]);
-    expect(boxes[0].text).toMatch(/\+1 row|另有 1 行/);
+    expect(at(boxes, 0).text).toMatch(/\+1 row|另有 1 行/);
     expect(alternative).toContain(t.serverName(8));
   }
 });
