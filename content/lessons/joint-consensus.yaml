@@ -29,7 +29,7 @@ runs:
             zh: 在联合配置下，每次提交和选举都要分别得到两个多数派：`C_old` 的多数派和 `C_new` 的多数派。
         rule: commitMajority
         claim: { type: all, conditions: [{ type: durable, server: 2, index: 4 }, { type: durable, server: 3, index: 4 }, { type: not, condition: { type: committed, server: 1, index: 4 } }] }
-        highlight: "#4 copies:#4"
+        highlight: "#4 configuration"
         en: All of `C_old` has the entry, but in `C_new` only S3 does, so it stays uncommitted. The old servers can no longer decide anything by themselves.
         zh: "`C_old` 的三个节点都有了这个条目，但 `C_new` 中只有 S3 有，所以无法提交。旧节点已经不能单独做任何决定了。"
       - &joint
@@ -69,7 +69,7 @@ runs:
       - at: { line: after-change-voters }
         rule: commitMajority
         claim: { type: all, conditions: [{ type: durable, server: 4, index: 4 }, { type: durable, server: 5, index: 4 }, { type: not, condition: { type: committed, server: 1, index: 4 } }, { type: config, server: 2, voters: [1, 2, 3], learners: [4, 5] }] }
-        highlight: "#4 S2 S3 copies:#4"
+        highlight: "#4 S2 S3 configuration"
         en: S4 and S5 are a majority of `C_new`, but in `C_old` only S1 has the entry, so it does not commit. It must not, because S2 and S3 still use `C_old` and could elect a leader of their own.
         zh: S4、S5 是 `C_new` 的多数派，但 `C_old` 中只有 S1 有这个条目，所以无法提交。也确实不该提交：S2、S3 仍在使用 `C_old`，完全可能另选一个 Leader。
       - *joint

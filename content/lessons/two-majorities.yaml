@@ -63,7 +63,7 @@ runs:
         rule: configuration
         server: 3
         claim: { type: all, conditions: [{ type: config, server: 4, voters: [1, 2, 3, 4, 5] }, { type: config, server: 1, voters: [1, 2, 3] }, { type: committed, server: 3, index: 4 }] }
-        highlight: "S3#4 S4#4 S5#4 copies:S3#4"
+        highlight: "S3#4 S4#4 S5#4 configuration"
         en: "S3 switches straight to five voters, and commits the change with S4 and S5: three of five. S1 and S2 still believe that two of three are a majority."
         zh: S3 直接切换到五节点配置，并与 S4、S5 一起提交了它，正好是五个中的三个。S1、S2 却仍认为三个中的两个就是多数派。
       - *race
