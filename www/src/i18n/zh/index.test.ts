@@ -43,6 +43,8 @@ const SAME = new Set([
   ...['ms', 'delay'],
   'termShort',
   'cluster.learner',
+  'cluster.learnerNote',
+  'logs.change.learner',
   'proposal',
   'legend.requestVote',
   'legend.preVote',
