@@ -53,6 +53,8 @@ export const CROWD = 10;
 const WIDE = 620;
 const WIDE_WITH_TABLE = 800;
 const FOOTER = 27;
+/** A ring to which the voter table leaves less height than this keeps only one line free for each label. */
+const LOW_RING = 170;
 /** The least distance between the centers of two servers. */
 export const MIN_DISTANCE = 56;
 const CROWD_RADIUS = 22;
@@ -128,12 +130,12 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   const timer = radius < 20 || count >= CROWD ? 4 : 5;
   const font = radius >= 30 ? 14 : radius >= 23 ? 13 : radius >= 18 || isWide ? 12 : 11;
   const isFlat = width >= 480 && width / count >= 130 && height - below < 360 && !hasLongNames;
-  const lines = count >= CROWD ? 0 : isFlat ? 1 : 2;
+  const lines = count >= CROWD ? 0 : isFlat || (below > 0 && areaHeight < LOW_RING) ? 1 : 2;
   const reach = radius + timer;
   const spread = clamp(areaHeight - 2 * (reach + 4 + lines * lineHeight(font)), 0, count < CROWD ? 440 : height);
   // The margin is for the term of a server at the side.
   const margin = lines === 0 ? reach + 4 : radius * 0.62 + 38;
-  const rx = Math.max(0, Math.min(areaWidth / 2 - margin, spread * (0.6 + 0.2 * count)));
+  const rx = Math.max(0, Math.min(areaWidth / 2 - margin, (spread + below) * (0.6 + 0.2 * count)));
   const places = new Map<number, Place>(
     ring(count, rx, spread).map(({ x, y, above }, i) => [
       ids[i] as number,

@@ -99,7 +99,7 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
         }
         if (isSpare(at(frame.servers, i))) continue;
         const { voters, votersOutgoing, learners } = at(views, i).configuration;
-        const words = [at(shown.servers, i).role, ...shown.servers[i].notes].join(' ');
+        const words = [at(shown.servers, i).role, ...at(shown.servers, i).notes].join(' ');
         // The members that a majority of some server's voters have in their own configurations.
         const lacksIt = (other: number) => {
           const own = at(views, other - 1).configuration;
