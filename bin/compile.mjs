@@ -14,4 +14,4 @@ export const help = {
 
 /** @type {(file: string) => Promise<string>} */
 export const run = (file) =>
-  withText(file, async (text, recorder) => JSON.stringify(await recorder.compile(text), null, 2));
+  withText(file, async (text, recorder) => JSON.stringify(await recorder.compile(text), null, 2), false);

@@ -13,8 +13,9 @@ export const SCENARIO_FILE =
 /**
  * @param {string} file `-` is the standard input.
  * @param {(text: string, recorder: typeof import('../www/src/markdown/recorder.js')) => Promise<string>} use
+ * @param {boolean} [hasButtons] Whether the result is a figure, which can have them.
  */
-export async function withText(file, use) {
+export async function withText(file, use, hasButtons = true) {
   const built = new URL('../dist/recorder.js', import.meta.url);
   if (!existsSync(built)) throw new FigureError('this package has not been built: run `npm run build` in its folder');
   const recorder = await import(built.href);
@@ -24,7 +25,7 @@ export async function withText(file, use) {
     if (text === '') throw new Error('there is no scenario in it');
     if (/^\s*(```|~~~)/m.test(text)) throw new Error('this is Markdown; give only the text inside a raft block');
     const result = await use(text, recorder);
-    for (const warning of recorder.warningsIn(text, name)) console.error(`raft-playground: ${warning}`);
+    for (const warning of recorder.warningsIn(text, name, hasButtons)) console.error(`raft-playground: ${warning}`);
     return result;
   } catch (error) {
     throw new FigureError(recorder.messageOf(error, name));

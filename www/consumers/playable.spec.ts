@@ -41,8 +41,8 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
     ['[data-server="3"]', /^You crashed S3\./],
     ['[data-server="1"]', /^You crashed S1\. Only 2 of 5 servers are up/],
     ['[data-move="write"]', /^Write x = 2: refused\. Only 2 of 5 servers are up, and 3 are needed/],
-    ['[data-server="2"]', /^You restarted S2\. S\d is the new leader\.$/],
-    ['[data-move="write"]', /^Write x = 3: confirmed\. 3 of 5 servers have a copy\.$/],
+    ['[data-server="2"]', /^You restarted S2\. S\d is the new leader, and still has x = 1\.$/],
+    ['[data-move="write"]', /^Write x = 2: confirmed\. 3 of 5 servers have a copy\.$/],
   ];
   for (const [target, caption] of moves) {
     await figure.locator(target).tap();
@@ -57,4 +57,60 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
   const other = await visit(`${url}other.html`);
   await showFigures(other.page);
   await expect.poll(() => other.page.evaluate(requested)).not.toMatch(/\.wasm|playable|workbench/);
+});
+
+test('on a phone, a reader adds a server to a baked cluster, removes the leader and writes', {
+  tags: 'quick',
+}, async () => {
+  const project = await Project.with([]);
+  await mkdir(project.at('site'));
+  const buttons =
+    'allow crash write read partition\nbutton "Add S6": add S6\nbutton "Remove &lt;leader&gt;": remove leader';
+  await writeFile(project.at('site/index.html'), pageWith(buttons));
+  await writeFile(project.at('site/other.html'), pageWith('allow'));
+  await expect(project.tool('raft-playground', 'bake', 'site')).resolves.toContain('with the engine for moves only');
+  const url = await serve(project.at('site'));
+  const phone = {
+    viewport: { width: 390, height: 664 },
+    hasTouch: true,
+    isMobile: true,
+    reducedMotion: 'reduce',
+  } as const;
+  const { page, problems } = await visit(url, phone);
+  const figure = page.locator('raft-playground');
+  await figure.locator('.ring [data-server="1"]').waitFor();
+  const place = () => figure.locator('.ring [data-server="2"]').getAttribute('transform');
+  const layout = async () => [(await figure.boundingBox())?.height, await place()];
+  const before = await layout();
+  await figure.evaluate((node) => {
+    const moves: unknown[] = [];
+    node.addEventListener('move', (event) => moves.push((event as CustomEvent).detail));
+    Object.assign(node, { heard: moves });
+  });
+  const presses: [name: string, caption: RegExp][] = [
+    ['Add S6', /^You pressed “Add S6”\. S6 has a vote now\. A write now needs 4 of 6 servers\.$/],
+    ['Remove <leader>', /S\d is the new leader\. S1 is removed\. A write now needs 3 of 5 voters\.$/],
+    ['Write', /^Write x = 2: confirmed\. 5 of 5 voters have a copy\.$/],
+    ['Reset', /S1 leads\. Can you stop the cluster\?$/],
+  ];
+  for (const [name, caption] of presses) {
+    await figure.getByRole('button', { name, exact: true }).tap();
+    await expect.poll(() => figure.locator('[part="caption"]').textContent()).toMatch(caption);
+    await expect.poll(layout).toEqual(before);
+  }
+  await expect
+    .poll(() => figure.evaluate((node) => Object(node).heard.slice(0, 2)))
+    .toEqual([
+      { kind: 'button', count: 1, label: 'Add S6' },
+      { kind: 'button', count: 2, label: 'Remove <leader>' },
+    ]);
+  expect(problems).toEqual([]);
+
+  const other = await visit(`${url}other.html`, phone);
+  await other.page.locator('[data-move="write"]').tap();
+  await expect.poll(() => other.page.locator('[part="caption"]').textContent()).toMatch(/^Write x = 2: confirmed/);
+  const scripts = (await downloadsOf(other.page)).filter(({ url }) => url.endsWith('.js'));
+  const isForButtons = ({ url }: { url: string }) => /\/(press|parse)-/.test(url);
+  expect(scripts.filter(isForButtons)).toEqual([]);
+  await expect.poll(async () => (await downloadsOf(page)).some(isForButtons)).toBe(true);
 });

@@ -126,3 +126,23 @@ test('in another page, the line suggests nothing', async () => {
   await press('write');
   await expect.poll(line).toContain('Write x = 1');
 });
+
+test('the line says what a change of membership, a pause, a timeout and a transfer led to', async () => {
+  await open();
+  await electS1();
+  for (const [action, sentence] of [
+    [{ type: 'pause', server: 2 }, /^You paused S2\. S1 still leads, and reaches 4 of 5/],
+    [{ type: 'resume', server: 2 }, /^You resumed S2\. .*S\d/],
+    [{ type: 'timeout', server: 3 }, /^You let the timer of S3 run out\. .*leader/],
+    [{ type: 'transferLeadership', target: 4 }, /^You asked the leader to hand over to S4\. .*S4/],
+    [{ type: 'changeMembership', demote: 2 }, /^You asked to make S2 a learner\. S2 keeps the log, without a vote\./],
+    [{ type: 'changeMembership', remove: 2 }, /^You asked to remove S2\. .*S2 is removed\./],
+    [{ type: 'changeMembership', remove: 2 }, /^You asked to remove S2\. \S/],
+  ] as const) {
+    await element.locator('.stage').evaluate((stage, detail) => {
+      stage.dispatchEvent(new CustomEvent('raft-command', { detail: { name: 'act', detail }, bubbles: true }));
+    }, action);
+    await settle();
+    await expect.poll(line).toMatch(sentence);
+  }
+});

@@ -51,9 +51,11 @@ test('a move ends the script and the loop, plays until the cluster settles, and 
   const { figure, server, caption, events, isPlaying, problems } = await open(`${LIVE} allow loop end="2"`, withMotion);
   await expect.poll(() => server(1).getAttribute('aria-label')).toMatch(/^Crash: /);
   await server(1).press('Enter');
-  await expect.poll(caption).toMatch(/^You crashed S1\. S\d is the new leader\.$/);
+  await expect.poll(caption).toMatch(/^You crashed S1\. S\d is the new leader, and still has x = 1\.$/);
   await expect.poll(isPlaying).toBe(false);
-  await expect.poll(() => figure.locator('[data-slot="live"]').textContent()).toMatch(/You crashed S1.*new leader\.$/);
+  await expect
+    .poll(() => figure.locator('[data-slot="live"]').textContent())
+    .toMatch(/You crashed S1.*new leader, and still has x = 1\.$/);
   await expect.poll(() => server(1).getAttribute('aria-label')).toMatch(/^Restart: /);
   const linked = async () => {
     const cluster = await Cluster.fromLink(new URL(String(await figure.locator('a.open').getAttribute('href'))).hash);
@@ -176,4 +178,24 @@ test('a live figure without `allow` loads neither the moves nor their sentences'
   const { caption } = await open(LIVE, async (page) => page.on('request', (request) => requested.push(request.url())));
   await expect.poll(caption).toContain('S1 leads.');
   expect(requested.filter((url) => /\/(playable|moves|play|narrate)-/.test(url))).toEqual([]);
+});
+
+const BUTTONS = `source="servers 3
+button 'Add S4': add S4
+button 'Replace': change S2 S4 S5
+button 'Remove leader': remove leader
+elect S1"`;
+
+test('a hundred quick presses break nothing, and a run from load() has no buttons', async () => {
+  const { figure, caption, button, events, problems } = await open(BUTTONS, withMotion);
+  await expect.poll(() => button('button').allTextContents()).toEqual(['Add S4', 'Replace', 'Remove leader']);
+  await button('button').evaluateAll((all: HTMLElement[]) => {
+    for (let i = 0; i < 100; i++) all[i % all.length]?.click();
+  });
+  await expect.poll(caption).toMatch(/^You pressed “Add S4”\. \S/);
+  await expect.poll(events).toEqual(['ready', ...Array(100).fill('button')]);
+  await expect.poll(() => figure.evaluate((it: Figure) => it.cluster?.violations())).toEqual([]);
+  expect(problems).toEqual([]);
+  await expect(figure.evaluate((it: Figure) => it.load('servers 5\nelect S2'))).resolves.toBe(true);
+  await expect.poll(() => button('button').count()).toBe(0);
 });

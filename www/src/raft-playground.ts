@@ -74,7 +74,7 @@ export interface RaftMoment {
  * @attr seed - Seed of the run. It overrides a scenario's seed; recordings and links keep theirs.
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
  * @attr show - The views of a figure: any of `ring`, `logs`, `diagram`, `sequence`, `history`, `metrics`, `algorithm` and `caption`. Default: `ring caption`. Name them, so that the figure plays its script as a story.
- * @attr allow - The moves that a reader can make in a figure: any of `crash`, `write`, `read`, `partition` and `snapshot`. Without a value: `crash write`.
+ * @attr allow - The moves that a reader can make in a figure: any of `crash`, `write`, `read`, `partition` and `snapshot`. Without a value: `crash write`. `buttons` adds none to the `button` lines of the text.
  * @attr start - Where the run opens, and where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
  * @attr end - Where a figure ends, in the same form. Default: the end of the script. With `full` controls, the rest of the script is dropped, so that the user takes over.
  * @attr rest - What a figure shows before Play, in the same form. Without a value, the figure chooses the caption with the most to see. Play begins at `start`.
@@ -101,7 +101,7 @@ export interface RaftMoment {
  * @event violation - The checker has found a safety violation: `{ invariant, name, step, text }`.
  * @event breakpoint - A playing run has stopped at breakpoints: `{ ids, event, branch, step, timeMs }`.
  * @event momentchange - Another numbered caption has been reached, or the scripted run has been left: `{ number, inStory }`. `number` is 0 before the first.
- * @event move - The reader has asked for a move, or the moves were discarded: `{ kind, count }`. `kind` is `crash`, `restart`, `resume`, `write`, `read`, `partition`, `heal`, `snapshot` or `reset`, and `count` the number of moves since the last reset.
+ * @event move - The reader has asked for a move, or the moves were discarded: `{ kind, count }`. `kind` is `crash`, `restart`, `resume`, `write`, `read`, `partition`, `heal`, `snapshot`, `button` or `reset`, and `count` the number of moves since the last reset. An author's button also has its `label`.
  * @event viewchange - Another tab or layout is shown: `{ layout, tab }`.
  * @event challengechange - A challenge has been opened, or the learner has moved or asked for help: `{ id, moves, solved, helped, replayed }`. `helped`: a hint or the solution was shown. `replayed`: the moves are those of a link, unchanged.
  * @event error - A run could not be opened, or an action failed: `{ code, message }`.

@@ -11,6 +11,7 @@ import { timeIn } from '../model/story.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { serves } from '../state/recording-in-figure.js';
+import { buttonsIn } from '../text-form/button-line.js';
 import { optionsIn } from '../text-form/options.js';
 import { type Language, languageIn } from '../util/language.js';
 import { type Found, isOptedOut, OPT_OUT } from './find.js';
@@ -57,13 +58,15 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     const runs = runsIn(recording);
     const figure = optionsOf(attributes);
     const needs = needsOf(runs, attributes, prose, language);
+    const buttons = buttonsIn(script?.text ?? '');
+    if (buttons.length > 0) needs.parts.push('buttons');
     const hasDrawing = needs.parts.some((part) => part.startsWith('drawing:'));
     const hasDefaultViews = isBlock && figure.allow === null && !('show' in optionsIn(script?.text ?? ''));
     // A drawing is shown in the room of the logs.
     if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing && !hasEntries(runs))
       return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
     if (!('height' in given))
-      attributes[SIZE] = sizeOf(runsIn(recording), figure, attributes.highlight ?? '', hasDrawing, language);
+      attributes[SIZE] = sizeOf(runsIn(recording), figure, attributes.highlight ?? '', hasDrawing, language, buttons);
     const poster = posterOf(runs, figure, attributes.highlight ?? '', language);
     return { ...needs, baked: { attributes, recording, poster } };
   } catch (error) {
@@ -81,6 +84,7 @@ async function leaveRecorded(
   try {
     optionsOf(attributes);
     const { parts, engine } = needsOf(await ownRuns(attributes, addresses), attributes, prose, language);
+    if (buttonsIn(attributes.source ?? '').length > 0) parts.push('buttons');
     return { parts: attributes.recorded?.trim() ? parts : [...parts, `built-in:${attributes.scenario}`], engine };
   } catch (error) {
     const parts: Part[] = attributes.recorded?.trim() ? [] : [`built-in:${attributes.scenario}`];

@@ -12,7 +12,7 @@ export interface Site {
 
 /** Files of the package that a figure needs, by their name in dist/baked-files.json. */
 export type Part =
-  | ('script' | 'figure' | 'quorums' | 'voters' | 'diagram' | 'sequence' | 'history' | 'play' | 'engine')
+  | ('script' | 'figure' | 'quorums' | 'voters' | 'diagram' | 'sequence' | 'history' | 'play' | 'buttons' | 'engine')
   | `${'words' | 'application'}:${'en' | 'zh'}`
   | `${'drawing' | 'built-in'}:${string}`;
 

@@ -4,11 +4,12 @@ import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { isSpare } from '../model/index.js';
 import { isDefaultTitle } from '../model/title.js';
 import { minimumSize } from '../panels/stage/geometry.js';
-import { asksForVoters, mostRows, tableHeight } from '../panels/stage/voters/room.js';
+import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { opened } from '../state/recording-in-figure.js';
 import { runAhead } from '../state/story/story.js';
+import { type ButtonLine, changeMembership } from '../text-form/button-line.js';
 import { widthOf } from '../ui/figure/letters.js';
 import type { Language } from '../util/language.js';
 import { stillOf } from './poster/moment.js';
@@ -27,7 +28,7 @@ const DRAWING = 100;
 const WIDE = { width: 530, maxLines: 6 };
 const NARROW = { width: 320, maxLines: 10 };
 
-/** The room for the sentences about a reader's move. */
+/** The room for the sentences about a reader's move. Those about a change of membership take one more line. */
 const PLAYABLE = { font: 16, lines: 2, narrowLines: 3 };
 
 /** Words such as `ring-220`, each of which sets one `--raft-fit-…` property. It moves the runs. */
@@ -37,13 +38,16 @@ export function sizeOf(
   highlight: string,
   hasDrawing: boolean,
   language: Language,
+  buttons: readonly ButtonLine[] = [],
 ): string {
+  const hasChanges = changeMembership(buttons);
   const { scenes } = stillOf(runs, figure, highlight, language);
   const belowLogs = Math.max(...scenes.map(heightBelowLogs));
   const members = new Set<number>();
-  for (const server of serverStates(runs)) if (!isSpare(server)) members.add(server.id);
+  for (const server of serverStates(runs)) if (hasChanges || !isSpare(server)) members.add(server.id);
   const servers = members.size;
   const rows = Math.max(
+    hasChanges ? USUAL_ROWS : 0,
     ...scenes.map(({ run, story, highlight }) => mostRows(run, story, asksForVoters(run, story, highlight))),
   );
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
@@ -68,8 +72,8 @@ export function sizeOf(
   // The hint of a playable figure takes one more line.
   const caption = Object.entries({
     'max-font': font,
-    lines: isPlayable ? Math.max(PLAYABLE.lines, lines(WIDE) + 1) : lines(WIDE),
-    'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines, lines(NARROW) + 1) : narrowLines,
+    lines: isPlayable ? Math.max(PLAYABLE.lines + Number(hasChanges), lines(WIDE) + 1) : lines(WIDE),
+    'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + Number(hasChanges), lines(NARROW) + 1) : narrowLines,
   });
   return [...views, ...caption].map((pair) => pair.join('-')).join(' ');
 }

@@ -1,6 +1,9 @@
 import type { FigureOptions } from '../model/figure.js';
+import { scriptIn } from '../model/script-in-place.js';
 import type { Source } from '../state/source.js';
 import { optionsIn } from '../text-form/options.js';
+
+export { scriptIn };
 
 /** An element, or what stands in for one where there is no document. */
 export type Attributes = Pick<Element, 'getAttribute' | 'hasAttribute' | 'querySelector'>;
@@ -11,17 +14,6 @@ const SINCE_4B4F5F8 =
   'show start end rest loop compare highlight home height layout tab preset page-nav recorded challenge moves allow'.split(
     ' ',
   );
-
-/** A scenario that is written in place, as JSON or in the text form: the attribute `source`, or else a child script. */
-export function scriptIn(element: Attributes): string | undefined {
-  const source = element.getAttribute('source');
-  if (source !== null) return source;
-  const child = element.querySelector(
-    ':scope > :is(script[type="application/json"], script[type="text/raft"], template[data-raft])',
-  );
-  if (!child) return undefined;
-  return child.textContent || (child instanceof HTMLTemplateElement ? child.content.textContent : '') || '';
-}
 
 /** The attributes that each element has taken from option lines. */
 const adopted = new WeakMap<Element, Record<string, string>>();

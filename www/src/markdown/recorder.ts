@@ -3,6 +3,7 @@
 import { failureOf } from '../engine/error.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import { openSource } from '../state/source.js';
+import { withoutButtons } from '../text-form/buttons.js';
 import { optionsIn } from '../text-form/options.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';
@@ -31,8 +32,9 @@ export function record(
 export const recordElement = (attributes: Attributes, options: RecordFigureOptions): Promise<string> =>
   withOptions(attributes.source ?? '', () => recordFigure(attributes, options));
 
-/** The scenario that the text describes. */
-export function compile(text: string): Promise<object> {
+/** The scenario that the text describes. It has no buttons. */
+export function compile(written: string): Promise<object> {
+  const { text } = withoutButtons(written);
   return withOptions(text, async () => {
     const run = await openSource({ script: text });
     const scenario = run.experiment;

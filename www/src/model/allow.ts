@@ -3,7 +3,7 @@
 import { errorsOf } from '../engine/error.js';
 import { closestName } from '../engine/spelling.js';
 
-export const ALLOW_WORDS = ['crash', 'write', 'read', 'partition', 'snapshot'] as const;
+export const ALLOW_WORDS = ['crash', 'write', 'read', 'partition', 'snapshot', 'buttons'] as const;
 export type AllowWord = (typeof ALLOW_WORDS)[number];
 
 /** The errors about `allow`. */
@@ -29,6 +29,7 @@ const SYNONYMS: Record<AllowWord, string[]> = {
   read: ['get'],
   partition: ['heal', 'isolate', 'cut', 'split'],
   snapshot: ['compact', 'compaction'],
+  buttons: [],
 };
 
 /**

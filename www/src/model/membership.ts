@@ -18,6 +18,8 @@ import type { Membership } from './stage-facts.js';
 export interface MemberStatus {
   /** The configuration that it uses. It has no voters while the server knows none. */
   configuration: Configuration;
+  /** It knows no configuration, or one from before the agreed one. */
+  isOutdated: boolean;
   /** `null` for an ordinary voter. */
   member: Membership | null;
   /** `removed`: a majority of the new voters stores its removal. `leaving`: so far only fewer do. */
@@ -39,7 +41,14 @@ export interface ClusterMembership {
 export function readMembership(run: RunState, indexes = configurationIndexes(run)): ClusterMembership {
   const frame = run.frame();
   const initial = initialConfiguration(run);
-  const ordinary: MemberStatus = { configuration: initial, member: null, exit: null, removedAt: null, behind: 0 };
+  const ordinary: MemberStatus = {
+    configuration: initial,
+    isOutdated: false,
+    member: null,
+    exit: null,
+    removedAt: null,
+    behind: 0,
+  };
   if (indexes.length === 0) return { servers: frame.servers.map(() => ordinary), agreed: initial };
 
   const views = frame.servers.map(({ id }) => run.inspect(id));
@@ -69,11 +78,12 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
   const servers = frame.servers.map((server, i): MemberStatus => {
     const { id } = server;
     const configuration = views[i]?.configuration ?? initial;
-    if (isSpare(server)) return { ...ordinary, configuration };
+    if (isSpare(server)) return { ...ordinary, configuration, isOutdated: true };
     const names = (entry: Configuration) => isMember(entry, id);
     const own = logs[i] ?? [];
     const later = after(own.at(-1) ?? initial);
-    const status = { ...ordinary, configuration };
+    const isOutdated = configuration.voters.length === 0 || (later.includes(agreed) && !isSame(configuration, agreed));
+    const status = { ...ordinary, configuration, isOutdated };
     if ((names(initial) || all.some(names)) && !names(agreed) && !after(agreed).some(names)) {
       const log = logs.find((entries) => entries.includes(agreed)) ?? [];
       const last = log.findLastIndex(names);

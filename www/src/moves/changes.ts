@@ -1,10 +1,12 @@
 // What has become of the clients' writes since a move.
 
+import type { Refusal } from '../catalog/types.js';
 import { ROLE } from '../engine/frame.js';
 import type { Run, RunState } from '../engine/run.js';
+import type { Configuration } from '../model/configurations.js';
 import type { Action, FrameServer, LogEntryView, OperationView } from '../model/index.js';
 import { recentOperations } from '../model/requests.js';
-import { isUp } from './connectivity.js';
+import { Connectivity, isUp } from './connectivity.js';
 
 /** One or more actions of the same type that the user has made at once. */
 export interface Move {
@@ -13,12 +15,25 @@ export interface Move {
   actions: readonly Action[];
   /** The step at which a figure stopped waiting for the cluster to settle. */
   unsettledAt?: number;
+  /** Why the engine has refused the actions. */
+  refused?: Refusal['type'];
+  /** The author's button, of which this move is one stage. `pressedAt` is the step before its first stage. */
+  button?: { label: string; pressedAt: number };
 }
+
+const NO_EFFECT: readonly Move['refused'][] = ['nothingToChange', 'notAMember', 'alreadyLeader', 'alreadyCompacted'];
+
+/** Whether the cluster already was as the move wants it. */
+export const changesNothing = ({ actions, refused }: Move): boolean =>
+  refused ? NO_EFFECT.includes(refused) : actions.length === 0;
 
 /** The cluster just before a move. */
 export interface Before {
   events: number;
-  operations: number;
+  violations: number;
+  configuration: Configuration;
+  /** A leader reached a quorum. */
+  couldWork: boolean;
   servers: FrameServer[];
   logs: LogEntryView[][];
 }
@@ -36,7 +51,15 @@ export const recentEntries = (run: RunState): LogEntryView[][] =>
 export function stateOf(run: RunState): Before {
   const { header, servers } = run.frame();
   const copies = servers.map((server) => ({ ...server }));
-  return { events: header.events, operations: header.clients, servers: copies, logs: recentEntries(run) };
+  const { configuration, leader } = new Connectivity(run);
+  return {
+    events: header.events,
+    violations: header.violations,
+    configuration,
+    couldWork: leader !== undefined,
+    servers: copies,
+    logs: recentEntries(run),
+  };
 }
 
 const isEntryOf = ({ key, value, kind }: OperationView, { text }: LogEntryView): boolean =>
@@ -60,7 +83,9 @@ export class Changes {
   /** The servers that store a write of this move. Empty if its entry is no longer at the end of any log. */
   copiesOf(write: OperationView): FrameServer[] {
     const earlier = this.#before.logs.flat();
-    const entry = this.#logs.flat().find((one) => isEntryOf(write, one) && !earlier.some((old) => isSame(old, one)));
+    const entry = this.#logs
+      .flat()
+      .findLast((one) => isEntryOf(write, one) && !earlier.some((old) => isSame(old, one)));
     return entry ? this.#run.frame().servers.filter((server) => !this.#lacks(server, entry)) : [];
   }
 
@@ -79,6 +104,25 @@ export class Changes {
         (deposed.includes(write) || entries.some((entry) => isEntryOf(write, entry))) &&
         !kept.some((entry) => isEntryOf(write, entry)),
     );
+  }
+
+  /** The latest confirmed write, if this server has it. */
+  lastConfirmedOn(server: FrameServer): OperationView | undefined {
+    const write = this.#operations.findLast(({ kind, outcome }) => kind === 'put' && outcome === 'ok');
+    return write && this.#has(server, write) ? write : undefined;
+  }
+
+  /** The confirmed writes that another server stores, and that this one lacks. */
+  confirmedWithout(server: FrameServer): OperationView[] {
+    const lacked = this.#logs.flat().filter((entry) => this.#lacks(server, entry));
+    return this.#operations.filter(
+      (write) => write.outcome === 'ok' && lacked.some((entry) => isEntryOf(write, entry)) && !this.#has(server, write),
+    );
+  }
+
+  #has({ id }: FrameServer, write: OperationView): boolean {
+    const isLogged = this.#logs[id - 1]?.some((entry) => isEntryOf(write, entry));
+    return isLogged || this.#run.inspect(id).state[write.key] === write.value;
   }
 
   /** The writes without an answer that the leader has committed since the move. */

@@ -1,8 +1,10 @@
-// Which servers are up, and which of them can reach each other. It reads only the frame, so it needs no engine.
+// Which servers are up, which of them can reach each other, and who can therefore lead. It needs no engine.
 
-import { MEMBER, ROLE, STATUS } from '../engine/frame.js';
+import { ROLE, STATUS } from '../engine/frame.js';
 import type { RunState } from '../engine/run.js';
+import { type Configuration, isJoint, isMember, isVoter } from '../model/configurations.js';
 import { type Frame, type FrameServer, isSpare } from '../model/index.js';
+import { type ClusterMembership, readMembership } from '../model/membership.js';
 
 export const isUp = ({ status }: FrameServer): boolean => status === STATUS.up;
 export const isCandidate = ({ role }: FrameServer): boolean => role === ROLE.candidate || role === ROLE.preCandidate;
@@ -12,10 +14,14 @@ export interface Tally {
   have: number;
   total: number;
   need: number;
+  /** What they are called. `servers`: every server that is drawn votes. */
+  of: 'servers' | 'voters' | 'old' | 'new';
 }
 
-export const hasMajorityRule = (run: RunState): boolean =>
-  !run.rules().some(({ name, on }) => name === 'majority' && !on);
+export const isRuleOn = (run: RunState, rule: string): boolean =>
+  run.frame().header.rulesOff === 0 || !run.rules().some(({ name, on }) => name === rule && !on);
+
+export const hasMajorityRule = (run: RunState): boolean => isRuleOn(run, 'majority');
 
 /** How many of `voters` servers a decision needs. */
 export const quorumSize = (voters: number, needsMajority: boolean): number =>
@@ -27,53 +33,100 @@ export function exchangeMessages(frame: Frame, a: number, b: number): boolean {
   return a === b || (isOpen(a, b) && isOpen(b, a));
 }
 
+/** Positive if the first log is more up to date (§5.4.1). */
+const compareLogs = (a: FrameServer, b: FrameServer): number => a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex;
+
+/** The rules on which a quorum depends. */
+export interface QuorumRules {
+  needsMajority: boolean;
+  comparesLogs: boolean;
+}
+
+export const quorumRulesOf = (run: RunState): QuorumRules => ({
+  needsMajority: hasMajorityRule(run),
+  comparesLogs: isRuleOn(run, 'electionRestriction'),
+});
+
 /** It describes one step, and is invalid once the run has moved. */
 export class Connectivity {
-  /** Voters and learners. */
+  readonly membership: ClusterMembership;
+  /** That of the leader, or of the server that can become leader. Without either, the one that keeps the cluster from electing. */
+  readonly configuration: Configuration;
+  /** The voters and learners of `configuration`. */
   readonly members: FrameServer[];
   readonly voters: FrameServer[];
   /** The running servers that act as leader, the latest term first. */
   readonly leaders: FrameServer[];
-  readonly #frame: Frame;
-  /** One set, or two in a joint configuration. */
-  readonly #voterSets: FrameServer[][];
-  readonly #needsMajority: boolean;
-
-  constructor(frame: Frame, needsMajority = true) {
-    const { servers } = frame;
-    const sets = [MEMBER.voter, MEMBER.outgoingVoter]
-      .map((bit) => servers.filter(({ member }) => member & bit))
-      .filter((set) => set.length > 0);
-    this.#frame = frame;
-    this.#needsMajority = needsMajority;
-    this.#voterSets = sets.length > 0 ? sets : [servers.filter((server) => !isSpare(server))];
-    this.voters = [...new Set(this.#voterSets.flat())];
-    this.members = servers.filter((server) => server.member !== 0 || this.voters.includes(server));
-    this.leaders = servers.filter((one) => isUp(one) && one.role === ROLE.leader).sort((a, b) => b.term - a.term);
-  }
-
   /** The latest leader that reaches a quorum. */
-  get leader(): FrameServer | undefined {
-    return this.leaders.find((leader) => this.hasQuorum(leader));
+  readonly leader: FrameServer | undefined;
+  readonly #frame: Frame;
+  readonly #rules: QuorumRules;
+
+  constructor(run: RunState, rules = quorumRulesOf(run)) {
+    const frame = run.frame();
+    const { servers } = frame;
+    this.#frame = frame;
+    this.#rules = rules;
+    this.membership = readMembership(run);
+    this.leaders = servers.filter((one) => isUp(one) && one.role === ROLE.leader).sort((a, b) => b.term - a.term);
+    this.leader = this.leaders.find((leader) => this.hasQuorum(leader));
+    const running = servers.filter(isUp).sort((a, b) => compareLogs(b, a));
+    // A server that lacks the agreed configuration may have been removed, or may not know of a new voter.
+    const isCurrent = ({ id }: FrameServer) => this.membership.servers[id - 1]?.isOutdated === false;
+    const principal =
+      this.leader ??
+      running.find((server) => this.canLead(server)) ??
+      this.leaders.find(isCurrent) ??
+      running.find(isCurrent);
+    this.configuration = principal ? this.configurationOf(principal) : this.membership.agreed;
+    this.voters = servers.filter(({ id }) => isVoter(this.configuration, id));
+    this.members = servers.filter(({ id }) => isMember(this.configuration, id));
   }
 
-  /** The running members that exchange messages with a server in both directions, itself included. */
+  configurationOf({ id }: FrameServer): Configuration {
+    return this.membership.servers[id - 1]?.configuration ?? this.membership.agreed;
+  }
+
+  /** The running servers that exchange messages with a server in both directions, itself included. */
   reachedBy({ id }: FrameServer): FrameServer[] {
-    return this.members.filter((one) => isUp(one) && exchangeMessages(this.#frame, id, one.id));
+    return this.#frame.servers.filter((one) => isUp(one) && !isSpare(one) && exchangeMessages(this.#frame, id, one.id));
   }
 
   /** In a joint configuration, it counts in the set of voters that is furthest from a quorum. */
-  tally(group: readonly FrameServer[]): Tally {
-    return this.#voterSets
-      .map((set) => {
-        const have = set.filter((server) => group.includes(server)).length;
-        return { have, total: set.length, need: quorumSize(set.length, this.#needsMajority) };
-      })
-      .reduce((worst, one) => (one.have - one.need < worst.have - worst.need ? one : worst));
+  tally(group: readonly FrameServer[], configuration = this.configuration): Tally {
+    const count = (voters: readonly number[], of: Tally['of']): Tally => ({
+      of,
+      have: group.filter(({ id }) => voters.includes(id)).length,
+      total: voters.length,
+      need: quorumSize(voters.length, this.#rules.needsMajority),
+    });
+    const { voters, votersOutgoing } = configuration;
+    if (!isJoint(configuration))
+      return count(
+        voters,
+        this.#frame.servers.every((one) => isSpare(one) || voters.includes(one.id)) ? 'servers' : 'voters',
+      );
+    const [old, next] = [count(votersOutgoing, 'old'), count(voters, 'new')];
+    return old.have - old.need < next.have - next.need ? old : next;
+  }
+
+  /** How many of its own voters a server reaches. */
+  reachOf(server: FrameServer): Tally {
+    return this.tally(this.reachedBy(server), this.configurationOf(server));
   }
 
   hasQuorum(server: FrameServer): boolean {
-    const { have, need } = this.tally(this.reachedBy(server));
+    const { have, need } = this.reachOf(server);
     return isUp(server) && have >= need;
+  }
+
+  /** Whether the servers of `group` would elect it. By default they are those that it reaches. */
+  canLead(server: FrameServer, group = this.reachedBy(server)): boolean {
+    const configuration = this.configurationOf(server);
+    const willing = group.filter((voter) => !this.#rules.comparesLogs || compareLogs(server, voter) >= 0);
+    const { have, need } = this.tally(willing, configuration);
+    // A server may campaign until it knows that its removal is committed (dissertation §4.2.2).
+    const mayCampaign = isVoter(configuration, server.id) || this.membership.servers[server.id - 1]?.exit === 'leaving';
+    return mayCampaign && group.includes(server) && have >= need;
   }
 }

@@ -5,13 +5,14 @@ import { en } from '../i18n/en/index.js';
 import { withNames } from '../i18n/named.js';
 import { zh } from '../i18n/zh/index.js';
 import { displayOf } from '../model/display.js';
+import { leaderOf } from '../model/index.js';
 import { recordFigure } from '../record-figure.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import type { Source } from '../state/source.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
-import { type Move, narrate } from './narrate.js';
-import { type ButtonMove, type MoveRequest, moveOn, whyUnavailable } from './offer.js';
+import { describeCluster, type Move, narrate } from './narrate.js';
+import { type BuiltInRequest, type ButtonMove, moveOn, whyUnavailable } from './offer.js';
 import { makeMove } from './play.js';
 import { takeOver } from './take-over.js';
 
@@ -25,7 +26,7 @@ async function played(source: Source): Promise<Cluster> {
 }
 
 /** A number is a tap on that server. */
-function requestOf(cluster: Cluster, word: string): MoveRequest {
+function requestOf(cluster: Cluster, word: string): BuiltInRequest {
   const server = cluster.frame().servers[Number(word) - 1];
   if (server) return { kind: moveOn(server), server: server.id };
   return { kind: word === 'partition' && cluster.frame().hasBadLink ? 'heal' : (word as ButtonMove) };
@@ -37,19 +38,28 @@ function captionOf(cluster: Cluster, move: Move, t = en): string {
 }
 
 test.each([
-  ['servers 5', '1', /^You crashed S1\. S\d is the new leader\.$/],
+  ['servers 5', '1', /^You crashed S1\. S\d is the new leader, and still has x = 1\.$/],
   ['servers 5', 'write', /^Write x = 2: confirmed\. 5 of 5 servers have a copy\.$/],
-  ['servers 5', '2 3 1 write', /^Write x = 2: refused\. Only 2 of 5 servers are up, and 3 .* Restart one\.$/],
+  ['servers 5', '2 3 1 write', /^Write x = 2: refused\. Only 2 of 5 servers are up, and 3 .* Restart one more\.$/],
   ['servers 5', '2 3 4 write', /^Write x = 2: no answer\. Only 2 of 5 .* It may still take effect\.$/],
   ['servers 5', '2 3 4 write 4', /x = 2 got no answer, but took effect\.$/],
   ['servers 5', '2 3 4 read', /^Read x: no answer\. Only 2 of 5/],
   ['servers 5', 'partition', /^You cut off S1 and S2\. S\d is the new leader\. S1 still thinks it leads/],
   ['servers 5', 'partition write heal', /S1 steps down\. x = 2 was never confirmed, and is overwritten\.$/],
   ['servers 5', 'partition write snapshot heal', /x = 2 was never confirmed, and is overwritten\.$/],
-  ['servers 5', '2 partition', /^You cut off S1 and S3\. No side has more than 2 of 5/],
-  ['servers 3', '3 write snapshot 3', /S3 has caught up from S1’s snapshot\.$/],
+  [
+    'servers 5',
+    '2 partition',
+    /^You cut off S1 and S3\. The largest connected group has only 2 of 5 servers, .* Press Heal\.$/,
+  ],
+  ['servers 3', '3 write snapshot 3', /S1 no longer had the entries that S3 lacked, so S3 got its snapshot\.$/],
   ['servers 3', '1 2 3 read', /^Read x: refused\. Every server is down\./],
   ['servers 1', '1 write', /^Write x = 2: refused\. The only server is down\./],
+  ['servers 5', 'read', /^Read x: 1\. S1 first checked that it still leads, and then answered\.$/],
+  ['rule read-index off', 'read', /^Read x: 1\. S1 answered from its copy\.$/],
+  ['servers 5', '1 2 3 4', /Only 1 of 5 servers is up, .* Restart two more\.$/],
+  ['servers 5', 'snapshot', / All five servers replaced/],
+  ['rule majority off', '3 4 5 write 1 2 3 4', /S\d is the new leader, but lacks a confirmed write: x = 2\.$/],
   ['rule read-index off', 'partition write read', /S1 answered 1, which is stale\. S\d answered 3\.$/],
   ['rule majority off', 'partition write heal', /A confirmed write is lost: x = 2\.$/],
   ['servers 4\nrule majority off', 'partition write snapshot heal', /A confirmed write is lost: x = 2\.$/],
@@ -59,13 +69,63 @@ test.each([
   expect(captionOf(cluster, moves.at(-1) as Move)).toMatch(expected);
 });
 
+test('a write that no future leader can have is not said to be possible', async () => {
+  const cluster = await played({ text: `servers 5\n${STORY}` });
+  makeMove(cluster, { kind: 'partition' });
+  makeMove(cluster, { kind: 'crash', server: leaderOf(cluster.frame())?.id ?? 0 });
+  expect(captionOf(cluster, makeMove(cluster, { kind: 'write' }))).toMatch(/no answer\. .* it will be overwritten\.$/);
+});
+
+test('a request to a leader that was replaced names it and its successor', async () => {
+  const cluster = await played({ text: `servers 3\n${STORY}\npause S1\nelect S2` });
+  const action = { type: 'clientWrite', client: 'A', key: 'x', value: '2', server: 1 } as const;
+  const move = { step: cluster.frame().header.step, actions: [action] };
+  cluster.act(action);
+  cluster.advance(1_000);
+  expect(captionOf(cluster, move)).toMatch(/S1 is paused\. S2 is the leader\.$/);
+});
+
+test('without a move, no leader is said to lead "still"', async () => {
+  const cluster = await played({ text: `${STORY}\ncrash S1\nelect S4` });
+  expect(describeCluster(cluster, en).result).toBe('S4 leads, and reaches 4 of 5 servers.');
+});
+
+test('a leader without an entry of its own says that it needs a write', async () => {
+  const cluster = await played({
+    text: 'servers 3\nrule no-op off\nelect S1\nwrite x = 1 nowait\nwait for replication',
+  });
+  cluster.seek((cluster.lastEvents({ kinds: ['commitAdvanced'], server: 1 })[0]?.step ?? 0) - 1);
+  const own = await takeOver(cluster);
+  onTestFinished(() => own.dispose());
+  expect(captionOf(own, makeMove(own, { kind: 'crash', server: 1 }))).toMatch(/only together with a new write\.$/);
+});
+
+testSample(
+  ['majority', 'election-restriction', 'persist-log', 'consistency-check', 'read-index'].flatMap((rule) =>
+    [1, 2].map((seed): [string, number] => [rule, seed]),
+  ),
+)('with the rule %s off and seed %i, a move that breaks a guarantee says so', async (rule, seed) => {
+  const cluster = await played({ text: `seed ${seed}\nrule ${rule} off\n${STORY}` });
+  const random = new Random(seed);
+  for (let count = 0; count < 40; count++) {
+    const crashed = cluster.view().servers.flatMap(({ id, status }) => (status === 'up' ? [] : id));
+    const taps = [random.between(1, 5), random.between(1, 5), ...crashed].map(String);
+    const request = requestOf(cluster, random.pick([...taps, 'write', 'write', 'read', 'partition', 'partition']));
+    if (whyUnavailable(cluster.frame(), request.kind)) continue;
+    const before = cluster.violations().length;
+    const caption = captionOf(cluster, makeMove(cluster, request));
+    if (cluster.violations().length > before) expect(caption).toMatch(/lost|lacks|stale|guarantee is broken/);
+    if (cluster.violations().length === 0) expect(caption).not.toMatch(/lost|lacks|guarantee/);
+  }
+});
+
 test("moves use the author's names, key and client, and resume a paused server", async () => {
   const cluster = await played({ text: 'servers 北京 上海 广州\nelect 北京\nwrite 余额 = 100 as 你\npause 上海' });
   const t = withNames(zh, () => displayOf(cluster));
   const after = (word: string) => captionOf(cluster, makeMove(cluster, requestOf(cluster, word)), t);
-  expect(after('write')).toBe('写入 余额 = 101：已确认。 3 个节点中有 2 个保存了副本。');
+  expect(after('write')).toBe('写入余额 = 101：已确认。 3 个节点中有 2 个保存了副本。');
   expect(cluster.history().at(-1)?.client).toBe('你');
-  expect(after('2')).toBe('你让 上海 恢复了运行。 上海 跟随 北京，已有完整的日志副本。');
+  expect(after('2')).toBe('你让上海恢复了运行。 上海跟随北京，已有完整的日志副本。');
 });
 
 /** Checks each claim of a caption against the engine. */
@@ -74,7 +134,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
   const history = cluster.history();
   const up = servers.filter(({ status }) => status === 'up');
   const roleOf = (id: string) => up.find((server) => server.id === Number(id))?.role;
-  const outcomeOf = (value: string) => history.find((one) => one.kind === 'put' && one.value === value)?.outcome;
+  const outcomeOf = (value: string) => history.findLast((one) => one.kind === 'put' && one.value === value)?.outcome;
   const holders = (value: string) =>
     servers.filter(({ id }) => cluster.log(id).entries.some(({ text }) => text === `x=${value}`));
   const sideOf = (id: string) => up.filter((server) => !cluster.frame().cut(Number(id), server.id)).length;
@@ -100,6 +160,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [/x = (\d+) w\w+ never confirmed/g, (value) => outcomeOf(value) !== 'ok'],
     [/x = (\d+) got no answer, but took/g, (value) => holders(value).some(({ role }) => role === 'leader')],
     [/x = (\d+): \w+\. (\d) of \d servers ha/g, (value, count) => holders(value).length === Number(count)],
+    [/still has x = (\d+)/g, (value) => outcomeOf(value) === 'ok'],
     [/Read x: (\d+)/g, (value) => history.at(-1)?.value === value],
     [/stale|lost|both lead,|\bterm|commit|no-op|undefined| $/g, () => false],
   ];
@@ -107,6 +168,25 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [...caption.matchAll(pattern)].flatMap(([claim, a = '', b = '']) => (holds(a, b) ? [] : claim)),
   );
   expect(broken, caption).toEqual([]);
+}
+
+/** The leader that reaches a majority, with its term. */
+function workingLeader(cluster: Cluster): string | undefined {
+  const { servers } = cluster.view();
+  const up = servers.filter(({ status }) => status === 'up');
+  const reach = (id: number) => up.filter((other) => !cluster.frame().cut(id, other.id)).length;
+  const leader = up.find(({ id, role }) => role === 'leader' && 2 * reach(id) > servers.length);
+  return leader && `S${leader.id} ${leader.currentTerm}`;
+}
+
+/** Whether a server has committed another entry at the index of this command. */
+function isDecidedAgainst(cluster: Cluster, command: string): boolean {
+  const logs = cluster.view().servers.map(({ id, commitIndex }) => ({ commitIndex, entries: cluster.log(id).entries }));
+  const index = logs.flatMap(({ entries }) => entries).find(({ text }) => text === command)?.index ?? Infinity;
+  return logs.some(
+    ({ commitIndex, entries }) =>
+      commitIndex >= index && entries.some((one) => one.index === index && one.text !== command),
+  );
 }
 
 function expectSettled(cluster: Cluster): void {
@@ -131,8 +211,19 @@ testSample([1, 2, 3, 4].flatMap((seed) => [1, 3, 4, 5].map((servers): [number, n
       const taps = [random.between(1, servers), random.between(1, servers), ...crashed].map(String);
       const request = requestOf(cluster, random.pick([...taps, 'write', 'write', 'read', 'partition', 'snapshot']));
       if (whyUnavailable(cluster.frame(), request.kind)) continue;
+      const leaderBefore = workingLeader(cluster);
       const move = makeMove(cluster, request);
       const end = cluster.frame().header.step;
+      const leader = workingLeader(cluster);
+      // What a caption must mention.
+      if (leader && leader !== leaderBefore && !/write|read/.test(request.kind))
+        expect(captionOf(cluster, move)).toMatch(
+          new RegExp(`${leader.split(' ')[0]} is the (new )?leader|still leads|follows`),
+        );
+      if (!leader && request.kind !== 'snapshot' && request.kind !== 'read')
+        expect(captionOf(cluster, move)).toMatch(/needed|down|no leader|no majority|no answer/);
+      const [, value] = /x = (\d+): no answer.*may still take effect/.exec(captionOf(cluster, move)) ?? [];
+      if (value) expect(isDecidedAgainst(cluster, `x=${value}`)).toBe(false);
       expectTrue(cluster, captionOf(cluster, move));
       expect(captionOf(cluster, move, zh)).toMatch(/。 .*\p{Script=Han}.*。$/u);
       if (move.unsettledAt === undefined) expectSettled(cluster);

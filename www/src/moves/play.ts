@@ -1,12 +1,14 @@
 // Turns a move into actions of the engine, and runs the cluster until it has settled.
 
 import type { Cluster } from '../engine/cluster.js';
+import { RaftError } from '../engine/error.js';
 import { MESSAGE_KIND } from '../engine/frame.js';
+import { isMember, isVoter } from '../model/configurations.js';
 import type { Action, FrameServer, Scenario } from '../model/index.js';
 import { recentOperations } from '../model/requests.js';
 import { clientTimeoutMs, type Move, recentEntries } from './changes.js';
-import { Connectivity, hasMajorityRule, isCandidate, isUp } from './connectivity.js';
-import { canCompact, type MoveRequest, partitionOf } from './offer.js';
+import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from './connectivity.js';
+import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
 
 /** A cluster gets this many of its longest election timeouts to settle. */
 const MAX_TIMEOUTS = 3;
@@ -23,14 +25,25 @@ export function keyOf({ script = [] }: Scenario): string {
 }
 
 /** Makes a move at the current step, and leaves the cluster where it has settled. `whyUnavailable` must have no objection. */
-export function makeMove(cluster: Cluster, request: MoveRequest, key = keyOf(cluster.experiment)): Move {
+export function makeMove(cluster: Cluster, request: BuiltInRequest, key = keyOf(cluster.experiment)): Move {
   const { step } = cluster.frame().header;
   const actions = actionsFor(cluster, request, key);
-  for (const action of actions) cluster.act(action);
+  for (const action of actions) attempt(cluster, action);
   return settle(cluster) ? { step, actions } : { step, actions, unsettledAt: cluster.frame().header.step };
 }
 
-function actionsFor(cluster: Cluster, request: MoveRequest, key: string): Action[] {
+/** Carries out an action, and returns the reason if it is refused. */
+export function attempt(cluster: Cluster, action: Action): Move['refused'] {
+  try {
+    return cluster.act(action).refused?.reason.type;
+  } catch (error) {
+    // A new server can neither take a snapshot nor campaign before it has the entry that adds it.
+    if (error instanceof RaftError && error.reason === 'unknownMembership') return 'noConfiguration';
+    throw error;
+  }
+}
+
+function actionsFor(cluster: Cluster, request: BuiltInRequest, key: string): Action[] {
   if ('server' in request) return [{ type: request.kind, server: request.server }];
   if (request.kind === 'heal') return [{ type: 'heal' }];
   if (request.kind === 'partition') return [partitionOf(cluster)];
@@ -41,7 +54,7 @@ function actionsFor(cluster: Cluster, request: MoveRequest, key: string): Action
 
 /** One request for each of the two latest leaders, the older first. A client that looks for a leader may find only the older. */
 function requests(cluster: Cluster, kind: 'write' | 'read', key: string): Action[] {
-  const { leaders } = new Connectivity(cluster.frame());
+  const { leaders } = new Connectivity(cluster);
   const clients = recentOperations(cluster).map(({ client }) => client);
   const [first = 'A', second = 'B'] = new Set([...clients.reverse(), 'A', 'B']);
   const [latest, older] = leaders;
@@ -55,7 +68,10 @@ function requests(cluster: Cluster, kind: 'write' | 'read', key: string): Action
 }
 
 function nextValue(cluster: Cluster, key: string): number {
-  const asked = cluster.history({ limit: 1_000_000 }).flatMap((one) => (one.key === key ? one.value : []));
+  // The value of a write that no server has accepted is used again.
+  const asked = cluster
+    .history({ limit: 1_000_000 })
+    .flatMap((one) => (one.key === key && !(one.outcome === 'fail' && one.server === null) ? one.value : []));
   const logged = recentEntries(cluster)
     .flat()
     .flatMap(({ text }) => (text.startsWith(`${key}=`) ? text.slice(key.length + 1) : []));
@@ -64,13 +80,13 @@ function nextValue(cluster: Cluster, key: string): number {
 }
 
 /** Returns whether the cluster has settled in time. */
-function settle(cluster: Cluster): boolean {
+export function settle(cluster: Cluster): boolean {
   const longestMs = cluster.experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
   const deadlineMs = cluster.frame().header.timeMs + MAX_TIMEOUTS * longestMs + clientTimeoutMs(cluster);
-  const needsMajority = hasMajorityRule(cluster);
+  const rules = quorumRulesOf(cluster);
   // Each move gets a time of its own, so that the history orders it after the last one.
   cluster.advance(1);
-  for (let steps = 0; !isSettled(cluster, needsMajority); steps++)
+  for (let steps = 0; !isSettled(cluster, rules); steps++)
     if (steps >= MAX_STEPS || cluster.frame().header.timeMs > deadlineMs || !cluster.step()) return false;
   return true;
 }
@@ -78,29 +94,42 @@ function settle(cluster: Cluster): boolean {
 /**
  * No client waits, each connected majority has a leader that has committed its whole log, the followers of every leader have caught
  * up, and each minority without a leader has tried an election. A leader without an entry of its own term has nothing to commit.
+ * Removed servers are not waited for, since nothing reaches them.
  */
-function isSettled(cluster: Cluster, needsMajority: boolean): boolean {
+function isSettled(cluster: Cluster, rules: QuorumRules): boolean {
   const frame = cluster.frame();
-  const network = new Connectivity(frame, needsMajority);
+  const isVoting = frame.messages
+    .slice(0, frame.header.messages)
+    .some(
+      ({ kind, arrivesMs }) =>
+        (kind <= MESSAGE_KIND.preVoteReply || kind === MESSAGE_KIND.timeoutNow) && arrivesMs >= 0,
+    );
+  if (isVoting || frame.servers.some((server) => isUp(server) && (server.takingSnapshot || server.transferTarget)))
+    return false;
+  const network = new Connectivity(cluster, rules);
   const follows = (server: FrameServer, leader: FrameServer) =>
     (server === leader || server.leader === leader.id) &&
     server.term === leader.term &&
     server.lastIndex === leader.lastIndex &&
     server.lastTerm === leader.lastTerm &&
+    // A learner can get its vote only once the leader has its reply.
+    (server === leader ||
+      !network.configurationOf(leader).learners.includes(server.id) ||
+      frame.progress(leader.id, server.id).matchIndex === leader.lastIndex) &&
     server.lastApplied >=
       (network.hasQuorum(leader) && leader.lastTerm === leader.term ? leader.lastIndex : leader.commitIndex);
   const isDone = (server: FrameServer) => {
     const reached = network.reachedBy(server);
-    const leaders = network.leaders.filter((leader) => reached.includes(leader));
+    const leaders = network.leaders.filter(
+      (leader) =>
+        reached.includes(leader) && (leader === server || isMember(network.configurationOf(leader), server.id)),
+    );
     if (leaders.length > 0) return leaders.every((leader) => follows(server, leader));
-    return !network.voters.includes(server) || (!network.hasQuorum(server) && reached.some(isCandidate));
+    if (!network.voters.includes(server) || !isVoter(network.configurationOf(server), server.id)) return true;
+    // If it reaches the leader only through another server, plain Raft may elect for ever.
+    const { leader } = network;
+    if (leader && network.reachedBy(leader).some((one) => reached.includes(one))) return true;
+    return reached.some(isCandidate) && !reached.some((one) => network.canLead(one));
   };
-  const isVoting = frame.messages
-    .slice(0, frame.header.messages)
-    .some(({ kind, arrivesMs }) => kind <= MESSAGE_KIND.preVoteReply && arrivesMs >= 0);
-  return (
-    !isVoting &&
-    network.members.filter(isUp).every((server) => !server.takingSnapshot && isDone(server)) &&
-    recentOperations(cluster).every(({ outcome }) => outcome !== null)
-  );
+  return frame.servers.filter(isUp).every(isDone) && recentOperations(cluster).every(({ outcome }) => outcome !== null);
 }

@@ -1,11 +1,33 @@
 // The sentences about a move. They are for newcomers, so they never say term, commit or no-op.
 
+import type { Move } from './changes.js';
 import type { Tally } from './connectivity.js';
 
 export type Answer = 'waiting' | 'confirmed' | 'refused' | 'overwritten' | 'unanswered';
 
+/** The invariants that each sentence about a broken guarantee stands for, the gravest first. */
+export const GUARANTEES = [
+  ['diverged', ['I5', 'I15', 'I27']],
+  ['twoWinners', ['I1']],
+  ['leaderLacks', ['I4', 'I28']],
+  ['staleRead', ['I29']],
+  ['noMajority', ['I6']],
+] as const;
+
+/** Of more servers, only the number is given. */
+const MAX_NAMES = 4;
+const MAX_WRITES = 3;
+const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+const NOUNS = { servers: 'server', voters: 'voter', old: 'old voter', new: 'new voter' };
+
 const isMajority = ({ need, total }: Tally): boolean => 2 * need > total;
-const needed = (tally: Tally): string => `${tally.need} are needed${isMajority(tally) ? ' for a majority' : ''}`;
+const spelt = (number: number): string => NUMBERS[number] ?? String(number);
+const list = (items: string[]): string => new Intl.ListFormat('en-GB').format(items);
+const outOf = (have: number, { total, of }: Tally): string =>
+  `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
+const needed = (tally: Tally): string =>
+  `${tally.need} ${tally.need === 1 ? 'is' : 'are'} needed${isMajority(tally) ? ' for a majority' : ''}`;
+
 const ANSWERS: Record<Answer, string> = {
   waiting: 'sent',
   confirmed: 'confirmed',
@@ -14,46 +36,84 @@ const ANSWERS: Record<Answer, string> = {
   unanswered: 'no answer',
 };
 
+/** The engine's reasons, by the sentence that explains them. */
+function kindOf(refusal: Move['refused']): keyof typeof REFUSALS {
+  if (refusal === 'notLeader' || refusal === 'knowsNoLeader') return 'noLeader';
+  if (refusal === 'transferUnderway') return 'transferInProgress';
+  return refusal && Object.hasOwn(REFUSALS, refusal) ? (refusal as keyof typeof REFUSALS) : 'other';
+}
+
+const REFUSALS = {
+  noLeader: 'There was no leader to ask.',
+  changePending: 'The leader must first confirm the last change.',
+  nothingCommitted: 'A new leader must first confirm an entry of its own.',
+  notCaughtUp: 'A new server gets a vote only once it has caught up.',
+  noVoters: 'One voter must remain.',
+  targetNotAVoter: 'Only a voter can become leader.',
+  transferInProgress: 'The leader is handing over to another server.',
+  other: 'The server could not do that at this moment.',
+};
+
 export const en = {
   /** What stands between two sentences. */
   space: ' ',
-  list: (items: string[]): string =>
-    items.length > 3 ? `${items[0]} and ${items.length - 1} others` : new Intl.ListFormat('en-GB').format(items),
+  /** `areAll`: no other server is drawn. */
+  servers: (names: string[], areAll: boolean): string =>
+    names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spelt(names.length)} servers` : list(names),
+  writes: (entries: string[]): string =>
+    list(entries.length > MAX_WRITES ? [entries[0] ?? '', `${spelt(entries.length - 1)} more writes`] : entries),
 
+  pressed: (label: string) => `You pressed “${label}”.`,
   crash: (server: string) => `You crashed ${server}.`,
   restart: (server: string) => `You restarted ${server}.`,
+  pause: (server: string) => `You paused ${server}.`,
   resume: (server: string) => `You resumed ${server}.`,
+  timeout: (server: string) => `You let the timer of ${server} run out.`,
+  transfer: (server: string) => `You asked the leader to hand over to ${server}.`,
   partition: (servers: string) => `You cut off ${servers}.`,
   split: 'You split the network.',
   heal: 'You healed the network.',
   snapshot: 'You asked for a snapshot.',
   add: (server: string) => `You asked to add ${server}.`,
+  remove: (server: string) => `You asked to remove ${server}.`,
+  demote: (server: string) => `You asked to make ${server} a learner.`,
+  change: (servers: string) => `You asked for ${servers} to vote.`,
   write: (entry: string, answer: Answer) => `Write ${entry}: ${ANSWERS[answer]}.`,
   read: (key: string, answer: Answer) => `Read ${key}: ${ANSWERS[answer]}.`,
   readValue: (key: string, value: string) => `Read ${key}: ${value}.`,
   writeToBoth: 'Write to both leaders.',
   readFromBoth: (key: string) => `Read ${key} from both leaders.`,
   unset: 'no value',
+  nothingChanged: 'Nothing changed.',
+  refusal: (reason: Move['refused']): string => REFUSALS[kindOf(reason)],
 
-  allDown: (total: number): string => (total === 1 ? 'The only server is down.' : 'Every server is down.'),
   tooFewUp: (tally: Tally) =>
-    `Only ${tally.have} of ${tally.total} servers ${tally.have === 1 ? 'is' : 'are'} up, and ${needed(tally)}.`,
+    tally.have === 0
+      ? `${tally.total === 1 ? 'The only' : 'Every'} ${NOUNS[tally.of]} is down.`
+      : `Only ${outOf(tally.have, tally)} ${tally.have === 1 ? 'is' : 'are'} up, and ${needed(tally)}.`,
   tooFewConnected: (tally: Tally) =>
-    `No side has more than ${tally.have} of ${tally.total} servers up, and ${needed(tally)}.`,
+    `The largest connected group has only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
+  nobodyElectable: 'No running server can get enough votes.',
   reachesTooFew: (server: string, tally: Tally) =>
-    `${server} reaches only ${tally.have} of ${tally.total} servers, and ${needed(tally)}.`,
+    `${server} reaches only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   restartSome: ({ have, need, total }: Tally) =>
-    `Restart ${total === 1 ? 'it' : need - have === 1 ? 'one' : need - have}.`,
+    total === 1 ? 'Restart it.' : `Restart ${spelt(need - have)} ${have > 0 ? 'more' : 'of them'}.`,
+  pressHeal: 'Press Heal.',
 
   othersWait: 'The others wait for a heartbeat.',
   noLeader: 'There is no leader yet.',
-  askForVotes: (servers: string, count: number) => `${servers} ${count === 1 ? 'asks' : 'ask'} for votes.`,
+  askForVotes: (servers: string, count: number) =>
+    `${opening(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
   newLeader: (server: string) => `${server} is the new leader.`,
+  newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
+  newLeaderWithout: (server: string, entries: string, count: number) =>
+    `${server} is the new leader, but lacks ${count === 1 ? 'a confirmed write' : 'confirmed writes'}: ${entries}.`,
   leads: (server: string) => `${server} is the leader.`,
   leadsWithout: (server: string) => `${server} now leads, and has no copy.`,
-  stillLeads: (server: string, { have, total }: Tally) =>
-    `${server} still leads, and reaches ${have} of ${total} servers.`,
+  stillLeads: (server: string, tally: Tally) => `${server} still leads, and reaches ${outOf(tally.have, tally)}.`,
+  leadsAndReaches: (server: string, tally: Tally) => `${server} leads, and reaches ${outOf(tally.have, tally)}.`,
+  notHandedOver: (server: string) => `${server} has not handed over, and still leads.`,
   deposed: (server: string) => `${server} still thinks it leads.`,
   withoutMajority: (server: string) => `${server} still thinks it leads, but has no majority.`,
   twoLeaders: (servers: string) => `${servers} both lead, and each can confirm writes without the other.`,
@@ -62,31 +122,63 @@ export const en = {
   waitsForLeader: (server: string, leader: string) => `${server} has not heard from the leader, ${leader}, yet.`,
   behind: (server: string, leader: string) => `${server} does not have all of ${leader}’s log yet.`,
   caughtUp: (server: string, leader: string) => `${server} follows ${leader}, and has a copy of its whole log.`,
-  caughtUpBySnapshot: (server: string, leader: string) => `${server} has caught up from ${leader}’s snapshot.`,
-  unconfirmedEntries: (leader: string) => `${leader} cannot confirm the end of its log yet.`,
-  notMember: (server: string) => `${server} is not in the cluster.`,
-  learning: (server: string) => `${server} gets a copy of the log, and has no vote yet.`,
-  votes: (server: string, { need, total }: Tally) =>
-    `${server} has a vote now, so a write needs ${need} of ${total} servers.`,
+  sendsSnapshot: (server: string, leader: string) =>
+    `${leader} no longer has the entries that ${server} lacks, so it sends its snapshot.`,
+  sentSnapshot: (server: string, leader: string) =>
+    `${leader} no longer had the entries that ${server} lacked, so ${server} got its snapshot.`,
+  unconfirmedEntries: (leader: string) => `${leader} has not confirmed its last entries yet.`,
+  needsWrite: (leader: string) => `${leader} can confirm its older entries only together with a new write.`,
   compacting: 'The snapshot is being written.',
-  compacted: (servers: string) => `${servers} replaced the confirmed part of the log with a snapshot.`,
+  compacted: (servers: string, count: number) =>
+    `${opening(servers, count)} replaced the confirmed part of the log with a snapshot.`,
   notCompacted: 'No log has become shorter.',
 
-  copies: (have: number, total: number) =>
-    total === 1
+  notMember: (server: string) => `${server} is not in the cluster.`,
+  learning: (servers: string, count: number) =>
+    `${opening(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
+  votes: (servers: string, count: number) => `${opening(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
+  demoted: (servers: string, count: number) =>
+    `${opening(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
+  removed: (servers: string, count: number) => `${opening(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
+  needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
+  changeOpen: 'The change is not confirmed yet.',
+  bothMajorities: (tally: Tally) =>
+    `A write needs ${isMajority(tally) ? 'a majority' : 'half'} of the old voters and of the new ones.`,
+  unaware: (servers: string, count: number) =>
+    count === 1
+      ? `${servers} does not know that it was removed, and asks for votes.`
+      : `${opening(servers, count)} do not know that they were removed, and ask for votes.`,
+
+  copies: (tally: Tally) =>
+    tally.total === 1 && tally.of === 'servers'
       ? 'The only server has the only copy.'
-      : `${have} of ${total} servers ${have === 1 ? 'has' : 'have'} a copy.`,
+      : `${outOf(tally.have, tally)} ${tally.have === 1 ? 'has' : 'have'} a copy.`,
   hadNoLeader: 'There was no leader.',
   didNotLead: (server: string) => `${server} was not the leader.`,
   wasDown: (server: string) => `${server} was down.`,
-  declined: 'The leader could not serve it at that moment.',
+  isPaused: (server: string) => `${server} is paused.`,
+  wasReplaced: (server: string) => `It went to ${server}, which has been replaced.`,
+  declined: (server: string) => `The leader, ${server}, could not serve it at that moment.`,
+  noServerTookIt: 'No server accepted it.',
   mayTakeEffect: 'It may still take effect.',
+  willBeOverwritten: 'No future leader has it, so it will be overwritten.',
   tookEffect: (entries: string) => `${entries} got no answer, but took effect.`,
   overwritten: (entries: string, count: number) =>
     `${entries} ${count === 1 ? 'was never confirmed, and is' : 'were never confirmed, and are'} overwritten.`,
   lost: (entries: string, count: number) =>
     `${count === 1 ? 'A confirmed write is' : 'Confirmed writes are'} lost: ${entries}.`,
+  broken: {
+    diverged: 'A guarantee is broken: servers have confirmed different entries at the same place in the log.',
+    twoWinners: 'A guarantee is broken: two servers have won the same election.',
+    leaderLacks: 'A guarantee is broken: a leader lacks a confirmed entry.',
+    staleRead: 'A guarantee is broken: a read has returned an outdated value.',
+    noMajority: 'A guarantee is broken: an entry was confirmed without a majority.',
+    other: 'A guarantee is broken, because one of Raft’s rules is off.',
+  },
   answeredBy: (server: string) => `${server} answered from its copy.`,
+  answeredAfterCheck: (server: string) => `${server} first checked that it still leads, and then answered.`,
+  answeredAfterAsking: (server: string) => `${server} first checked with the leader, and then answered.`,
+  answeredInLease: (server: string) => `${server} answered, relying on its lease as leader.`,
   staleAnswer: (server: string) => `${server}’s answer is stale: a newer write was already confirmed.`,
   notAnsweredYet: (server: string) => `${server} has not answered yet.`,
   confirms: (server: string, entry: string) => `${server} confirmed ${entry}.`,
@@ -100,6 +192,21 @@ export const en = {
   theRead: 'its read',
 };
 
+/** A number of servers is capitalised at the start of a sentence. Names stay as they are. */
+function opening(servers: string, count: number): string {
+  return count > MAX_NAMES ? servers.charAt(0).toUpperCase() + servers.slice(1) : servers;
+}
+
+/** Fills a Chinese template. Its spaces are for Latin names and keys, so they go between two Chinese characters. */
+function z(parts: TemplateStringsArray, ...values: (string | number)[]): string {
+  const SPACE = '\uFDD1';
+  return String.raw({ raw: parts.map((part) => part.replaceAll(' ', SPACE)) }, ...values)
+    .replace(/(?<=[\p{Script=Han}）])\uFDD1(?=\p{Script=Han})/gu, '')
+    .replaceAll(SPACE, ' ');
+}
+
+const NOUNS_ZH = { servers: '节点', voters: '投票成员', old: '旧投票成员', new: '新投票成员' };
+const totalZh = ({ total, of }: Tally): string => `${total} 个${NOUNS_ZH[of]}`;
 const neededZh = (tally: Tally): string => `${isMajority(tally) ? '多数派' : '至少'}需要 ${tally.need} 个`;
 const ANSWERS_ZH: Record<Answer, string> = {
   waiting: '已发出',
@@ -108,74 +215,131 @@ const ANSWERS_ZH: Record<Answer, string> = {
   overwritten: '失败',
   unanswered: '没有响应',
 };
+const REFUSALS_ZH: typeof REFUSALS = {
+  noLeader: '当时没有 Leader 来处理。',
+  changePending: 'Leader 要先确认上一次变更。',
+  nothingCommitted: '新 Leader 要先确认一条自己的日志。',
+  notCaughtUp: '新节点追上日志后才能获得投票权。',
+  noVoters: '至少要保留一个投票成员。',
+  targetNotAVoter: '只有投票成员才能成为 Leader。',
+  transferInProgress: 'Leader 正在交接。',
+  other: '节点此刻无法执行这个操作。',
+};
 
 export const zh: typeof en = {
   space: '',
-  list: (items) => (items.length > 3 ? `${items[0]}、…、${items.at(-1)}（共 ${items.length} 个）` : items.join('、')),
+  servers: (names, areAll) =>
+    names.length > MAX_NAMES ? `${areAll ? '全部 ' : ''}${names.length} 个节点` : names.join('、'),
+  writes: (entries) =>
+    entries.length > MAX_WRITES ? z`${entries[0] ?? ''} 等 ${entries.length} 次写入` : entries.join('、'),
 
-  crash: (server) => `你让 ${server} 宕机了。`,
-  restart: (server) => `你重启了 ${server}。`,
-  resume: (server) => `你让 ${server} 恢复了运行。`,
-  partition: (servers) => `你隔离了 ${servers}。`,
+  pressed: (label) => `你按了“${label}”。`,
+  crash: (server) => z`你让 ${server} 宕机了。`,
+  restart: (server) => z`你重启了 ${server}。`,
+  pause: (server) => z`你暂停了 ${server}。`,
+  resume: (server) => z`你让 ${server} 恢复了运行。`,
+  timeout: (server) => z`你让 ${server} 的选举计时器超时了。`,
+  transfer: (server) => z`你请求把 Leader 交给 ${server}。`,
+  partition: (servers) => z`你隔离了 ${servers}。`,
   split: '你制造了网络分区。',
   heal: '你恢复了网络。',
   snapshot: '你请求生成快照。',
-  add: (server) => `你请求添加 ${server}。`,
-  write: (entry, answer) => `写入 ${entry}：${ANSWERS_ZH[answer]}。`,
-  read: (key, answer) => `读取 ${key}：${ANSWERS_ZH[answer]}。`,
-  readValue: (key, value) => `读取 ${key}：${value}。`,
+  add: (server) => z`你请求添加 ${server}。`,
+  remove: (server) => z`你请求移除 ${server}。`,
+  demote: (server) => z`你请求把 ${server} 降级为 Learner。`,
+  change: (servers) => z`你请求把投票成员改为 ${servers}。`,
+  write: (entry, answer) => z`写入 ${entry}：${ANSWERS_ZH[answer]}。`,
+  read: (key, answer) => z`读取 ${key}：${ANSWERS_ZH[answer]}。`,
+  readValue: (key, value) => z`读取 ${key}：${value}。`,
   writeToBoth: '向两个 Leader 写入。',
-  readFromBoth: (key) => `从两个 Leader 读取 ${key}。`,
+  readFromBoth: (key) => z`从两个 Leader 读取 ${key}。`,
   unset: '空值',
+  nothingChanged: '没有任何变化。',
+  refusal: (reason) => REFUSALS_ZH[kindOf(reason)],
 
-  allDown: (total) => (total === 1 ? '唯一的节点已停止运行。' : '所有节点都已停止运行。'),
-  tooFewUp: (tally) => `${tally.total} 个节点中只有 ${tally.have} 个在运行，${neededZh(tally)}。`,
-  tooFewConnected: (tally) => `每个分区最多只有 ${tally.have} 个节点在运行，${neededZh(tally)}。`,
-  reachesTooFew: (server, tally) => `${server} 这一侧只有 ${tally.have} 个节点在运行，${neededZh(tally)}。`,
-  restartSome: ({ have, need, total }) => (total === 1 ? '请重启它。' : `请重启 ${need - have} 个。`),
+  tooFewUp: (tally) =>
+    tally.have > 0
+      ? `${totalZh(tally)}中只有 ${tally.have} 个在运行，${neededZh(tally)}。`
+      : `${tally.total === 1 ? `唯一的${NOUNS_ZH[tally.of]}` : `所有${NOUNS_ZH[tally.of]}都`}已停止运行。`,
+  tooFewConnected: (tally) => `${totalZh(tally)}中最多只有 ${tally.have} 个能互相通信，${neededZh(tally)}。`,
+  nobodyElectable: '运行中的节点都拿不到足够的选票。',
+  reachesTooFew: (server, tally) => z`${server} 这一侧只有 ${tally.have} 个${NOUNS_ZH[tally.of]}，${neededZh(tally)}。`,
+  restartSome: ({ have, need, total }) =>
+    total === 1 ? '请重启它。' : `请${have > 0 ? '再' : ''}重启 ${need - have} 个。`,
+  pressHeal: '请按“恢复网络”。',
 
   othersWait: '其他节点还在等心跳。',
   noLeader: '目前还没有 Leader。',
-  askForVotes: (servers) => `${servers} 正在请求投票。`,
+  askForVotes: (servers) => z`${servers} 正在请求投票。`,
   noWinner: '没有节点拿到足够的选票，仍未选出 Leader。',
-  newLeader: (server) => `${server} 成为新的 Leader。`,
-  leads: (server) => `Leader 是 ${server}。`,
-  leadsWithout: (server) => `现任 Leader ${server} 没有它的副本。`,
-  stillLeads: (server, { have, total }) => `${server} 仍是 Leader，${total} 个节点中有 ${have} 个可用。`,
-  deposed: (server) => `${server} 仍以为自己是 Leader。`,
-  withoutMajority: (server) => `${server} 仍以为自己是 Leader，但凑不齐多数派。`,
-  twoLeaders: (servers) => `${servers} 都是 Leader，各自都能确认写入。`,
-  stepsDown: (server) => `${server} 退位。`,
-  cutOff: (server, leader) => `${server} 连不上 Leader ${leader}。`,
-  waitsForLeader: (server, leader) => `${server} 还没收到 Leader ${leader} 的消息。`,
-  behind: (server, leader) => `${server} 的日志还没追上 ${leader}。`,
-  caughtUp: (server, leader) => `${server} 跟随 ${leader}，已有完整的日志副本。`,
-  caughtUpBySnapshot: (server, leader) => `${server} 靠 ${leader} 发来的快照追上了进度。`,
-  unconfirmedEntries: (leader) => `${leader} 还无法确认日志末尾的条目。`,
-  notMember: (server) => `${server} 不在集群中。`,
-  learning: (server) => `${server} 先接收日志副本，暂时没有投票权。`,
-  votes: (server, { need, total }) => `${server} 已有投票权，现在写入需要 ${total} 个节点中的 ${need} 个。`,
+  newLeader: (server) => z`${server} 成为新的 Leader。`,
+  newLeaderWith: (server, entry) => z`${server} 成为新的 Leader，${entry} 还在。`,
+  newLeaderWithout: (server, entries) => z`${server} 成为新的 Leader，却缺少已确认的写入：${entries}。`,
+  leads: (server) => z`Leader 是 ${server}。`,
+  leadsWithout: (server) => z`现任 Leader ${server} 没有它的副本。`,
+  stillLeads: (server, tally) => z`${server} 仍是 Leader，${totalZh(tally)}中有 ${tally.have} 个可用。`,
+  leadsAndReaches: (server, tally) => z`Leader 是 ${server}，${totalZh(tally)}中有 ${tally.have} 个可用。`,
+  notHandedOver: (server) => z`交接尚未完成，${server} 仍是 Leader。`,
+  deposed: (server) => z`${server} 仍以为自己是 Leader。`,
+  withoutMajority: (server) => z`${server} 仍以为自己是 Leader，但凑不齐多数派。`,
+  twoLeaders: (servers) => z`${servers} 都是 Leader，各自都能确认写入。`,
+  stepsDown: (server) => z`${server} 退位。`,
+  cutOff: (server, leader) => z`${server} 连不上 Leader ${leader}。`,
+  waitsForLeader: (server, leader) => z`${server} 还没收到 Leader ${leader} 的消息。`,
+  behind: (server, leader) => z`${server} 的日志还没追上 ${leader}。`,
+  caughtUp: (server, leader) => z`${server} 跟随 ${leader}，已有完整的日志副本。`,
+  sendsSnapshot: (server, leader) => z`${server} 缺少的日志已被 ${leader} 压缩，所以 ${leader} 改发快照。`,
+  sentSnapshot: (server, leader) => z`${server} 缺少的日志已被 ${leader} 压缩，所以它收到的是快照。`,
+  unconfirmedEntries: (leader) => z`${leader} 还没有确认最后几条日志。`,
+  needsWrite: (leader) => z`要再写入一次，${leader} 才能连同之前的日志一起确认。`,
   compacting: '正在写入快照。',
-  compacted: (servers) => `${servers} 用快照替换了已确认的那段日志。`,
+  compacted: (servers) => z`${servers} 用快照替换了已确认的那段日志。`,
   notCompacted: '没有日志被压缩。',
 
-  copies: (have, total) =>
-    total === 1 ? '只有一个节点，也就只有一份副本。' : `${total} 个节点中有 ${have} 个保存了副本。`,
+  notMember: (server) => z`${server} 不在集群中。`,
+  learning: (servers) => z`${servers} 先接收日志副本，暂时没有投票权。`,
+  votes: (servers) => z`${servers} 已有投票权。`,
+  demoted: (servers) => z`${servers} 继续接收日志，但不再投票。`,
+  removed: (servers) => z`${servers} 已被移除。`,
+  needs: (tally) => `现在写入需要 ${totalZh(tally)}中的 ${tally.need} 个。`,
+  changeOpen: '这次变更还没有得到确认。',
+  bothMajorities: (tally) => `写入需要新旧两组投票成员各自的${isMajority(tally) ? '多数派' : '半数'}。`,
+  unaware: (servers) => z`${servers} 不知道自己已被移除，还在请求投票。`,
+
+  copies: (tally) =>
+    tally.total === 1 && tally.of === 'servers'
+      ? '只有一个节点，也就只有一份副本。'
+      : `${totalZh(tally)}中有 ${tally.have} 个保存了副本。`,
   hadNoLeader: '当时没有 Leader。',
-  didNotLead: (server) => `${server} 当时不是 Leader。`,
-  wasDown: (server) => `${server} 当时没有运行。`,
-  declined: 'Leader 当时无法处理这个请求。',
-  mayTakeEffect: '这次写入以后仍可能生效。',
-  tookEffect: (entries) => `${entries} 没有得到响应，但已经生效。`,
-  overwritten: (entries) => `${entries} 从未得到确认，已被覆盖。`,
+  didNotLead: (server) => z`${server} 当时不是 Leader。`,
+  wasDown: (server) => z`${server} 当时没有运行。`,
+  isPaused: (server) => z`${server} 处于暂停状态。`,
+  wasReplaced: (server) => z`请求发给了 ${server}，但它已被取代。`,
+  declined: (server) => z`Leader ${server} 当时无法处理这个请求。`,
+  noServerTookIt: '没有节点接受这个请求。',
+  mayTakeEffect: '它之后仍有可能生效。',
+  willBeOverwritten: '今后的 Leader 都不会有这条日志，它终将被覆盖。',
+  tookEffect: (entries) => z`${entries} 没有得到响应，但已经生效。`,
+  overwritten: (entries) => z`${entries} 从未得到确认，已被覆盖。`,
   lost: (entries) => `已确认的写入丢失了：${entries}。`,
-  answeredBy: (server) => `结果来自 ${server} 的副本。`,
-  staleAnswer: (server) => `这是过期读：更新的写入早已确认，${server} 却返回了旧值。`,
-  notAnsweredYet: (server) => `${server} 尚未响应。`,
-  confirms: (server, entry) => `${server} 确认了 ${entry}。`,
-  answers: (server, value, isStale) => `${server} 返回 ${value}${isStale ? '，这是过期读' : ''}。`,
-  refuses: (server, request) => `${server} 拒绝了请求（${request}）。`,
+  broken: {
+    diverged: '安全性被破坏了：不同节点在日志的同一位置确认了不同的条目。',
+    twoWinners: '安全性被破坏了：同一次选举产生了两个 Leader。',
+    leaderLacks: '安全性被破坏了：Leader 缺少已确认的条目。',
+    staleRead: '安全性被破坏了：一次读取返回了旧值。',
+    noMajority: '安全性被破坏了：有条目没达到多数派就被确认。',
+    other: '由于关闭了 Raft 的规则，安全性被破坏了。',
+  },
+  answeredBy: (server) => z`结果来自 ${server} 的副本。`,
+  answeredAfterCheck: (server) => z`${server} 先确认了自己仍是 Leader，然后才响应。`,
+  answeredAfterAsking: (server) => z`${server} 先向 Leader 核实，然后才响应。`,
+  answeredInLease: (server) => z`${server} 凭 Leader 租约作出了响应。`,
+  staleAnswer: (server) => z`这是过期读：更新的写入早已确认，${server} 却返回了旧值。`,
+  notAnsweredYet: (server) => z`${server} 尚未响应。`,
+  confirms: (server, entry) => z`${server} 确认了 ${entry}。`,
+  answers: (server, value, isStale) => z`${server} 返回 ${value}${isStale ? '，这是过期读' : ''}。`,
+  refuses: (server, request) => z`${server} 拒绝了请求（${request}）。`,
   givesNoAnswer: (server, request, lacksMajority) =>
-    `${server} ${lacksMajority ? '凑不齐多数派，' : ''}没有响应（${request}）。`,
+    z`${server} ${lacksMajority ? '凑不齐多数派，' : ''}没有响应（${request}）。`,
   theRead: '读取',
 };

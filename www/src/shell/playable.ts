@@ -1,6 +1,7 @@
 // What an element with `allow` downloads besides its shell. The engine comes later.
 
 import { type AllowWord, checkAllow, parseAllow } from '../model/allow.js';
+import { scriptIn } from '../model/script-in-place.js';
 import { mountMoveCaption } from '../panels/figure/move-caption.js';
 import { mountMoves } from '../panels/figure/moves.js';
 import { mountPlayableRing } from '../panels/stage/playable-ring.js';
@@ -16,7 +17,7 @@ export const withMoves = (kit: Kit): Kit => ({
 
 function playableLook(look: Look, store: Store, element: Element): Look {
   const attribute = (name: string) => element.getAttribute(name);
-  store.moves ??= new ReaderMoves(store, attribute);
+  store.moves ??= new ReaderMoves(store, attribute, () => scriptIn(element) ?? '');
   const { moves, t } = store;
   const allowed = allowedBy(attribute);
   if (allowed.length === 0) return look;

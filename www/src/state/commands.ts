@@ -31,7 +31,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
   addServer: onCluster(addServer),
   membership: onCluster((context, goal) => {
     context.store.set({ sheet: null });
-    setGoal(context, goal);
+    setGoal(context, goal, goal ? [{ type: 'changeMembership', voters: [...goal.voters] }] : []);
   }),
   preset: onCluster((context, preset) => {
     const rules = differences(preset, context.store.summary.rules);
@@ -113,7 +113,8 @@ function act(context: Context<RunWith<'act'>>, actions: Action[]): void {
     selection?.kind === 'message' && !run.messages({ payloads: false }).some(({ id }) => id === selection.id);
   const { step } = run.frame().header;
   const results = undo.act(run, () => actions.map((action) => ({ action, outcome: run.act(action) })), { goal });
-  noteMove(run, { step, actions });
+  const refused = results.every(({ action }) => !('client' in action)) && results[0]?.outcome.refused?.reason.type;
+  noteMove(run, { step, actions, ...(refused && { refused }) });
   store.say('');
   if (results.some(({ outcome }) => outcome.forked)) {
     sayForked(context);

@@ -3,12 +3,13 @@
 import { signal } from '@preact/signals-core';
 import { completeEngine } from '../engine/module.js';
 import type { Run } from '../engine/run.js';
-import { checkAllow } from '../model/allow.js';
+import { checkAllow, parseAllow } from '../model/allow.js';
 import type { FrameServer } from '../model/index.js';
 import { type Position, startOf } from '../model/story.js';
 import { checkPlayable } from '../moves/check.js';
 import type { Narration } from '../moves/narrate.js';
 import { type MoveRequest, moveOn, whyUnavailable } from '../moves/offer.js';
+import { type ButtonLine, buttonsIn, changeMembership } from '../text-form/button-line.js';
 import { failureOf, isMissing, part } from './failure.js';
 import type { MovePlayback, Original } from './playback/moves.js';
 import type { Playback } from './playback/playback.js';
@@ -20,10 +21,11 @@ import { pacedRun } from './story/story.js';
 const MAX_BRANCHES = 50;
 
 /** Downloads everything that a move needs. */
-export async function loadEngine() {
-  const code = part(Promise.all([import('./playback/moves.js'), import('./workbench.js')]));
-  const [[moves, { Workbench }]] = await Promise.all([code, completeEngine()]);
-  return { ...moves, Workbench };
+export async function loadEngine(hasButtons: boolean) {
+  const buttons = hasButtons ? import('../moves/press.js') : undefined;
+  const code = part(Promise.all([import('./playback/moves.js'), import('./workbench.js'), buttons]));
+  const [[moves, { Workbench }, press]] = await Promise.all([code, completeEngine()]);
+  return { ...moves, Workbench, pressesOf: press?.pressesOf };
 }
 
 export class ReaderMoves {
@@ -35,15 +37,31 @@ export class ReaderMoves {
   count = 0;
   readonly #store: Store;
   readonly #attribute: (name: string) => string | null;
+  readonly #script: () => string;
+  #buttons = { script: '', list: buttonsIn('') };
   #playback: MovePlayback | undefined;
   /** Where the figure opened. */
   #opening: Position | undefined;
   /** It changes when the queue is discarded, so that a download in progress has no effect. */
   #generation = 0;
 
-  constructor(store: Store, attribute: (name: string) => string | null) {
+  /** `script` returns the element's text in place. */
+  constructor(store: Store, attribute: (name: string) => string | null, script: () => string) {
+    this.#script = script;
     this.#store = store;
     this.#attribute = attribute;
+  }
+
+  /** The author's buttons. A run from `load()` has none. */
+  get buttons(): readonly ButtonLine[] {
+    const script = this.#store.loader.source.text === undefined ? this.#script() : '';
+    if (script !== this.#buttons.script) this.#buttons = { script, list: buttonsIn(script) };
+    return this.#buttons.list;
+  }
+
+  /** Whether a button can change the membership, so that the ring keeps room for that. */
+  get changesMembership(): boolean {
+    return changeMembership(this.buttons);
   }
 
   /** `undefined` until the first move has been made. */
@@ -84,7 +102,8 @@ export class ReaderMoves {
       this.queue.value = [...this.queue.value, request];
       if (!isWaiting) void this.#takeOver();
     }
-    store.host.notify('move', { kind: request.kind, count });
+    const label = request.kind === 'button' ? this.buttons[request.index]?.label : undefined;
+    store.host.notify('move', { kind: request.kind, count, ...(label && { label }) });
   }
 
   /** Discards the moves, and shows the figure as it opened. */
@@ -139,14 +158,18 @@ export class ReaderMoves {
     store.player?.pause();
     this.hasFailed.value = false;
     try {
-      const { MovePlayback, takeOver, Workbench } = await loadEngine();
+      const { MovePlayback, takeOver, Workbench, pressesOf } = await loadEngine(this.buttons.length > 0);
       if (generation !== this.#generation || !store.run) return;
+      const presses = pressesOf?.(this.#script()) ?? [];
       const cluster = await takeOver(store.run);
       const { run, playback } = store;
       if (generation !== this.#generation || !run) return cluster.dispose();
       const original: Original = this.#current?.original ?? { run, playback: playback as Playback };
       store.loader.createWorkbench(Workbench);
-      this.#playback = new MovePlayback(store, cluster, original);
+      this.#playback = new MovePlayback(store, cluster, original, {
+        presses,
+        offersHeal: parseAllow(this.#attribute('allow') ?? '').includes('partition'),
+      });
       store.swap(cluster, this.#playback, run === original.run);
       const requests = this.queue.value;
       this.queue.value = [];

@@ -13,7 +13,7 @@ export interface PlaygroundEvents {
   violation: { invariant: string; name: string; step: number; text: string };
   breakpoint: Hit;
   momentchange: { number: number; inStory: boolean };
-  move: { kind: MoveRequest['kind'] | 'reset'; count: number };
+  move: { kind: MoveRequest['kind'] | 'reset'; count: number; label?: string };
   viewchange: { layout: Layout; tab: Tab };
   challengechange: { id: string; moves: string; solved: boolean; helped: boolean; replayed: boolean };
   error: { code: string; message: string };

@@ -134,7 +134,7 @@ async function openText(text: string, source: Source): Promise<Run> {
     const isComplete = Object.keys(SCENARIO_DEFAULTS).every((key) => key in parsed);
     return openScenario(isComplete ? text : JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
   }
-  const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
+  const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant }, false);
   fromTextForm.add(cluster);
   return cluster;
 }
@@ -163,18 +163,22 @@ async function openInPlace(script: string, source: Source): Promise<Run> {
   return openScenario(JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
 }
 
-/** What the page or the user asks for wins over the lines of the text. */
-async function openTextForm(text: string, source: Source): Promise<Run> {
-  const { parse: parseText, compileText } = await part(import('../text-form/index.js'));
-  const parsed = parseText(text);
-  const { settings, statements, warnings = [] } = parsed;
+/** What the page or the user asks for wins over the lines of the text. Only a text in place can have buttons. */
+async function openTextForm(text: string, source: Source, isInPlace = true): Promise<Run> {
+  const { parse: parseText, compileText, withoutButtons, refuseButtons } = await part(import('../text-form/index.js'));
+  const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
+  const parsed = parseText(read.text);
+  const { settings, statements } = parsed;
+  const warnings = [...(parsed.warnings ?? []), ...read.warnings];
   // The commands and the Markdown plugins print them with the name of the file.
   if (globalThis.document) for (const warning of warnings) console.warn(`<raft-playground>: ${warning}`);
   const { scenario = source.scenario, servers = source.servers } = settings;
   const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
   const isNamed = scenario !== undefined || source.src !== undefined;
-  if (isNamed && statements.length === 0)
+  if (isNamed && statements.length === 0) {
+    refuseButtons(parsed);
     return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
+  }
   const isOn = switched(rule);
   const asked = { servers, seed, rule: isOn === undefined ? undefined : isOn ? 'on' : 'off' };
   // Cast, not checked: the engine refuses what is no number.

@@ -1,6 +1,7 @@
 // The commands of the text form, and how the words of each are read.
 
 import { failureOf } from '../engine/error.js';
+import { BUTTON_EXAMPLE } from './buttons.js';
 import { type Line, nearest } from './line.js';
 import { readServers } from './names.js';
 import { readAdd, readChange, readOneMember } from './read-membership.js';
@@ -114,7 +115,7 @@ const READERS: Record<string, Reader> = {
 };
 
 /** An example of each command, for completion in the Embed page. */
-export const commandExamples = (): string[] => Object.values(READERS).map(([example]) => example);
+export const commandExamples = (): string[] => [...Object.values(READERS).map(([example]) => example), BUTTON_EXAMPLE];
 
 /** Words that people try, and that no spelling check would connect with the command. */
 const SYNONYMS = new Map(
@@ -146,7 +147,7 @@ export function readCommand(line: Line): Command | Settings {
   const name = isSplitVote ? 'split-vote' : line.next;
   const reader = Object.hasOwn(READERS, name) ? READERS[name] : undefined;
   if (!reader) {
-    const suggestion = SYNONYMS.get(name) ?? nearest(name, Object.keys(READERS));
+    const suggestion = SYNONYMS.get(name) ?? nearest(name, Object.keys(READERS)) ?? nearest(name, ['button']);
     throw line.error(suggestion ? 'noSuchCommand' : 'notCommandOrCaption', { word: line.written ?? '', suggestion });
   }
   line.word();

@@ -2,6 +2,7 @@
 
 import type { Action, Scenario, ScriptStep } from '../engine.js';
 import type { Display } from '../model/display.js';
+import { checkButtons } from './buttons.js';
 import { Draft } from './draft.js';
 import { elect, splitVote, transfer, waitForLeader } from './elections.js';
 import { giveLogs } from './given-logs.js';
@@ -40,6 +41,7 @@ export class Compiler {
     this.#names = script.settings.names ?? [];
     this.#draft = new Draft(outline(script));
     this.#membership = new Membership(this.#draft);
+    checkButtons(script.buttons ?? [], this.#draft.all.length);
   }
 
   async run(): Promise<Compiled> {

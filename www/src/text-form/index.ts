@@ -10,6 +10,7 @@ import type { IgnoredGroups, Script } from './script.js';
 import { FIRST_VERSION, mayHaveFirstVersion } from './versions.js';
 import { joinedTerms } from './warnings.js';
 
+export { refuseButtons, withoutButtons } from './buttons.js';
 export { parse } from './parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */

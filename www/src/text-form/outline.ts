@@ -1,7 +1,8 @@
 // The cluster that a text describes.
 
 import { type ClusterConfig, MAX_SERVERS, type RuleName, type Scenario } from '../engine.js';
-import type { Script, Statement } from './script.js';
+import type { Server } from './line.js';
+import type { Command, Script, Statement } from './script.js';
 import { CLIENT_TIMEOUT_MS, HEARTBEAT_MS, LATENCY_MS, LONG_TIMEOUTS_MS, TIMEOUTS_MS } from './timing.js';
 import { DEFAULT_VERSION } from './versions.js';
 
@@ -19,6 +20,9 @@ export function initialRules({ statements }: Script): Extract<Statement, { type:
   return statements.slice(0, firstAction < 0 ? undefined : firstAction).filter((one) => one.type === 'rule');
 }
 
+const addedBy = (one: Command): Server[] =>
+  one.type === 'change' ? one.servers : one.type === 'add' || one.type === 'addLearner' ? [one.server] : [];
+
 /** The scenario without its script. */
 export function outline(script: Script): Scenario {
   const { settings, statements } = script;
@@ -30,11 +34,10 @@ export function outline(script: Script): Scenario {
   const timeouts = settings.timeouts ?? (choosesLeaders ? LONG_TIMEOUTS_MS : TIMEOUTS_MS);
 
   let total = servers;
-  for (const one of statements) {
-    const added =
-      one.type === 'change' ? one.servers : one.type === 'add' || one.type === 'addLearner' ? [one.server] : [];
+  // Buttons can be pressed in any order.
+  const ofButtons = script.buttons?.flatMap(({ commands }) => commands).flatMap(addedBy) ?? [];
+  for (const added of [...statements.map(addedBy), ofButtons])
     while (added.includes(total + 1) && total < MAX_SERVERS) total++;
-  }
 
   const initial = initialRules(script);
   const rule = typeof compare === 'string' ? compare : initial[0]?.rule;

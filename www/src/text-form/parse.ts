@@ -2,6 +2,8 @@
 
 import { failureOf, RaftError } from '../engine/error.js';
 import { checkAllow } from '../model/allow.js';
+import { isButtonLine } from './button-line.js';
+import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
 import { ignoredGroups } from './grouping.js';
 import { inLine, Line, reworded } from './line.js';
@@ -23,7 +25,9 @@ type Doubts = Required<Pick<Script, 'warnings' | 'ignoredGroups'>>;
 
 export function parse(text: string): Script {
   if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
-  const lines = linesOf(text);
+  const all = linesOf(text);
+  const lines = all.filter(([, written]) => !isButtonLine(written));
+  const buttons = all.filter(([, written]) => isButtonLine(written));
   // Like any setting, the names may stand below their first use.
   const declaration = lines.find(([, written]) => /^servers\b/i.test(written.normalize('NFKC')));
   const { names = [] } = declaration ? (readLine(...declaration, []) as Settings) : {};
@@ -38,7 +42,14 @@ export function parse(text: string): Script {
       Object.assign(script.settings, read);
     }
   }
-  checkAllowLines(lines, optionsIn(text));
+  // They are read last, so that the servers that the script adds keep their ids.
+  if (buttons.length > 0)
+    script.buttons = readButtons(
+      buttons,
+      (line, written) => readLine(line, written, names, doubts),
+      (line, written) => readLine(line, written, names),
+    );
+  checkAllowLines(lines, optionsIn(text), script.buttons?.[0]?.line);
   doubts.warnings.push(...optionWarnings(lines));
   const joined = joinedTerms(script.statements);
   if (joined)
@@ -46,18 +57,22 @@ export function parse(text: string): Script {
       `line ${joined.line}: "${joined.word}" is read as one term; terms need spaces between them, as in "${joined.meant}"`,
     );
   // A link also starts with `#`.
-  if (lines.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
+  if (all.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
     doubts.warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
   if (names.length > 0) script.settings.names = names;
   if (doubts.warnings.length > 0) script.warnings = doubts.warnings;
   if (doubts.ignoredGroups.length > 0) script.ignoredGroups = doubts.ignoredGroups;
   const [first] = script.statements;
   if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
+  if (script.settings.scenario !== undefined) refuseButtons(script);
   return script;
 }
 
-function checkAllowLines(lines: [number, string][], options: Record<string, string>): void {
-  const [line, repeated] = lines.filter(([, written]) => 'allow' in optionsIn(written)).map(([number]) => number);
+/** Without an `allow` line, a mistake is reported at the first button, which implies one. */
+function checkAllowLines(lines: [number, string][], options: Record<string, string>, button?: number): void {
+  const [line = button, repeated] = lines
+    .filter(([, written]) => 'allow' in optionsIn(written))
+    .map(([number]) => number);
   if (line === undefined) return;
   if (repeated) throw inLine(repeated, textError('setTwice', { word: 'allow' }), 'allow');
   try {

@@ -19,6 +19,13 @@ export const TEXT_FORM = {
   startOfServer: ['invalidScenario', '"start" takes a caption number or a time'],
   badTimeouts: ['invalidScenario', 'timeouts are at least {min}, the shorter one first'],
   builtInExtended: ['invalidScenario', 'a built-in scenario takes no more actions or captions'],
+  buttonWithoutLabel: ['invalidScenario', 'a button needs a label in quotes, and then a colon (example: {example})'],
+  notInButton: ['invalidScenario', '"{word}" cannot be in a button (a button takes {known})'],
+  tooManyButtons: ['invalidScenario', 'a figure has at most {max} buttons'],
+  buttonWithScenario: [
+    'invalidScenario',
+    'a button needs a run that this text describes, so it cannot be used with scenario or src',
+  ],
   notInCluster: ['invalidScenario', 'there is no server S{server}; they are S1 to S{count}'],
   namedTwice: ['invalidScenario', 'S{server} is named twice'],
   oneGroup: ['invalidScenario', 'a partition needs two groups, separated by |'],

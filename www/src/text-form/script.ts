@@ -89,9 +89,28 @@ export interface Settings {
   rule?: string;
 }
 
+export type ButtonCommand = { waits?: boolean } & (
+  | Request
+  | MembershipChange
+  | Exclude<
+      Extract<
+        Command,
+        { type: 'transfer' | 'partition' | 'healServer' | 'heal' } | { servers: Server[] } | { a: Server }
+      >,
+      Wait
+    >
+);
+
+export interface Button {
+  line: number;
+  label: string;
+  commands: ButtonCommand[];
+}
+
 export interface Script {
   settings: Settings;
   statements: Statement[];
+  buttons?: Button[];
   /** Each begins with its line, as an error does: `line 3: …`. */
   warnings?: string[];
   /** Each also has a warning. */

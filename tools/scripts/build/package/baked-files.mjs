@@ -28,6 +28,8 @@ export const ALL_PARTS = {
   'application:zh': ['shell/application', 'i18n/zh/index', 'i18n/zh/panels'],
   // A figure with `allow`, besides the wasm.
   play: ['shell/playable', 'state/playback/moves', 'state/workbench'],
+  // An author's buttons, with the parser of the text form.
+  buttons: ['moves/press'],
   // The first download of a figure that needs the engine, besides the wasm.
   live: ['shell/application', 'i18n/en/index', 'engine/module', 'text-form/index'],
 };

@@ -4,6 +4,7 @@ import { MESSAGE_KINDS, RULE_NAMES } from '../../../src/catalog/names.js';
 import { ALLOW_WORDS } from '../../../src/model/allow.js';
 import { VIEWS } from '../../../src/model/figure.js';
 import { DETAILS, DRAWING_NAMES } from '../../../src/model/highlight.js';
+import { BUTTON_COMMANDS } from '../../../src/text-form/buttons.js';
 import { commandExamples } from '../../../src/text-form/commands.js';
 import { quotedIfNeeded } from '../../../src/text-form/line.js';
 import { parse } from '../../../src/text-form/parse.js';
@@ -44,8 +45,11 @@ const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^(crash|restart|pause|resume|snapshot|remove|promote|demote|change) /, [SERVER, 'nowait']],
 ];
 
-/** `line` ends at the cursor. A complete word gets no suggestions, so that Enter starts a new line. */
-export function suggest(line: string, text: string): Suggestions {
+/** `whole` ends at the cursor. A complete word gets no suggestions, so that Enter starts a new line. */
+export function suggest(whole: string, text: string): Suggestions {
+  // In a button, each command is completed as a line of its own.
+  const [, command] = /^\s*button\s*(?:"[^"]*"|“[^”]*”)\s*[:：](?:.*[;；])?(.*)$/i.exec(whole) ?? [];
+  const line = command ?? whole;
   const typed = line.split(/\s/).at(-1) ?? '';
   const before = line
     .slice(0, line.length - typed.length)
@@ -55,7 +59,9 @@ export function suggest(line: string, text: string): Suggestions {
   const words = / (#\D|\/\/)/.test(before) ? [] : (WORDS.find(([pattern]) => pattern.test(before))?.[1] ?? []);
   const all =
     before === ''
-      ? commandExamples().map((one) => ({ label: one.replace(/ .*/, ''), detail: one.replace(/^\S+ ?/, '') }))
+      ? commandExamples()
+          .filter((one) => command === undefined || BUTTON_COMMANDS.includes(one.replace(/ .*/, '')))
+          .map((one) => ({ label: one.replace(/ .*/, ''), detail: one.replace(/^\S+ ?/, '') }))
       : words.flatMap((word) => (word === SERVER ? [...serversIn(text), 'leader'] : word)).map((label) => ({ label }));
   const options = all.filter(({ label }) => label.toLowerCase().startsWith(typed.toLowerCase()));
   return { typed, options: options.some(({ label }) => label.length === typed.length) ? [] : options };

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { compile } from '../../../src/markdown/recorder.js';
+import { compile, record } from '../../../src/markdown/recorder.js';
 import { suggest } from './completion.js';
 import { examplesIn } from './examples.js';
 import { problemsOf } from './problems.js';
 
 test.each([...examplesIn('en'), ...examplesIn('zh')])('the example $name has no error or warning', async ({ text }) => {
-  await expect(compile(text)).resolves.toHaveProperty('script');
+  await expect(record(text)).resolves.toHaveProperty('recording');
   await expect(problemsOf(text, null, 'en')).resolves.toEqual([]);
 });
 
@@ -22,6 +22,10 @@ test.each([
   ['> crash a', []],
   ['crash Ann # a', []],
   ['rest', []],
+  ['but', ['button']],
+  ['button "Go on": re', ['read', 'restart', 'resume', 'remove']],
+  ['button "a; b": heal; crash a', ['Ann']],
+  ['button "Go": el', []],
 ])('"%s" is completed with %j', (line, labels) => {
   expect(suggest(line, 'servers Ann "Node 2"').options.map(({ label }) => label)).toEqual(labels);
 });

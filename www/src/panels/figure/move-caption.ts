@@ -1,15 +1,16 @@
 import { html, nothing, render } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { Connectivity, isUp } from '../../moves/connectivity.js';
+import { isSpare } from '../../model/index.js';
+import { isUp } from '../../moves/connectivity.js';
 import { moveLabels } from '../../moves/labels.js';
 import type { ReaderMoves } from '../../state/reader-moves.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { mount as mountCaption } from './caption.js';
 
-/** Keeps a line from breaking inside `x = 1`. */
+/** Keeps a line from breaking inside `x = 1`, or between a number and its Chinese measure word. */
 const withWholeEntries = (text: string) =>
-  text.split(/(\S = \S)/u).map((part, i) => (i % 2 === 0 ? part : html`<span class="unbroken">${part}</span>`));
+  text.split(/(\S = \S|\d 个)/u).map((part, i) => (i % 2 === 0 ? part : html`<span class="unbroken">${part}</span>`));
 
 /** The caption of a playable figure: the author's with a hint, and after a move what that has led to. */
 export function mountMoveCaption(context: PanelContext<CoreStrings>, moves: ReaderMoves, takesTaps: boolean): RunPanel {
@@ -20,7 +21,9 @@ export function mountMoveCaption(context: PanelContext<CoreStrings>, moves: Read
 
   function invitation(run: Run): string {
     if (!takesTaps) return labels.pressButton;
-    return new Connectivity(run.frame()).members.some(isUp) ? labels.tapServer : labels.tapToRestart;
+    return run.frame().servers.some((server) => isUp(server) && !isSpare(server))
+      ? labels.tapServer
+      : labels.tapToRestart;
   }
 
   return {

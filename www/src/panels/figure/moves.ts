@@ -8,6 +8,8 @@ import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import css from './moves.css?inline';
 
+type BuiltIn = Exclude<AllowWord, 'crash' | 'buttons'>;
+
 /** The buttons of a playable figure. It also prefetches the engine once the figure is in view. */
 export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMoves, allowed: AllowWord[]): RunPanel {
   const { store, t, root } = context;
@@ -17,13 +19,13 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     inView.disconnect();
     // The first move tries again, and reports a failure.
-    loadEngine().catch(() => {});
+    loadEngine(moves.buttons.length > 0).catch(() => {});
   });
   const { connection } = navigator as { connection?: { saveData?: boolean } };
   if (!connection?.saveData) inView.observe(root.parentElement ?? root);
 
   /** The move of a button now, and why it cannot be made. A click may come before the button has been redrawn. */
-  function offer(word: Exclude<AllowWord, 'crash'>): { kind: ButtonMove; reason: string | undefined } {
+  function offer(word: BuiltIn): { kind: ButtonMove; reason: string | undefined } {
     const frame = store.run?.frame();
     const queued = moves.queue.value.findLast(({ kind }) => kind === 'partition' || kind === 'heal');
     const isCut = queued ? queued.kind === 'partition' : frame?.hasBadLink;
@@ -33,7 +35,7 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
   }
 
   // A button that is only `aria-disabled` keeps the focus, and can say why on a touch screen.
-  function button(word: Exclude<AllowWord, 'crash'>) {
+  function button(word: BuiltIn) {
     const { kind, reason } = offer(word);
     const press = () => {
       const now = offer(word);
@@ -43,15 +45,23 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
     return html`<button type="button" part="move" data-move=${kind} aria-disabled=${reason ? 'true' : nothing} title=${reason ?? nothing} @click=${press}>${labels.names[kind]}</button>`;
   }
 
+  function authorsButton({ label }: { label: string }, index: number) {
+    const press = () => {
+      store.say('');
+      moves.request({ kind: 'button', index });
+    };
+    return html`<button type="button" part="move" data-move="button" dir="auto" @click=${press}>${label}</button>`;
+  }
+
   return {
     update() {
-      const buttons = allowed.filter((word) => word !== 'crash');
+      const buttons = allowed.filter((word) => word !== 'crash' && word !== 'buttons');
       const reasons = buttons.map((word) => offer(word).reason);
       const { text } = store.state.notice;
       if (Object.values(labels.unavailable).includes(text) && !reasons.includes(text)) store.say('');
       render(
         html`<div class="moves" part="moves" role="group" aria-label=${labels.moves}>
-          ${buttons.map(button)}
+          ${moves.buttons.map(authorsButton)} ${buttons.map(button)}
           <button type="button" part="move" data-move="reset" @click=${() => moves.reset()}>${labels.names.reset}</button>
         </div>`,
         root,

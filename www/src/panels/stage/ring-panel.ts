@@ -30,9 +30,10 @@ export function mountRing(
 
   let lastMembers = '';
 
-  /** The spares that have joined by the end of a figure's story. */
+  /** The spares that have joined by the end of a figure's story, or that its buttons can add. */
   function reservedIn(run: Run): number[] {
     if (!compact || !run.frame().servers.some(isSpare)) return [];
+    if (store.moves?.changesMembership) return run.frame().servers.map(({ id }) => id);
     return atHead(run)
       .frame()
       .servers.flatMap((server) => (isSpare(server) ? [] : [server.id]));

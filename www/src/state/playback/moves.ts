@@ -19,6 +19,8 @@ export { takeOver } from '../../moves/take-over.js';
 
 /** The speed for which `planPace` plans. */
 const PLANNED_SPEED = 0.04;
+/** A move in which a follower gets a snapshot takes at least this much of the axis: two seconds. */
+const SNAPSHOT_SPAN = 2_000 * PLANNED_SPEED;
 
 /** The author's run, which waits while the reader plays. */
 export interface Original {
@@ -26,15 +28,24 @@ export interface Original {
   playback: Playback;
 }
 
+/** What the figure offers besides the moves that every one has. */
+export interface Offer {
+  /** What each of the author's buttons does. */
+  presses: readonly ((cluster: Cluster) => Move[])[];
+  offersHeal: boolean;
+}
+
 /** Each move is a short story, from its action until the cluster has settled. `known` stays the author's story. */
 export class MovePlayback extends Playback {
   readonly original: Original;
   readonly #cluster: Cluster;
+  readonly #offer: Offer;
   readonly #latest = signal<Story | null>(null);
   #moves: Move[] = [];
 
-  constructor(store: Store, cluster: Cluster, original: Original) {
+  constructor(store: Store, cluster: Cluster, original: Original, offer: Offer) {
     super(store, cluster, original.playback.known);
+    this.#offer = offer;
     this.original = original;
     this.#cluster = cluster;
   }
@@ -59,7 +70,8 @@ export class MovePlayback extends Playback {
     const { run, store } = this;
     const { step } = run.frame().header;
     const move = this.story && this.#moves.findLast((one) => one.step < step);
-    return (move && narrate(run, move, store.t)) ?? describeCluster(run, store.t);
+    const { offersHeal } = this.#offer;
+    return (move && narrate(run, move, store.t, offersHeal)) ?? describeCluster(run, store.t, offersHeal);
   }
 
   override get caption(): Words {
@@ -78,21 +90,27 @@ export class MovePlayback extends Playback {
     });
     const first = positionOf(paced);
     const earlier = this.story ? this.#moves.filter(({ step }) => step < first.step) : [];
-    const move = makeMove(cluster, request, keyOf(this.original.run.experiment));
+    const { events } = cluster.frame().header;
+    const moves =
+      request.kind === 'button'
+        ? (this.#offer.presses[request.index]?.(cluster) ?? [])
+        : [makeMove(cluster, request, keyOf(this.original.run.experiment))];
+    const [move, lastMove] = [moves[0], moves.at(-1)];
+    if (!move || !lastMove) return;
+    const hasSnapshot = cluster.lastEvents({ since: events, kinds: ['snapshotInstalled'] }).length > 0;
     const last = positionOf(paced);
     const { branch, headStep } = cluster.frame().header;
     // The author's `speed` is for the script. A move takes the same time in every figure.
     const scale = Math.min(store.state.speed, MAX_SPEED) / PLANNED_SPEED;
-    const knots = planPace(paced, [first, last], last.step - first.step).map((knot) => ({
-      ...knot,
-      at: knot.at * scale,
-    }));
+    const planned = planPace(paced, [first, last], last.step - first.step);
+    const stretch = hasSnapshot ? Math.max(1, SNAPSHOT_SPAN / (planned.at(-1)?.at || 1)) : 1;
+    const knots = planned.map((knot) => ({ ...knot, at: knot.at * scale * stretch }));
     const given = this.known?.given;
-    this.#moves = [...earlier, move];
+    this.#moves = [...earlier, ...moves];
     moveTo(paced, last);
-    const { move: said = '', result = '' } = narrate(cluster, move, store.t) ?? {};
+    const { move: said = '', result = '' } = narrate(cluster, lastMove, store.t, this.#offer.offersHeal) ?? {};
     store.host.announce('move', `${said} ${result}`);
-    if (!showsResult) cluster.seek(move.step + move.actions.length);
+    if (!showsResult) cluster.seek(move.step + Math.max(1, move.actions.length));
     this.#latest.value = { branch, headStep, moments: [], stops: [], knots, rest: last, ...(given && { given }) };
     if (store.storyPlayer) store.storyPlayer.hasBegun = true;
     if (showsResult) store.player?.pause();

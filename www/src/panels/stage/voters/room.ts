@@ -11,6 +11,8 @@ import { endOf, type Story, startOf } from '../../../model/story.js';
 
 /** Further rows are only counted in the heading, and are in the text alternative. */
 export const MAX_ROWS = 4;
+/** Those of a joint configuration, or of two leaders. */
+export const USUAL_ROWS = 2;
 export const HEADING = 22;
 export const ROW = 20;
 /** Below the last row, and between the table and the ring. */

@@ -5,7 +5,7 @@ import type { ClusterMembership } from '../../../model/membership.js';
 import { errorText, part } from '../../../state/failure.js';
 import type { PanelContext } from '../../../ui/panel.js';
 import type { Measure } from '../spots.js';
-import { asksForVoters, mostRows, rowsIn, tableHeight, voterGroups } from './room.js';
+import { asksForVoters, mostRows, rowsIn, tableHeight, USUAL_ROWS, voterGroups } from './room.js';
 import type { VoterTableView } from './view.js';
 
 /** The voter table of one frame. */
@@ -59,11 +59,13 @@ export class VoterSlot {
   }
 
   #reserve(run: Run, inputs: unknown[], isFigure: boolean): void {
-    const { story, state } = this.#context.store;
+    const { story, state, moves } = this.#context.store;
     const isAsked = asksForVoters(run, story, state.highlight);
     const [lastRun, lastStory, , wasAsked] = this.#reserved.inputs;
-    const isSame = run === lastRun && story === lastStory && isAsked === wasAsked;
-    const rows = isSame ? this.#reserved.rows : isFigure ? mostRows(run, story, isAsked) : 0;
+    // A reader's moves continue the author's run.
+    const isSame = Boolean(moves?.count) || (run === lastRun && story === lastStory && isAsked === wasAsked);
+    const ofFigure = () => Math.max(mostRows(run, story, isAsked), moves?.changesMembership ? USUAL_ROWS : 0);
+    const rows = isSame ? this.#reserved.rows : isFigure ? ofFigure() : 0;
     this.#reserved = { inputs: [...inputs, isAsked], rows };
   }
 

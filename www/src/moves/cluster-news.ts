@@ -1,0 +1,151 @@
+// Sentences about the cluster after a move: who leads, what keeps it from working, and how far its servers are.
+
+import { ROLE, STATUS } from '../engine/frame.js';
+import type { FrameServer } from '../model/index.js';
+import { isCandidate, isUp } from './connectivity.js';
+import { describeMembership } from './membership-news.js';
+import type { Narration, Situation } from './situation.js';
+
+const SENDING_SNAPSHOT = 3;
+/** After these, the followers notice only when their timers run out. */
+const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
+
+/** The state of the cluster. `detail` takes the place of the news that nothing has changed. */
+export function describeState(now: Situation, move: string, detail?: string): Narration {
+  const obstacle = findObstacle(now);
+  const membership = describeMembership(now, obstacle !== undefined);
+  if (obstacle) return { move, result: now.join(obstacle, membership ?? findRemedy(now)), isProblem: true };
+  return { move, result: describeLeadership(now, detail, membership), isProblem: false };
+}
+
+/** Why no leader can work until the user acts. */
+export function findObstacle(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { servers } = now.run.frame();
+  if (network.leader || servers.some((server) => network.canLead(server))) return undefined;
+  const running = network.voters.filter(isUp);
+  const tally = network.tally(running);
+  if (tally.have < tally.need) return words.tooFewUp(tally);
+  const sides = running.map((server) => network.tally(network.reachedBy(server)));
+  const best = sides.reduce((most, side) => (side.have - side.need > most.have - most.need ? side : most));
+  return best.have < best.need ? words.tooFewConnected(best) : words.nobodyElectable;
+}
+
+function findRemedy(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { voters } = network;
+  const tally = network.tally(voters.filter(isUp));
+  const isCut = now.run.frame().hasBadLink;
+  if (tally.have >= tally.need) return isCut && now.offersHeal ? words.pressHeal : undefined;
+  // In a joint configuration, or beside servers without a vote, it matters which ones.
+  const isEnough = tally.of === 'servers' && !isCut && !voters.some(({ status }) => status === STATUS.paused);
+  return isEnough ? words.restartSome(tally) : undefined;
+}
+
+export function describeLeadership(now: Situation, detail?: string, membership?: string): string {
+  const { network, words } = now;
+  const { leader } = network;
+  if (!leader) return now.join(describeElection(now), membership);
+  const name = now.name(leader);
+  const isNew = now.isNew(leader);
+  const leads = (isNew ? words.newLeader : words.leads)(name);
+  const snapshot = describeSnapshot(now, leader);
+  const rival = network.leaders.find((other) => other !== leader);
+  if (rival) {
+    const isApart = !network.reachedBy(rival).some((server) => network.reachedBy(leader).includes(server));
+    if (isApart && network.hasQuorum(rival)) return words.twoLeaders(now.names([rival, leader]));
+    const deposed = network.hasQuorum(rival) ? words.deposed : words.withoutMajority;
+    return now.join(leads, deposed(now.name(rival)), snapshot ?? membership);
+  }
+  const isStuck = now.isUnsettled || leader.lastTerm < leader.term;
+  const news =
+    describeEarlierWrites(now, leader) ?? snapshot ?? (isStuck ? describeUnfinished(now, leader) : undefined);
+  const stepDown = describeStepDown(now);
+  if (stepDown) return now.join(stepDown, (isNew || !news) && leads, news, membership);
+  if (isNew) {
+    const kept = news || membership ? undefined : now.changes.lastConfirmedOn(leader);
+    return kept ? words.newLeaderWith(name, now.entries([kept])) : now.join(leads, news, membership);
+  }
+  const tally = network.reachOf(leader);
+  // Without a move before this step, the leader may be new to the user.
+  const reach = now.move.actions.length > 0 || now.move.button ? words.stillLeads : words.leadsAndReaches;
+  const subject = snapshot ? undefined : detail;
+  // A leader that has its quorum back is named before the other news.
+  const isBack = !now.before.couldWork && news !== undefined && !subject;
+  return now.join(isBack && leads, subject, news, membership) || (tally.total > 1 ? reach(name, tally) : leads);
+}
+
+/** A quorum is connected, and has no leader. */
+function describeElection(now: Situation): string {
+  const { network, words } = now;
+  const [isolated] = network.leaders;
+  const candidates = network.voters.filter((server) => isCandidate(server) && network.hasQuorum(server));
+  if (now.isUnsettled) return isolated ? words.withoutMajority(now.name(isolated)) : words.noWinner;
+  if (candidates.length > 0)
+    return now.join(describeStepDown(now), words.askForVotes(now.names(candidates), candidates.length));
+  if (now.earlierLeaders.length > 0 && now.move.actions.some(({ type }) => FAULTS.includes(type)))
+    return words.othersWait;
+  return isolated ? words.withoutMajority(now.name(isolated)) : now.join(describeStepDown(now), words.noLeader);
+}
+
+export function describeStepDown(now: Situation): string | undefined {
+  const former = now.earlierLeaders
+    .map(({ id }) => now.server(id))
+    .find((server) => isUp(server) && server.role !== ROLE.leader);
+  return former && now.words.stepsDown(now.name(former));
+}
+
+/** What has become of the writes that were open at the move. */
+function describeEarlierWrites(now: Situation, leader: FrameServer): string | undefined {
+  const { changes, words } = now;
+  const dropped = changes.dropped(leader).filter(({ outcome }) => outcome !== 'ok');
+  if (dropped.length > 0) return words.overwritten(now.entries(dropped), dropped.length);
+  // After a restart of every server, old entries are committed once more.
+  const wasKnown = now.before.servers.some(({ commitIndex, lastIncludedIndex }) => commitIndex > lastIncludedIndex);
+  const late = wasKnown ? changes.committedLate(leader) : [];
+  return late.length > 0 ? words.tookEffect(now.entries(late)) : undefined;
+}
+
+/** A snapshot that is on its way to a follower, or that one has installed since the move. */
+function describeSnapshot(now: Situation, leader: FrameServer): string | undefined {
+  const { network, run, words } = now;
+  const reached = network.reachedBy(leader).filter((server) => server !== leader);
+  const receiver = reached.find(
+    ({ id, lastIndex }) =>
+      run.frame().progress(leader.id, id).state === SENDING_SNAPSHOT && lastIndex < leader.lastIncludedIndex,
+  );
+  if (receiver) return words.sendsSnapshot(now.name(receiver), now.name(leader));
+  const installed = run.lastEvents({
+    since: now.before.events,
+    kinds: ['snapshotInstalled'],
+    limit: reached.length + 1,
+  });
+  const server = reached.find(({ id }) => installed.some((event) => event.server === id));
+  return server && words.sentSnapshot(now.name(server), now.name(leader));
+}
+
+/** What a cluster with a leader still lacks to settle. */
+function describeUnfinished(now: Situation, leader: FrameServer): string | undefined {
+  const { network, words } = now;
+  const reached = network.reachedBy(leader);
+  const lagging = network.members.find((one) => isUp(one) && !(reached.includes(one) && hasLogOf(one, leader)));
+  if (lagging) return describeProgress(now, lagging.id);
+  if (leader.commitIndex === leader.lastIndex) return undefined;
+  return (leader.lastTerm < leader.term ? words.needsWrite : words.unconfirmedEntries)(now.name(leader));
+}
+
+/** How far a running server is in following the leader. */
+export function describeProgress(now: Situation, id: number): string | undefined {
+  const { network, words } = now;
+  const { leader, members } = network;
+  const server = now.server(id);
+  if (!leader || leader === server || !isUp(server)) return undefined;
+  const names = [now.name(server), now.name(leader)] as const;
+  if (!members.includes(server)) return words.notMember(names[0]);
+  if (!network.reachedBy(leader).includes(server)) return words.cutOff(...names);
+  if (server.leader !== leader.id) return words.waitsForLeader(...names);
+  return (hasLogOf(server, leader) ? words.caughtUp : words.behind)(...names);
+}
+
+const hasLogOf = (server: FrameServer, leader: FrameServer): boolean =>
+  server.lastIndex === leader.lastIndex && server.lastTerm === leader.lastTerm;

@@ -1,0 +1,156 @@
+// Carries out the lines of an author's button on the reader's cluster. Only a figure with buttons loads it, and the parser.
+
+import type { Cluster } from '../engine/cluster.js';
+import { STATUS } from '../engine/frame.js';
+import { isMember } from '../model/configurations.js';
+import type { Action, FrameServer } from '../model/index.js';
+import type { Server } from '../text-form/line.js';
+import { parse } from '../text-form/parse.js';
+import type { Button, ButtonCommand } from '../text-form/script.js';
+import { changesNothing, type Move } from './changes.js';
+import { Connectivity, isUp } from './connectivity.js';
+import { canCompact } from './offer.js';
+import { attempt, settle } from './play.js';
+
+/** As in a script, the next line follows these at once. */
+const FAULTS: readonly ButtonCommand['type'][] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
+
+/** The servers on which an action has an effect. The engine throws for the others. */
+const TAKES: Record<
+  'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'snapshot',
+  (server: FrameServer) => boolean
+> = {
+  crash: ({ status }) => status !== STATUS.crashed,
+  restart: ({ status }) => status === STATUS.crashed,
+  pause: isUp,
+  resume: ({ status }) => status === STATUS.paused,
+  timeout: isUp,
+  snapshot: canCompact,
+};
+
+/** What each button of a text does. */
+export const pressesOf = (text: string): ((cluster: Cluster) => Move[])[] =>
+  (parse(text).buttons ?? []).map((button) => (cluster) => press(cluster, button));
+
+/** Returns one move for each stage of each line, up to the first that is refused. The cluster has then settled, if it can. */
+function press(cluster: Cluster, { label, commands }: Button): Move[] {
+  const pressedAt = cluster.frame().header.step;
+  const moves: Move[] = [];
+  const finish = (move: Move) => {
+    if (!settle(cluster)) move.unsettledAt = cluster.frame().header.step;
+  };
+  let goesOn = false;
+  for (const command of commands) {
+    const stages = stagesOf(cluster, command);
+    for (const actions of stages ?? [[]]) {
+      const move: Move = { step: cluster.frame().header.step, actions, button: { label, pressedAt } };
+      const refused = stages ? carryOut(cluster, actions) : 'noLeader';
+      if (refused) move.refused = refused;
+      // A line without an effect does not end the press, and has a caption only if no line has an effect.
+      if (changesNothing(move)) continue;
+      moves.push(move);
+      // A caption needs a step after its move.
+      if (cluster.frame().header.step === move.step) cluster.act({ type: 'note', text: label });
+      goesOn = !refused && actions === stages?.at(-1) && (command.waits === false || FAULTS.includes(command.type));
+      if (goesOn) cluster.advance(1);
+      else finish(move);
+      if (refused) return moves;
+    }
+  }
+  const last = moves.at(-1);
+  if (last) {
+    if (goesOn) finish(last);
+    return moves;
+  }
+  if (cluster.frame().header.step === pressedAt) cluster.act({ type: 'note', text: label });
+  const idle: Move = { step: pressedAt, actions: [], button: { label, pressedAt } };
+  finish(idle);
+  return [idle];
+}
+
+/** Returns why a server has refused, unless it took another of the actions. A client's request has its answer in the history. */
+function carryOut(cluster: Cluster, actions: readonly Action[]): Move['refused'] {
+  const refusals = actions.map((action) => {
+    const refused = attempt(cluster, action);
+    return 'client' in action ? undefined : refused;
+  });
+  return refusals.every(Boolean) ? refusals[0] : undefined;
+}
+
+/** The actions of a line, in stages between which the cluster settles. `undefined`: it needs a leader, and there is none. */
+function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefined {
+  const { servers } = cluster.frame();
+  const network = new Connectivity(cluster);
+  const leader = network.leader ?? network.leaders[0];
+  const all = servers.map(({ id }) => id);
+  const configuration = leader && network.configurationOf(leader);
+  let lacksLeader = false;
+  const idOf = (server: Server): number => {
+    lacksLeader ||= server === 'leader' && !leader;
+    return server === 'leader' ? (leader?.id ?? 0) : server;
+  };
+  const idsOf = (group: readonly Server[]) => [...new Set(group.map(idOf))];
+  const change = (what: object) => [{ type: 'changeMembership', server: idOf('leader'), ...what } as Action];
+  const join = (ids: number[]) =>
+    ids.filter((id) => !(configuration && isMember(configuration, id))).map((addLearner) => change({ addLearner }));
+  /** `leader` may be a server that another group names too. */
+  const split = (written: readonly Server[][]): Action[] => {
+    const named = [...written.map(idsOf), all];
+    const groups = named.map((ids, i) => ids.filter((id) => !named.slice(0, i).flat().includes(id)));
+    const sides = groups.filter(({ length }) => length > 0);
+    return sides.length > 1 ? [{ type: 'partition', groups: sides }] : [];
+  };
+  const heal: Action[] = cluster.frame().hasBadLink ? [{ type: 'heal' }] : [];
+  const link = (type: 'cut' | 'mend', a: number, b: number, oneWay = false): Action[] => {
+    const cuts = [cluster.frame().cut(a, b), ...(oneWay ? [] : [cluster.frame().cut(b, a)])];
+    return a !== b && cuts.includes(type === 'mend') ? [{ type, a, b, oneWay }] : [];
+  };
+
+  const stages = ((): Action[][] => {
+    switch (command.type) {
+      case 'add':
+        return [...join([idOf(command.server)]), change({ addVoter: idOf(command.server) })];
+      case 'promote':
+        return [change({ addVoter: idOf(command.server) })];
+      case 'addLearner':
+      case 'demote':
+      case 'remove':
+        return [change({ [command.type]: idOf(command.server) })];
+      case 'change': {
+        const voters = idsOf(command.servers);
+        const learners = configuration?.learners.filter((id) => !voters.includes(id)) ?? [];
+        return [...join(voters), change({ voters, learners })];
+      }
+      case 'transfer':
+        return [[{ type: 'transferLeadership', server: idOf('leader'), target: idOf(command.server) }]];
+      case 'write':
+      case 'read': {
+        const { key, value, client, isLocal } = command;
+        const server = command.server === undefined ? leader?.id : idOf(command.server);
+        const request = { client, key, ...(server && { server }) };
+        const read: Action = { type: 'clientRead', ...request, ...(isLocal && { mode: 'local' as const }) };
+        return [[command.type === 'write' ? { type: 'clientWrite', ...request, value } : read]];
+      }
+      case 'heal':
+        return [heal];
+      case 'partition':
+        // The engine adds a partition to the links that are already cut.
+        return [[...heal, ...split(command.groups)]];
+      case 'isolate':
+        return [split([command.servers])];
+      case 'cut':
+      case 'healLink':
+        return [link(command.type === 'cut' ? 'cut' : 'mend', idOf(command.a), idOf(command.b), command.isOneWay)];
+      case 'healServer':
+        return [all.flatMap((other) => link('mend', idOf(command.server), other))];
+      default: {
+        const { type } = command;
+        const named = idsOf(command.servers);
+        return [
+          servers.filter((one) => named.includes(one.id) && TAKES[type](one)).map(({ id }) => ({ type, server: id })),
+        ];
+      }
+    }
+  })();
+  return lacksLeader ? undefined : stages;
+}

@@ -1,0 +1,82 @@
+// A step of a run, seen from the move before it. The sentences about the move are made from this.
+
+import { ROLE, STATUS } from '../engine/frame.js';
+import type { Run } from '../engine/run.js';
+import type { CoreStrings } from '../i18n/index.js';
+import { type FrameServer, isSpare, type OperationView } from '../model/index.js';
+import { languageIn } from '../util/language.js';
+import { type Before, Changes, type Move } from './changes.js';
+import { Connectivity } from './connectivity.js';
+import { en, zh } from './words.js';
+
+export interface Narration {
+  /** What the user did, and for a request its answer. */
+  move: string;
+  result: string;
+  /** A request has failed, the cluster cannot work, or it has broken a guarantee. */
+  isProblem: boolean;
+}
+
+export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'>;
+
+export class Situation {
+  readonly run: Run;
+  readonly move: Move;
+  /** The cluster before the move. For a button, that is before its first line. */
+  readonly before: Before;
+  /** The reader has a button that heals the network. */
+  readonly offersHeal: boolean;
+  readonly words: typeof en;
+  readonly network: Connectivity;
+  readonly changes: Changes;
+  readonly #t: Names;
+
+  constructor(run: Run, move: Move, before: Before, t: Names, offersHeal: boolean) {
+    this.run = run;
+    this.move = move;
+    this.before = before;
+    this.offersHeal = offersHeal;
+    this.words = { en, zh }[languageIn(t.tag)];
+    this.network = new Connectivity(run);
+    this.changes = new Changes(run, before);
+    this.#t = t;
+  }
+
+  /** Whether a figure has stopped waiting for the cluster to settle, at this step. */
+  get isUnsettled(): boolean {
+    return this.run.frame().header.step === this.move.unsettledAt;
+  }
+
+  get earlierLeaders(): FrameServer[] {
+    return this.before.servers.filter(({ status, role }) => status !== STATUS.crashed && role === ROLE.leader);
+  }
+
+  /** Whether this leader was elected after the move. */
+  isNew(leader: FrameServer): boolean {
+    return !this.earlierLeaders.some(({ id, term }) => id === leader.id && term === leader.term);
+  }
+
+  server(id: number): FrameServer {
+    return this.run.frame().servers[id - 1] as FrameServer;
+  }
+
+  name(server: FrameServer | number): string {
+    return this.#t.serverName(typeof server === 'number' ? server : server.id);
+  }
+
+  /** Of many servers, only their number is given. */
+  names(servers: readonly (FrameServer | number)[]): string {
+    const drawn = this.run.frame().servers.filter((server) => !isSpare(server));
+    const names = servers.map((server) => this.name(server));
+    return this.words.servers(names, names.length === drawn.length);
+  }
+
+  entries(writes: readonly OperationView[]): string {
+    const texts = writes.map(({ key, value }) => (this.#t.isLabel(key, value) ? key : `${key} = ${value}`));
+    return this.words.writes([...new Set(texts)]);
+  }
+
+  join(...sentences: (string | false | undefined)[]): string {
+    return [...new Set(sentences)].filter(Boolean).join(this.words.space);
+  }
+}
