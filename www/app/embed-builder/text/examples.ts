@@ -75,6 +75,27 @@ wait for replication
 wait 300ms
 elect D
 > A has stepped down, and D leads C, D and E. ¦ > A 已退位，D 成为 C、D、E 的 Leader。`,
+  `Add and remove servers ¦ 增删节点
+servers 3
+allow crash write
+button "Add S4": add S4 ¦ button "添加 S4": add S4
+button "Remove leader": remove leader ¦ button "移除 Leader": remove leader
+elect S1
+> Change the cluster, and see how many servers a write needs. ¦ > 改变集群的成员，看看一次写入需要几个节点。`,
+  `Joint configuration ¦ 联合配置
+servers 3
+allow crash write
+button "Crash S2 and S3": crash S2 S3 ¦ button "S2、S3 宕机": crash S2 S3
+elect S1
+change S3 S4 S5 nowait
+> Until the change is done, a write needs both majorities. ¦ > 变更完成之前，写入需要新旧两个多数派。`,
+  `Behind a snapshot ¦ 落后于快照
+servers 3
+allow crash
+button "Write and compact": write x = 1; snapshot S1 S2 ¦ button "写入并压缩": write x = 1; snapshot S1 S2
+elect S1
+crash S3
+> Press the button, and then restart S3. ¦ > 先按下按钮，再重启 S3。`,
 ];
 
 export function examplesIn(language: Language): { name: string; text: string }[] {
