@@ -9,6 +9,7 @@ import { bundlerImports } from './tools/scripts/build/package/bundlers.mjs';
 import { plainImports } from './tools/scripts/build/plain-imports.mjs';
 import { isRecordedModule, recordedModules } from './tools/scripts/build/recorded-runs.mjs';
 import { CSS_TARGET } from './tools/scripts/build/supported-browsers.mjs';
+import { translatedTexts } from './tools/scripts/build/translated-texts.mjs';
 import { buildBriefs } from './tools/scripts/site/build-briefs.js';
 import { challengeIndex } from './tools/scripts/site/challenge-index.mjs';
 import { fiveMinutesPages } from './tools/scripts/site/five-minutes.mjs';
@@ -104,6 +105,7 @@ export default defineConfig({
     debugModule,
     bundlerImports,
     flatImports,
+    translatedTexts,
     bakedFiles(ALL_PARTS),
   ],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
@@ -170,7 +172,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'pause', test: /\/util\/yield\.ts$|preload-helper/ },
-            { name: 'boundary', test: /\/(engine\/(error|arguments)|util\/language)\.ts$/ },
+            { name: 'boundary', test: /\/(engine\/(error|arguments)|util\/(language|prefetch))\.ts$/ },
             { name: 'common', test: COMMON },
             { name: 'element', test: /\/src\/(element\/(attributes|controller|load-failure)|ui\/sheet)\.ts$/ },
             { name: 'built-in-runs', test: /\/state\/built-in-runs\.ts$/ },

@@ -7,6 +7,7 @@ import { flatImports } from '../flat-imports.mjs';
 import { dist } from '../paths.mjs';
 import { plainImports } from '../plain-imports.mjs';
 import { CSS_TARGET } from '../supported-browsers.mjs';
+import { translatedTexts } from '../translated-texts.mjs';
 import { bakedFiles, LIGHT_PARTS, sourceOf } from './baked-files.mjs';
 
 /** It takes the place of every module that is left out. No such file exists. */
@@ -53,7 +54,7 @@ export async function writeLightScript() {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [onlyLightParts, plainImports, flatImports, bakedFiles(parts)],
+    plugins: [onlyLightParts, plainImports, flatImports, translatedTexts, bakedFiles(parts)],
     resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
     build: {
       outDir: join(dist, 'light'),
