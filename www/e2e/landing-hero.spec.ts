@@ -141,6 +141,26 @@ test('if the engine cannot be loaded, the figure gets a timeline and plays its r
   await expect.poll(() => page.locator('[part="caption"]').textContent()).toMatch(/They elect a new leader/);
 });
 
+test('after a failed download of the engine, Reset and a later success each remove the message and the timeline', async () => {
+  const { page } = await site.visit('icon.svg', { reducedMotion: 'reduce', alone: true });
+  await page.route('**/*.wasm*', (route) => route.abort());
+  await page.goto(site.url);
+  const figure = page.locator('.landing raft-playground');
+  const state = async () => [await figure.getAttribute('controls'), await figure.getByText('did not load').count()];
+  const crash = () => figure.locator('[data-server="1"]').click();
+  await crash();
+  await expect.poll(state).toEqual(['mini', 1]);
+  await figure.locator('[data-moment="3"]').waitFor();
+  await figure.locator('[data-move="reset"]').click();
+  await expect.poll(state).toEqual(['none', 0]);
+  await crash();
+  await expect.poll(state).toEqual(['mini', 1]);
+  await page.unroute('**/*.wasm*');
+  await crash();
+  await expect.poll(state).toEqual(['none', 0]);
+  await expect.poll(() => figure.locator('[part="caption"]').textContent()).toMatch(/You crashed S1.*new leader/s);
+});
+
 test('without JavaScript the cluster is a picture', async () => {
   const { page } = await site.visit('', { javaScriptEnabled: false, returning: false });
   const picture = page.locator('.hero img:visible');

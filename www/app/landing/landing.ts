@@ -30,8 +30,7 @@ export function showFigure(language: Language | null): void {
   slot.append(figure);
   showHeartbeats(figure);
   offerArticle(figure, control('.why span'));
-  // Without the engine, the timeline still plays the recorded run.
-  figure.addEventListener('error', () => figure.setAttribute('controls', 'mini'), { once: true });
+  offerTimeline(figure);
   exposeAsRaft(figure);
 }
 
@@ -50,6 +49,16 @@ function offerLogs(figure: RaftPlayground, button: HTMLElement): void {
     // On a phone the figure grows, which would push its buttons off the screen.
     button.scrollIntoView({ block: 'nearest' });
   };
+}
+
+/** Without the engine, a timeline still plays the recorded run. It goes after Reset, and once a move has loaded the engine. */
+function offerTimeline(figure: RaftPlayground): void {
+  const remove = () => figure.setAttribute('controls', FIGURE.controls);
+  figure.addEventListener('error', () => figure.setAttribute('controls', 'mini'));
+  figure.addEventListener('step', () => figure.cluster && remove());
+  figure.addEventListener('click', (event) => {
+    if (event.composedPath().some((node) => node instanceof HTMLElement && node.dataset.move === 'reset')) remove();
+  });
 }
 
 /** After a few moves, the link to the article gets its question and becomes the main button. */

@@ -31,7 +31,7 @@ export async function loadEngine(hasButtons: boolean) {
 export class ReaderMoves {
   /** The moves that wait for the engine. */
   readonly queue = signal<readonly MoveRequest[]>([]);
-  /** The last attempt to load the engine has failed. */
+  /** The last attempt to load the engine has failed, and the figure has not been reset since. */
   readonly hasFailed = signal(false);
   /** The moves since the figure was opened or reset. */
   count = 0;
@@ -83,6 +83,7 @@ export class ReaderMoves {
   onRunOpened(run: Run): void {
     this.#playback?.original.run.dispose();
     this.#opening = positionOf(run.frame().header);
+    this.hasFailed.value = false;
     this.#forget();
   }
 
@@ -111,6 +112,7 @@ export class ReaderMoves {
     const store = this.#store;
     store.player?.pause();
     this.discard();
+    this.hasFailed.value = false;
     const { run, cluster, playback, storyPlayer } = store;
     const story = playback?.known;
     const opening = this.#opening ?? story?.rest ?? (story ? startOf(story) : { step: 0, timeMs: 0 });
