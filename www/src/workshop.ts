@@ -1,7 +1,7 @@
 import { RaftError } from './engine/error.js';
 import type { ExportFormat } from './engine/export.js';
 import { errorFrom } from './engine/failure.js';
-import { type WasmSource, workshopModule } from './engine/module.js';
+import { refetch, type WasmSource, workshopModule } from './engine/module.js';
 import { engineError } from './engine/reasons.js';
 import type {
   Diagnosis,
@@ -382,7 +382,13 @@ export class Workshop {
   async #connect(): Promise<Connection> {
     try {
       const module = await workshopModule(this.#options);
-      const onReply = (reply: Reply) => this.#receive(reply);
+      const onReply = (reply: Reply) => {
+        this.#receive(reply);
+        if (reply.type !== 'failed' || reply.error.reason !== 'engineNotLoaded') return;
+        // The module does not fit the worker's glue. The next task connects with the one that replaces it.
+        refetch(module)?.catch(() => {});
+        if (this.#tasks.size === 0) this.#disconnect();
+      };
       const onBroken = (reason: string) => this.#break(reason);
       const connection = await connect(module, { onReply, onBroken }, this.#options.worker ?? true);
       if (this.#isDisposed) {

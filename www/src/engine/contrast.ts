@@ -13,7 +13,7 @@ import type {
 import * as is from './arguments.js';
 import { isErrorShape } from './error.js';
 import { errorFrom } from './failure.js';
-import { arriving, instantiate, type WasmSource, workshopModule } from './module.js';
+import { arriving, instantiateOrRefetch, type WasmSource, workshopModule } from './module.js';
 
 /**
  * A cluster of a baseline design (one that is not Raft), with a timeline. It has the parts of `Cluster` that apply to it.
@@ -168,7 +168,7 @@ export type ContrastState = Pick<ContrastSimulation, 'view' | 'quorums' | 'event
 async function engine(source: WasmSource): Promise<Glue> {
   const code = arriving(import('../generated/workshop-glue.js'));
   const [{ createGlue }, module] = await Promise.all([code, workshopModule(source)]);
-  return instantiate(createGlue, module);
+  return (await instantiateOrRefetch(createGlue, module)).glue;
 }
 
 function guard<T>(call: () => T): T {

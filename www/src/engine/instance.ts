@@ -4,7 +4,14 @@ import { refuse } from './arguments.js';
 import { isErrorShape, type PanicDetails, RaftError, type RecordedCall } from './error.js';
 import { errorFrom } from './failure.js';
 import { Frame } from './frame.js';
-import { arriving, engineModule, instantiate, type WasmSource, workshopModule } from './module.js';
+import {
+  arriving,
+  engineModule,
+  instantiate,
+  instantiateOrRefetch,
+  type WasmSource,
+  workshopModule,
+} from './module.js';
 import { engineError } from './reasons.js';
 import { CallRecorder } from './recording.js';
 import { validateWith } from './shapes.js';
@@ -78,8 +85,7 @@ export class Instance {
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
     if (typeof source !== 'object' || source === null) refuse('source', { type: 'object' }, source);
     if (!(source.checkers ?? source.judges)) {
-      const module = await engineModule(source);
-      const glue = instantiate(createGlue, module);
+      const { glue, module } = await instantiateOrRefetch(createGlue, await engineModule(source));
       validateWith(() => instantiate(createGlue, module));
       try {
         return await Instance.#of(glue, made, make);
@@ -88,8 +94,10 @@ export class Instance {
       }
     }
     const { createGlue: createWorkshop } = await arriving(import('../generated/workshop-glue.js'));
-    const module = await workshopModule({ wasm: source.workshop });
-    const glue = instantiate(createWorkshop, module);
+    const { glue, module } = await instantiateOrRefetch(
+      createWorkshop,
+      await workshopModule({ wasm: source.workshop }),
+    );
     validateWith(() => instantiate(createWorkshop, module));
     return Instance.#of(glue, made, make);
   }

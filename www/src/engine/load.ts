@@ -23,29 +23,55 @@ export async function fromBundler(_name: 'engine' | 'workshop' | 'node' | 'worke
 type Locate = () => Promise<PackageFile>;
 
 const shared = new Map<Locate, Promise<WebAssembly.Module>>();
+const refetchers = new WeakMap<WebAssembly.Module, () => Promise<WebAssembly.Module>>();
 
 /** The compiled module. The default one is compiled once and shared by the whole page. */
 export function wasmModule({ wasm }: WasmSource, locateDefault: Locate): Promise<WebAssembly.Module> {
-  if (wasm === undefined) {
-    let module = shared.get(locateDefault);
-    if (!module) {
-      module = locateDefault()
-        .then(compile)
-        .catch((error: unknown) => {
-          // A failed download may work the next time.
-          shared.delete(locateDefault);
-          throw error instanceof RaftError ? error : loadFailure(error, null);
-        });
-      shared.set(locateDefault, module);
-    }
-    return module;
-  }
+  if (wasm === undefined) return shared.get(locateDefault) ?? share(locateDefault, 'default');
   if (wasm instanceof WebAssembly.Module) return Promise.resolve(wasm);
   if (typeof wasm !== 'string') return compile(wasm);
   try {
     return compile(new URL(wasm, globalThis.location?.href ?? 'file:///'));
   } catch (cause) {
     throw loadFailure(cause, null);
+  }
+}
+
+function share(locate: Locate, cache: RequestCache): Promise<WebAssembly.Module> {
+  let refetched: Promise<WebAssembly.Module> | undefined;
+  const compiled = locate()
+    .then(async (file) => {
+      const module = await compile(file, cache);
+      refetchers.set(module, () => (refetched ??= share(locate, 'reload')));
+      return module;
+    })
+    .catch((error: unknown) => {
+      // A failed download may work the next time.
+      shared.delete(locate);
+      throw error instanceof RaftError ? error : loadFailure(error, null);
+    });
+  shared.set(locate, compiled);
+  return compiled;
+}
+
+/**
+ * Replaces a default module that does not fit its glue. The files keep their names, so the browser's cache may hold one of another
+ * release. `undefined`: the module is the caller's own.
+ */
+export const refetch = (module: WebAssembly.Module): Promise<WebAssembly.Module> | undefined =>
+  refetchers.get(module)?.();
+
+/** Like `instantiate`, with one more attempt after `refetch`. */
+export async function instantiateOrRefetch<T>(
+  createGlue: (module: WebAssembly.Module) => T,
+  module: WebAssembly.Module,
+): Promise<{ glue: T; module: WebAssembly.Module }> {
+  try {
+    return { glue: instantiate(createGlue, module), module };
+  } catch (error) {
+    const fresh = await refetch(module);
+    if (!fresh) throw error;
+    return { glue: instantiate(createGlue, fresh), module: fresh };
   }
 }
 
@@ -58,11 +84,14 @@ export function instantiate<T>(createGlue: (module: WebAssembly.Module) => T, mo
   }
 }
 
-export async function compile(source: URL | BufferSource): Promise<WebAssembly.Module> {
+export async function compile(
+  source: URL | BufferSource,
+  cache: RequestCache = 'default',
+): Promise<WebAssembly.Module> {
   try {
     if (!(source instanceof URL)) return await WebAssembly.compile(source);
     if (source.protocol === 'file:') return await WebAssembly.compile(await readFile(source));
-    const response = await fetch(source);
+    const response = await fetch(source, { cache });
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
     // Streaming refuses any other type, even this one with a charset.
     if (response.headers.get('content-type') === 'application/wasm') {

@@ -1,6 +1,6 @@
 import { fromBundler, type WasmSource, wasmModule } from './load.js';
 
-export { arriving, compile, instantiate, loadFailure, type WasmSource } from './load.js';
+export { arriving, compile, instantiate, instantiateOrRefetch, loadFailure, refetch, type WasmSource } from './load.js';
 
 const engineFile = async () =>
   (await fromBundler('engine')) ?? new URL('../generated/raft_wasm_bg.wasm', import.meta.url);

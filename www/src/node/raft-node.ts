@@ -1,5 +1,5 @@
 import { isErrorShape, RaftError } from '../engine/error.js';
-import { fromBundler, loadFailure, wasmModule } from '../engine/load.js';
+import { fromBundler, instantiateOrRefetch, loadFailure, wasmModule } from '../engine/load.js';
 import { createGlue, type Glue, type RawNode } from '../generated/node-glue.js';
 import * as check from './checks.js';
 import type { IndexedEntry, MembershipChange, Message, NodeId, NodeOptions, NodeStatus, Ready } from './types.js';
@@ -157,7 +157,7 @@ const nodeFile = async () => (await fromBundler('node')) ?? new URL('../generate
 
 async function instantiate(wasm: NodeOptions['wasm']): Promise<Glue> {
   try {
-    return createGlue(await wasmModule({ wasm }, nodeFile));
+    return (await instantiateOrRefetch(createGlue, await wasmModule({ wasm }, nodeFile))).glue;
   } catch (error) {
     throw error instanceof RaftError ? error : loadFailure(error, null);
   }
