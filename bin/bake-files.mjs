@@ -58,6 +58,11 @@ export class BakedFiles {
     if (has('embed.html')) this.#names.push(...copiedNames(dist));
   }
 
+  /** The files that the element's script imports at once. */
+  get scriptImports() {
+    return this.#filesOf('script').filter((name) => name !== 'raft-playground.js');
+  }
+
   /**
    * All files of the folder. It throws if one would replace a file of the user's.
    *

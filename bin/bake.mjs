@@ -68,7 +68,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
   const generated = baker.generatedFiles(all);
   site.checkWritable(`${folder}/${baker.SHEET}`);
   const packaged = new BakedFiles(fileURLToPath(DIST), join(site.root, folder), all, engine);
-  const { hasEngine } = packaged;
+  const { hasEngine, scriptImports } = packaged;
   const changed = packaged
     .plan(generated)
     .filter(({ name, content }) => !site.read(`${folder}/${name}`)?.equals(content));
@@ -82,7 +82,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
   let figures = 0;
   for (const [path, plan] of plans) {
     await log.attempt(path, () => {
-      const bytes = baker.writePage(plan, { hasEngine, generated });
+      const bytes = baker.writePage(plan, { hasEngine, generated, scriptImports });
       if (Buffer.compare(bytes, plan.source.bytes) !== 0) {
         if (!check) site.write(path, bytes);
         changedPages++;

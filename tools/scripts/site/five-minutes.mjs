@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import MarkdownIt from 'markdown-it';
+import { allImports } from '../build/flat-imports.mjs';
 import { at } from '../build/paths.mjs';
 import { fiveMinutesPath, forDevServer, LANGUAGE_TAGS, pageHead, siteBar } from './page.mjs';
 import { figureTool } from './site-figures.mjs';
@@ -23,8 +24,8 @@ export function readFiveMinutes(language) {
   return { markdown, title: heading.replace('# ', ''), description };
 }
 
-/** @type {(language: Language, styles: string, script: string) => string} */
-function pageOf(language, styles, script) {
+/** @type {(language: Language, styles: string, script: string, hints?: string[]) => string} */
+function pageOf(language, styles, script, hints = []) {
   const { markdown, title, description } = readFiveMinutes(language);
   return `<!doctype html>
 <html lang="${LANGUAGE_TAGS[language]}">
@@ -32,6 +33,7 @@ function pageOf(language, styles, script) {
 ${pageHead({ root: './', path: fiveMinutesPath(language), language, title, description })}
 <link rel="stylesheet" href="./${styles}" />
 <script type="module" src="./${script}"></script>
+${hints.map((name) => `<link rel="modulepreload" href="./${name}" />`).join('\n')}
 </head>
 <body>
 ${siteBar({ root: './', language, current: 'fiveMinutes', compact: true })}
@@ -44,11 +46,11 @@ ${new MarkdownIt().render(markdown)}</article>
 `;
 }
 
-/** @type {(language: Language, styles: string) => Promise<import('../../../www/src/bake/page.js').PagePlan>} */
-async function planOf(language, styles) {
+/** @type {(language: Language, styles: string, hints: string[]) => Promise<import('../../../www/src/bake/page.js').PagePlan>} */
+async function planOf(language, styles, hints) {
   const { planPage } = await figureTool();
   /** @type {import('../../../www/src/bake/page.js').PagePlan | undefined} */
-  const plan = await planPage(fiveMinutesPath(language), Buffer.from(pageOf(language, styles, SCRIPT)), SITE);
+  const plan = await planPage(fiveMinutesPath(language), Buffer.from(pageOf(language, styles, SCRIPT, hints)), SITE);
   const problem = plan?.notes.find(({ kind }) => kind !== 'engine');
   if (!plan || problem)
     throw new Error(`content/five-minutes/${language}.md: ${problem?.message ?? 'it has no figures'}`);
@@ -66,9 +68,14 @@ export const fiveMinutesPages = {
         Object.values(bundle).find((file) => file.type === 'asset' && file.names.includes('five-minutes.css')) ??
         this.error('the bundle has no five-minutes.css');
       const { generatedFiles, SHEET, writePage } = await figureTool();
+      const chunks = Object.fromEntries(
+        Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? [[file.fileName, file]] : [])),
+      );
+      // Modules run in the order of their tags, so the figures also wait for the imports of page.js.
+      const hints = [...new Set(['page.js', SCRIPT].flatMap((script) => allImports(chunks, script)))];
       const plans = [];
       for (const language of LANGUAGES) {
-        const plan = await planOf(language, styles.fileName);
+        const plan = await planOf(language, styles.fileName, hints);
         plans.push(plan);
         // The recorded runs are small, so they go into the page.
         const source = writePage(plan, { hasEngine: true, generated: new Map() });

@@ -24,13 +24,17 @@ interface Options {
   path?: string;
   files?: Record<string, string | Buffer>;
   hasEngine?: boolean;
+  scriptImports?: string[];
 }
 
-async function bake(page: string | Uint8Array, { path = 'index.html', files = {}, hasEngine = false }: Options = {}) {
+async function bake(
+  page: string | Uint8Array,
+  { path = 'index.html', files = {}, hasEngine = false, scriptImports = [] }: Options = {},
+) {
   const read = (name: string) => (files[name] === undefined ? undefined : Buffer.from(files[name]));
   const plan = (await planPage(path, Buffer.from(page), { folder: 'raft', read })) as PagePlan;
   const generated = generatedFiles([plan]);
-  const bytes = Buffer.from(writePage(plan, { hasEngine, generated }));
+  const bytes = Buffer.from(writePage(plan, { hasEngine, generated, scriptImports }));
   const document = parseHtml(bytes.toString());
   const notes = plan.notes.map(({ kind, line, message }) => `${kind} ${line}: ${message}`);
   return { plan, bytes, html: bytes.toString(), document, figures: all(document, '[baked]'), notes, generated };
@@ -348,6 +352,17 @@ describe('the files of a page', () => {
       files: { 'js/raft-playground.js': '' },
     });
     expect(all(document, 'script[data-raft-baked]').map(({ attribs }) => attribs.src)).toEqual(expected);
+  });
+
+  test("a page that was baked without hints gets them once, unless it loads another copy's script", async () => {
+    const options = { path: 'a/index.html', scriptImports: ['assets/one.js', 'assets/two.js'] };
+    const hintsOf = ({ document }: Awaited<ReturnType<typeof bake>>) =>
+      all(document, 'head > link[rel=modulepreload]').map(({ attribs }) => attribs.href);
+    const hinted = await bake((await bake(HEAD + fence(TEXT), { path: options.path })).bytes, options);
+    expect(hintsOf(hinted)).toEqual(['../raft/assets/one.js', '../raft/assets/two.js']);
+    expect((await bake(hinted.bytes, options)).bytes).toEqual(hinted.bytes);
+    const script = '<script src="https://example.org/raft-playground.js"></script>';
+    expect(hintsOf(await bake(HEAD + script + fence(TEXT), options))).toEqual([]);
   });
 
   testSample(['', '\ufeff', '<!doctype html>', '<html lang=en><title>a</title>', '<head>'])(

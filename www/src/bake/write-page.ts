@@ -17,6 +17,8 @@ export interface Folder {
   hasEngine: boolean;
   /** The result of `generatedFiles`. */
   generated: ReadonlyMap<string, Uint8Array>;
+  /** The files that its script imports at once. */
+  scriptImports?: string[];
 }
 
 /**
@@ -31,13 +33,16 @@ export function generatedFiles(plans: PagePlan[]): Map<string, Uint8Array> {
 }
 
 /** The bytes of the baked page. It throws if that would lack anything of the author's. */
-export function writePage(plan: PagePlan, { hasEngine, generated }: Folder): Uint8Array {
+export function writePage(plan: PagePlan, { hasEngine, generated, scriptImports = [] }: Folder): Uint8Array {
   const { source, addresses, places, script, baked, removals } = plan;
   const edits: Edit[] = [...removals];
   const add = (at: number, name: string, attributes: Record<string, string>, endTag = '') =>
     edits.push({ start: at, end: at, html: startTag(name, { ...attributes, [ADDED]: '' }) + endTag });
   if (!hasEngine && script !== 'other') add(places.head, 'meta', { name: 'raft-playground-engine', content: 'none' });
   if (baked.length > 0) add(places.head, 'link', { rel: 'stylesheet', href: addresses.of(SHEET) });
+  // Nothing else is hinted, because a reader may never scroll to a figure.
+  if (script !== 'other')
+    for (const name of scriptImports) add(places.head, 'link', { rel: 'modulepreload', href: addresses.of(name) });
   // A router that swaps in a page, as that of MkDocs Material does, runs only the scripts in its content.
   if (!script) add(places.figure, 'script', { type: 'module', src: addresses.of('raft-playground.js') }, '</script>');
   for (const { start, end, html, attributes, recording } of baked) {

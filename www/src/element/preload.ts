@@ -1,7 +1,11 @@
 // The store finds out step by step what a run needs. The attributes tell most of it, so those downloads start at once.
 
 import { languageIn } from '../util/language.js';
+import { prefetch } from '../util/prefetch.js';
 import { languageOf, needsNoApplication, playsRecorded, scriptIn, sourceOf } from './attributes.js';
+
+/** Imports the chunks that a recorded figure's view imports. Only a bundle has it, from tools/scripts/build/flat-imports.mjs. */
+declare const importViewChunks: ((isPlayable: boolean) => Promise<unknown>[]) | undefined;
 
 /** Starts the downloads of an element's first run. Whoever needs one of them later reports its failure. */
 export function preload(element: Element): void {
@@ -10,6 +14,10 @@ export function preload(element: Element): void {
 }
 
 function preloadRecorded(element: Element, isChinese: boolean): void {
+  const url = element.getAttribute('recorded')?.trim();
+  if (url && !url.startsWith('data:') && URL.canParse(url, document.baseURI)) prefetch(new URL(url, document.baseURI));
+  if (needsNoApplication(element) && typeof importViewChunks === 'function')
+    void Promise.allSettled(importViewChunks(element.hasAttribute('allow')));
   void Promise.allSettled([
     needsNoApplication(element) && (isChinese ? import('../i18n/zh/core.js') : import('../i18n/en/core.js')),
     import('../state/built-in-runs.js').then(({ packedRun }) => {

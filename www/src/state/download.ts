@@ -1,11 +1,12 @@
 import { engineError } from '../engine/reasons.js';
 import { pageError } from '../model/reasons.js';
+import { takeOrFetch } from '../util/prefetch.js';
 
 /** Fetches a file that the page names, and reads it. */
 export async function download<T>(src: string, read: (response: Response) => Promise<T>): Promise<T> {
   let reason: unknown;
   try {
-    const response = await fetch(new URL(src, document.baseURI));
+    const response = await takeOrFetch(new URL(src, document.baseURI));
     if (response.ok) return await read(response);
     reason = response.status;
   } catch (cause) {

@@ -1,0 +1,18 @@
+// Requests a file before the code that reads it has arrived.
+
+const started = new Map<string, Promise<Response>>();
+
+export function prefetch(url: URL): void {
+  if (started.has(url.href)) return;
+  const response = fetch(url);
+  started.set(url.href, response);
+  // Whoever takes the response reports its failure.
+  response.catch(() => {});
+}
+
+/** Like `fetch`. The first call for a prefetched file gets that response. */
+export function takeOrFetch(url: URL): Promise<Response> {
+  const response = started.get(url.href);
+  started.delete(url.href);
+  return response ?? fetch(url);
+}
