@@ -20,7 +20,7 @@ jobs:
       - uses: ./.github/actions/setup
       - run: npm run test:full
 
-  # What a newcomer has: the newest stable Rust and Node. Set nothing else here, not even the wasm target.
+  # What a newcomer has: the newest stable Rust, Node and npm. Set nothing else here, not even the wasm target.
   newest:
     runs-on: ubuntu-latest
     timeout-minutes: 120
@@ -33,6 +33,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: latest
+      - run: npm install --global npm@latest
       - run: rustup update stable && rustup default stable
       - name: npm start
         run: node tools/scripts/checks/start-check.mjs
@@ -42,7 +43,7 @@ jobs:
         run: |
           mkdir post && cd post
           npm init --yes
-          npm install "git+file://$GITHUB_WORKSPACE"
+          npm install --allow-git=root "git+file://$GITHUB_WORKSPACE"
           printf 'servers 3\nelect S1\n' > figure.raft
           npx --no raft-playground picture figure.raft
           grep --quiet '<svg' figure.svg

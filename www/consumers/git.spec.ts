@@ -16,7 +16,9 @@ const CARGO_TARGET_DIR = join(target, 'git-install');
 
 test('`npm install` of a git URL builds a working package', { tags: 'nightly' }, async () => {
   const project = await Project.create('page');
-  await project.run('npm', ['install', '--no-audit', `git+${pathToFileURL(root)}`], { CARGO_TARGET_DIR });
+  await project.run('npm', ['install', '--no-audit', '--allow-git=root', `git+${pathToFileURL(root)}`], {
+    CARGO_TARGET_DIR,
+  });
 
   const code = "await import('./main.js'); console.log((await useLibrary()).verdict)";
   await expect(project.run(process.execPath, ['--input-type=module', '--eval', code])).resolves.toBe('violated\n');
