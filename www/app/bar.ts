@@ -8,8 +8,11 @@ import { enableOffline } from './offline/register.js';
 import { startSearchField } from './search/field.js';
 import { followTheme } from './theme.js';
 
-/** A page that exists in every language passes `onLanguage`. On an English page only the bar is translated. */
-export function startSiteBar(onLanguage?: LanguageListener): void {
+/**
+ * A page that exists in every language passes `onLanguage`. On an English page only the bar is translated.
+ * Unless `loadsEngine` is false, storing the site for offline use waits for the engine.
+ */
+export function startSiteBar(onLanguage?: LanguageListener, { loadsEngine = true } = {}): void {
   const bar = document.querySelector('.site-bar') as HTMLElement;
   followTheme(bar.querySelector('#theme'));
   const menu = bar.querySelector('#language') as HTMLSelectElement;
@@ -28,7 +31,7 @@ export function startSiteBar(onLanguage?: LanguageListener): void {
   if (search) startSearchField(search, () => language);
   foldLinks(bar.querySelector('nav') as HTMLElement, bar.classList.contains('compact'));
   dismissLikeMenu(bar.querySelector('details') as HTMLDetailsElement);
-  enableOffline(bar.querySelector('.offline') as HTMLElement);
+  enableOffline(bar.querySelector('.offline') as HTMLElement, loadsEngine);
   followElements({ hint: true });
 }
 

@@ -2,4 +2,4 @@
 
 import { startSiteBar } from './bar.js';
 
-startSiteBar();
+startSiteBar(undefined, { loadsEngine: document.querySelector('raft-playground, raft-contrast') !== null });

@@ -56,7 +56,7 @@ function onDrag(event: DragEvent): void {
 }
 
 void page.followAddress();
-startSiteBar((language) => page.setLanguage(language));
+startSiteBar((language) => page.setLanguage(language), { loadsEngine: false });
 dismissLikeMenu(root.querySelector('#versions') as HTMLDetailsElement);
 workspace.mountEditor(root.querySelector('#editor') as HTMLElement).then(
   () => page.setLanguage(page.language),

@@ -55,7 +55,7 @@ export class BuildCache {
     const key = `${url}?__WB_REVISION__=${revision}`;
     const cache = await caches.open(this.#name);
     if (await cache.match(key)) return;
-    const response = (await caches.match(key)) ?? (await fetch(url, { cache: 'reload', integrity }));
+    const response = (await caches.match(key)) ?? (await download(url, integrity));
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
     if (url.endsWith('.html') && !this.#namesOwnChunks(await response.clone().text()))
       throw new Error(`${url} belongs to another build`);
@@ -68,4 +68,10 @@ export class BuildCache {
     const chunks = html.matchAll(/<(?:script|link)[^>]*"[./]*(assets\/[^"]+)"/g);
     return [...chunks].every(([, path]) => this.has(this.#scope + path));
   }
+}
+
+/** The browser's cache has what the page has loaded. Only a file with `integrity` may come from there, since a stale one then fails. */
+function download(url: string, integrity: string): Promise<Response> {
+  const fromHost = () => fetch(url, { cache: 'reload', integrity });
+  return integrity ? fetch(url, { cache: 'force-cache', integrity }).catch(fromHost) : fromHost();
 }
