@@ -187,6 +187,8 @@ playground.addEventListener('error', (event) => {
   openRun('');
   playground.addEventListener('ready', follow, { once: true });
 });
+// The element says itself what has failed.
+playground.addEventListener('error', () => playground.querySelector('.loading-note')?.remove());
 contrast.addEventListener('error', sayMissing);
 contrast.addEventListener('ready', () => {
   if (contrast.getAttribute('variant') === new URLSearchParams(shown.run).get('variant')) return;

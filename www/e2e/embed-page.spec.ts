@@ -62,9 +62,7 @@ test('an unknown option is named as text with the nearest one, and the figure st
     expect.stringContaining('there is no option "<b>x</b>"; the options are scenario, '),
     expect.stringContaining('there is no option "home"'),
   ]);
-  await expect
-    .poll(() => figure.locator('[data-do="open"]').getAttribute('href'))
-    .toContain(`${site.url}index.html#v1:`);
+  await expect.poll(() => figure.locator('[data-do="open"]').getAttribute('href')).toContain(`${site.url}#v1:`);
 });
 
 test('with embed-resize.js, a frame follows the height of its figure', { tags: 'quick' }, async () => {

@@ -3,6 +3,7 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { dist } from '../../tools/scripts/build/paths.mjs';
@@ -154,6 +155,70 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   await page.locator('.site-bar').getByRole('link', { name: 'Docs' }).click();
   await page.locator('.site-bar [data-t="docs"][aria-current]').waitFor();
   expect(problems).toEqual([]);
+});
+
+/** Opens the first page in a browser that asks to save data. */
+async function visitWithSaveData(host: StaticHost): Promise<Page> {
+  const { page } = await site.visit(`${host.url}icon.svg`, WITH_WORKER);
+  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+  await page.clock.install();
+  await page.goto(host.url);
+  await page.locator('[data-move="write"]').waitFor();
+  return page;
+}
+
+test('under Save-Data, the first page takes under 300 kB and no wasm until the site is saved', {
+  tags: 'chromium',
+}, async () => {
+  const host = await startStaticHost();
+  const page = await visitWithSaveData(host);
+  await page.clock.fastForward(60_000);
+  await page.waitForLoadState('networkidle');
+  await expect(registrations(page)).resolves.toBe(0);
+  expect(host.requests.filter((path) => /\.wasm$|^sw\.js$/.test(path))).toEqual([]);
+  const sizes = host.requests.map((path) => gzipSync(readFileSync(join(host.folder, path))).length);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
+
+  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
+  host.isUp = false;
+  await page.reload();
+  await page.locator('[data-move="write"]').click();
+  await expect.poll(() => page.locator('[part="caption"]').textContent()).toMatch(/x = 2: confirmed/);
+});
+
+test('the worker waits for the engine, but only for ten seconds', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  host.hanging.add('raft_wasm_bg.wasm');
+  const { page } = await site.visit(`${host.url}icon.svg`, WITH_WORKER);
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
+  await page.goto(`${host.url}#sandbox`);
+  await expect.poll(() => host.requests).toContain('raft_wasm_bg.wasm');
+  await page.waitForLoadState('load');
+  await expect(registrations(page)).resolves.toBe(0);
+  await page.clock.runFor(9_000);
+  await expect(registrations(page)).resolves.toBe(0);
+  await page.clock.runFor(1_000);
+  await expect.poll(() => host.requests).toContain('sw.js');
+});
+
+test("the worker takes current files from the browser's cache, and never a stale one", {
+  tags: 'chromium',
+}, async () => {
+  const host = await startStaticHost({ 'Cache-Control': 'max-age=3600' });
+  const path = join(host.folder, 'engine.js');
+  const current = readFileSync(path, 'utf8');
+  const page = await (await site.newContext(WITH_WORKER)).newPage();
+  await page.goto(`${host.url}embed.html`);
+  writeFileSync(path, '// stale');
+  await expect(fetchText(page, 'engine.js')).resolves.toBe('// stale');
+  writeFileSync(path, current);
+  await ready(page);
+  await page.goto(`${host.url}#sandbox`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, STORING);
+  expect(host.requests.filter((name) => name === 'raft_wasm_bg.wasm')).toHaveLength(1);
+  host.isUp = false;
+  await expect(fetchText(page, 'engine.js')).resolves.toBe(current);
 });
 
 /** Stops the service worker while it waits for `path`, which the host serves from then on. */
@@ -358,7 +423,7 @@ test('every page has a title, a description, link previews and the way home', as
       'og:description': tags.description,
       'twitter:card': 'summary_large_image',
     });
-    expect(resolve(tags['raft-playground-home']), name).toBe(`${site.url}index.html`);
+    expect(resolve(tags['raft-playground-home']), name).toBe(site.url);
     expect(resolve(tags['og:image']), name).toBe(`${site.url}social.png`);
     titles.push(tags.title);
   }

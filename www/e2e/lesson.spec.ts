@@ -489,7 +489,7 @@ test('sliders: a clock that drifts beyond the margin makes a lease read stale', 
   await slide(page, '/permille', 500);
   await readout(page, 'staleReads').toBe(1);
   await page.click('.sandbox');
-  await page.waitForURL(/index\.html#v1:/);
+  await page.waitForURL(/\/#v1:/);
   await page.locator('[controls] .violation-card').waitFor();
   expect(problems).toEqual([]);
 });

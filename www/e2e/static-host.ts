@@ -1,12 +1,15 @@
 // The plainest static host: a copy of the built site in a sub-folder, with no special headers and no MIME type for wasm.
 
-import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { onTestFinished } from 'vitest';
-import { dist } from '../../tools/scripts/build/paths.mjs';
+import { at, dist } from '../../tools/scripts/build/paths.mjs';
 
 const BASE = '/~someone/raft/';
 const TYPES: Record<string, string> = {
@@ -28,6 +31,8 @@ export interface StaticHost {
   statuses: Record<string, number>;
   /** Paths whose requests are never answered. */
   hanging: Set<string>;
+  /** Redirects as `npx serve` does: an address loses `.html` and `/index`, and a folder is served also without its slash. */
+  hasCleanAddresses?: boolean;
 }
 
 /** Starts a host that lasts for the current test. `types` adds MIME types, by extension. */
@@ -42,7 +47,11 @@ export async function startStaticHost(
   const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     if (!host.isUp) return void request.socket.destroy();
     const { pathname } = new URL(request.url ?? '/', host.url);
-    const path = pathname.slice(BASE.length).replace(/(^|\/)$/, '$1index.html');
+    if (host.hasCleanAddresses && pathname.endsWith('.html'))
+      return void response.writeHead(301, { Location: pathname.replace(/(\/index)?\.html$/, '') }).end();
+    const named = pathname.slice(BASE.length).replace(/(^|\/)$/, '$1index.html');
+    const candidates = host.hasCleanAddresses ? [`${named}.html`, `${named}/index.html`] : [];
+    const path = candidates.find((one) => existsSync(join(folder, one))) ?? named;
     host.requests.push(path);
     if (host.hanging.has(path)) return;
     const status = host.statuses[path];
@@ -64,4 +73,14 @@ export async function startStaticHost(
     await rm(folder, { recursive: true });
   });
   return host;
+}
+
+/** Bakes a page with this body in the host's folder `blog`, and resolves to its address. */
+export async function bakePost({ url, folder }: StaticHost, body: string): Promise<string> {
+  const head =
+    '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">';
+  await mkdir(join(folder, 'blog'));
+  await writeFile(join(folder, 'blog/index.html'), `${head}<link rel="icon" href="data:,"><title>Post</title>${body}`);
+  await promisify(execFile)(process.execPath, [at('bin/raft-playground.mjs'), 'bake', join(folder, 'blog')]);
+  return `${url}blog/`;
 }

@@ -8,7 +8,7 @@ import { CSS_TARGET } from '../build/supported-browsers.mjs';
 import { withRecordings } from '../site/site-figures.mjs';
 import { layout } from './layout.mjs';
 import { createMarkdown } from './markdown.mjs';
-import { manualPages } from './pages.mjs';
+import { linkTo, manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
 import { problemsReference } from './reference/problems.mjs';
 import { rulesReference } from './reference/rules.mjs';
@@ -62,7 +62,7 @@ async function withReferences(texts) {
 /** @returns {import('../../../www/docs/search.js').Section[]} */
 const searchEntries = ({ data: { entry }, content }) =>
   sectionsOf(content).map(({ level, id, heading, text }) => ({
-    url: level === 1 ? entry.file : `${entry.file}#${id}`,
+    url: level === 1 ? linkTo(entry) : `${linkTo(entry)}#${id}`,
     page: entry.title,
     heading,
     text,

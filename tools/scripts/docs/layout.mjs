@@ -1,6 +1,7 @@
 // The HTML around a page of the manual.
 
 import { escapeHtml, pageHead, siteBar } from '../site/page.mjs';
+import { linkTo } from './pages.mjs';
 import { sectionsOf } from './sections.mjs';
 
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
@@ -56,8 +57,8 @@ function figureTags(content) {
 
 /** @param {ManualPage} current @param {ManualPage[]} pages */
 function navigation(current, pages) {
-  const link = (/** @type {ManualPage} */ { file, language, title }) =>
-    `<li><a href="${file}" lang="${language}"${file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(title)}</a></li>`;
+  const link = (/** @type {ManualPage} */ page) =>
+    `<li><a href="${linkTo(page)}" lang="${page.language}"${page.file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(page.title)}</a></li>`;
   return [...new Set(pages.map(({ group }) => group))]
     .map((group) => {
       const links = pages.filter((page) => page.group === group).map(link);

@@ -5,6 +5,7 @@ import { slug } from 'github-slugger';
 import hljs from 'highlight.js/lib/common';
 import MarkdownIt from 'markdown-it';
 import anchor from 'markdown-it-anchor';
+import { linkTo } from './pages.mjs';
 
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
 
@@ -75,7 +76,7 @@ function siteLink(link, source, pages) {
   const [, path, hash] = /^([^#]*)(.*)$/.exec(link);
   const target = posix.join(posix.dirname(source), path);
   const page = pages.find((one) => one.source === target);
-  if (page) return page.file + hash;
+  if (page) return linkTo(page) + hash;
   // Of the other files in docs/, the site has only the pictures.
   return /^docs\/.*\.(png|svg|jpg|webp)$/.test(target) ? target.slice('docs/'.length) + hash : null;
 }

@@ -16,6 +16,9 @@ import { at } from '../build/paths.mjs';
 
 const INDEX = 'docs/README.md';
 
+/** The address of a page, relative to any other. Some hosts redirect `index.html` to `docs` without a slash. @param {ManualPage} page */
+export const linkTo = ({ file }) => (file === 'index.html' ? './' : file);
+
 /** @returns {ManualPage[]} */
 export function manualPages() {
   const description = 'How to use, embed, script and test the Raft playground.';

@@ -64,7 +64,8 @@ export function sharedTags({ root, path, title, description, language = 'en' }, 
   const image = `${site ?? root}${SOCIAL_IMAGE.file}`;
   const meta = {
     'color-scheme': 'light dark',
-    'raft-playground-home': `${root}index.html`,
+    // No link names an `index.html`: some hosts redirect that to its folder without a slash, where relative addresses fail.
+    'raft-playground-home': root,
     'og:type': 'website',
     'og:site_name': BAR_STRINGS[language].brand,
     'og:locale': LOCALES[language],

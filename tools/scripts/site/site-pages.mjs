@@ -2,9 +2,11 @@
 
 import { glossaryPage } from './glossary-page.mjs';
 import { landingPage } from './landing-page.mjs';
+import { LOADING_NOTE } from './loading-note.mjs';
 import { forDevServer, learnPath, pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
 
 const SITE_BAR = /<site-bar(?: current="(\w+)")?( heading)?>([\s\S]*?)<\/site-bar>/;
+const FIRST_PAINT = /<script src="[^"]*first-paint\.js"><\/script>/;
 const LANGUAGES = /** @type {const} */ (['en', 'zh']);
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"' };
 
@@ -17,9 +19,13 @@ function completePage(html, path) {
   const description = textOf(html, /<meta\s+name="description"[^>]*?\scontent="([^"]+)"/);
   if (!title || !description) throw new Error(`www/${path} needs a <title> and a <meta name="description">`);
   const root = '../'.repeat(path.split('/').length - 1) || './';
+  // Vite puts its tags at the end of the head. Under the policy, Chromium would not request them until this script has run.
+  const [firstPaint = ''] = FIRST_PAINT.exec(html) ?? [];
   return html
-    .replace('</head>', () => `${sharedTags({ root, path, title, description })}\n</head>`)
+    .replace(FIRST_PAINT, '')
+    .replace('</head>', () => `${sharedTags({ root, path, title, description })}\n${firstPaint}</head>`)
     .replace('<landing-page></landing-page>', () => LANGUAGES.map(landingPage).join('\n'))
+    .replace('<loading-note></loading-note>', LOADING_NOTE)
     .replace(SITE_BAR, (_, current, heading, controls) =>
       siteBar({ root, current, controls, heading: !!heading, compact: current === 'challenges' }),
     );

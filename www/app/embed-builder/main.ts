@@ -23,6 +23,8 @@ import { TextBox } from './text/text-box.js';
 const MAX_ADDRESS = 1_000_000;
 
 const root = document.querySelector('#builder') as HTMLElement;
+/** It moves from the empty page to the empty preview. */
+const loadingNote = document.querySelector('.loading-note') as HTMLElement;
 const preview = new Preview(draw);
 const textBox = new TextBox(type);
 const picture = new PictureSection(preview, draw);
@@ -139,6 +141,7 @@ function draw(): void {
         </div>
         ${tab === 'film' ? film.view({ language, figure: preview.status === 'ready' ? figure : null, width: width === 'blog' ? 680 : 360 }) : nothing}
         <div class="preview" data-width=${width} ?inert=${tab === 'picture'}>
+          ${preview.status === 'loading' && !figure ? loadingNote : nothing}
           ${preview.box}
           ${segmented('width', t.width, t.widths, width, resize)}
         </div>

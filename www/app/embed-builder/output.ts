@@ -84,5 +84,6 @@ export function outputView({
           @input=${(event: Event) => change({ site: (event.target as HTMLInputElement).value })} />
       </div>
     </details>
+    ${format === 'html' || format === 'markdown' ? html`<p class="quiet">${t.otherOrigin}</p>` : nothing}
     ${LOCAL.test(site) ? html`<p class="quiet">${t.local}</p>` : nothing}`;
 }

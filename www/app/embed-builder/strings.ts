@@ -75,6 +75,8 @@ const en = {
   showPicture: 'Show the picture',
   codeOptions: 'Options of the code',
   site: 'Load the files from',
+  otherOrigin:
+    'If your page is on another origin than these files, their host must send the Access-Control-Allow-Origin header; otherwise use the iframe.',
   local: 'This address works only on your computer. In the options, enter the address where you will host the site.',
   copy: 'Copy',
   copied: 'Copied.',
@@ -155,6 +157,8 @@ const zh: Strings = {
   showPicture: '查看图片',
   codeOptions: '代码选项',
   site: '文件所在地址',
+  otherOrigin:
+    '如果你的页面与这些文件不同源，托管文件的服务器必须返回 Access-Control-Allow-Origin 响应头，否则请改用 iframe。',
   local: '这个地址只能在本机访问。请在代码选项中填写站点部署后的地址。',
   copy: '复制',
   copied: '已复制。',

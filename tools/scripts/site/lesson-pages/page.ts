@@ -104,7 +104,7 @@ ${ending(context)}
 <button type="button" class="back" aria-disabled="true">${t.back}</button>
 <button type="button" class="next">${t.start}</button>
 <a class="skip-task" href="${nextUrl(context)}">${t.skipTask}</a>
-<a class="sandbox" href="${root}index.html${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
+<a class="sandbox" href="${root}${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
 <p class="announcer" role="status"></p>
 </div>
 <${tag} layout="lesson"${untaught(context, 'main', 0)} scenario="${scenario.id}" show="${showFor(lesson.runs.main?.view ?? '')}" main-view="ring" loading="eager"></${tag}>
@@ -131,12 +131,12 @@ const lessonLink = ({ plain }: Context, { id, title }: Scenario): string => `<a 
 
 function nextUrl(context: Context): string {
   const { root, next } = context;
-  if (!next) return `${root}index.html#chapters`;
+  if (!next) return `${root}#chapters`;
   return next.kind === 'lesson' ? `${next.id}.html` : challengeUrl(context, next.id);
 }
 
 function place({ t, root, plain, chapter, scenario, path, parent }: Context): string {
-  const parts = [`<a href="${root}index.html${path ? '' : '#chapters'}">${plain(chapter)}</a>`];
+  const parts = [`<a href="${root}${path ? '' : '#chapters'}">${plain(chapter)}</a>`];
   if (path)
     parts.push(
       `${t.placeOnPath(path.indexOf(scenario.id) + 1, path.length)} <progress max="${path.length}" value="0" aria-label="${t.finishedOfPath}" data-path="${path.join(' ')}"></progress>`,
