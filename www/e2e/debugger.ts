@@ -26,13 +26,15 @@ export interface MappedRange {
   file: string;
   /** From 1. */
   line: number;
+  /** It is 0, except for the prologue of a function. */
+  column: number;
   text: string;
   isIgnored: boolean;
 }
 
 const DEBUG_WASM = 'raft_debug_bg.wasm';
 
-/** The source map of the debug module, in the order of the file. The developer tools put a breakpoint on a line's first range. */
+/** The source map of the debug module, in the order of the file. */
 export async function mappedRanges(siteUrl: string): Promise<MappedRange[]> {
   const response = await fetch(new URL(`${DEBUG_WASM}.map`, siteUrl));
   const payload = (await response.json()) as SourceMapPayload & { ignoreList: number[] };
@@ -42,13 +44,18 @@ export async function mappedRanges(siteUrl: string): Promise<MappedRange[]> {
   for (let end = 2 ** 31 - 1; ; ) {
     const entry = map.findEntry(0, end - 1);
     if (!('originalLine' in entry)) return ranges.reverse();
-    const { generatedColumn: start, originalSource: file, originalLine } = entry;
+    const { generatedColumn: start, originalSource: file, originalLine, originalColumn: column } = entry;
     const source = payload.sources.indexOf(file);
     const text = texts[source]?.[originalLine]?.trim() ?? '';
-    ranges.push({ start, end, file, line: originalLine + 1, text, isIgnored: payload.ignoreList.includes(source) });
+    const isIgnored = payload.ignoreList.includes(source);
+    ranges.push({ start, end, file, line: originalLine + 1, column, text, isIgnored });
     end = start;
   }
 }
+
+/** Where the developer tools put a breakpoint on a line: at its first range with column 0. */
+export const breakpointRange = (ranges: MappedRange[], isLine: (range: MappedRange) => boolean) =>
+  ranges.find((range) => range.column === 0 && isLine(range));
 
 /** The positions at which a script changes between code that its source map ignores and other code. */
 async function ignoredPositions(mapUrl: URL) {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { RaftConsole, RaftEvent } from '../src/devtools.js';
 import type { Cluster } from '../src/engine.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { attachDebugger, mappedRanges } from './debugger.js';
+import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 import { useSite } from './harness.js';
 
 declare const raft: RaftConsole & Omit<RaftPlayground, 'step'> & { cluster: Cluster };
@@ -30,7 +30,10 @@ const electAndFind = (page: Page, kind: RaftEvent['kind']) =>
 /** The offset in the debug module of the line of election.rs that contains `code`. */
 async function offsetOf(code: string): Promise<number> {
   const ranges = await mappedRanges(site.url);
-  const range = ranges.find(({ file, text }) => file === 'raft-core/src/node/election.rs' && text.includes(code));
+  const range = breakpointRange(
+    ranges,
+    ({ file, text }) => file === 'raft-core/src/node/election.rs' && text.includes(code),
+  );
   if (!range) throw new Error(`no instruction is mapped to "${code}"`);
   return range.start;
 }
@@ -104,7 +107,10 @@ test('every mapped line can hold a breakpoint, and derived code has no lines', {
   const lines = (await mappedRanges(site.url)).filter(({ isIgnored }) => !isIgnored);
   expect(lines.filter(({ file, text }) => !file.startsWith('raft-core/src/') || text.startsWith('#['))).toEqual([]);
   expect(lines.filter(({ text }) => /\bfn /.test(text)).length).toBeGreaterThan(200);
-  // The compiler gives this function no prologue.
+  const heads = lines.filter(({ text }) => /\bfn /.test(text));
+  const prologues = new Set(heads.flatMap(({ file, line, column }) => (column > 0 ? `${file}:${line}` : [])));
+  expect(heads.filter(({ file, line }) => !prologues.has(`${file}:${line}`))).toEqual([]);
+  // Some compilers give this function no prologue.
   expect(lines.map(({ text }) => text)).toContain('fn fire_timers(&mut self) {');
 
   const { page, cdp } = await open();
@@ -158,6 +164,11 @@ test('at most three presses of step-into lead from the pause to the handler of e
     }
     expect(stops.at(-1)).toContain(`fn ${handler}(`);
     await expect(evaluate(paused, 'raft.input()')).resolves.toMatchObject(input);
+    // The caller has a `self` too.
+    await expect(evaluate(paused, 'self')).resolves.toBeNull();
+    paused = await press('Debugger.stepOver', paused, ranges);
+    expect(rangeOf(paused, ranges)?.text).toContain(`fn ${handler}(`);
+    await expect(evaluate(paused, 'self.id')).resolves.toBe(event?.server);
     await cdp.send('Debugger.resume');
     await done;
   }
@@ -180,8 +191,8 @@ test('Scope, expressions and conditions have the variables of Rust, and stepping
   await setBreakpoint(await offsetOf('fn handle_request_vote'));
   await setBreakpoint(await offsetOf('let lease = self.lease_left();'), 'term == 2');
   let paused = await pauseAfter(() => cdp.send('Debugger.resume'));
-  // The caller has a `self` too.
-  await expect(evaluate(paused, 'self')).resolves.toBeNull();
+  await expect(evaluate(paused, '[self.id, candidate, term]')).resolves.toEqual([server, leader, 1]);
+  await expect(scope(paused)).resolves.toMatchObject({ $self: { id: server }, $request: { pre_vote: false } });
 
   const stops: string[] = [];
   while (!stops.at(-1)?.includes('self.voted_for = ')) {

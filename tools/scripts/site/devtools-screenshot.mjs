@@ -65,7 +65,7 @@ export async function screenshotDevtools(siteUrl, path) {
  * @param {import('playwright-core').Page} tools
  */
 async function stepToRefusal(tools) {
-  for (const key of [...Array(6).fill('F11'), ...Array(8).fill('F10')]) {
+  for (const key of [...Array(7).fill('F11'), ...Array(9).fill('F10')]) {
     await tools.keyboard.press(key);
     // A key that is pressed before the next pause is shown is lost, and two pauses can look alike.
     await tools.waitForTimeout(4_000);

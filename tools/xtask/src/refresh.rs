@@ -10,6 +10,9 @@
 //!
 //! They run only while the exported global `refreshing` is set. A debugger stops before the first instruction of a line, so
 //! the refresh for that line is part of the line that control comes from.
+//!
+//! The arguments can be read only once the prologue has stored them. So a `nop` follows the first refresh, and has column 0 of
+//! the `fn` line, where a debugger puts a breakpoint on that line. The prologue has a later column, and step into stops there.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +24,7 @@ use wasmparser::Operator;
 
 use crate::names::{self, Locals};
 use crate::parsed::{Function, Parsed};
-use crate::source_map::{Lines, Sources, is_breakable};
+use crate::source_map::{Columns, Lines, Sources, is_breakable};
 use crate::variables::{self, Variable};
 
 const SWITCH: &str = "refreshing";
@@ -50,6 +53,7 @@ pub(crate) struct Rewritten {
     pub(crate) code: Vec<u8>,
     /// With the addresses of that code.
     pub(crate) lines: Lines,
+    pub(crate) columns: Columns,
     pub(crate) locals: BTreeMap<u32, Locals>,
     /// `VariableTable` in www/src/devtools/reader/table.ts.
     pub(crate) table: Value,
@@ -63,7 +67,7 @@ pub(crate) fn insert(module: &Parsed<'_>, lines: &Lines, sources: &Sources) -> R
     module.functions.len().encode(&mut out.code);
     for function in &module.functions {
         let addresses = module.addresses(function);
-        let Some((file, _)) = lines.range(addresses.clone()).find_map(|(_, place)| place.as_ref()) else {
+        let Some((file, line)) = lines.range(addresses.clone()).find_map(|(_, place)| place.as_ref()) else {
             function.body.as_bytes().encode(&mut out.code);
             continue;
         };
@@ -73,6 +77,11 @@ pub(crate) fn insert(module: &Parsed<'_>, lines: &Lines, sources: &Sources) -> R
         let starts = writer.write_body()?;
         writer.code.encode(&mut out.code);
         let body_start = out.code.len() - writer.code.len();
+        // A closure has no `fn` line.
+        if let (Some(end), Some(column)) = (writer.prologue_end, sources[file][*line as usize - 1].find("fn ")) {
+            out.columns.insert((body_start + starts[0].0) as u64, (column + "fn ".len()) as u64);
+            out.lines.insert((body_start + end) as u64, Some((file.clone(), *line)));
+        }
         out.lines.extend(starts.into_iter().map(|(at, old)| ((body_start + at) as u64, lines[&old].clone())));
         out.lines.insert(out.code.len() as u64, None);
         functions.insert(function.index.to_string(), writer.describe());
@@ -103,6 +112,8 @@ struct Writer<'a> {
     /// The file and the indices of the variables in scope, the innermost first.
     scopes: Vec<(&'a str, Vec<usize>)>,
     code: Vec<u8>,
+    /// The position in `code` of the `nop` after the prologue. `None` if the first line branches, so that it could be skipped.
+    prologue_end: Option<usize>,
 }
 
 impl<'a> Writer<'a> {
@@ -135,7 +146,8 @@ impl<'a> Writer<'a> {
                 locals.names.push(variable.name.clone());
             }
         }
-        Ok(Self { module, function, lines, operators, ends, variables, locals, scopes: Vec::new(), code: Vec::new() })
+        let (scopes, code) = (Vec::new(), Vec::new());
+        Ok(Self { module, function, lines, operators, ends, variables, locals, scopes, code, prologue_end: None })
     }
 
     /// Returns where each line starts: the position in the new body, and the old address.
@@ -153,6 +165,7 @@ impl<'a> Writer<'a> {
 
         // Where a branch to each enclosing label continues.
         let mut labels = vec![self.operators.len()];
+        let mut is_prologue = true;
         for at in 0..self.operators.len() {
             if at != first && self.lines.contains_key(&self.address(at)) {
                 starts.push((self.code.len(), self.address(at)));
@@ -171,9 +184,16 @@ impl<'a> Writer<'a> {
                 operator,
                 Operator::Br { .. } | Operator::BrTable { .. } | Operator::Return | Operator::Unreachable
             );
+            is_prologue &=
+                !jumps && !matches!(operator, Operator::BrIf { .. } | Operator::If { .. } | Operator::Loop { .. });
             if is_breakable(&operator) && !jumps {
                 let edge = self.edge(at, at + 1)?;
-                self.code.extend(edge);
+                self.code.extend(&edge);
+                if is_prologue && !edge.is_empty() {
+                    is_prologue = false;
+                    self.prologue_end = Some(self.code.len());
+                    InstructionSink::new(&mut self.code).nop();
+                }
             }
         }
         Ok(starts)

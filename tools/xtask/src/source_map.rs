@@ -26,6 +26,9 @@ const OTHER: (&str, &str) = (
 /// From an address on: a file and a line (from 1), or code without source.
 pub(crate) type Lines = BTreeMap<u64, Option<(String, u64)>>;
 
+/// The addresses in [`Lines`] whose column is not 0.
+pub(crate) type Columns = BTreeMap<u64, u64>;
+
 /// The lines of each source file, by its path.
 pub(crate) type Sources = BTreeMap<String, Vec<String>>;
 
@@ -75,7 +78,8 @@ pub(crate) fn extract(wasm: &[u8], url: &str, keep_dwarf: bool) -> Result<(Vec<u
     let mut data = Vec::new();
     url.encode(&mut data);
     add_section("sourceMappingURL", &data);
-    Ok((module.finish(), write_map(&rewritten.map_or(lines, |it| it.lines), code_start, &sources)))
+    let (lines, columns) = rewritten.map_or((lines, Columns::new()), |it| (it.lines, it.columns));
+    Ok((module.finish(), write_map(&lines, &columns, code_start, &sources)))
 }
 
 /// A branch continues after the `end` of its block, and so passes a breakpoint there.
@@ -157,8 +161,8 @@ fn read_lines(module: &Parsed<'_>) -> Result<Lines> {
     Ok(lines)
 }
 
-/// Rows of one line are merged and every column is 0, so that one step of the debugger is one line.
-fn write_map(lines: &Lines, code_start: u64, texts: &Sources) -> String {
+/// Rows of one line and column are merged, so that one step of the debugger is one line.
+fn write_map(lines: &Lines, columns: &Columns, code_start: u64, texts: &Sources) -> String {
     let mut sources: Vec<&str> = lines.values().flatten().map(|(file, _)| file.as_str()).collect();
     sources.sort_unstable();
     sources.dedup();
@@ -168,14 +172,15 @@ fn write_map(lines: &Lines, code_start: u64, texts: &Sources) -> String {
     // Each field of a segment is the difference from its previous value.
     let mut previous = [0; 4];
     for (address, place) in lines {
-        if current.replace(place) == Some(place) {
+        let column = columns.get(address).copied().unwrap_or(0);
+        if current.replace((place, column)) == Some((place, column)) {
             continue;
         }
         let (source, line) = match place {
             Some((file, line)) => (sources.partition_point(|it| *it < file.as_str()), line - 1),
             None => (sources.len(), 0),
         };
-        let fields = [code_start + address, source as u64, line, 0].map(u64::cast_signed);
+        let fields = [code_start + address, source as u64, line, column].map(u64::cast_signed);
         let mut segment = String::new();
         for (field, previous) in fields.iter().zip(previous) {
             push_vlq(&mut segment, field - previous);

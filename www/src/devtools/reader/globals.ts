@@ -22,7 +22,7 @@ export function withRustGlobals<T>(frames: Frames, work: () => T): T {
 
 /** The value in the innermost active function that has the name. */
 function lookUp({ stack, table }: Frames, name: string, outside: () => unknown): unknown {
-  // On its `fn` line, a function has no frame yet. Only the stack trace shows that it is active.
+  // At its first instruction, a function has no frame yet. Only the stack trace shows that it is active.
   const paused = table.functions[Number(/wasm-function\[(\d+)\]/.exec(String(new Error().stack))?.[1])];
   if (paused !== stack.at(-1)?.info && paused?.names.includes(name)) return null;
   const frame = stack.findLast(({ info }) => info.names.includes(name));
