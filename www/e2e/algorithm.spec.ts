@@ -202,7 +202,17 @@ test.each([
   const marked = view.locator('[aria-current="true"]');
   await expect.poll(() => text(marked)).toContain('entry_term != self.current_term');
   await expect.poll(() => text(view.locator('.on-line'))).toMatch(/entry_term: 2.*self\.current_term: 4/);
-  await expect.poll(() => text(view.locator('.current-rule'))).toMatch(/^Rule 4 of 4\..*term/);
+  await expect.poll(() => text(view.locator('.current-rule'))).toMatch(/^Rule 4 of 4\..*does not commit the entry yet/);
+  // The body of the `if` begins to the right of every row of its condition.
+  const startsOf = (code: Element) => {
+    const range = new Range();
+    range.selectNodeContents(code);
+    const boxes = [...range.getClientRects()].filter(({ width }) => width > 0);
+    return boxes.flatMap(({ x, y }, i) => (boxes[i - 1]?.y === y ? [] : x));
+  };
+  const [body = 0] = await view.locator('[aria-current="true"] + .source-line code').evaluate(startsOf);
+  const condition = await marked.locator('code').evaluate(startsOf);
+  expect(body - Math.max(...condition)).toBeGreaterThan(10);
   await expect.poll(() => view.locator('.code').evaluate((code) => code.scrollWidth - code.clientWidth)).toBe(0);
   for (const part of [marked, view.locator('.on-line'), view.locator('.current-rule')]) {
     const box = await part.boundingBox();

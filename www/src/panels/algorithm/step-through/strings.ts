@@ -1,3 +1,34 @@
+import type { RuleId } from '../../../model/algorithm/rules.js';
+import type { Applied } from '../../../model/algorithm/types.js';
+
+/** What a server does when the check of a rule fails. */
+const DECISIONS = {
+  voteTerm: 'deniesVote',
+  voteOnce: 'deniesVote',
+  voteLog: 'deniesVote',
+  stickiness: 'deniesVote',
+  appendTerm: 'rejects',
+  snapshotTerm: 'rejects',
+  consistencyCheck: 'rejects',
+  refuseRequest: 'rejects',
+  staleTerm: 'ignores',
+  ignoreMessage: 'ignores',
+  snapshotIsNew: 'keepsLog',
+  commitMajority: 'doesNotCommit',
+  commitOwnTerm: 'doesNotCommit',
+  winElection: 'givesUp',
+  preVote: 'givesUp',
+  checkQuorum: 'stepsDown',
+  transfer: 'abortsTransfer',
+  readOwnTerm: 'delaysRead',
+} as const satisfies Partial<Record<RuleId, string>>;
+
+/** What the server decided at a check. "Does not hold" would read as a violation above an `if` that is true. */
+export function decisionAt({ rule, outcome }: Pick<Applied, 'rule' | 'outcome'>, words: StepWords): string | undefined {
+  if (outcome === 'passed') return words.decisions.continues;
+  return outcome === 'failed' ? words.decisions[DECISIONS[rule as keyof typeof DECISIONS]] : undefined;
+}
+
 const en = {
   previousRule: 'Previous rule',
   nextRule: 'Next rule',
@@ -22,6 +53,18 @@ const en = {
   others: 'Other variables',
   ruleNumber: (number: number, count: number): string => `Rule ${number} of ${count}.`,
   noLine: 'The line of this rule was not recorded.',
+  decisions: {
+    continues: 'The server continues',
+    deniesVote: 'The server denies the vote',
+    rejects: 'The server rejects the request',
+    ignores: 'The server ignores the message',
+    keepsLog: 'The server does not install the snapshot',
+    doesNotCommit: 'The leader does not commit the entry yet',
+    givesUp: 'The server gives up this election',
+    stepsDown: 'The leader steps down',
+    abortsTransfer: 'The leader aborts the transfer',
+    delaysRead: 'The leader delays the read',
+  },
   changedBy: (line: number): string => `Changed by line ${line}`,
   changed: 'changed',
   removed: 'removed',
@@ -56,6 +99,18 @@ const zh: typeof en = {
   others: '其他变量',
   ruleNumber: (number, count) => `规则 ${number}/${count}：`,
   noLine: '未记录到这条规则对应的代码行。',
+  decisions: {
+    continues: '节点继续处理',
+    deniesVote: '节点拒绝投票',
+    rejects: '节点拒绝该请求',
+    ignores: '节点忽略该消息',
+    keepsLog: '节点不安装该快照',
+    doesNotCommit: 'Leader 暂不提交该条目',
+    givesUp: '节点放弃本轮选举',
+    stepsDown: 'Leader 退位',
+    abortsTransfer: 'Leader 中止转移',
+    delaysRead: 'Leader 推迟处理读请求',
+  },
   changedBy: (line) => `第 ${line} 行的改动`,
   changed: '已改变',
   removed: '已删除',

@@ -8,7 +8,7 @@ import { changeOf, sentenceOf, titleOf, valuesOf, type Wording } from '../wordin
 import { Cursor, type Move } from './cursor.js';
 import { callStack } from './navigation.js';
 import css from './step-through.css?inline';
-import type { StepWords } from './strings.js';
+import { decisionAt, type StepWords } from './strings.js';
 import { ValuesView } from './values.js';
 
 const KEYS: Record<Move, string> = {
@@ -146,7 +146,7 @@ export class StepThroughView extends PanelView {
       <p class="current-rule" data-outcome=${rule.outcome} ?data-marked=${stop?.at === at}>
         <b>${stop ? words.ruleNumber(stops.indexOf(stop) + 1, stops.length) : words.noLine}</b>
         ${sentenceOf(wording, rule)}
-        <span class="values"><b class="mark">${wording.words.outcomes[rule.outcome]}</b>${values.map((text) => ` · ${text}`)}</span>
+        <span class="values"><b>${decisionAt(rule, words) ?? wording.words.outcomes[rule.outcome]}</b>${values.map((text) => ` · ${text}`)}</span>
       </p>`;
   }
 
