@@ -1,34 +1,31 @@
-// npm run dev: Vite's development server; the engine is rebuilt whenever its Rust source changes.
+// npm run dev: Vite's development server. A change in the Rust source rebuilds the engine and reloads the open pages.
 
-import { watch } from 'node:fs';
+import { devEngine } from './build/dev-engine.mjs';
+import { tryEngine } from './build/engine-trial.mjs';
 import { buildFonts } from './build/fonts.mjs';
 import { at } from './build/paths.mjs';
 import { setUp } from './build/setup.mjs';
-import { explanation, main } from './build/step.mjs';
-import { buildWasm } from './build/wasm.mjs';
-
-/** Long enough for an editor to write all the files of one change. */
-const QUIET_MS = 200;
+import { forget } from './build/stamp.mjs';
+import { main, together } from './build/step.mjs';
+import { buildDebugModule, buildWasm, DEBUG, MODULES } from './build/wasm.mjs';
 
 main(async () => {
   const toolchain = await setUp({ quick: true });
   await buildFonts();
+
+  /** @param {() => boolean} isOutdated */
+  async function build(isOutdated) {
+    try {
+      await buildWasm(toolchain, { quick: true, withoutDebug: true });
+      if (!isOutdated()) await together(tryEngine, () => buildDebugModule(toolchain, true));
+    } finally {
+      // The compiler may have read a later source than the one that a stamp names.
+      if (isOutdated()) for (const { name } of [...MODULES, DEBUG]) forget(name);
+    }
+  }
+
   const { createServer } = await import('vite');
-  const server = await createServer({ configFile: at('vite.config.ts') });
+  const server = await createServer({ configFile: at('vite.config.ts'), plugins: [devEngine({ build })] });
   await server.listen();
   server.printUrls();
-
-  let timer;
-  let building = Promise.resolve();
-  const rebuild = () => {
-    building = building
-      .then(() => buildWasm(toolchain, { quick: true }))
-      .catch((error) => console.error(explanation(error)));
-  };
-  for (const room of ['raft-core/src', 'raft-sim/src', 'raft-wasm/src', 'raft-node-wasm/src', 'scenarios']) {
-    watch(at(room), { recursive: true }, () => {
-      clearTimeout(timer);
-      timer = setTimeout(rebuild, QUIET_MS);
-    });
-  }
 });

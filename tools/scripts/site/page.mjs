@@ -133,6 +133,7 @@ ${sharedTags(page)}
 export const forDevServer = (html) =>
   html
     .replace(/<meta http-equiv="Content-Security-Policy".*/, '')
+    .replace('<head>', '<head><script type="module" src="/app/dev.ts"></script>')
     .replace('/page.js"', '/app/page.ts"')
     .replace('/page-styles.css"', '/app/page-styles.css"');
 

@@ -2,29 +2,31 @@
 
 import { type Cluster, type EventView, RaftError } from '../engine.js';
 import { decisionOf } from '../model/algorithm/explain.js';
-import { type SourceLine, sourceOf } from '../model/algorithm/source.js';
+import { hasLine, type SourceLine, sourceOf } from '../model/algorithm/source.js';
 import { causeChain, type EventRef } from './history.js';
 
 const IN_SIMULATOR = 'this event belongs to the simulator, not to raft-core';
+const EDITED = 'an edit of raft-core has changed the line of this rule';
 
 export const eventOf = (cluster: Cluster, ref: EventRef): EventView => causeChain(cluster, ref).at(-1) as EventView;
 
 /** `null` for an event of the simulator. */
 export function placeOf(cluster: Cluster, ref: EventRef): SourceLine | null {
   const place = decisionOf(cluster, eventOf(cluster, ref))?.place;
-  return place ? sourceOf(place) : null;
+  return hasLine(place) ? sourceOf(place) : null;
 }
 
 export const describeLine = ({ file, line }: SourceLine): string => `${file}:${line}`;
 
 /** The console links a line only by its full address, which is relative to the source map. Any other text stays as it is. */
 export const linkTo = (source: string, map: URL | null): string =>
-  map && source !== IN_SIMULATOR ? new URL(source, map).href : source;
+  map && ![IN_SIMULATOR, EDITED].includes(source) ? new URL(source, map).href : source;
 
 /** `file:line`, or a sentence that says why there is none. */
 export function describePlace(cluster: Cluster, ref: EventRef): string {
   const place = placeOf(cluster, ref);
-  return place ? describeLine(place) : IN_SIMULATOR;
+  if (place) return describeLine(place);
+  return decisionOf(cluster, eventOf(cluster, ref))?.place ? EDITED : IN_SIMULATOR;
 }
 
 const REMEDY = 'run until it has happened, for example with raft.run(1000), then pass raft.last(kind) or an id';
@@ -34,7 +36,7 @@ export function source(cluster: Cluster, ref: EventRef | undefined): SourceLine 
   if (ref === undefined) throw new RaftError('invalidArgument', `there is no such event yet: ${REMEDY}`);
   try {
     const place = placeOf(cluster, ref);
-    if (!place) console.info('%s', `${IN_SIMULATOR}; raft.why(event) lists its causes`);
+    if (!place) console.info('%s', `${describePlace(cluster, ref)}; raft.why(event) lists its causes`);
     return place;
   } catch (error) {
     if (!(error instanceof RaftError) || error.code !== 'unknownMoment') throw error;

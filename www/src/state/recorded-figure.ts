@@ -22,7 +22,8 @@ export async function openRecordedFigure(
   openLive: (source: Source) => Promise<Run>,
 ): Promise<Run> {
   const { recorded: url, script, src, scenario, servers, preset, seed } = source;
-  const isWanted = figure !== null && !source.live;
+  // With `npm run dev`, the engine may have been edited since the run was recorded.
+  const isWanted = figure !== null && !source.live && !import.meta.hot;
   if (!url || [script, src, scenario, servers, preset].some((given) => given !== undefined)) {
     const loading = isWanted && (url ? madeFrom(source, url) : builtIn(source));
     const run = loading && (await loading.catch((error) => leaveToEngine(error, url || scenario)));

@@ -6,6 +6,7 @@ import { type Handling, Step } from './handling.js';
 import { rowsOfMessage } from './messages.js';
 import { type Row, row } from './rows.js';
 import { type RuleId, switchThatChanges } from './rules.js';
+import { hasLine } from './source.js';
 import type { Applied, Explanation } from './types.js';
 
 /** If no check failed, the first of these that acted is the one that decided. Other rules come after them. */
@@ -151,7 +152,13 @@ function explanation({ step, server, input, trigger, events }: Handling, rows: R
 function appliedOf(step: Step, { rule, outcome, place, values }: Row): Applied {
   const changedBy = switchThatChanges(rule, (name) => step.isOff(name));
   const isOff = changedBy !== null && (outcome === 'passed' || outcome === 'done');
-  return { rule, outcome: isOff ? 'off' : outcome, place, values: values(), changedBy } as Applied;
+  return {
+    rule,
+    outcome: isOff ? 'off' : outcome,
+    place: hasLine(place) ? place : null,
+    values: values(),
+    changedBy,
+  } as Applied;
 }
 
 function ofSimulator(step: number, event: EventView | null): Explanation {

@@ -14,6 +14,9 @@ export interface Excerpt extends SourceLine {
   lines: string[];
 }
 
+/** With `npm run dev`, an edit can remove the line of a place. Every other build fails then. */
+export const hasLine = (place: Place | null | undefined): place is Place => Boolean(place && lines[place]);
+
 export const sourceOf = (place: Place): SourceLine => ({ ...lines[place] });
 
 /** The first call downloads the excerpts. */

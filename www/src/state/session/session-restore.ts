@@ -14,7 +14,7 @@ import { findLesson, openSource, type Source } from '../source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
 import { type Done, MAX_UNDO, type Moment, type UndoNotes, type Undone, UndoStack } from '../undo-stack.js';
-import type { KeptRun, Session } from './session.js';
+import { type KeptRun, type Session, unplayable } from './session.js';
 import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
 
 /** Most branches that a run has. */
@@ -65,6 +65,7 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
   let isRestarted = false;
   for (const run of runs) {
     const opened = await openKept(run, store);
+    if (!opened && import.meta.hot) unplayable.push({ ...run, leftFor: run.leftFor ?? 'anew' });
     if (!opened) continue;
     stack.push(opened);
     isRestarted = run.recording === null && can(opened.run, 'cluster');

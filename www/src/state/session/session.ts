@@ -47,6 +47,9 @@ export interface Session {
   panels?: Record<string, Notes>;
 }
 
+/** With `npm run dev`: stored runs that the edited engine cannot replay. They stay stored for the next engine. */
+export const unplayable: KeptRun[] = [];
+
 /** The most that the stored recordings may take together, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
 
@@ -69,7 +72,7 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
   const [last = beginning(shown.source, origin)] = kept(shown, null);
   const session = {
     origin: originOf(origin),
-    runs: [...state.stack.flatMap((run) => kept(run, run.replacedBy)), last],
+    runs: [...(import.meta.hot ? unplayable : []), ...state.stack.flatMap((run) => kept(run, run.replacedBy)), last],
     panel: state.tab,
     speed: state.speed,
     quorums: state.quorums,

@@ -11,12 +11,15 @@ import { lessonOf, scenarioJson, scenarioNames } from '../scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
 import { captionMoments, pacedRun, resolveMoment, storyOf } from './story.js';
 
-const MAX_STEPS = 100_000;
+/** With `npm run dev`, a page may search in vain for several steps. The longest lesson has 26,000. */
+const MAX_STEPS = import.meta.hot ? 40_000 : 100_000;
 
 /** A run in which the steps of a lesson can be found. */
 export interface ScriptedRun {
   run: PacedRun;
   linesCarriedOut(): number;
+  /** Whether every line has been executed, or skipped after one that failed. */
+  isScriptOver?(): boolean;
   /** Steps until a condition holds, and returns whether it does. */
   runUntil(condition: Condition): boolean;
 }
@@ -25,13 +28,18 @@ export interface ScriptedRun {
 export const scriptedRun = (run: Run): ScriptedRun => ({
   run: pacedRun(run),
   linesCarriedOut: () => run.linesCarriedOut(),
+  isScriptOver: () => can(run, 'cluster') && run.scriptPosition() >= (run.experiment.script?.length ?? 0),
   runUntil: (condition) => can(run, 'cluster') && run.runUntil(condition, { maxSteps: MAX_STEPS }).held,
 });
 
 /** Plays a new run to the last step of its lesson. `onStep` is called at each step. Throws if a step is never reached. */
 export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?: (moment: Moment) => void): Story {
   const moments = steps.map(({ at, en, zh, highlight = '', rule, server }, i): Moment => {
-    if (!reach(scripted, at)) throw pageError('stepNeverReached', { step: i + 1 });
+    const before = positionOf(scripted.run);
+    const isReached = reach(scripted, at);
+    // With `npm run dev`, the engine may have been edited. The step then stays where the previous one is.
+    if (!isReached && import.meta.hot) moveTo(scripted.run, before);
+    else if (!isReached) throw pageError('stepNeverReached', { step: i + 1 });
     const text = { en: plainText(en), zh: plainText(zh) };
     const moment = {
       ...positionOf(scripted.run),
@@ -39,6 +47,7 @@ export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?
       text,
       highlight: parseHighlight(highlight),
       rule: rule ? { id: rule, ...(server && { server }) } : null,
+      ...(import.meta.hot && !isReached && { isMissed: true }),
     };
     onStep?.(moment);
     return moment;
@@ -47,8 +56,9 @@ export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?
 }
 
 /** Plays on to an anchor, and returns whether the run gets there. */
-export function reach({ run, linesCarriedOut, runUntil }: ScriptedRun, { line = 0, when, afterMs }: Anchor): boolean {
-  while (linesCarriedOut() < line) if (run.step >= MAX_STEPS || !run.stepOnce()) return false;
+export function reach(scripted: ScriptedRun, { line = 0, when, afterMs }: Anchor): boolean {
+  const { run, linesCarriedOut, isScriptOver, runUntil } = scripted;
+  while (linesCarriedOut() < line) if (run.step >= MAX_STEPS || isScriptOver?.() || !run.stepOnce()) return false;
   if (when && !runUntil(when)) return false;
   return afterMs === undefined || run.advanceTo(run.timeMs + afterMs, MAX_STEPS) < MAX_STEPS;
 }

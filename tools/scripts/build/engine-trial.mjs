@@ -1,0 +1,49 @@
+// Plays the built-in scenarios on an edited engine. A step that never ends would freeze a page, which could then not even reload.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { at, generated } from './paths.mjs';
+import { CommandFailed } from './run.mjs';
+
+const MAX_STEPS = 1_000;
+/** For one scenario, which takes some milliseconds. */
+const LIMIT_MS = 10_000;
+
+/**
+ * Rejects if a scenario does not end. A panic is left to the page, which has a message for it.
+ *
+ * @param {{ glue?: string, limitMs?: number }} [options]
+ * @returns {Promise<void>}
+ */
+export function tryEngine({ glue = pathToFileURL(join(generated, 'glue.js')).href, limitMs = LIMIT_MS } = {}) {
+  const worker = new Worker(new URL(import.meta.url), { workerData: { glue } });
+  /** @type {NodeJS.Timeout | undefined} */
+  let timer;
+  return new Promise((resolve, reject) => {
+    worker.on('message', (file) => {
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        reject(new CommandFailed(`scenarios/${file}`, 'a step does not end. Look for an endless loop in the edit', ''));
+        void worker.terminate();
+      }, limitMs);
+    });
+    worker.on('error', reject).on('exit', () => resolve(clearTimeout(timer)));
+  });
+}
+
+if (workerData?.glue) {
+  const { createGlue } = await import(workerData.glue);
+  const module = await WebAssembly.compile(readFileSync(join(generated, 'raft_wasm_bg.wasm')));
+  for (const file of readdirSync(at('scenarios'))) {
+    parentPort?.postMessage(file);
+    try {
+      const replaying = createGlue(module).Replaying.create(true);
+      replaying.append(readFileSync(at('scenarios', file), 'utf8'));
+      replaying.finish().runScript(MAX_STEPS);
+    } catch {
+      // It has panicked, or this is no scenario of Raft.
+    }
+  }
+}

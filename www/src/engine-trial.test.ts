@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { tryEngine } from '../../tools/scripts/build/engine-trial.mjs';
+
+const glueThatRuns = (code: string) => `data:text/javascript,export function createGlue() { ${code} }`;
+
+test('an engine with an endless loop fails its trial', async () => {
+  await expect(tryEngine({ glue: glueThatRuns('for (;;);'), limitMs: 1 })).rejects.toThrow('a step does not end');
+});
+
+test('an engine that panics passes its trial, because the page reports that', async () => {
+  await expect(tryEngine({ glue: glueThatRuns('throw new Error()') })).resolves.toBeUndefined();
+});
