@@ -5,7 +5,7 @@ import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import type { RaftConsole } from '../src/devtools.js';
 import type { Cluster } from '../src/engine.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { attachDebugger, mappedRanges, type Paused } from './debugger.js';
+import { attachDebugger, breakpointRange, mappedRanges, type Paused } from './debugger.js';
 import { useSite } from './harness.js';
 
 declare const raft: RaftConsole & Omit<RaftPlayground, 'step'> & { cluster: Cluster };
@@ -36,7 +36,7 @@ async function openWithDebugger(address: string) {
     resume: () => cdp.send('Debugger.resume'),
     /** Resolves to a function that removes the breakpoint. */
     async breakAt(code: string, condition = '') {
-      const offset = ranges.find(({ text }) => text.includes(code))?.start ?? -1;
+      const offset = breakpointRange(ranges, ({ text }) => text.includes(code))?.start ?? -1;
       const { breakpointId } = await tools.setBreakpoint(offset, condition);
       return () => cdp.send('Debugger.removeBreakpoint', { breakpointId });
     },
@@ -226,20 +226,59 @@ test('load opens a scenario without a title, and prints why another one fails', 
   await expect.poll(() => warnings).toContainEqual(expect.stringMatching(/raft\.load: .*99/));
 });
 
-test("the README's lines stop in handle_append_entries, and a logpoint prints", { tags: 'chromium' }, async () => {
-  const example = blocksOf('README.md').find(({ code }) => code.includes('debugRun'));
-  const lines = example?.code.trim().split('\n') ?? [];
-  const { page, problems, pauseAfter, evaluate, resume, breakAt } = await openWithDebugger('#servers=3&seed=4');
+test("the README's blocks stop in handle_append_entries with its arguments, and a logpoint prints", {
+  tags: 'chromium',
+}, async () => {
+  const blocks = blocksOf('README.md');
+  const first = blocks.findIndex(({ code }) => code.includes('debugRun'));
+  const { page, problems, pauses, pauseAfter, evaluate, scope, resume, breakAt } =
+    await openWithDebugger('#servers=3&seed=4');
   const logged: string[] = [];
   page.on('console', (message) => logged.push(message.text()));
-  await page.evaluate(`(async () => {${lines.slice(0, -1).join('\n')}\n})()`);
+  await page.evaluate(`(async () => {${blocks[first]?.code}\n})()`);
   await breakAt('let earlier_vote', "console.log('voter', self.id)");
-  const remove = await breakAt('fn handle_append_entries(');
-  const paused = await pauseAfter(() => page.evaluate(`setTimeout(() => {${lines.at(-1)}\n})`));
+  await breakAt('fn handle_append_entries(', 'self.id == 3');
+  const paused = await pauseAfter(() => page.evaluate(`setTimeout(() => {${blocks[first + 1]?.code}\n})`));
   await expect(evaluate(paused, 'raft.input().type')).resolves.toBe('AppendEntries');
-  await remove();
+  await expect(scope(paused)).resolves.toMatchObject({ $self: { id: 3 }, $leader: 1, $append: { prev_log_index: 0 } });
+
+  // The element's own `pause` ends the call.
+  const step = await evaluate(paused, 'raft.pause(); raft.cluster.frame().header.step');
+  await expect(evaluate(paused, `raft.shadowRoot.querySelector('.mode-banner').innerText`)).resolves.toBe(
+    `Paused in step ${step}. The page shows the state after this step.`,
+  );
   await resume();
-  await expect.poll(() => logged).toContain('voter 2');
-  await expect.poll(() => page.evaluate(() => raft.cluster.inspect(1).role)).toBe('leader');
+  await page.getByRole('button', { name: 'Turn off' }).waitFor();
+  await expect(page.evaluate(() => raft.cluster.frame().header.headStep)).resolves.toBe(step);
+  expect([pauses.length, logged.includes('voter 2')]).toEqual([1, true]);
+  expect(problems).toEqual([]);
+});
+
+test.for(['#scenario=figure-8', 'learn/figure-8.html'])('%s shows that debugRun is on, and ends it', async (path) => {
+  const { page, problems } = await open(path);
+  await page.evaluate(async () => {
+    await raft.debugRun();
+    await raft.load({ cluster: { servers: 3, seed: 4 } });
+  });
+  await page.locator('.mode-banner', { hasText: 'is on' }).getByRole('button', { name: 'Turn off' }).click();
+  await page.locator('.mode-banner').waitFor({ state: 'detached' });
+  await expect(page.evaluate(() => raft.debugTarget.breakpoints()?.stopsInRust)).resolves.toBe(false);
+  expect(problems).toEqual([]);
+});
+
+test("the manual's first example runs on the object of debug(), and the element's seek ends manual delivery", async () => {
+  const { page, problems } = await open('#servers=3&seed=4');
+  const warnings: string[] = [];
+  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
+  const [example] = blocksOf('docs/devtools.md');
+  await page.evaluate(`raft.debug().then((raft) => {${example?.code}\n})`);
+  await page.locator('[part~="node"].leader').waitFor();
+  const states = await page.evaluate(async () => {
+    const api = await raft.debug();
+    return [api.play, api.pause].map((call) => [call(), raft.playing][1]);
+  });
+  expect([states, warnings]).toEqual([[true, false], []]);
+  await page.evaluate(() => raft.seek(0));
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('Manual delivery has ended')]);
   expect(problems).toEqual([]);
 });

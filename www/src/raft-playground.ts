@@ -259,7 +259,8 @@ export class RaftPlayground extends Base {
 
   /** Stops playing. */
   pause(): void {
-    this.#controller.withPlayer((player) => player.pause());
+    this.debugTarget.breakpoints()?.requestPause();
+    this.debugTarget.pause();
   }
 
   /** Goes forward by `n` steps. */
@@ -314,7 +315,9 @@ export class RaftPlayground extends Base {
       (this.cluster || !this.hasAttribute('recorded')
         ? this.#controller.playground?.store.loader.workbench?.breakpoints
         : null) ?? null,
-    pause: () => this.pause(),
+    play: () => this.play(),
+    pause: () => this.#controller.withPlayer((player) => player.pause()),
+    seek: (step) => this.seek(step),
     // Not `this.step`, which the site replaces with the console API's.
     step: (n) => this.#controller.withPlayer((player) => player.step(n)),
     refresh: () => this.refresh(),

@@ -1,19 +1,21 @@
 import * as is from '../engine/arguments.js';
 import type { Consistency } from '../engine/client.js';
 import type { DeliveryOptions } from '../engine/cluster.js';
-import type { MessageRef, ServerRef } from '../engine/references.js';
+import type { MessageRef } from '../engine/references.js';
 import * as shapes from '../engine/shapes.js';
-import { type ActOutcome, type Cluster, type EventKind, RaftError } from '../engine.js';
+import { type ActOutcome, type Cluster, type Condition, type EventKind, RaftError } from '../engine.js';
 import type { Membership } from '../generated/glue.js';
 import type { SourceLine } from '../model/algorithm/source.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../model/breakpoints.js';
 import { type BreakOn, breakOn } from './break-on.js';
-import { setDebugRun } from './debug-run.js';
+import { setDebugRun, warnIfLong } from './debug-run.js';
 import { Driver, storeOf } from './driver.js';
 import type { NodeInput } from './handler-calls.js';
 import { helpText, withExample } from './help.js';
 import { causeChain, diff, type EventRef, WHOLE_LOG } from './history.js';
-import { steppedInput, steppedNode } from './paused-step.js';
+import { ManualDeliveryWatch } from './manual-delivery.js';
+import { steppedInput, steppedNode, warnIfPaused } from './paused-step.js';
+import { type ConsoleServer, readServer, readServers, type WithServers, withServerIds } from './servers.js';
 import { describePlace, source } from './source.js';
 import { type NodeVariables, type SteppedInto, stepInto } from './step-into.js';
 import type { DebugTarget } from './target.js';
@@ -22,43 +24,49 @@ import { type Change, ClusterState, type InFlightMessage, LogEntry, RaftEvent, t
 
 /**
  * The console API. An action pauses playback, stops at `breakOn` and returns its events. A wrong argument throws a `RaftError`
- * and changes nothing.
+ * and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
  */
 export interface RaftConsole {
   /** `null` until the element is ready. */
   readonly cluster: Cluster | null;
   /** Prints every method with an example. */
   help(): void;
+  /** Plays from the current step. Without an element, simulated time passes as fast as real time. */
+  play(): void;
+  /** Stops playing. While the debugger is paused in Rust, it also ends the call in progress after that step. */
+  pause(): void;
+  /** Pauses and goes to a recorded step of the current branch, or to the last one if `step` is beyond it. */
+  seek(step: number): void;
   /** Advances simulated time by `ms`, 1 by default. */
   tick(ms?: number): RaftEvent[];
   /** Advances one server's clock by `n` ticks, and fires its due timers. */
-  tickServer(server: ServerRef, n?: number): RaftEvent[];
+  tickServer(server: ConsoleServer, n?: number): RaftEvent[];
   /** Delivers a message now. */
-  deliver(message: MessageRef): RaftEvent[];
+  deliver(message: WithServers<MessageRef>): RaftEvent[];
   /** Delivers the matching messages, and those that they cause. */
-  deliverAll(options?: DeliveryOptions): RaftEvent[];
+  deliverAll(options?: WithServers<DeliveryOptions>): RaftEvent[];
   /** Drops a message. */
-  drop(message: MessageRef): RaftEvent[];
-  /** Holds or releases every link. A held link delivers no message by itself. */
+  drop(message: WithServers<MessageRef>): RaftEvent[];
+  /** Holds or releases every link. A held link delivers no message by itself. A seek to an earlier step undoes it. */
   manual(on?: boolean): void;
   /** Fires a server's election timer. */
-  timeout(server: ServerRef): RaftEvent[];
-  /** Sets a key, as the client `console`. */
-  write(key: string, value: string, options?: { server?: number }): RaftEvent[];
+  timeout(server: ConsoleServer): RaftEvent[];
+  /** Sets a key, as the client `console`. A number is stored as its text. */
+  write(key: string | number, value: string | number, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Reads a key, as the client `console`. The result appears in `cluster.history()`. */
-  read(key: string, options?: { consistency?: Consistency; server?: number }): RaftEvent[];
+  read(key: string | number, options?: { consistency?: Consistency; server?: ConsoleServer }): RaftEvent[];
   /** Crashes a server. */
-  crash(server: ServerRef, options?: { loseUnsynced?: boolean }): RaftEvent[];
+  crash(server: ConsoleServer, options?: { loseUnsynced?: boolean }): RaftEvent[];
   /** Restarts a crashed server. */
-  restart(server: ServerRef): RaftEvent[];
+  restart(server: ConsoleServer): RaftEvent[];
   /** Cuts every link between different groups. */
-  partition(groups: number[][]): RaftEvent[];
+  partition(groups: ConsoleServer[][]): RaftEvent[];
   /** Reconnects all links. Manual delivery stays on. */
   heal(): RaftEvent[];
   /** Makes a server take a snapshot and compact its log. */
-  snapshot(server: ServerRef): RaftEvent[];
+  snapshot(server: ConsoleServer): RaftEvent[];
   /** Asks the leader, or `server`, to change the membership. */
-  changeMembership(change: Membership, options?: { server?: number }): RaftEvent[];
+  changeMembership(change: WithServers<Membership>, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Repeats every further step in the debug engine, so that it stops at breakpoints in Rust. `false` ends that. */
   debugRun(on?: boolean): Promise<void>;
   /** The servers, as rows for `console.table`. */
@@ -66,12 +74,12 @@ export interface RaftConsole {
   /** The messages in flight, as rows for `console.table`. */
   messages(): InFlightMessage[];
   /** The entries that the server has not compacted. */
-  log(server: number): LogEntry[];
+  log(server: ConsoleServer): LogEntry[];
   /** The latest event up to the current step, optionally of one kind. */
   last(kind?: EventKind): RaftEvent | undefined;
   /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events, at most the last 1,000. */
   step(n?: number): RaftEvent[];
-  /** Runs for `ms` of simulated time, or until a breakpoint is hit. Returns the events, at most the last 1,000. */
+  /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events, at most the last 1,000. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. */
   why(event: EventRef): RaftEvent[];
@@ -80,7 +88,7 @@ export interface RaftConsole {
   /** What differs between two recorded steps. `stepB` is the current step unless it is given. */
   diff(stepA: number, stepB?: number): Change[];
   /** Adds a breakpoint that also pauses the debugger. Returns its id. */
-  breakOn(options: BreakOn): number;
+  breakOn(options: WithServers<BreakOn>): number;
   /** Removes a breakpoint, or all that `breakOn` has added. */
   breakOff(id?: number): void;
   /** Lists all breakpoints. */
@@ -88,7 +96,7 @@ export interface RaftConsole {
   /** Repeats the step of an event in a debug build of the engine, and pauses the debugger before its handler. The run does not change. */
   stepInto(event: EventRef): Promise<SteppedInto>;
   /** While the debugger is paused in Rust: the node of the step's server, or of another one. */
-  node(server?: number): NodeVariables | undefined;
+  node(server?: ConsoleServer): NodeVariables | undefined;
   /** While the debugger is paused in Rust: the message, timer or request being handled. Throws at any other time. */
   input(): NodeInput | undefined;
   /** Starts or stops drawing in the Performance panel. */
@@ -98,14 +106,20 @@ export interface RaftConsole {
 const MAX_EVENTS = 1_000;
 /** So that a mistyped number cannot freeze the tab for good. */
 const MAX_STEPS = 1_000_000;
+/** `MAX_TIME_MS` of the simulator. */
+const END_OF_TIME_MS = 1e9;
 
 const CLIENT = 'console';
 
+const asText = (value: string | number) => (Number.isFinite(value) ? String(value) : value) as string;
 const eventKind = is.oneOf(...Object.values(EVENT_GROUPS).flat());
 
 export function createConsole(target: DebugTarget): RaftConsole {
   const cluster = () => target.cluster() ?? notReady();
   const breakpoints = () => target.breakpoints() ?? notReady();
+  const id = (server: ConsoleServer) => readServer(target.cluster(), server);
+  const withIds = <T>(argument: WithServers<T>) => withServerIds<T>(target.cluster(), argument);
+  const manualDelivery = new ManualDeliveryWatch(target);
 
   let tracks: Tracks | null = null;
   const setTracks = (on: boolean) => {
@@ -119,6 +133,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
   const eventsOf = (work: () => void): RaftEvent[] => {
     const run = target.cluster();
     const since = run?.frame().header.events ?? 0;
+    warnIfPaused({ isNewCall: true });
     work();
     if (!run || run !== target.cluster()) return [];
     return run
@@ -136,25 +151,42 @@ export function createConsole(target: DebugTarget): RaftConsole {
       return target.cluster();
     },
     help: () => console.info(helpText()),
+    play: () => target.play(),
+    pause() {
+      target.breakpoints()?.requestPause();
+      target.pause();
+    },
+    seek(step) {
+      withExample('seek', () => target.seek(is.integer(0)(step, 'step')));
+      manualDelivery.check();
+    },
     tick(ms = 1) {
       const events = withExample('tick', () => api.run(ms));
       target.refresh();
       return events;
     },
-    tickServer: (server, n) => act('tickServer', (run) => run.tickServer(server, n)),
-    deliver: (message) => act('deliver', (run) => run.deliver(message)),
-    deliverAll: (options = {}) => drive('deliverAll', (it) => it.deliverAll(options)),
-    drop: (message) => act('drop', (run) => run.drop(message)),
-    manual: (on = true) => void drive('manual', (it) => it.setManual(is.boolean(on, 'on'))),
-    timeout: (server) => act('timeout', (run) => run.timeout(server)),
-    write: (key, value, options) => act('write', (run) => run.client(CLIENT).put(key, value, options)),
-    read: (key, options) => act('read', (run) => run.client(CLIENT).get(key, options)),
-    crash: (server, options) => act('crash', (run) => run.crash(server, options)),
-    restart: (server) => act('restart', (run) => run.restart(server)),
-    partition: (groups) => act('partition', (run) => run.partition(groups)),
+    tickServer: (server, n) => act('tickServer', (run) => run.tickServer(id(server), n)),
+    deliver: (message) => act('deliver', (run) => run.deliver(withIds<MessageRef>(message))),
+    deliverAll: (options = {}) => drive('deliverAll', (it) => it.deliverAll(withIds<DeliveryOptions>(options))),
+    drop: (message) => act('drop', (run) => run.drop(withIds<MessageRef>(message))),
+    manual(on = true) {
+      drive('manual', (it) => it.setManual(is.boolean(on, 'on')));
+      manualDelivery.restart();
+    },
+    timeout: (server) => act('timeout', (run) => run.timeout(id(server))),
+    write: (key, value, options = {}) =>
+      act('write', (run) => run.client(CLIENT).put(asText(key), asText(value), withIds<object>(options))),
+    read: (key, options = {}) => act('read', (run) => run.client(CLIENT).get(asText(key), withIds<object>(options))),
+    crash: (server, options) => act('crash', (run) => run.crash(id(server), options)),
+    restart: (server) => act('restart', (run) => run.restart(id(server))),
+    partition: (groups) =>
+      act('partition', (run) =>
+        run.partition((Array.isArray(groups) ? groups.map((it) => readServers(run, it)) : groups) as number[][]),
+      ),
     heal: () => drive('heal', (it) => it.heal()),
-    snapshot: (server) => act('snapshot', (run) => run.snapshot(server)),
-    changeMembership: (change, options) => act('changeMembership', (run) => run.changeMembership(change, options)),
+    snapshot: (server) => act('snapshot', (run) => run.snapshot(id(server))),
+    changeMembership: (change, options = {}) =>
+      act('changeMembership', (run) => run.changeMembership(withIds<Membership>(change), withIds<object>(options))),
     async debugRun(on = true) {
       withExample('debugRun', () => is.boolean(on, 'on'));
       await setDebugRun(breakpoints(), on, storeOf(target));
@@ -162,25 +194,36 @@ export function createConsole(target: DebugTarget): RaftConsole {
     servers: () => new ClusterState(cluster()).servers,
     messages: () => new ClusterState(cluster()).messages,
     log(server) {
-      const { commitIndex } = cluster().inspect(server);
+      const { commitIndex } = cluster().inspect(id(server));
       return cluster()
-        .log(server, 1, WHOLE_LOG)
+        .log(id(server), 1, WHOLE_LOG)
         .entries.map((entry) => new LogEntry(entry, commitIndex));
     },
     last(kind) {
       const [event] = cluster().lastEvents({ kinds: kind === undefined ? [] : [eventKind(kind, 'kind')] });
       return event && new RaftEvent(event);
     },
-    // An element that is not ready queues the steps.
-    step: (n = 1) => eventsOf(() => target.step(is.integer(0, MAX_STEPS)(n, 'n'))),
+    step(n = 1) {
+      is.integer(0, MAX_STEPS)(n, 'n');
+      warnIfLong(target.breakpoints(), { steps: n });
+      // An element that is not ready queues the steps.
+      return eventsOf(() => target.step(n));
+    },
     run(ms) {
-      const until = cluster().frame().header.timeMs + is.milliseconds(ms, 'ms');
+      const until = timeAfter(cluster(), ms);
+      warnIfLong(breakpoints(), { ms });
       target.pause();
       return eventsOf(() => {
         breakpoints().aim(null);
-        breakpoints().advance(cluster(), until, MAX_STEPS);
+        const steps = breakpoints().advance(cluster(), until, MAX_STEPS);
         // The hit must not stop the player the next time.
         breakpoints().take();
+        const { timeMs } = cluster().frame().header;
+        if (steps === MAX_STEPS && timeMs < until)
+          console.warn(
+            '%s',
+            `Stopped at ${timeMs} ms, before ${until} ms: one call executes at most ${MAX_STEPS} steps.`,
+          );
       });
     },
     why(event) {
@@ -191,9 +234,16 @@ export function createConsole(target: DebugTarget): RaftConsole {
     source: (event) => source(cluster(), event),
     diff: (stepA, stepB = cluster().frame().header.step) => diff(cluster(), stepA, stepB),
     breakOn(options) {
-      const id = withExample('breakOn', () => breakOn(breakpoints(), options));
+      const added = withExample('breakOn', () => {
+        const given = withIds<BreakOn>(options);
+        const isCondition = typeof given?.when === 'object';
+        return breakOn(
+          breakpoints(),
+          isCondition ? { ...given, when: withIds<Condition>(given.when as Condition) } : given,
+        );
+      });
       target.refresh();
-      return id;
+      return added;
     },
     breakOff(id) {
       const scripted = () =>
@@ -210,12 +260,24 @@ export function createConsole(target: DebugTarget): RaftConsole {
       target.pause();
       return stepInto(cluster(), event);
     },
-    node: (server) => steppedNode(server === undefined ? undefined : shapes.server(server, 'server')),
+    node: (server) => steppedNode(server === undefined ? undefined : shapes.server(id(server), 'server')),
     input: steppedInput,
     tracks: (on = true) => setTracks(is.boolean(on, 'on')),
   };
-  // `Object.assign(element, api)` must leave the element's own `cluster` alone.
-  return Object.defineProperty(api, 'cluster', { enumerable: false });
+  // `Object.assign(element, api)` must leave these members of the element alone, because the API calls them.
+  for (const name of ['cluster', 'play', 'pause', 'seek']) Object.defineProperty(api, name, { enumerable: false });
+  return api;
+}
+
+/** The simulated time `ms` from now. */
+function timeAfter(cluster: Cluster, ms: number): number {
+  const { timeMs } = cluster.frame().header;
+  const until = typeof ms === 'number' && ms >= 0 ? timeMs + ms : Number.NaN;
+  if (until <= END_OF_TIME_MS) return until;
+  const wanted = { type: 'number', min: 0, max: END_OF_TIME_MS - timeMs };
+  const message = `ms must be a number from 0 to ${wanted.max}, the simulated time that is left, got ${is.describe(ms)}`;
+  // The codes are those of `Cluster.advanceTo`.
+  throw new RaftError(until <= is.MAX_MS ? 'outOfRange' : 'invalidArgument', message, { path: 'ms', wanted });
 }
 
 function notReady(): never {

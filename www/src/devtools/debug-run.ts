@@ -3,13 +3,29 @@
 import { withPanelWords } from '../i18n/index.js';
 import type { Breakpoints, RepeatStep } from '../state/breakpoints.js';
 import type { Store } from '../state/store.js';
-import { isPaused } from './paused-step.js';
+import { isPaused, warnIfPaused } from './paused-step.js';
 import { isFirefox } from './probe.js';
 import { Shadow } from './shadow.js';
 
 const HINT =
   'Every step now stops at breakpoints in Rust. Open a file such as replication.rs (Ctrl+P or Cmd+P), and click a line number.\n' +
   'Seeks never stop, and neither do raft.cluster.step, advance and runUntil: use Play, raft.step or raft.tick.';
+
+const SLOW =
+  'With debugRun, each step is repeated in the debug engine, so this call can block the page for a long time. ' +
+  'raft.debugRun(false) restores the full speed.';
+/** Either takes about a second. */
+const LONG = { ms: 1000, steps: 200 };
+
+const IS_ON = {
+  en: '“Stop at Rust breakpoints” is on.',
+  zh: '已开启“在 Rust 断点处暂停”。',
+};
+const TURN_OFF = { en: 'Turn off', zh: '关闭' };
+const pausedIn = (step: number) => ({
+  en: `Paused in step ${step}. The page shows the state after this step.`,
+  zh: `已暂停在第 ${step} 步。页面显示的是这一步执行完之后的状态。`,
+});
 
 /** The latest request wins over one that is still downloading. */
 const isWanted = new WeakMap<Breakpoints, boolean>();
@@ -27,28 +43,50 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
     console.info('%s', HINT);
     if (t) store?.say(isFirefox() ? t.debugInFirefox : t.debugRunOn);
   }
+  showState(breakpoints, store);
   store?.changed();
 }
 
+/** Warns before a call that would block the page for seconds. */
+export function warnIfLong(breakpoints: Breakpoints | null, { ms = 0, steps = 0 }): void {
+  if (breakpoints?.stopsInRust && !isPaused() && (ms >= LONG.ms || steps >= LONG.steps)) console.warn('%s', SLOW);
+}
+
 function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null): RepeatStep {
-  let isBusy = false;
-  // A paused page cannot draw.
-  const draw = () => {
-    store?.changed();
-    store?.host.scheduler.flush?.();
-  };
+  /** During a step: where the run is unless the user moves it, and the requests to pause that came before the debugger's. */
+  let expected: { step: number; pauseRequests: number } | null = null;
   return (cluster, action) => {
     // The step comes from the console of a paused debugger, or from a listener. The shadow catches up at the next one.
-    if (isBusy || isPaused()) return;
-    isBusy = true;
+    if (expected || isPaused()) {
+      if (expected) expected.step++;
+      warnIfPaused();
+      return false;
+    }
+    const position = () => ({ step: cluster.frame().header.step, pauseRequests: breakpoints.pauseRequests });
+    expected = position();
     try {
-      shadow.repeat(cluster, action, draw);
+      shadow.repeat(cluster, action, () => {
+        // A paused page cannot draw, and nothing tells beforehand whether a breakpoint will be hit.
+        store?.set({ banner: { text: pausedIn(cluster.frame().header.step) } });
+        store?.changed();
+        store?.host.scheduler.flush?.();
+        expected = position();
+      });
+      const { step, pauseRequests } = position();
+      return step !== expected.step || pauseRequests !== expected.pauseRequests;
     } catch (error) {
       // The run itself is intact.
       breakpoints.repeatSteps(null);
       console.error('The debug engine failed, so the run no longer stops at breakpoints in Rust.', error);
+      return false;
     } finally {
-      isBusy = false;
+      expected = null;
+      showState(breakpoints, store);
     }
   };
+}
+
+function showState(breakpoints: Breakpoints, store?: Store | null): void {
+  const action = { text: TURN_OFF, run: () => void setDebugRun(breakpoints, false, store) };
+  store?.set({ banner: breakpoints.stopsInRust ? { text: IS_ON, action } : null });
 }

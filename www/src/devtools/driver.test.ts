@@ -3,10 +3,14 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';
 import { Cluster } from '../engine.js';
+import { Decoder } from './reader/decode.js';
 
+const warnings: string[] = [];
 beforeEach(() => {
-  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
-  return () => info.mockRestore();
+  warnings.length = 0;
+  vi.spyOn(console, 'info').mockImplementation(() => {});
+  vi.spyOn(console, 'warn').mockImplementation((...parts) => warnings.push(parts.at(-1)));
+  return () => vi.restoreAllMocks();
 });
 
 async function start() {
@@ -117,4 +121,163 @@ test('debugRun(false) wins over a request that is still loading', async () => {
   await raft.debugRun();
   raft.step();
   expect(save).toHaveBeenCalledOnce();
+});
+
+/** Calls `typed` once from inside the debug engine, as the console of a paused debugger would. */
+function atNextPause(typed: () => void): void {
+  const spy = vi.spyOn(Decoder.prototype, 'variable').mockImplementation(() => {
+    spy.mockRestore();
+    typed();
+    return null;
+  });
+}
+
+test('play, pause and seek work without an element, and are not copied onto one', async () => {
+  const { cluster, raft } = await start();
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const header = () => cluster.frame().header;
+  raft.manual(false);
+  raft.play();
+  vi.advanceTimersByTime(80);
+  raft.pause();
+  vi.advanceTimersByTime(80);
+  expect(header().timeMs).toBe(80);
+  raft.breakOn({ kind: 'becomeLeader' });
+  raft.play();
+  vi.advanceTimersByTime(5_000);
+  expect([header().step, vi.getTimerCount()]).toEqual([raft.last('becomeLeader')?.step, 0]);
+  raft.seek(2);
+  expect(header().step).toBe(2);
+  raft.seek(1e6);
+  expect(header().step).toBe(header().headStep);
+  expect(Object.keys(raft).filter((name) => ['play', 'pause', 'seek'].includes(name))).toEqual([]);
+  raft.play();
+  cluster.dispose();
+  vi.advanceTimersByTime(80);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test('with debugRun, a warning comes before a long call, which still runs to its end', async () => {
+  const { cluster, raft } = await start();
+  raft.run(1000);
+  await raft.debugRun();
+  raft.run(10);
+  expect(warnings).toEqual([]);
+  const seen: string[] = [];
+  atNextPause(() => seen.push(...warnings));
+  raft.run(1000);
+  expect([seen, cluster.frame().header.timeMs]).toEqual([[expect.stringContaining('raft.debugRun(false)')], 2010]);
+});
+
+test('each action during a pause warns that it skips breakpoints, and the paused call goes on', async () => {
+  const { cluster, raft } = await start();
+  await raft.debugRun();
+  atNextPause(() => {
+    cluster.crash(3);
+    raft.restart(3);
+    raft.step(2);
+  });
+  raft.run(900);
+  expect(warnings).toEqual(Array(3).fill(expect.stringContaining('skips every breakpoint')));
+  expect(cluster.frame().header.timeMs).toBe(900);
+});
+
+test.for([
+  ['deliverAll', []],
+  ['run', [500]],
+  ['step', [20]],
+] as const)('pause() or a seek during a pause ends %s with the paused step', async ([name, args]) => {
+  const { cluster, raft } = await start();
+  const header = () => cluster.frame().header;
+  const call = () => Reflect.apply(raft[name], raft, args);
+  raft.manual(false);
+  raft.timeout(1);
+  cluster.runUntil({ type: 'message', kind: 'RequestVoteReply' });
+  await raft.debugRun();
+  const { step } = header();
+  atNextPause(raft.pause);
+  call();
+  expect(header().step).toBe(step + 1);
+  atNextPause(() => raft.seek(step));
+  call();
+  expect([header().step, header().headStep, cluster.branches().length]).toEqual([step, step + 2, 1]);
+  // Reading another step is no seek.
+  atNextPause(() => raft.diff(0));
+  call();
+  expect(header().step).toBeGreaterThan(step + 1);
+});
+
+test('the console says once that a seek has ended manual delivery', async () => {
+  const { cluster, raft } = await start();
+  raft.timeout(1);
+  raft.diff(0);
+  raft.seek(cluster.frame().header.step - 1);
+  await null;
+  expect(warnings).toEqual([]);
+  raft.seek(0);
+  raft.manual(true);
+  cluster.seek(0);
+  await null;
+  raft.manual(true);
+  raft.manual(false);
+  await null;
+  expect(warnings).toEqual(Array(2).fill(expect.stringContaining('Manual delivery has ended')));
+});
+
+test('every call reads a server in the same way, and a number is a value', async () => {
+  const hashes = new Set<string>();
+  for (const name of [() => 1, () => 'S1', () => 'leader', (rows: object[]) => rows[0]]) {
+    const { cluster, raft } = await start();
+    raft.timeout(1);
+    raft.deliverAll();
+    const server = name(raft.servers()) as 'leader';
+    raft.write('x', server === 'leader' ? 1 : '1', { server });
+    raft.read('x', { server });
+    raft.tickServer(server, 60);
+    raft.deliver({ from: server, to: 'S2' });
+    raft.drop({ from: server });
+    raft.deliverAll({ to: server });
+    raft.deliverAll();
+    raft.changeMembership({ addLearner: 'S4' }, { server });
+    expect(raft.log(server)[1]?.text).toContain('x=1');
+    raft.snapshot(server);
+    raft.partition([[server], ['S2', 3]]);
+    await raft.debugRun();
+    let node: number | undefined;
+    atNextPause(() => {
+      node = raft.node(server)?.id;
+    });
+    raft.tickServer(2);
+    raft.breakOn({ server, when: { type: 'leader', server } as never });
+    expect([node, raft.breakpoints()]).toMatchObject([1, [{ when: { server: 1, while: { server: 1 } } }]]);
+    raft.crash(server);
+    hashes.add(cluster.traceHash());
+  }
+  expect(hashes.size).toBe(1);
+  const { raft } = await start();
+  const refused = (message: RegExp) =>
+    expect.objectContaining({ code: 'invalidArgument', message: expect.stringMatching(message) });
+  expect(() => raft.crash('leader')).toThrow(refused(/no running server is leader/));
+  expect(() => raft.crash('first' as never)).toThrow(refused(/'S1', or 'leader', got "first"/));
+});
+
+test('the errors for too long a time name one limit, and keep their codes', async () => {
+  const { raft } = await start();
+  raft.tick(5);
+  for (const [ms, code] of [
+    [1e12, 'invalidArgument'],
+    [1e9, 'outOfRange'],
+    [-1, 'invalidArgument'],
+  ] as const)
+    expect(() => raft.tick(ms)).toThrow(
+      expect.objectContaining({ code, message: expect.stringContaining('from 0 to 999999995,') }),
+    );
+});
+
+test('a call that stops at its limit of steps warns', { tags: 'full' }, async () => {
+  const { cluster, raft } = await start();
+  raft.manual(false);
+  raft.tick(1e8);
+  expect(warnings).toEqual([expect.stringContaining(`Stopped at ${cluster.frame().header.timeMs} ms, before`)]);
 });

@@ -7,6 +7,8 @@ import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import type { Store } from '../state/store.js';
+import { warnIfLong } from './debug-run.js';
+import { isManual } from './manual-delivery.js';
 import type { DebugTarget } from './target.js';
 
 /** As in `Cluster.deliverAll`. */
@@ -37,12 +39,17 @@ export class Driver {
   deliverAll(options: DeliveryOptions): void {
     const cluster = this.#cluster;
     const { limit = MAX_DELIVERIES } = shapes.delivery(options, 'options');
-    if (cluster.deliverAll({ ...options, limit: 0 }).remaining === 0) return;
+    const remaining = () => cluster.deliverAll({ ...options, limit: 0 }).remaining;
+    if (remaining() === 0) return;
+    // Each request has a reply.
+    warnIfLong(this.#breakpoints, { steps: Math.min(limit, 2 * remaining()) });
     this.#change(() => {
       for (let done = 0; done < limit; done++) {
         const { delivered, lost } = this.#breakpoints.act(cluster, () => cluster.deliverAll({ ...options, limit: 1 }));
-        if (this.#breakpoints.take() || delivered + lost === 0) return;
+        if (this.#breakpoints.take() || this.#breakpoints.isInterrupted || delivered + lost === 0) return;
       }
+      if (options.limit === undefined && remaining() > 0)
+        console.warn('%s', `Stopped after ${limit} deliveries, with ${remaining()} left. Pass { limit } for more.`);
     });
   }
 
@@ -52,17 +59,14 @@ export class Driver {
     this.#actAll(this.#pairs(({ held }) => Boolean(held) !== on).map((pair) => ({ type, ...pair })));
     const store = storeOf(this.#target);
     // The notice covers a log, so the next action removes it. The links keep their marks.
-    if (on && store) void store.report(withPanelWords(store.t).then((t) => (this.#isManual() ? t.manualDelivery : '')));
+    if (on && store)
+      void store.report(withPanelWords(store.t).then((t) => (isManual(this.#cluster) ? t.manualDelivery : '')));
   }
 
   /** The action `heal` would also release the messages that wait for a manual delivery. */
   heal(): void {
     const broken = this.#pairs(({ cut, flapping }) => cut + flapping > 0);
-    this.#actAll(this.#isManual() ? broken.map((pair) => ({ type: 'mend', ...pair })) : [{ type: 'heal' }]);
-  }
-
-  #isManual(): boolean {
-    return this.#cluster.frame().header.servers > 1 && this.#pairs(({ held }) => !held).length === 0;
+    this.#actAll(isManual(this.#cluster) ? broken.map((pair) => ({ type: 'mend', ...pair })) : [{ type: 'heal' }]);
   }
 
   /** The pairs of servers whose link matches in either direction. */

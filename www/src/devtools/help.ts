@@ -3,6 +3,9 @@ import type { RaftConsole } from './console.js';
 
 /** An example and a description of every member. */
 const HELP: Record<keyof RaftConsole, [example: string, description: string]> = {
+  play: ['raft.play()', 'Play from the current step.'],
+  pause: ['raft.pause()', 'Stop playing. At a pause in Rust, end the call in progress after this step.'],
+  seek: ['raft.seek(0)', 'Go to a recorded step. Going back before raft.manual(true) ends manual delivery.'],
   tick: ['raft.tick(100)', 'Advance all clocks by so many ms, 1 by default.'],
   tickServer: ['raft.tickServer(1, 300)', "Advance one server's clock, and fire its timers."],
   deliver: ['raft.deliver({ from: 1, to: 2 })', 'Deliver a message: a pattern, an id or a row of raft.messages().'],
@@ -12,7 +15,7 @@ const HELP: Record<keyof RaftConsole, [example: string, description: string]> = 
   timeout: ['raft.timeout(1)', "Fire a server's election timer."],
   write: ["raft.write('x', '1')", 'Write as the client "console".'],
   read: ["raft.read('x')", 'Read as that client. raft.cluster.history() has the results.'],
-  crash: ['raft.crash(2)', 'Crash a server.'],
+  crash: ["raft.crash('leader')", "Crash a server. Every call takes 2, 'S2' or 'leader'."],
   restart: ['raft.restart(2)', 'Restart a crashed server from its disk.'],
   partition: ['raft.partition([[1], [2, 3]])', 'Cut the links between groups.'],
   heal: ['raft.heal()', 'Reconnect all links.'],

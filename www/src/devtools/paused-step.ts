@@ -10,6 +10,7 @@ import type { NodeVariables } from './step-into.js';
 interface DebuggedStep extends Omit<PreparedStep, 'call'> {
   /** The server that `raft.node()` reads by default. */
   server(): number | null;
+  hasWarned?: boolean;
 }
 
 /** The step that is being repeated. Other code sees it only from a paused debugger. */
@@ -17,6 +18,15 @@ let current: DebuggedStep | null = null;
 
 /** Whether the debug engine is in a step, so that the caller is the console of a paused debugger. */
 export const isPaused = (): boolean => current !== null;
+
+/** Warns that the caller's steps hit no breakpoint in Rust: for each call of the console, and otherwise once in a paused step. */
+export function warnIfPaused({ isNewCall = false } = {}): void {
+  if (!current || (current.hasWarned && !isNewCall)) return;
+  current.hasWarned = true;
+  console.warn(
+    'The debugger is paused, so this call skips every breakpoint in Rust. To stop in it, resume (F8) first.',
+  );
+}
 
 /** Calls `run`, which executes the step, with the variables of Rust in reach and with `labels` below its call stack. */
 export function withDebugger<T>(step: DebuggedStep, labels: readonly string[], run: () => T): T {

@@ -13,6 +13,7 @@ async function follow(cluster: Cluster) {
     hashes.release.push(`${run.stateHash()} ${run.traceHash()}`);
     shadow.repeat(run, action, () => {});
     hashes.debug.push(shadow.hashes());
+    return false;
   });
   return { breakpoints, hashes };
 }

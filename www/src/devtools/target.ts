@@ -1,5 +1,6 @@
 import type { Cluster } from '../engine.js';
 import { Breakpoints } from '../state/breakpoints.js';
+import { whileAlive } from '../state/failure.js';
 
 /** All that the console API knows of an element. */
 export interface DebugTarget {
@@ -9,7 +10,10 @@ export interface DebugTarget {
   store?(): unknown;
   /** The breakpoints that the panel lists; `null` until the element is ready. */
   breakpoints(): Breakpoints | null;
+  play(): void;
+  /** Pauses playback. A call of the console that is in progress goes on. */
   pause(): void;
+  seek(step: number): void;
   /** Pauses and executes `n` steps, or fewer if a breakpoint is hit. */
   step(n: number): void;
   /** Redraws, after the breakpoints have changed. */
@@ -18,16 +22,36 @@ export interface DebugTarget {
   onNewRun(listener: () => void): void;
 }
 
-/** The target for a cluster without an element. */
+const FRAME_MS = 16;
+/** More than one frame has. */
+const MAX_FRAME_STEPS = 100_000;
+
+/** The target for a cluster without an element. It cannot use `Player`, whose chunk needs a document. */
 export function headless(cluster: Cluster): DebugTarget {
   const breakpoints = new Breakpoints();
   breakpoints.onRunOpened(cluster);
+  const shouldStop = () => breakpoints.take() !== null || breakpoints.isInterrupted;
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const pause = () => clearInterval(timer);
+  const playFrame = () => {
+    const advance = () => breakpoints.advance(cluster, cluster.frame().header.timeMs + FRAME_MS, MAX_FRAME_STEPS);
+    if (whileAlive(advance) === null || shouldStop()) pause();
+  };
   return {
     cluster: () => cluster,
     breakpoints: () => breakpoints,
-    pause() {},
+    play() {
+      pause();
+      timer = setInterval(playFrame, FRAME_MS);
+    },
+    pause,
+    seek(step) {
+      pause();
+      cluster.seek(Math.min(step, cluster.frame().header.headStep));
+    },
     step(n) {
-      for (let done = 0; done < n; done++) if (!breakpoints.step(cluster) || breakpoints.take()) return;
+      pause();
+      for (let done = 0; done < n; done++) if (!breakpoints.step(cluster) || shouldStop()) return;
     },
     refresh() {},
     onNewRun() {},

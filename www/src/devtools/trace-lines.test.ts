@@ -134,6 +134,13 @@ test('a long log, a long command and a long step are cut, and say so', { tags },
   expect([long.isCut, long.lines.length]).toEqual([true, 3000]);
 });
 
+test('`self.rules` names the rules that are off, and keeps its number', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 4, rules: { preVote: false, noOp: false } });
+  cluster.runUntil({ type: 'leader' });
+  const { lines } = await traceLines(cluster, first(cluster, 'voteGranted').id);
+  expect(lines[0]?.values.self).toMatchObject({ rules: { switched_off: ['PreVote', 'NoOp'], off: 2 ** 7 + 2 ** 15 } });
+});
+
 test('every variable has a location', async () => {
   const functions = Object.values((await debugModules()).variables?.functions ?? {});
   expect(functions.flatMap((it) => it.variables).length).toBeGreaterThan(1000);

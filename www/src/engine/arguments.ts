@@ -14,7 +14,7 @@ export const MAX_SERVERS = 25;
 /** Longest scenario or recording, in characters. */
 export const MAX_JSON = 64_000_000;
 const MAX_TEXT = 8_192;
-const MAX_MS = 1e12;
+export const MAX_MS = 1e12;
 const MAX_LIST = 256;
 
 /** The requirement on an argument, as data: `details.wanted` of an error. */

@@ -46,6 +46,7 @@ export function figureFrame(
         <div data-slot="moves" ?hidden=${!props.visible.has('moves')}></div>
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${hasRun ? state.notice.text : ''}</p>
+          ${banner(state, t)}
           <div part="toolbar" data-slot="controls" ?hidden=${!figure.controls}></div>
         </div>
       </div>
@@ -55,6 +56,12 @@ export function figureFrame(
       <div class="visually-hidden" aria-live="polite" data-slot="live"></div>
     </div>
   `;
+}
+
+export function banner({ banner }: UiState, t: CoreStrings): TemplateResult | typeof nothing {
+  if (!banner) return nothing;
+  const { text, action } = banner;
+  return html`<p class="mode-banner">${t.words(text)}${action ? html`<button type="button" class="small" @click=${action.run}>${t.words(action.text)}</button>` : nothing}</p>`;
 }
 
 /** The views of one run. A figure that compares two runs has this twice. */

@@ -4,6 +4,7 @@ import type { Command } from '../model/commands.js';
 import { type Layout, layoutOf, TABS, type Tab, tabsOf } from '../model/tabs.js';
 import { minimumSize } from '../panels/stage/geometry.js';
 import { icon } from '../ui/icons.js';
+import { banner } from './figure-frame.js';
 import type { FrameProps } from './look.js';
 import type { PanelName } from './registry.js';
 
@@ -37,6 +38,7 @@ export function frame(props: Props): TemplateResult {
         <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p>
+          ${banner(state, t)}
           <div class="transport" part="toolbar" data-slot="transport"></div>
         </div>
         <div class="side">

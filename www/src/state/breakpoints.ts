@@ -34,8 +34,11 @@ export interface BreakpointHooks {
   onHit(event: EventView | null, cluster: Cluster): void;
 }
 
-/** Repeats the step that a cluster has just executed, so that it hits breakpoints in Rust. `action` is that of a new step. */
-export type RepeatStep = (cluster: Cluster, action?: Action) => void;
+/**
+ * Repeats the step that a cluster has just executed, so that it hits breakpoints in Rust. `action` is that of a new step.
+ * Returns whether the user paused or moved the run while the debugger was paused in that step.
+ */
+export type RepeatStep = (cluster: Cluster, action?: Action) => boolean;
 
 interface Breakpoint {
   id: number;
@@ -69,6 +72,18 @@ export class Breakpoints {
   #untold: Hit | null = null;
   #repeat: RepeatStep | null = null;
   #stopRepeatingActions: (() => void) | undefined;
+  #pauseRequests = 0;
+  /** The result of `RepeatStep` for the last step. A call that executes several steps ends there. */
+  isInterrupted = false;
+
+  /** How often a script has asked the run to pause. */
+  get pauseRequests(): number {
+    return this.#pauseRequests;
+  }
+
+  requestPause(): void {
+    this.#pauseRequests++;
+  }
 
   /** Whether each step also runs in the debug engine. */
   get stopsInRust(): boolean {
@@ -81,7 +96,7 @@ export class Breakpoints {
     this.#repeat = repeat;
     this.#stopRepeatingActions?.();
     this.#stopRepeatingActions =
-      repeat && can(run, 'cluster') ? run.onAction((action) => repeat(run, action)) : undefined;
+      repeat && can(run, 'cluster') ? run.onAction((action) => this.#repeatStep(run, action)) : undefined;
   }
 
   /** Adds an enabled breakpoint and returns its id. `hits` is its initial hit count. */
@@ -119,6 +134,7 @@ export class Breakpoints {
 
   /** Switches to this cluster's hit counts, which continue where they stopped, or start at 0. */
   onRunOpened(cluster: Run): void {
+    this.isInterrupted = false;
     if (cluster === this.#cluster) return;
     const all = [...this.#all, ...this.#removed];
     const counts = new Map(all.map(({ id, hits }) => [id, hits]));
@@ -199,7 +215,7 @@ export class Breakpoints {
   step(cluster: Cluster): boolean {
     return this.act(cluster, () => {
       if (!cluster.step()) return false;
-      this.#repeat?.(cluster);
+      this.#repeatStep(cluster);
       return true;
     });
   }
@@ -222,12 +238,16 @@ export class Breakpoints {
     for (let steps = 0; steps < maxSteps; steps++) {
       // One at a time: what has been run too far could not be taken back, and acting there would be acting in the past.
       if (cluster.advanceTo(timeMs, { maxSteps: 1 }) === 0) return steps;
-      this.#repeat?.(cluster);
+      this.#repeatStep(cluster);
       const events = armed.length > 0 ? cluster.events({ since, limit: MAX_EVENTS }) : [];
       since += events.length;
-      if (this.#look(cluster, armed, events) || isDone?.()) return steps + 1;
+      if (this.#look(cluster, armed, events) || this.isInterrupted || isDone?.()) return steps + 1;
     }
     return maxSteps;
+  }
+
+  #repeatStep(cluster: Cluster, action?: Action): void {
+    this.isInterrupted = this.#repeat?.(cluster, action) ?? false;
   }
 
   /** Counts what is hit by the events of one step. Whether it is to stop. */

@@ -83,7 +83,8 @@ export class OpenRun {
 
   #shouldStop(how: Going): boolean {
     const store = this.#store;
-    const hit = store.loader.workbench?.breakpoints.take() ?? null;
+    const { breakpoints } = store.loader.workbench ?? {};
+    const hit = breakpoints?.take() ?? null;
     this.#hit = hit;
     // A story has its own end, and goes on past a violation.
     const reason = hit
@@ -93,6 +94,6 @@ export class OpenRun {
         : this.monitor.reasonToStop(how);
     if (reason) store.say(reason);
     this.monitor.followLeader();
-    return reason !== null;
+    return reason !== null || Boolean(breakpoints?.isInterrupted);
   }
 }

@@ -1,7 +1,7 @@
 import type { Run } from '../engine/run.js';
 import { type Highlight, NO_HIGHLIGHT } from '../model/highlight.js';
 import type { HistoryFile } from '../model/history-file.js';
-import type { Selection } from '../model/index.js';
+import type { Selection, Words } from '../model/index.js';
 import type { MembershipGoal, Sheet } from '../model/sandbox.js';
 import type { Selected } from '../model/selection.js';
 import type { Layout, Tab } from '../model/tabs.js';
@@ -82,6 +82,8 @@ export interface UiState extends RunView {
   /** The user prefers reduced motion. */
   still: boolean;
   notice: { text: string; problem: boolean };
+  /** A line above the transport that stays, unlike a notice, for as long as a mode is on. */
+  banner: { text: Words; action?: { text: Words; run(): void } } | null;
   fatal: Fatal | null;
   /** The runs that were left, the latest one last. */
   stack: readonly StackedRun[];
@@ -127,6 +129,7 @@ export function initialState(): UiState {
     home: null,
     still: false,
     notice: { text: '', problem: false },
+    banner: null,
     fatal: null,
     stack: [],
   };

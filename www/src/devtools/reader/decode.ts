@@ -34,6 +34,8 @@ export class Decoder {
   readonly #isLive: boolean;
   /** Most lines change few variables, and comparing bytes is much faster than decoding them. */
   readonly #readings = new Map<number, Reading>();
+  /** By their addresses. The simulator reads every node in every step, and few of their fields change. */
+  readonly #nodeFields = new Map<number, Reading & { type: Layout }>();
   #reading: Reading = { value: null, positions: [], words: [] };
   #memory: Uint8Array = new Uint8Array();
   #words: Int32Array = new Int32Array();
@@ -119,8 +121,24 @@ export class Decoder {
     if (!first) return name;
     if (members.length === 1 && (first[0] === '0' || WRAPPERS.has(name))) return this.#read(first[1]);
     const fields = createStruct(name);
-    for (const [key, member] of members) fields[key] = this.#child(member);
+    const isNode = name === 'Node' && this.#isLive && this.#depth === 0;
+    for (const [key, member] of members) fields[key] = isNode ? this.#nodeField(member) : this.#child(member);
     return fields;
+  }
+
+  #nodeField(place: Place): Value {
+    const node = this.#reading;
+    let field = this.#nodeFields.get(place.at);
+    if (field?.type !== place.type || !this.#isCurrent(field)) {
+      field = { type: place.type, value: null, positions: [], words: [] };
+      this.#reading = field;
+      field.value = this.#child(place);
+      this.#reading = node;
+      this.#nodeFields.set(place.at, field);
+    }
+    node.positions.push(...field.positions);
+    node.words.push(...field.words);
+    return field.value;
   }
 
   #enum(variant: Place): Value {
@@ -175,6 +193,13 @@ export class Decoder {
           this.#struct(place, true) as Fields,
           number('last_included_index') + number('entries', 'len'),
         );
+      case 'Rules': {
+        const off = number('off');
+        const rule = this.#types.find(({ name }) => name === 'Rule');
+        const names = Object.entries(rule?.kind === 'constants' ? rule.names : {});
+        const switchedOff = names.flatMap(([bit, name]) => ((off >>> Number(bit)) & 1 ? [name] : []));
+        return Object.assign(createStruct('Rules'), { switched_off: switchedOff, off });
+      }
       default:
         return undefined;
     }

@@ -39,6 +39,7 @@ export function readOnly(value: Value, previous: Value): Value {
 }
 
 function freeze(value: Value): Value {
-  if (typeof value === 'object' && value !== null) for (const part of Object.values(Object.freeze(value))) freeze(part);
+  if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
+    for (const part of Object.values(Object.freeze(value))) freeze(part);
   return value;
 }

@@ -30,7 +30,7 @@ export const panelWords = {
     "Open the browser's developer tools (F12, or Cmd+Option+I on macOS), then press “Debug this” again. Breakpoints must be active.",
   debugLoading: 'Loading the debug engine…',
   debugPaused: (step: number) =>
-    `Debugging step ${step}. In the developer tools, F11 steps into a call, F10 steps over a line, and F8 resumes.`,
+    `Debugging step ${step}. The page shows the state after it. In the developer tools, F11 steps into a call, F10 steps over a line, and F8 resumes.`,
   debugDone: (step: number) => `Step ${step} was repeated in the debug engine.`,
   debugInFirefox:
     'Firefox steps by instruction and lists no Rust variables. For lines and values, use “Step through” in the Algorithm panel. F8 resumes.',
