@@ -46,10 +46,16 @@ test.each(RELEASES.slice(3))('every heading of %s still has its address', (relea
   expect(lost).toEqual([]);
 });
 
-test('the README links to the line of handle_append_entries', () => {
-  const [, file = '', line] =
-    /`handle_append_entries`\]\((\S+)#L(\d+)\)/.exec(readFileSync(at('README.md'), 'utf8')) ?? [];
-  expect(readFileSync(at(file), 'utf8').split('\n')[Number(line) - 1]).toContain('fn handle_append_entries');
+test('the code that the README and "Change a line and see it" name is in replication.rs', () => {
+  const read = (file: string) => readFileSync(at(file), 'utf8');
+  const source = read('raft-core/src/node/replication.rs');
+  const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/devtools.md')) ?? [];
+  expect(read('README.md')).toContain('`fn handle_append_entries`');
+  expect(source).toContain('fn handle_append_entries(');
+  const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
+  for (const code of ['fn maybe_commit', 'Rule::CommitCurrentTermOnly', 'self.commit_to(index)'])
+    for (const text of [section, body]) expect(text).toContain(code);
+  expect(section.trim().split(/\s+/).length).toBeLessThanOrEqual(150);
 });
 
 test('no section only points to another page', () => {
