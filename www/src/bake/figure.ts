@@ -8,6 +8,7 @@ import { displayOf } from '../model/display.js';
 import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { captionHighlights, DRAWING_NAMES, parseHighlight, reveals, targetsOf } from '../model/highlight.js';
 import { timeIn } from '../model/story.js';
+import { mostRows } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { serves } from '../state/recording-in-figure.js';
@@ -121,8 +122,11 @@ function needsOf(runs: RecordedRun[], attributes: Attributes, prose: string[], l
   const parts: Part[] = ['figure', `words:${language}`, ...views];
   if (views.includes('history')) parts.push(`application:${language}`);
   if (figure.allow !== null) parts.push('play');
-  // A script or a mention can ask for the voter table at any time.
-  if (viewsIn(figure.show).includes('ring')) parts.push('voters');
+  if (viewsIn(figure.show).includes('ring')) {
+    const isAsked = reveals(highlight, 'configuration');
+    parts.push('ring');
+    if (runs.some((run) => mostRows(run, null, isAsked) > 0)) parts.push('voters');
+  }
   if (drawingHost(figure.show)) parts.push(...drawings.map((name) => `drawing:${name}` as const));
   // The key Q shows them too.
   if (hasEvents) parts.push('quorums');

@@ -12,7 +12,19 @@ export interface Site {
 
 /** Files of the package that a figure needs, by their name in dist/baked-files.json. */
 export type Part =
-  | ('script' | 'figure' | 'quorums' | 'voters' | 'diagram' | 'sequence' | 'history' | 'play' | 'buttons' | 'engine')
+  | (
+      | 'script'
+      | 'figure'
+      | 'quorums'
+      | 'ring'
+      | 'voters'
+      | 'diagram'
+      | 'sequence'
+      | 'history'
+      | 'play'
+      | 'buttons'
+      | 'engine'
+    )
   | `${'words' | 'application'}:${'en' | 'zh'}`
   | `${'drawing' | 'built-in'}:${string}`;
 

@@ -14,6 +14,8 @@ export const LIGHT_PARTS = {
   voters: ['panels/stage/voters/view'],
   diagram: ['panels/diagram/panel', 'i18n/en/diagram', 'i18n/zh/diagram'],
   sequence: ['panels/sequence/panel'],
+  // A script or a mention can ask for the voter table at any time.
+  'on-demand:ring': ['panels/stage/voters/view'],
   // For tooltips and announcements.
   'on-demand:diagram': ['i18n/en/index', 'i18n/en/panels', 'i18n/zh/index', 'i18n/zh/panels'],
   // For a violation without a sentence, for `poster()`, and for an error in Chinese.
