@@ -34,43 +34,30 @@ export function findAnchor(source, name, text) {
   return { line: index + 1, firstLine: first + 1, lines: lines.slice(first, Math.min(end, index + CONTEXT) + 1) };
 }
 
-/** @param {string} id */
-export const isPlacesModule = (id) => MODULE.test(id);
-
-/**
- * The code of one of the two modules.
- * @param {string} id
- * @param {(path: string) => string} read
- * @param {(problem: string) => void} onMissing Unless it throws, the place is left out.
- */
-export function placesModule(id, read, onMissing) {
-  const places = Object.entries(ANCHORS).flatMap(([name, anchors]) => {
-    const file = `raft-core/src/${name}`;
-    const source = read(at(file));
-    return Object.entries(anchors).flatMap(([place, [inFunction, text]]) => {
-      try {
-        const { line, ...excerpt } = findAnchor(source, inFunction, text);
-        return [[place, id.endsWith('lines') ? { file, line } : excerpt]];
-      } catch (error) {
-        onMissing(/** @type {Error} */ (error).message);
-        return [];
-      }
-    });
-  });
-  return `export default ${JSON.stringify(Object.fromEntries(places))}`;
-}
-
 /** @type {import('vite').Plugin} */
 export const corePlaces = {
   name: 'core-places',
-  resolveId: (id) => (isPlacesModule(id) ? `\0${id}` : null),
+  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
   load(id) {
-    if (!isPlacesModule(id)) return null;
-    /** @param {string} path */
-    const read = (path) => {
-      this.addWatchFile(path);
-      return readFileSync(path, 'utf8');
-    };
-    return placesModule(id, read, (problem) => this.error(problem));
+    const part = MODULE.exec(id)?.[1];
+    if (!part) return null;
+    // With `npm run dev`, the source is that of the engine that is served, and a missing anchor is only left out.
+    const dev = this.environment.config.plugins.find(({ name }) => name === 'dev-engine')?.api;
+    const places = Object.entries(ANCHORS).flatMap(([name, anchors]) => {
+      const file = `raft-core/src/${name}`;
+      if (!dev) this.addWatchFile(at(file));
+      const source = dev ? dev.readSource(at(file)) : readFileSync(at(file), 'utf8');
+      return Object.entries(anchors).flatMap(([place, [inFunction, text]]) => {
+        try {
+          const { line, ...excerpt } = findAnchor(source, inFunction, text);
+          return [[place, part === 'lines' ? { file, line } : excerpt]];
+        } catch (error) {
+          if (!dev) throw error;
+          if (part === 'lines') this.warn(/** @type {Error} */ (error).message);
+          return [];
+        }
+      });
+    });
+    return `export default ${JSON.stringify(Object.fromEntries(places))}`;
   },
 };

@@ -2,7 +2,6 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isPlacesModule, placesModule } from './core-places.mjs';
 import { at, generated } from './paths.mjs';
 import { explanation } from './step.mjs';
 
@@ -83,12 +82,9 @@ export function devEngine({ build, read = readBuild }) {
         response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(bytes);
       });
     },
-    load(id) {
-      if (!isPlacesModule(id)) return id.endsWith('glue.js') ? files.get(join(id))?.toString() : null;
-      /** @type {(problem: string) => void} */
-      const warn = (problem) => void (id.endsWith('lines') && this.warn(problem));
-      return placesModule(id, (path) => String(files.get(path) ?? ''), warn);
-    },
+    load: (id) => (id.endsWith('glue.js') ? files.get(join(id))?.toString() : null),
+    // For core-places.mjs, which only Vite's configuration can import.
+    api: { readSource: (/** @type {string} */ path) => String(files.get(path) ?? '') },
     transformIndexHtml: () => [{ tag: 'script', attrs: { type: 'module', src: '/app/dev.ts' } }],
   };
 }

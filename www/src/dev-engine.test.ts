@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { tryEngine } from '../../tools/scripts/build/engine-trial.mjs';
+import { run } from '../../tools/scripts/build/run.mjs';
 
 const glueThatRuns = (code: string) => `data:text/javascript,export function createGlue() { ${code} }`;
 
@@ -9,4 +10,8 @@ test('an engine with an endless loop fails its trial', async () => {
 
 test('an engine that panics passes its trial, because the page reports that', async () => {
   await expect(tryEngine({ glue: glueThatRuns('throw new Error()') })).resolves.toBeUndefined();
+});
+
+test('Node loads the plugin of the development server without a bundler', async () => {
+  await expect(run(process.execPath, ['tools/scripts/build/dev-engine.mjs'])).resolves.toBe('');
 });
