@@ -14,7 +14,10 @@ export function preventFling(down: PointerEvent, direction: 'any' | 'horizontal'
   const options = { passive: false, signal: drag.signal };
   let isDrag: boolean | undefined;
   const onMove = (event: Event): void => {
-    const { clientX, clientY } = (event as TouchEvent).changedTouches[0] ?? down;
+    const { touches, changedTouches } = event as TouchEvent;
+    // Two fingers zoom.
+    if (touches.length > 1) return;
+    const { clientX, clientY } = changedTouches[0] ?? down;
     const [x, y] = [Math.abs(clientX - down.clientX), Math.abs(clientY - down.clientY)];
     if (Math.hypot(x, y) >= TAP_PX) isDrag ??= direction === 'any' || x > y;
     if (isDrag && event.cancelable) event.preventDefault();

@@ -35,7 +35,7 @@ export class Gestures {
   }
 
   readonly #onDown = (event: PointerEvent): void => {
-    // A second finger does not disturb the first.
+    // A second finger begins no drag. If the two pinch, the browser cancels that of the first.
     if (event.button !== 0 || !event.isPrimary || !this.#drawing.isOffered()) return;
     const target = event.target instanceof Element ? event.target : null;
     const server = target?.closest<SVGElement>('[data-server]');
