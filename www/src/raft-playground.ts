@@ -12,6 +12,7 @@ import {
   speedOf,
 } from './element/attributes.js';
 import { Controller } from './element/controller.js';
+import { EarlyTap } from './element/early-tap.js';
 import { followFences } from './element/fences.js';
 import { showLoadFailure, showUnclosed, UNCLOSED } from './element/load-failure.js';
 import { showPoster } from './element/poster.js';
@@ -155,12 +156,16 @@ export class RaftPlayground extends Base {
     onNewRun: (playground) => {
       if (this.hasAttribute('autoplay') && !playground.store.state.still) this.play();
       if (this.hasAttribute('tour')) playground.offerTour();
+      this.#earlyTap?.apply(playground.store);
     },
   });
   #near: IntersectionObserver | undefined;
+  #earlyTap: EarlyTap | undefined;
 
   connectedCallback(): void {
     if (!this.#controller.connect()) return;
+    this.#earlyTap ??= new EarlyTap(this);
+    this.#earlyTap.takeFocus();
     showPoster(this);
     // While the page is being parsed, the children may not be there yet.
     if (document.readyState === 'loading')

@@ -4,3 +4,4 @@ export { planPage } from '../../../www/src/bake/page.js';
 export { pictureOf } from '../../../www/src/bake/picture.js';
 export { generatedFiles, SHEET, writePage } from '../../../www/src/bake/write-page.js';
 export { recordFigure, toDataUrl } from '../../../www/src/record-figure.js';
+export { landingPoster } from './landing-poster.js';

@@ -8,8 +8,8 @@ import { landingPicture } from './site-figures.mjs';
 
 /** @typedef {import('./course.mjs').Language} Language */
 
-/** @param {Language} language */
-export function landingPage(language) {
+/** `poster` is HTML. @param {Language} language @param {string} poster */
+export function landingPage(language, poster) {
   const t = STRINGS[language];
   const { core, chapters } = readCurriculum();
   const path = readPath();
@@ -31,7 +31,7 @@ ${others.map((id) => lessonLink(id, language)).join('\n')}
 <h2>${t.headline}</h2>
 <p class="intro">${t.intro} <strong>${t.challenge}</strong></p>
 <div class="demo">
-<div class="live"><noscript><img src="${landingPicture(language)}" alt="${t.picture}" /><p class="note">${t.noScript}</p></noscript></div>
+<div class="live">${poster}<noscript><img src="${landingPicture(language)}" alt="${t.picture}" /><p class="note">${t.noScript}</p></noscript></div>
 <button type="button" class="show-logs" aria-pressed="false">${t.logs}</button>
 </div>
 <p class="prompt"><a class="why" href="${fiveMinutesPath(language)}"><span hidden>${t.why}</span> ${t.fiveMinutes}</a></p>

@@ -4,9 +4,11 @@ import { glossaryPage } from './glossary-page.mjs';
 import { landingPage } from './landing-page.mjs';
 import { LOADING_NOTE } from './loading-note.mjs';
 import { forDevServer, learnPath, pageHead, sharedTags, siteBar, siteUrl } from './page.mjs';
+import { figureTool } from './site-figures.mjs';
 
 const SITE_BAR = /<site-bar(?: current="(\w+)")?( heading)?>([\s\S]*?)<\/site-bar>/;
 const FIRST_PAINT = /<script src="[^"]*first-paint\.js"><\/script>/;
+const LANDING_PAGE = '<landing-page></landing-page>';
 const LANGUAGES = /** @type {const} */ (['en', 'zh']);
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"' };
 
@@ -24,11 +26,20 @@ function completePage(html, path) {
   return html
     .replace(FIRST_PAINT, '')
     .replace('</head>', () => `${sharedTags({ root, path, title, description })}\n${firstPaint}</head>`)
-    .replace('<landing-page></landing-page>', () => LANGUAGES.map(landingPage).join('\n'))
     .replace('<loading-note></loading-note>', LOADING_NOTE)
     .replace(SITE_BAR, (_, current, heading, controls) =>
       siteBar({ root, current, controls, heading: !!heading, compact: current === 'challenges' }),
     );
+}
+
+/** During development the figure has no recording, and so no poster. @type {(html: string, isBuild: boolean) => Promise<string>} */
+async function withLandingPages(html, isBuild) {
+  if (!html.includes(LANDING_PAGE)) return html;
+  /** @type {string[]} */
+  const pages = [];
+  for (const language of LANGUAGES)
+    pages.push(landingPage(language, isBuild ? await (await figureTool()).landingPoster(language) : ''));
+  return html.replace(LANDING_PAGE, () => pages.join('\n'));
 }
 
 /** A host serves this page at any depth, so its links are certain only if the build knows the site's URL. */
@@ -56,7 +67,7 @@ ${siteBar({ root })}
 /** @type {import('vite').Plugin} */
 export const sitePages = {
   name: 'site-pages',
-  transformIndexHtml: (html, { path }) => completePage(html, path.slice(1)),
+  transformIndexHtml: (html, { path, server }) => withLandingPages(completePage(html, path.slice(1)), !server),
   configureServer({ middlewares }) {
     for (const language of LANGUAGES)
       middlewares.use(`/${learnPath('glossary', language)}`, (_, response) =>

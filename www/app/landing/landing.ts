@@ -6,10 +6,8 @@ import type { RaftPlayground } from '../../src/raft-playground.js';
 import { exposeAsRaft } from '../console.js';
 import { finishedAll, followProgress } from '../progress.js';
 import { showHeartbeats } from './heartbeats.js';
-import { story } from './story.js';
+import { FIGURE, story } from './story.js';
 
-/** The figure waits at its first caption until the visitor makes a move. */
-const FIGURE = { allow: 'crash write partition', controls: 'none', start: '1', speed: '0.07', loading: 'eager' };
 const MOVES_BEFORE_ARTICLE = 3;
 
 /** Terms and log entries mean nothing to a newcomer, so they appear only on request. */
@@ -27,11 +25,21 @@ export function showFigure(language: Language | null): void {
   const control = (selector: string) => slot.closest('.hero')?.querySelector(selector) as HTMLElement;
   setAttributes(figure, { ...FIGURE, source: story(language), recorded: recordings[language] ?? '' });
   offerLogs(figure, control('.show-logs'));
-  slot.append(figure);
+  replacePoster(slot, figure);
   showHeartbeats(figure);
   offerArticle(figure, control('.why span'));
   offerTimeline(figure);
   exposeAsRaft(figure);
+}
+
+/** The figure gets a copy of the page's poster, and a tap that the poster holds as the focus. The page's own is hidden meanwhile. */
+function replacePoster(slot: Element, figure: RaftPlayground): void {
+  const targetsIn = (parent: Element) => [...parent.querySelectorAll<SVGElement>('[data-tap]')];
+  const tapped = targetsIn(slot).indexOf(document.activeElement as SVGElement);
+  const poster = slot.querySelector('.raft-poster');
+  if (poster) figure.append(poster.cloneNode(true));
+  slot.append(figure);
+  targetsIn(figure)[tapped]?.focus({ preventScroll: true });
 }
 
 function setAttributes(element: Element, attributes: Record<string, string>): void {

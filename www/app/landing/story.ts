@@ -1,5 +1,8 @@
 import type { Language } from '../../src/i18n/index.js';
 
+/** The figure waits at its first caption until the visitor makes a move. */
+export const FIGURE = { allow: 'crash write partition', controls: 'none', start: '1', speed: '0.07', loading: 'eager' };
+
 const CAPTIONS = {
   en: [
     'S1 is the leader, and has confirmed x = 1.',

@@ -354,6 +354,19 @@ describe('the files of a page', () => {
     expect(all(document, 'script[data-raft-baked]').map(({ attribs }) => attribs.src)).toEqual(expected);
   });
 
+  test.for([
+    ['allow', 3],
+    ['allow crash', 3],
+    ['allow write', 0],
+    ['', 0],
+  ] as const)('a poster with the option "%s" has %i targets for taps', async ([option, count]) => {
+    const { document, generated } = await bake(HEAD + fence(`servers 3\n${option}\nelect S1`));
+    expect(all(document, '[data-tap][tabindex="-1"]')).toHaveLength(count);
+    const sheet = Buffer.from(generated.get('baked.css') ?? []).toString();
+    expect(sheet.includes('[data-tap]')).toBe(count > 0);
+    expect(sheet).toMatch(/^[ -~]+$/);
+  });
+
   test("a page that was baked without hints gets them once, unless it loads another copy's script", async () => {
     const options = { path: 'a/index.html', scriptImports: ['assets/one.js', 'assets/two.js'] };
     const hintsOf = ({ document }: Awaited<ReturnType<typeof bake>>) =>

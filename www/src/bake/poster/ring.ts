@@ -23,6 +23,7 @@ import { messages } from './messages.js';
 import { at, line, type Part, type RingLabel, textIn } from './ring-part.js';
 import { statesOf } from './ring-states.js';
 import { detailsOf, type ServerDetail } from './server-details.js';
+import { tapTarget } from './taps.js';
 import { label, type Scene } from './view.js';
 import { drawVoters } from './voters.js';
 
@@ -30,11 +31,13 @@ import { drawVoters } from './voters.js';
 const MARGIN = 56;
 
 export function drawRing(scene: Scene, width: number): Block {
-  const { run, t } = scene;
+  const { run, t, stageHeight } = scene;
   const frame = run.frame();
   const groups = groupsOf(frame);
   const fullNames = serverNames(frame.header.servers, t);
-  const geometry = geometryOf(groups, width, hasLongName(fullNames), scene.isPoster);
+  const geometry = stageHeight
+    ? layOut({ width, height: stageHeight, groups, hasFooter: false })
+    : geometryOf(groups, width, hasLongName(fullNames), scene.isPoster);
   const names = inscriptionsOf(fullNames, geometry, measure);
   const membership = readMembership(run);
   const details = detailsOf(scene, membership);
@@ -73,10 +76,12 @@ export function drawRing(scene: Scene, width: number): Block {
 
   // Room for a role and one detail is always kept, so that the servers stay in place from one picture to the next.
   const reach = geometry.radius + 9 + geometry.lines * (geometry.font + 2);
-  const edges = [
-    ...[...geometry.places.values()].flatMap(({ y }) => [y - reach, y + reach]),
-    ...boxes.flatMap(({ y, height }) => [y - height / 2, y + height / 2]),
-  ];
+  const edges = stageHeight
+    ? [0, stageHeight]
+    : [
+        ...[...geometry.places.values()].flatMap(({ y }) => [y - reach, y + reach]),
+        ...boxes.flatMap(({ y, height }) => [y - height / 2, y + height / 2]),
+      ];
   const top = Math.floor(Math.min(...edges));
   const size = { width: Math.ceil(geometry.width), height: Math.ceil(Math.max(...edges)) - top };
   const notes = [...standing.notes, ...moving.notes].map(({ text, fill }) =>
@@ -172,7 +177,7 @@ function links({ run, t, highlight }: Scene, geometry: Geometry, groups: number[
 }
 
 function serverPart(
-  { t, highlight }: Scene,
+  { t, highlight, takesTaps, stageHeight }: Scene,
   geometry: Geometry,
   server: FrameServer,
   status: MemberStatus,
@@ -187,7 +192,7 @@ function serverPart(
   const matrix = at(center);
   const colour = LIGHT[description.colour];
   const isHollow = outline !== 'filled';
-  const marks: Mark[] = [];
+  const marks: Mark[] = takesTaps ? [tapTarget(server.id, center, radius)] : [];
   if (hasServer(highlight, server.id))
     marks.push(path(circle(radius + 6), { matrix, fill: LIGHT.accent, fillOpacity: 0.15, stroke: LIGHT.accent }));
   const hollow = {
@@ -240,5 +245,5 @@ function serverPart(
       draw: (spot) => textIn(spot.lines?.[0] ?? '', spot, { ...style, size: font }),
     };
   });
-  return { marks, labels: [pill, ...caption] };
+  return { marks, labels: stageHeight ? caption : [pill, ...caption] };
 }

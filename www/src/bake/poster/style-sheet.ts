@@ -8,6 +8,7 @@ import { SIZE, sizeRules } from '../size.js';
 import { LIGHT, tokenOf } from './colours.js';
 import poster from './poster.css?raw';
 import sequence from './poster-sequence.css?raw';
+import taps from './taps.css?raw';
 
 /**
  * Gives each baked figure its final height before the script has run, and its poster the page's colours. A rule for each
@@ -28,7 +29,8 @@ export function styleSheet(figures: { attributes: Attributes; html: string }[]):
   );
   const prose = page.slice(page.indexOf('/* Prose'));
   const fitted = sizeRules(figures.flatMap(({ attributes }) => attributes[SIZE] ?? []));
-  const layout = figures.some(({ html }) => html.includes('"raft-sequence"')) ? poster + sequence : poster;
+  const has = (markup: string) => figures.some(({ html }) => html.includes(markup));
+  const layout = poster + (has('"raft-sequence"') ? sequence : '') + (has(' data-tap="') ? inAscii(taps) : '');
   const painted = withDefaults([layout, '@supports (color: light-dark(red, red)) {', ...colours, '}'].join('\n'));
   return [sizes, ...heightRules, ...fitted, painted, prose]
     .join('\n')
@@ -36,6 +38,10 @@ export function styleSheet(figures: { attributes: Attributes; html: string }[]):
     .replace(/\s+/g, ' ')
     .replace(/ ?([{};]) ?/g, '$1');
 }
+
+/** A browser reads a style sheet in the encoding of its page, unless the host names one. */
+const inAscii = (css: string): string =>
+  css.replace(/[^\0-\x7f]/g, (letter) => `\\${letter.charCodeAt(0).toString(16).padStart(6, '0')}`);
 
 /** The tokens are defined only once the figure has loaded, or if the page overrides them. This adds defaults for those in use. */
 function withDefaults(rules: string): string {

@@ -16,6 +16,10 @@ export interface Scene {
   story: Story | null;
   /** A poster has the height of its figure, whereas a picture can grow. */
   isPoster?: boolean;
+  /** A poster whose servers can be tapped while its figure loads. */
+  takesTaps?: boolean;
+  /** For the site's first page: the ring is laid out as on a stage of this height, and has no terms. */
+  stageHeight?: number;
   /** The sequence diagram, if it has been read already. A picture is laid out several times. */
   sequence?: Sequence;
 }

@@ -1,0 +1,39 @@
+// The picture that the first page shows until its figure has loaded. www/app/landing/landing.css lays it out.
+
+import { FIGURE, story } from '../../../www/app/landing/story.js';
+import { escaped } from '../../../www/src/bake/html.js';
+import { LIGHT } from '../../../www/src/bake/poster/colours.js';
+import { stillOf } from '../../../www/src/bake/poster/moment.js';
+import { span } from '../../../www/src/bake/poster/poster.js';
+import { drawRing } from '../../../www/src/bake/poster/ring.js';
+import { svgOf } from '../../../www/src/bake/poster/svg.js';
+import { withTapTargets } from '../../../www/src/bake/poster/taps.js';
+import type { Scene } from '../../../www/src/bake/poster/view.js';
+import { asElement, runsIn } from '../../../www/src/bake/recording.js';
+import { figureOf } from '../../../www/src/element/attributes.js';
+import type { FigureOptions } from '../../../www/src/model/figure.js';
+import { moveLabels } from '../../../www/src/moves/labels.js';
+import { recordFigure } from '../../../www/src/record-figure.js';
+import type { Language } from '../../../www/src/util/language.js';
+
+/** The figure's stage on a phone and on a laptop. With a ring for each, the servers stay in place when the figure takes over. */
+const STAGES = { narrow: { width: 328, height: 240 }, wide: { width: 616, height: 346 } };
+
+export async function landingPoster(language: Language): Promise<string> {
+  const runs = runsIn(await recordFigure({ source: story(language) }, { allEvents: false }));
+  const figure = figureOf(asElement({ ...FIGURE, show: 'ring caption' })) as FigureOptions;
+  const { scenes, captions } = stillOf(runs, figure, '', language);
+  const rings = Object.entries(STAGES).map(([name, { width, height }]) => {
+    const ring = drawRing({ ...(scenes[0] as Scene), takesTaps: true, stageHeight: height }, width);
+    return span(name, withTokens(withTapTargets(svgOf(ring), ring.marks)));
+  });
+  const hint = span('hint', escaped(moveLabels({ tag: language }).tapServer));
+  return span('poster', rings.join('') + span('captions', span('caption', escaped(captions.join(' '))) + hint));
+}
+
+/** The site defines the tokens of both themes, so this poster needs no style sheet for its colours. */
+const withTokens = (html: string): string =>
+  html.replace(/(?<=(?:fill|stroke)=")#\w+/g, (value) => {
+    const [token] = Object.entries(LIGHT).find(([, light]) => light === value) ?? [];
+    return token ? `var(--raft-${token})` : value;
+  });
