@@ -25,7 +25,8 @@ export async function withText(file, use, hasButtons = true) {
     if (text === '') throw new Error('there is no scenario in it');
     if (/^\s*(```|~~~)/m.test(text)) throw new Error('this is Markdown; give only the text inside a raft block');
     const result = await use(text, recorder);
-    for (const warning of recorder.warningsIn(text, name, hasButtons)) console.error(`raft-playground: ${warning}`);
+    for (const warning of await recorder.warningsIn(text, name, hasButtons))
+      console.error(`raft-playground: ${warning}`);
     return result;
   } catch (error) {
     throw new FigureError(recorder.messageOf(error, name));

@@ -80,7 +80,7 @@ export async function run(file, { out, caption, panels, width, ...appearance }) 
     };
     const drawn = await baker.picturesOf(block, request, printProgress).catch(report);
     if (!drawn) continue;
-    for (const warning of baker.warningsOf(block)) console.error(warning);
+    for (const warning of await baker.warningsOf(block)) console.error(warning);
     for (const warning of drawn.warnings) console.error(baker.locate(warning, block));
     // A post's first picture keeps its default name when a second block is added.
     const isAlone = out ? blocks.length === 1 : block.fence === 0;

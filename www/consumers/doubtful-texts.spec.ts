@@ -62,3 +62,10 @@ test.for([
 ] as const)('%j ends with %i, and says how it was read', ([text, status, message]) => {
   expect(run('compile', text)).toMatchObject({ status, stderr: expect.stringContaining(message) });
 });
+
+test.for(COMMANDS)('%s prints a warning that only a run can find, and succeeds', (command) => {
+  expect(run(command, 'elect S1\ntimeout S1')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('a.raft:2: warning: this timeout does nothing'),
+  });
+});

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
+import type { RaftPlayground } from '../src/raft-playground.js';
 import { replaceText } from './builder-text.js';
 import { useSite, type Visit, type VisitOptions } from './harness.js';
 import { saved } from './saving.js';
@@ -126,6 +127,48 @@ test('a mistake is shown at its line, the last figure stays, and there is no cod
     .poll(() => page.locator('.cm-line.cm-warning').allTextContents())
     .toEqual(['theme drak', 'write x = 1.']);
   await expect.poll(() => code(page)).toContain('write x = 1.');
+});
+
+test('the preview follows the cursor, and the code does not', async () => {
+  const { page, problems } = await open('servers 3\nelect S1\n> S1 leads.\n');
+  const first = () =>
+    page
+      .locator('raft-playground:not(.loading)')
+      .evaluate((figure: RaftPlayground) => figure.cluster?.inspect(1))
+      .then((server) => (server?.status === 'up' ? server.role : server?.status));
+  await editor(page).press('ControlOrMeta+End');
+  await page.keyboard.insertText('crash S1');
+  await expect.poll(first).toBe('crashed');
+  await expect.poll(() => code(page)).toContain('crash S1');
+  const before = await code(page);
+  expect(before).toContain('alt="S1 leads."');
+  await page.keyboard.press('ArrowUp');
+  await expect.poll(first).toBe('leader');
+  await page.keyboard.press('ArrowDown');
+  await expect.poll(first).toBe('crashed');
+  await page.keyboard.press('ControlOrMeta+Home');
+  await expect.poll(first).toBe('leader');
+  await expect.poll(() => code(page)).toBe(before);
+  expect(problems).toEqual([]);
+});
+
+test('a pasted block loses its fence, and its picture is named after its title', async () => {
+  const { page } = await open(TEXT);
+  await replaceText(page, '```raft\ntitle A vote\nelect S2\n> S2 leads.\n```');
+  await expect.poll(() => textOf(page)).toBe('title A vote\nelect S2\n> S2 leads.');
+  await caption(page, 'S2 leads.').waitFor();
+  await openPicture(page);
+  await expect(saved(button(page, 'svg'))).resolves.toMatchObject({ name: 'A-vote.svg' });
+});
+
+test('autoplay does not change the poster, however it is written', async () => {
+  const posters = [];
+  for (const line of ['', 'autoplay # at once']) {
+    const { page } = await open(`${line}\n${TEXT}`);
+    await expect.poll(() => code(page)).toContain('<img');
+    posters.push(/<img .*/.exec(await code(page))?.[0]);
+  }
+  expect(posters[1]).toBe(posters[0]);
 });
 
 test('a text beyond the limit gets the usual message', async () => {

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { manualPages } from '../../tools/scripts/docs/pages.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../tools/scripts/docs/source.mjs';
+import { figureWarnings } from './markdown/warnings.js';
 import type { Source } from './state/source.js';
 import { fixture, RELEASES, runProgram } from './testing/examples.js';
 import { openCluster } from './testing/open-cluster.js';
@@ -89,6 +90,10 @@ describe('JavaScript', () => {
 
 describe('scenarios and data', () => {
   test.each(cases(blocksIn('raft').filter(({ runs }) => runs)))('%s runs', (_, script) => expectToRun({ script }));
+
+  test.each(cases(blocksIn('raft').filter(({ runs }) => runs)))('%s has no warning', (_, source) =>
+    expect(figureWarnings({ source })).resolves.toEqual([]),
+  );
 
   test.each(cases(blocksIn('json', 'jsonc').filter(({ runs }) => runs)))('%s is valid', async (_, code) => {
     const isJsonLines = /^\{.*\}\n\{/.test(code);

@@ -16,6 +16,8 @@ import { optionsIn } from './text-form/options.js';
 
 export { toDataUrl } from './recorded/figure-file.js';
 
+export type FigureAttributes = Readonly<Record<string, string | undefined>>;
+
 export interface RecordFigureOptions {
   /** `false` leaves out the events and the RPCs' fields that only `diagram`, `sequence` and the highlight `quorums` need, unless the figure shows one of those. */
   allEvents?: boolean;
@@ -34,9 +36,23 @@ export interface RecordFigureOptions {
  * @throws {RaftError} Whatever the element would report for these attributes.
  */
 export async function recordFigure(
-  attributes: Readonly<Record<string, string | undefined>>,
+  attributes: FigureAttributes,
   { allEvents = true, maxSteps = MAX_STEPS, onProgress, srcText }: RecordFigureOptions = {},
 ): Promise<string> {
+  const { source, figure, read } = readFigure(attributes, srcText);
+  const needsEvents = allEvents || /diagram|sequence|quorums/.test(`${figure.show} ${read('highlight')}`);
+  const settings = { allEvents: needsEvents, maxSteps, onProgress };
+  const withoutRule = figure.compare
+    ? JSON.parse(await recordRun({ ...source, rule: 'off' }, figure, settings))
+    : undefined;
+  return recordRun(source, figure, settings, withoutRule);
+}
+
+/** Reads attributes and option lines as the element does. `srcText` is the text of the file that `src` names. */
+export function readFigure(
+  attributes: FigureAttributes,
+  srcText?: string,
+): { source: Source; figure: FigureOptions; read: (name: string) => string | null } {
   const options = optionsIn(attributes.source ?? '');
   const read = (name: string) => attributes[name] ?? options[name] ?? null;
   checkAllow(read);
@@ -45,14 +61,7 @@ export async function recordFigure(
     hasAttribute: (name) => read(name) !== null,
     querySelector: () => null,
   };
-  const source = sourceOf(element, srcText);
-  const figure = figureOf(element) as FigureOptions;
-  const needsEvents = allEvents || /diagram|sequence|quorums/.test(`${figure.show} ${read('highlight')}`);
-  const settings = { allEvents: needsEvents, maxSteps, onProgress };
-  const withoutRule = figure.compare
-    ? JSON.parse(await recordRun({ ...source, rule: 'off' }, figure, settings))
-    : undefined;
-  return recordRun(source, figure, settings, withoutRule);
+  return { source: sourceOf(element, srcText), figure: figureOf(element) as FigureOptions, read };
 }
 
 async function recordRun(

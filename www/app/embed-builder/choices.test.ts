@@ -24,6 +24,6 @@ test('an option ends with its line, although the address repeated it', async () 
 
 test("an iframe's address has no option that embed.html refuses", () => {
   const figure = { attributes: { id: 'vote', loading: 'eager' }, script: 'id vote\nloading eager' };
-  const embedding = { figure, site: '/', title: '', linkText: '', poster: null, recorded: null, height: 300 };
+  const embedding = { figure, site: '/', title: '', alt: '', linkText: '', poster: null, recorded: null, height: 300 };
   expect(snippet('iframe', embedding)).toContain('src="/embed.html#script=');
 });

@@ -26,7 +26,7 @@ const root = document.querySelector('#builder') as HTMLElement;
 /** It moves from the empty page to the empty preview. */
 const loadingNote = document.querySelector('.loading-note') as HTMLElement;
 const preview = new Preview(draw);
-const textBox = new TextBox(type);
+const textBox = new TextBox(type, (line) => preview.follow(line));
 const picture = new PictureSection(preview, draw);
 const film = new FilmSection();
 const output: Output = {
@@ -53,7 +53,7 @@ function change(changed: Partial<Choices>): void {
   if (changed.scenario) void listVariants();
   // Captions are typed, and the preview stays at the moment that they are about.
   const isAnnotating = Object.keys(changed).join() === 'annotations';
-  showPreview(isAnnotating ? { delayMs: TYPING_MS, opensAt: 'sameTime' } : {});
+  showPreview(isAnnotating ? { delayMs: TYPING_MS, keepsTime: true } : {});
 }
 
 function type(text: string): void {
@@ -62,7 +62,7 @@ function type(text: string): void {
   // Browsers limit how often a page may change its address.
   clearTimeout(typing);
   typing = setTimeout(writeAddress, TYPING_MS);
-  showPreview({ delayMs: TYPING_MS, opensAt: 'newCaption' });
+  showPreview({ delayMs: TYPING_MS });
 }
 
 /** Back returns to the text that the example replaces. */

@@ -5,6 +5,7 @@ import { download } from '../../src/util/download.js';
 import { fileName } from '../../src/util/file-name.js';
 import type { Figure } from '../embed/figure.js';
 import { checkbox, segmented, select } from './fields.js';
+import { nameOf } from './file-names.js';
 import type { Preview } from './preview.js';
 import { dataUrl, type Format, snippet } from './snippets.js';
 import type { Strings } from './strings.js';
@@ -45,12 +46,23 @@ export function outputView({
   const { format, notice } = output;
   const loaded = preview.status === 'ready' ? preview.loaded : null;
   const posterKind = format === 'html' ? output.poster : format === 'image' ? 'file' : 'none';
-  const posterName = fileName(loaded?.scenario.id ?? '', false, 'svg');
+  const posterName = fileName(nameOf(figure, loaded?.scenario), false, 'svg');
   const poster = { file: posterName, inline: loaded && dataUrl(loaded.poster), none: null }[posterKind];
   const site = output.site.trim().replace(/\/?$/, '/');
   const recorded = output.isRecorded ? (loaded?.recorded ?? null) : null;
   const code =
-    figure && loaded ? snippet(format, { figure, site, title, linkText, poster, recorded, height: loaded.height }) : '';
+    figure && loaded
+      ? snippet(format, {
+          figure,
+          site,
+          title,
+          alt: loaded.caption ?? title,
+          linkText,
+          poster,
+          recorded,
+          height: loaded.height,
+        })
+      : '';
 
   async function copy(): Promise<void> {
     try {

@@ -3,6 +3,8 @@
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { linesOf } from '../../src/state/source.js';
+import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { recordingOf } from './recording.js';
@@ -13,6 +15,11 @@ export interface Loaded {
   moments: RaftPlayground['moments'];
   /** SVG of what the figure shows before Play. */
   poster: string;
+  /** The poster's caption and its moment. */
+  caption: string | undefined;
+  opening: string;
+  /** The moment after each line of the text. */
+  lineMoments: (string | undefined)[];
   /** The value of the attribute `recorded`. `null`: the figure needs the engine. */
   recorded: string | null;
   /** In pixels, in a blog column. */
@@ -23,8 +30,8 @@ export interface ShowOptions {
   /** Of the problems. */
   language: Language;
   delayMs?: number;
-  /** Instead of the figure's own moment: the time that is shown, or the one caption whose text is new. */
-  opensAt?: 'sameTime' | 'newCaption';
+  /** Stays at the time that is shown. */
+  keepsTime?: boolean;
 }
 
 export class Preview {
@@ -39,6 +46,8 @@ export class Preview {
   #element: RaftPlayground | null = null;
   /** Counts the calls of `show`: the latest one wins. */
   #request = 0;
+  /** The line of the text that holds the cursor. It is 0 until `follow` is called for the latest figure. */
+  #line = 0;
 
   constructor(onChange: () => void) {
     this.#onChange = onChange;
@@ -46,10 +55,11 @@ export class Preview {
   }
 
   /** Shows the figure that `make` resolves to. */
-  async show(make: () => Promise<Figure | null>, { language, delayMs = 0, opensAt }: ShowOptions): Promise<void> {
+  async show(make: () => Promise<Figure | null>, { language, delayMs = 0, keepsTime }: ShowOptions): Promise<void> {
     const request = ++this.#request;
     const isWanted = () => request === this.#request;
     this.status = 'loading';
+    this.#line = 0;
     this.box.querySelector('.loading')?.remove();
     await new Promise((resolve) => setTimeout(resolve, delayMs));
     let figure: Figure | null = null;
@@ -60,7 +70,7 @@ export class Preview {
       const element = figure && createFigure(withoutAutoplay(figure));
       const loaded = figure && element && (await this.#load(element, figure));
       if (!isWanted()) return;
-      const moment = this.#openingMoment(opensAt, loaded);
+      const moment = keepsTime && this.loaded ? `${this.#timeMs() ?? 0}ms` : loaded?.lineMoments[this.#line - 1];
       this.#element?.remove();
       this.#element = element;
       this.figure = figure;
@@ -73,7 +83,7 @@ export class Preview {
     } catch (cause) {
       error = cause;
     }
-    const problems = await problemsOf(figure?.script ?? '', error, language);
+    const problems = await problemsOf(figure, error, language);
     if (!isWanted()) return;
     this.box.querySelector('.loading')?.remove();
     this.problems = problems;
@@ -81,12 +91,18 @@ export class Preview {
     this.#onChange();
   }
 
-  /** The moment that the figure shows: the number of a caption if it is at one, or else a time. */
+  /** Shows the state after a line of the text. A line that is no part of the run shows the figure as it opens. */
+  follow(line: number): void {
+    if (line === this.#line) return;
+    this.#line = line;
+    if (this.status === 'ready' && this.loaded)
+      void this.#element?.goTo(this.loaded.lineMoments[line - 1] ?? this.loaded.opening);
+  }
+
+  /** The moment that the figure shows. */
   now(): string | undefined {
     const header = this.#element?.cluster?.frame().header;
-    if (!header) return undefined;
-    const moment = this.loaded?.moments.find(({ step, timeMs }) => step === header.step && timeMs === header.timeMs);
-    return moment ? String(moment.number) : `${Math.floor(header.timeMs)}ms`;
+    return header && momentOf(this.loaded?.moments ?? [], header.step, header.timeMs);
   }
 
   /** Pauses, and returns the time that is shown. */
@@ -98,14 +114,6 @@ export class Preview {
   #timeMs(): number | undefined {
     const timeMs = this.#element?.cluster?.frame().header.timeMs;
     return timeMs && Number(timeMs.toFixed(3));
-  }
-
-  #openingMoment(opensAt: ShowOptions['opensAt'], next: Loaded | null): string | number | undefined {
-    if (!opensAt || !this.loaded) return undefined;
-    if (opensAt === 'sameTime') return `${this.#timeMs() ?? 0}ms`;
-    const known = this.loaded.moments.map(({ text }) => text);
-    const added = next?.moments.filter(({ text }) => !known.includes(text)) ?? [];
-    return added.length === 1 ? added[0]?.number : undefined;
   }
 
   /** Loads the element out of sight. Rejects with the failure that it reports. */
@@ -122,11 +130,23 @@ export class Preview {
     const [poster, recorded] = await Promise.all([element.poster(), recordingOf(figure)]);
     const height = Math.ceil(element.getBoundingClientRect().height);
     const { cluster, moments } = element;
-    return cluster && { scenario: cluster.experiment, moments, poster, recorded, height };
+    if (!cluster) return null;
+    const { step, timeMs } = cluster.frame().header;
+    const scenario = cluster.experiment;
+    const lineMoments = await momentsOfLines(figure.script ?? '', scenario, linesOf(cluster));
+    const caption = moments.findLast((moment) => moment.step <= step)?.text;
+    const opening = momentOf(moments, step, timeMs);
+    return { scenario, moments, poster, caption, opening, lineMoments, recorded, height };
   }
+}
+
+/** The number of a caption if the run is at one, or else a time. */
+function momentOf(moments: Loaded['moments'], step: number, timeMs: number): string {
+  const moment = moments.find((one) => one.step === step && one.timeMs === timeMs);
+  return moment ? String(moment.number) : `${Math.floor(timeMs)}ms`;
 }
 
 /** The poster must be taken before the figure plays. */
 function withoutAutoplay({ attributes: { autoplay: _, ...attributes }, script }: Figure): Figure {
-  return { attributes, ...(script !== undefined && { script: script.replace(/^[ \t]*autoplay$/gim, '') }) };
+  return { attributes, ...(script !== undefined && { script: withoutOption(script, 'autoplay') }) };
 }

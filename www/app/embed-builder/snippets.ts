@@ -1,6 +1,7 @@
 // The code that the builder offers for a figure.
 
 import { escapeAttribute } from '../../src/state/embedding.js';
+import { isTextForm } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
 import { type Figure, formatFigure } from '../embed/figure.js';
 
@@ -11,8 +12,10 @@ export interface Embedding {
   figure: Figure;
   /** The URL of the folder that the site's files are served from, ending in a slash. */
   site: string;
-  /** Describes the figure, as the text of an image or the title of a frame. */
+  /** Of a frame. */
   title: string;
+  /** The alternative text of the poster. */
+  alt: string;
   /** The text of the fallback link. */
   linkText: string;
   /** The URL of the poster. */
@@ -35,12 +38,12 @@ export function dataUrl(svg: string): string {
 }
 
 function html(embedding: Embedding): string {
-  const { site, poster, title, linkText } = embedding;
+  const { site, poster, alt, linkText } = embedding;
   return [
     tag('link', { rel: 'stylesheet', href: `${site}raft-playground.css` }),
     scriptTag(site),
     startTag(embedding),
-    ...(poster === null ? [] : [`  ${tag('img', { src: poster, alt: title })}`]),
+    ...(poster === null ? [] : [`  ${tag('img', { src: poster, alt })}`]),
     `  ${tag('a', { href: pageOf(embedding) })}${escapeAttribute(linkText)}</a>`,
     '</raft-playground>',
   ].join('\n');
@@ -61,7 +64,7 @@ function markdown(embedding: Embedding): string {
     site,
   } = embedding;
   // Markdown passes a block of HTML through if its first line is one tag.
-  if (NOT_IN_FENCES.some((name) => name in attributes) || script.trim().startsWith('{'))
+  if (NOT_IN_FENCES.some((name) => name in attributes) || (script.trim() && !isTextForm(script)))
     return `${startTag(embedding)}\n</raft-playground>\n\n${scriptTag(site)}`;
   const written = optionsIn(script);
   const options = Object.entries(attributes).filter(([name]) => !(name in written));
@@ -71,7 +74,7 @@ function markdown(embedding: Embedding): string {
 }
 
 function image(embedding: Embedding): string {
-  const alt = embedding.title.replace(/[\\[\]<>`*_]/g, '\\$&');
+  const alt = embedding.alt.replace(/[\\[\]<>`*_]/g, '\\$&');
   return `[![${alt}](${embedding.poster})](${pageOf(embedding)})`;
 }
 

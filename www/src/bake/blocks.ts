@@ -59,8 +59,10 @@ export function locate(problem: unknown, { file, fence, text }: FileBlock): stri
   return inFile({ code: '', message }, file, fence).message + (written ? `\n  ${written.slice(0, 100)}` : '');
 }
 
-export function warningsOf(block: FileBlock): string[] {
+export async function warningsOf(block: FileBlock): Promise<string[]> {
   const { text, info = 'raft' } = block;
   const leftAsCode = `warning: the Markdown plugins leave this block as code, because its language is written "${info}"; write "raft"`;
-  return [...(isRaft(info) ? [] : [leftAsCode]), ...warningsIn(text, undefined)].map((one) => locate(one, block));
+  return [...(isRaft(info) ? [] : [leftAsCode]), ...(await warningsIn(text, undefined))].map((one) =>
+    locate(one, block),
+  );
 }

@@ -69,8 +69,9 @@ test.each([
   ['raft{2}', 0],
   ['RAFT', 1],
   ['{.raft}', 1],
-])('the info string %s gets %i warnings', (info, count) => {
-  expect(blocksIn(BLOCK.replace('raft', info), 'a.md').blocks.flatMap(warningsOf)).toHaveLength(count);
+])('the info string %s gets %i warnings', async (info, count) => {
+  const { blocks } = blocksIn(BLOCK.replace('raft', info), 'a.md');
+  expect((await Promise.all(blocks.map(warningsOf))).flat()).toHaveLength(count);
 });
 
 test('a block directly after a tag keeps the lines after a blank one', () => {

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { type Document, type Element, isDirective, isTag } from 'domhandler';
 import type { Attributes } from '../markdown/markup.js';
-import { warningsIn } from '../markdown/recorder.js';
-import { utf16Of } from '../util/decode.js';
+import { figureWarnings } from '../markdown/recorder.js';
+import { decodeText, utf16Of } from '../util/decode.js';
 import { ADDED, type Content, contentOf } from './content.js';
 import { bakeFigure, type Outcome } from './figure.js';
 import { type Block, type Found, findFigures, TAG } from './find.js';
@@ -75,6 +75,7 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
     try {
       check(found, source);
       const outcome = await bakeFigure(found, prose(found.node, found.attributes.id), addresses);
+      if (outcome.baked) plan.notes.push(...(await warningsOf(found, addresses)));
       add(plan, found, outcome);
       if (outcome.baked) replaced.push(found);
     } catch (error) {
@@ -97,6 +98,15 @@ function check({ node, block, attributes, script }: Found, { encoding = 'UTF-8' 
     throw new Error(`this figure has a character that is not valid ${encoding}; correct the page's charset`);
 }
 
+async function warningsOf(found: Found, addresses: Addresses): Promise<Note[]> {
+  const { attributes, script } = found;
+  const { src } = attributes;
+  const file = script || src === undefined || src.startsWith('#') ? undefined : addresses.read(src);
+  const srcText = file && decodeText(file);
+  const warnings = await figureWarnings({ ...attributes, source: script?.text }, { srcText });
+  return warnings.map((warning) => noteOf('warning', found, warning));
+}
+
 function add(plan: PagePlan, found: Found, { baked, parts, engine }: Outcome): void {
   for (const part of parts) plan.parts.add(part);
   if (engine && plan.script !== 'other') {
@@ -104,8 +114,6 @@ function add(plan: PagePlan, found: Found, { baked, parts, engine }: Outcome): v
     plan.notes.push(noteOf('engine', found, `this figure needs the engine, because ${engine}`));
   }
   if (!baked) return void plan.leftAlone++;
-  for (const warning of warningsIn(found.script?.text ?? '', undefined))
-    plan.notes.push(noteOf('warning', found, warning.replace('warning: ', '')));
   plan.notes.push(...lostLinks(found));
 
   const { node, block } = found;

@@ -34,7 +34,7 @@ export function previewer(appearance: Appearance): (file: FileBlocks) => Promise
       try {
         const html = earlier.get(block.text) ?? (await htmlOf(block, appearance));
         figures.set(block.text, html);
-        sections.set(block.fence, { place, html, problems: warningsOf(block) });
+        sections.set(block.fence, { place, html, problems: await warningsOf(block) });
       } catch (error) {
         sections.set(block.fence, { place, html: '', problems: [locate(error, block)] });
       }

@@ -15,3 +15,17 @@ export function inFile(failure: Failure, file: string | undefined, fence = 0): F
     details: { ...Object(failure.details), file, line },
   };
 }
+
+/** A warning as a failure, with its line in `details`. */
+export const warningFailure = (message: string): Failure => ({
+  code: '',
+  message,
+  details: { line: Number(LINE.exec(message)?.[1]) || undefined },
+});
+
+/** The same failure without its line, for a view that shows it at that line. */
+export const withoutLine = (failure: Failure): Failure => ({
+  ...failure,
+  message: failure.message.replace(LINE, ''),
+  details: { ...Object(failure.details), line: undefined },
+});

@@ -16,7 +16,7 @@ async function replyTo(text: string, onProgress: (line: string) => void): Promis
   try {
     // Imported here, so that a broken installation is a reply too.
     const { record, warningsIn } = await import('./recorder.js');
-    return { attributes: (await record(text, onProgress)).attributes, warnings: warningsIn(text, undefined) };
+    return { attributes: (await record(text, onProgress)).attributes, warnings: await warningsIn(text, undefined) };
   } catch (error) {
     return { failure: failureOf(error) };
   }

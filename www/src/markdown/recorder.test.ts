@@ -55,9 +55,11 @@ test('a long run reports each tenth once, and a short run nothing', async () => 
   expect(lines).toEqual(Array.from({ length: 11 }, (_, tenths) => `recording 4,321 steps: ${10 * tenths}%`));
 });
 
-test('a warning names the file and the line', () => {
-  expect(warningsIn('elect S1\n\nread y.', 'a.raft')).toEqual([expect.stringMatching(/^a.raft:3: warning: the full/)]);
-  expect(warningsIn('{ "cluster": { "servers": 3 } }', 'a.json')).toEqual([]);
+test('a warning names the file and the line', async () => {
+  expect(await warningsIn('elect S1\n\nread y.', 'a.raft')).toEqual([
+    expect.stringMatching(/^a.raft:3: warning: the full/),
+  ]);
+  expect(await warningsIn('{ "cluster": { "servers": 3 } }', 'a.json')).toEqual([]);
 });
 
 test('the markup has nothing that Markdown or a template would read', () => {

@@ -12,7 +12,7 @@ import { progressLines } from './progress.js';
 
 export { decodeText } from '../util/decode.js';
 export { markup } from './markup.js';
-export { warningsIn } from './warnings.js';
+export { figureWarnings, warningsIn } from './warnings.js';
 
 /** The attributes of the text's figure, and the recording that they hold. `onProgress` gets some lines if the run is long. */
 export function record(

@@ -22,26 +22,35 @@ export const ALLOW = {
 
 export const allowError = errorsOf(ALLOW);
 
-/** Words that people try, by the word that allows that move. */
+/** Words that people try, by the word that allows that move. The first two of each may stand beside it. */
 const SYNONYMS: Record<AllowWord, string[]> = {
-  crash: ['restart', 'kill', 'stop', 'pause', 'resume'],
-  write: ['append', 'set', 'put'],
+  crash: ['restart', 'resume', 'kill', 'stop', 'pause'],
+  write: ['set', 'put', 'append'],
   read: ['get'],
-  partition: ['heal', 'isolate', 'cut', 'split'],
+  partition: ['heal', 'split', 'isolate', 'cut'],
   snapshot: ['compact', 'compaction'],
   buttons: [],
 };
 
+/** The words of a value of `allow`. A value with nothing but signs, such as `[]`, is one word. */
+export const allowWordsIn = (value: string): string[] =>
+  value.toLowerCase().match(/[^\s,，、;；.。|/+&[\](){}"']+/g) ?? value.match(/[^\s,，、]+/g) ?? ['crash', 'write'];
+
 /**
- * The moves that a value of `allow` names, in the order of `ALLOW_WORDS`. An empty value means `crash write`.
+ * The moves that a value of `allow` names, in the order of `ALLOW_WORDS`. An empty value means `crash write`. `all` means the first
+ * five, and never more.
  *
  * @throws {RaftError} For an unknown word, with `details.word` and, if one is close, `details.suggestion`.
  */
 export function parseAllow(value: string): AllowWord[] {
-  const words: string[] = value.toLowerCase().match(/[^\s,，、]+/g) ?? ['crash', 'write'];
-  const word = words.find((one) => !ALLOW_WORDS.includes(one as AllowWord));
-  if (word === undefined) return ALLOW_WORDS.filter((one) => words.includes(one));
-  const suggestion = ALLOW_WORDS.find((one) => SYNONYMS[one].includes(word)) ?? closestName(word, ALLOW_WORDS);
+  const words = allowWordsIn(value);
+  const moves = ALLOW_WORDS.filter((one, at) => words.includes(one) || (at < 5 && words.includes('all')));
+  // These words add nothing to a move that is allowed.
+  const implied = moves.flatMap((one) => [one, 'all', ...SYNONYMS[one].slice(0, 2)]);
+  const word = words.find((one) => !implied.includes(one) && (one !== 'and' || one === words[0]));
+  if (word === undefined) return moves;
+  const others = ALLOW_WORDS.filter((one) => !moves.includes(one));
+  const suggestion = others.find((one) => SYNONYMS[one].includes(word)) ?? closestName(word, others);
   const known = ALLOW_WORDS.join(', ');
   throw allowError('noSuchAllowWord', { word, known, suggestion }, { option: 'allow', word, suggestion });
 }

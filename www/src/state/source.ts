@@ -5,6 +5,7 @@ import { Cluster, type ClusterConfig, MAX_SERVERS } from '../engine.js';
 import { displayIn, withDisplay } from '../model/display.js';
 import { isPreset, PRESETS, SPARES } from '../model/presets.js';
 import { pageError } from '../model/reasons.js';
+import type { CompiledLine } from '../text-form/script.js';
 import { DEFAULT_VERSION } from '../text-form/versions.js';
 import { readText } from '../util/decode.js';
 import { parseJsonc } from '../util/json.js';
@@ -60,6 +61,10 @@ const SNIFFED = 20_000;
 const SCENARIO_DEFAULTS = { version: DEFAULT_VERSION, id: 'inline', title: 'Raft' };
 
 const fromTextForm = new WeakSet<Run>();
+const compiledLines = new WeakMap<Run, CompiledLine[]>();
+
+/** The lines of the text form that the run's script came from. It is empty for any other run. */
+export const linesOf = (run: Run): CompiledLine[] => compiledLines.get(run) ?? [];
 
 /** Whether the run's scenario was compiled from the text form. */
 export const isFromTextForm = (cluster: Cluster): boolean => fromTextForm.has(cluster);
@@ -149,7 +154,7 @@ function isScenario(parsed: unknown): parsed is object {
 }
 
 /** JSON starts with a bracket or a quote, after any comments. A server may also answer with an HTML page, or with nothing. */
-function isTextForm(text: string): boolean {
+export function isTextForm(text: string): boolean {
   return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFFED)).trim());
 }
 
@@ -165,11 +170,17 @@ async function openInPlace(script: string, source: Source): Promise<Run> {
 
 /** What the page or the user asks for wins over the lines of the text. Only a text in place can have buttons. */
 async function openTextForm(text: string, source: Source, isInPlace = true): Promise<Run> {
-  const { parse: parseText, compileText, withoutButtons, refuseButtons } = await part(import('../text-form/index.js'));
+  const {
+    parse: parseText,
+    compileText,
+    withoutButtons,
+    refuseButtons,
+    ignoredAllow,
+  } = await part(import('../text-form/index.js'));
   const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
   const parsed = parseText(read.text);
   const { settings, statements } = parsed;
-  const warnings = [...(parsed.warnings ?? []), ...read.warnings];
+  const warnings = [...(parsed.warnings ?? []), ...read.warnings, ...(isInPlace ? [] : ignoredAllow(text))];
   // The commands and the Markdown plugins print them with the name of the file.
   if (globalThis.document) for (const warning of warnings) console.warn(`<raft-playground>: ${warning}`);
   const { scenario = source.scenario, servers = source.servers } = settings;
@@ -184,7 +195,9 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
   // Cast, not checked: the engine refuses what is no number.
   const script = { ...parsed, settings: { ...settings, ...(asked as typeof settings) } };
   const compiled = await compileText(script);
-  return withDisplay(await openScenario(JSON.stringify(compiled.scenario), { variant }), compiled.display);
+  const cluster = await openScenario(JSON.stringify(compiled.scenario), { variant });
+  compiledLines.set(cluster, compiled.lines);
+  return withDisplay(cluster, compiled.display);
 }
 
 /** A run was recorded with its rule on or off: with the rule changed, its scenario begins again. */

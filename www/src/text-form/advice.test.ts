@@ -1,9 +1,10 @@
 // Errors give their reason, and their advice works. `; ` separates lines.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { RULE_NAMES } from '../catalog/names.js';
 import { failureOf } from '../engine/error.js';
+import { Cluster } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { parse } from './parse.js';
@@ -113,4 +114,50 @@ test('a follower refuses a write and answers a read', async () => {
   using cluster = await open('elect S1; write x = 1; write x = 2 to S2; read x from S2');
   cluster.runScript();
   expect(cluster.history()).toMatchObject([{ outcome: 'ok' }, { outcome: 'fail' }, { outcome: 'ok', value: '1' }]);
+});
+
+const JSON_PAGE = 'docs/text-form.md#settings-that-need-json';
+
+test.each<[text: string, reason: string, word: string, suggestion: string | undefined, advice?: string]>([
+  ['highlight "votes"; > a', 'noSuchHighlight', '"votes"', 'votes'],
+  ['highlight leader:term; > a', 'badHighlight', 'leader:term', undefined],
+  ['elect S1; highlight S2 leader:term; > a', 'badHighlight', 'leader:term', undefined],
+  ['elect S1; highlight leader#x; > a', 'badHighlight', 'leader#x', undefined],
+  ['compact S1', 'noSuchCommand', 'compact', 'snapshot'],
+  ['slow S1 S3', 'noSuchCommand', 'slow', undefined, JSON_PAGE],
+  ['delay S1 S3 200ms', 'noSuchCommand', 'delay', undefined, JSON_PAGE],
+  ['delay 200 ms', 'noSuchCommand', 'delay', 'wait'],
+  ['latency 50ms', 'notCommandOrCaption', 'latency', undefined, JSON_PAGE],
+  ['snapshot every 5', 'undeclaredName', 'every', undefined, JSON_PAGE],
+  ['delete x', 'noSuchCommand', 'delete', undefined],
+  ['partition S1,S2 / S3 # a/b', 'undeclaredName', '/', '|', 'partition S1,S2 | S3'],
+  ['partition S1 S2/S3', 'notAServer', 'S2/S3', '|', 'partition S1 S2 | S3'],
+  ['logs 1 1 / 1', 'notAnInteger', '/', '|', 'logs 1 1 | 1'],
+  ['interactive', 'notCommandOrCaption', 'interactive', 'allow'],
+])(
+  '%s is refused as %s, for %s, and suggests %s',
+  async (text, reason, word, suggestion, advice = suggestion ?? word) => {
+    const failure = failureOf(await open(text).catch((error) => error));
+    const details = Object(failure.details);
+    expect([failure.reason, details.word.replaceAll('\\', ''), details.suggestion]).toEqual([reason, word, suggestion]);
+    for (const message of [failure.message, chineseError(failure)]) expect(message).toContain(advice);
+  },
+);
+
+test('a run that is too long is refused at the line that passes the limit, in one run', { tags: 'full' }, async () => {
+  const runs = vi.spyOn(Cluster, 'fromScenario');
+  const waits = (count: number) => `servers 25${'; wait 60s'.repeat(count)}`;
+  const failure = failureOf(await open(waits(190)).catch((error) => error));
+  expect(runs).toHaveBeenCalledOnce();
+  runs.mockRestore();
+  expect(failure).toMatchObject({ code: 'tooLarge', reason: 'textRunTooLong' });
+  const { line } = Object(failure.details);
+  expect(failure.message).toContain(`line ${line}: `);
+  const stepsOf = async (count: number) => {
+    using cluster = await open(waits(count));
+    cluster.runScript();
+    return cluster.frame().header.step;
+  };
+  const perWait = (await stepsOf(2)) - (await stepsOf(1));
+  expect(line).toBe(1 + Math.ceil(1_000_000 / perWait));
 });

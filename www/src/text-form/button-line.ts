@@ -1,9 +1,10 @@
 // Splits a `button` line. It imports nothing, since a figure shows the labels before it has the parser.
 
 const START = /^[\s\u200b]*button\b/i;
-const BUTTON = /^[\s\u200b]*button\s*(?:["“”]([^"“”]*)["“”]|['‘’](.*?)['‘’]|「([^」]*)」)\s*[:：](.*)$/is;
+export const BUTTON = /^[\s\u200b]*button\s*(?:["“”]([^"“”]*)["“”]|['‘’](.*?)['‘’]|「([^」]*)」)\s*[:：](.*)$/is;
 /** A comment, or the text up to the next semicolon that is not in quotes. */
-const PART = /(?:#|\/\/).*|(?:["“”][^"“”]*["“”]|(?<![^\s=])['‘’][^'‘’]*['‘’]|「[^」]*」|(?!\s(?:#|\/\/))[^;；])+/gs;
+export const PART =
+  /(?:#|\/\/).*|(?:["“”][^"“”]*["“”]|(?<![^\s=])['‘’][^'‘’]*['‘’]|「[^」]*」|(?!\s(?:#|\/\/))[^;；])+/gs;
 
 export interface ButtonLine {
   label: string;

@@ -75,10 +75,10 @@ test('a button beside the attribute `scenario` is an error', async () => {
 test('a text that is not in place ignores its buttons, with a warning', async () => {
   const text = lines('servers 3 / button "A": add S4 / elect S1');
   await expect(compile(text)).resolves.toEqual(await compile('servers 3\nelect S1'));
-  expect(warningsIn(text, 'a.raft', false)).toEqual([
+  expect(await warningsIn(text, 'a.raft', false)).toEqual([
     expect.stringMatching(/^a\.raft:2: warning: buttons are ignored/),
   ]);
-  expect(warningsIn(text, 'a.raft')).toEqual([]);
+  expect(await warningsIn(text, 'a.raft')).toEqual([]);
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   vi.stubGlobal('document', { currentScript: null });
   using loaded = await openCluster({ text }).finally(() => vi.unstubAllGlobals());

@@ -46,7 +46,8 @@ function readCommandOfButton(line: number, written: string, read: ReadLine): But
     command = read(line, written);
   } catch (error) {
     // Of a command that cannot be here, the other mistakes do not matter.
-    const isOwnMistake = error instanceof RaftError && error.reason === 'noSuchCommand' && !isButtonLine(written);
+    const isOwnMistake =
+      error instanceof RaftError && error.reason === 'noSuchCommand' && !error.args?.template && !isButtonLine(written);
     throw isOwnMistake || BUTTON_COMMANDS.includes(word.toLowerCase()) ? error : refusal();
   }
   if (!('type' in command) || !TYPES.includes(command.type) || 'isLabel' in command) throw refusal();

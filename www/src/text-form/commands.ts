@@ -1,8 +1,8 @@
 // The commands of the text form, and how the words of each are read.
 
-import { failureOf } from '../engine/error.js';
+import { failureOf, type RaftError } from '../engine/error.js';
 import { BUTTON_EXAMPLE } from './buttons.js';
-import { type Line, nearest } from './line.js';
+import { type Line, nearest, reworded } from './line.js';
 import { readServers } from './names.js';
 import { readAdd, readChange, readOneMember } from './read-membership.js';
 import { readMessages, readWait } from './read-wait.js';
@@ -141,15 +141,26 @@ const SYNONYMS = new Map(
   }).flatMap(([command, words]) => words.split(' ').map((word) => [word, command] as const)),
 );
 
+/** Words for which the nearest command would mislead, and what to suggest instead. */
+const CORRECTIONS = new Map(
+  Object.entries({
+    compact: 'snapshot',
+    compaction: 'snapshot',
+    interactive: 'allow',
+    playable: 'allow',
+    delete: undefined,
+    del: undefined,
+  }),
+);
+/** Settings that only a JSON scenario has. */
+const ONLY_IN_JSON = ['slow', 'delay', 'latency', 'lag', 'jitter', 'loss', 'disk'];
+
 /** Reads a line that is not a caption. */
 export function readCommand(line: Line): Command | Settings {
   const isSplitVote = line.next === 'split' && line.remaining[1] === 'vote';
   const name = isSplitVote ? 'split-vote' : line.next;
   const reader = Object.hasOwn(READERS, name) ? READERS[name] : undefined;
-  if (!reader) {
-    const suggestion = SYNONYMS.get(name) ?? nearest(name, Object.keys(READERS)) ?? nearest(name, ['button']);
-    throw line.error(suggestion ? 'noSuchCommand' : 'notCommandOrCaption', { word: line.written ?? '', suggestion });
-  }
+  if (!reader) throw unknownCommand(line);
   line.word();
   if (isSplitVote) line.word();
   const isOfServer = /^s\d/.test(line.next) || line.names.some((one) => one.toLowerCase() === line.next);
@@ -160,6 +171,16 @@ export function readCommand(line: Line): Command | Settings {
   const result = read(line);
   if (line.next) throw line.unexpected('waits' in result ? ['nowait'] : []);
   return result;
+}
+
+/** The reason depends only on whether a command is near, since programs read it. */
+function unknownCommand(line: Line): RaftError {
+  const { next: name, written: word = '', remaining } = line;
+  const near = SYNONYMS.get(name) ?? nearest(name, Object.keys(READERS)) ?? nearest(name, ['button']);
+  const reason = near ? 'noSuchCommand' : 'notCommandOrCaption';
+  const isWait = name === 'delay' && /^([\d.]+ ?[a-z]*)?$/.test(remaining.slice(1).join(' '));
+  if (ONLY_IN_JSON.includes(name) && !isWait) return reworded({ reason }, line.error('needsJson', { word }));
+  return line.error(reason, { word, suggestion: CORRECTIONS.has(name) ? CORRECTIONS.get(name) : near });
 }
 
 /** An option whose value may be empty or have any signs. */

@@ -12,7 +12,7 @@ import { Membership } from './membership.js';
 import { actOnMessages, waitForMessages } from './messages.js';
 import { initialRules, isAction, outline, stopsInTheMiddle } from './outline.js';
 import { textError } from './reasons.js';
-import type { MembershipChange, Request, Script, Statement } from './script.js';
+import type { CompiledLine, MembershipChange, Request, Script, Statement } from './script.js';
 import { APPLY_MS, CATCH_UP_MS, END_MS, SETTLE_MS } from './timing.js';
 import { type Write, waitForEntry, waitForServer, waitForTerm } from './waits.js';
 
@@ -21,6 +21,7 @@ export interface Compiled {
   scenario: Scenario;
   /** Undefined if the text has no names, labels, highlights or given logs. */
   display: Display | undefined;
+  lines: CompiledLine[];
 }
 
 export class Compiler {
@@ -48,10 +49,14 @@ export class Compiler {
     const draft = this.#draft;
     await this.#prepare();
     const historyLines = this.#statements.some(({ type }) => type === 'log') ? draft.steps.length : 0;
+    const lines: CompiledLine[] = [];
     for (const statement of this.#statements) {
-      draft.line = statement.line;
+      const { line, type } = statement;
+      const start = draft.steps.length;
+      draft.line = line;
       await this.#statement(statement);
       if (stopsInTheMiddle(statement)) draft.stop();
+      lines.push({ line, type, start, end: draft.steps.length });
     }
     if (this.#highlight) throw inLine(this.#highlight.line, textError('highlightWithoutCaption', {}), 'highlight');
     // A text without actions shows the servers electing a leader.
@@ -64,7 +69,7 @@ export class Compiler {
       ...(this.#highlights.some(Boolean) && { highlights: this.#highlights }),
       ...(historyLines > 0 && { historyLines }),
     };
-    return { scenario: draft.scenario, display: Object.keys(display).length > 0 ? display : undefined };
+    return { scenario: draft.scenario, display: Object.keys(display).length > 0 ? display : undefined, lines };
   }
 
   /** The steps before the first line. */

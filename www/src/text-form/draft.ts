@@ -3,7 +3,7 @@
 // A script cannot say "the leader" or "unless that fails". So the compiler runs the steps that it has so far, and writes down
 // what it finds. The simulation is deterministic, so the finished scenario behaves as these trial runs did.
 
-import type { RaftError } from '../engine/error.js';
+import { RaftError } from '../engine/error.js';
 import { type Action, type Condition, MAX_SERVERS, type Scenario, type ScriptStep } from '../engine.js';
 import { inLine, type Server } from './line.js';
 import { textError } from './reasons.js';
@@ -26,6 +26,8 @@ export class Draft {
   /** The line that each step came from. */
   readonly #lines: number[] = [];
   #gapMs = GAP_MS;
+  /** The number of steps that a trial run has already covered. */
+  #tried = 0;
 
   constructor(outline: Scenario) {
     this.#outline = outline;
@@ -140,6 +142,14 @@ export class Draft {
 
   async #run<Seen>(script: ScriptStep[], look: Observer<Seen>): Promise<Trial<Seen>> {
     const trial = await this.#trials.run({ ...this.#outline, script }, look);
+    if ('passedLimitAt' in trial) {
+      // Steps that fitted in an earlier trial are not at fault.
+      const line = this.#lines[Math.max(trial.passedLimitAt, this.#tried)] ?? this.line;
+      const cause = textError('textRunTooLong', {});
+      const { message, details } = inLine(line, cause);
+      throw new RaftError(cause.code, message, details, cause);
+    }
+    this.#tried = Math.max(this.#tried, Math.min(script.length, this.#steps.length));
     if ('step' in trial && trial.step < this.#lines.length) throw inLine(this.#lines[trial.step] ?? 1, trial.problem);
     return trial;
   }

@@ -1,8 +1,9 @@
 // Rewrites the targets of a `highlight` line in the stricter form that `parseHighlight` reads.
 
-import { failureOf } from '../engine/error.js';
+import { type Failure, failureOf } from '../engine/error.js';
 import { parseHighlight, TARGET_WORDS } from '../model/highlight.js';
 import { highlightText } from '../model/highlight-text.js';
+import { pageError } from '../model/reasons.js';
 import type { Draft } from './draft.js';
 import { inLine, Line, QUOTE, reworded } from './line.js';
 import { textError } from './reasons.js';
@@ -19,7 +20,7 @@ export async function resolveHighlight(draft: Draft, written: string, names: str
   try {
     canonical = highlightText(parseHighlight(text, names));
   } catch (error) {
-    const failure = failureOf(error);
+    const failure = asTyped(failureOf(error), text, written);
     const word = names.find((name) => name.includes(' ') && partsLike([name]).test(written.replace(QUOTE, '')));
     if (!word) throw inLine(draft.line, failure, failure.args?.name);
     const advice = inLine(draft.line, textError('nameNeedsQuotes', { word }), word);
@@ -27,6 +28,15 @@ export async function resolveHighlight(draft: Draft, written: string, names: str
   }
   await draft.ids([...canonical.matchAll(/(?<!client:)\bS(\d+)/g)].map(([, id]) => Number(id)));
   return text;
+}
+
+/** The same failure, about the target as the author wrote it. `text` has one word for each target of `written`. */
+function asTyped(failure: Failure, text: string, written: string): Failure {
+  const { name = '', suggestion } = Object(failure.details);
+  const words: string[] = text.match(/[^\s,]+/g) ?? [];
+  const typed = written.match(new RegExp(`(?:${QUOTE.source}|[^\\s,])+`, 'g')) ?? [];
+  const word = typed.length === words.length ? typed[words.indexOf(name)] : undefined;
+  return word ? pageError(suggestion ? 'noSuchHighlight' : 'badHighlight', { name: word, suggestion }) : failure;
 }
 
 /** Matches these words in any case, where they are a whole part of a target. */
@@ -48,13 +58,22 @@ function withoutQuotes(text: string, number: number, names: string[]): string {
     // These targets can be about a client or a key, which may have quotes of its own.
     const mayBeOther = /(client|overlap|sessions|zxid|append|indexes):\S*$/.test(before);
     if (mayBeOther && !line.isAtServer) return quoted;
-    return wordFor(Number(line.server()), names);
+    try {
+      return wordFor(Number(line.server()), names);
+    } catch (error) {
+      // Only a name takes quotes.
+      const suggestion = quoted.slice(1, -1);
+      if (!isTarget(suggestion, names)) throw error;
+      const failure = pageError('noSuchHighlight', { name: quoted, suggestion });
+      throw inLine(number, failure, failure.args?.name);
+    }
   });
 }
 
 /** `leader` in lower case is always the current leader, unless it is only a part of a name such as `old-leader`. */
 async function withLeader(draft: Draft, text: string, names: readonly string[]): Promise<string> {
-  const parts = partsLike(['leader', ...names]);
+  // A target such as `vote:S2` never begins with a server.
+  const parts = new RegExp(`(?!(?<![^\\s,])leader:)${partsLike(['leader', ...names]).source}`, 'gi');
   const isLeader = (word: string): boolean => word === 'leader' || (/^leader$/i.test(word) && !names.includes(word));
   if (!text.match(parts)?.some(isLeader)) return text;
   const { leader } = await draft.look(leadership);

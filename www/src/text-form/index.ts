@@ -11,6 +11,7 @@ import { FIRST_VERSION, mayHaveFirstVersion } from './versions.js';
 import { joinedTerms } from './warnings.js';
 
 export { refuseButtons, withoutButtons } from './buttons.js';
+export { ignoredAllow } from './option-lines.js';
 export { parse } from './parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */
@@ -48,9 +49,16 @@ async function compileInSomeVersion(script: Script): Promise<Compiled> {
     return await new Compiler(script).run();
   } catch (error) {
     if (!(error instanceof RaftError) || error.code === 'panic' || !mayHaveFirstVersion(script)) throw error;
+    if (error.reason === 'textRunTooLong' && isFarTooLong(script, Object(error.details).line)) throw error;
     const settings = { ...script.settings, version: FIRST_VERSION };
     return new Compiler({ ...script, settings }).run().catch(() => Promise.reject(error));
   }
+}
+
+/** Whether most of the waiting is still to come after `line`, so that the text passes the limit in either version. */
+function isFarTooLong({ statements }: Script, line: number): boolean {
+  const waits = statements.filter((one) => one.type === 'wait');
+  return waits.reduce((balance, one) => balance + (one.line > line ? one.ms : -one.ms), 0) > 0;
 }
 
 export const scenarioOf = async (script: Script): Promise<Scenario> => (await compileText(script)).scenario;

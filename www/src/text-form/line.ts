@@ -14,10 +14,13 @@ const MAX_WAIT_MS = 60_000;
 export const QUOTE = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’]|「[^」]*」/g;
 /** A quoted text, a sign, a comment, or a word. Commas and brackets only separate words. */
 const TOKEN = new RegExp(String.raw`${QUOTE.source}|[=|]|(?<!\S)(?:#|//).*|[^\s=|,、;。{}[\]()]+`, 'gs');
-const COMMENT = /^(#|\/\/)/;
+export const COMMENT = /^(#|\/\/)/;
+/** Markdown in an HTML script element is not unescaped, and a Chinese keyboard types 》 for >. */
+export const CAPTION = /^(?:[>＞》]|&gt;)\s*(.*)$/s;
+export const TITLE = /^title(?:\s*[:：=]\s*|\s+)(.+)$/is;
 const ARROW = /\s*(<-+>|↔)\s*|\s*(?:-*>|→)\s*/g;
 const QUOTED = /^(?:["“”].*["“”]|['‘’].*['‘’]|「.*」)$/s;
-const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
+export const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
 
 /** An error in a line of the text, counted from 1. `word` is the word at fault. */
 export function inLine(line: number, failure: Failure, word?: string): RaftError {
@@ -63,6 +66,8 @@ export class Line {
   readonly comment: string;
   /** The texts that it has in quotes, without them. */
   readonly quoted: string[];
+  /** Its words and its comment, each with its position in `text`. */
+  readonly tokens: { word: string; from: number }[];
   readonly #all: string[];
   #words: string[];
 
@@ -73,9 +78,11 @@ export class Line {
     // Only full-width ASCII is folded, so that other characters of a value stay as they are. Positions stay too.
     const plain = text.replace(/[！-～]/g, (wide) => wide.normalize('NFKC')).replace(/^([\w-]+\s*)[:=]/, '$1 ');
     this.tail = plain.replace(/^\S+\s*/, '');
-    const tokens = [...plain.matchAll(TOKEN)].map(({ 0: word, index }) =>
-      QUOTED.test(word) ? word.charAt(0) + text.slice(index + 1, index + word.length - 1) + word.slice(-1) : word,
-    );
+    this.tokens = [...plain.matchAll(TOKEN)].map(({ 0: word, index: from }) => ({
+      word: QUOTED.test(word) ? word.charAt(0) + text.slice(from + 1, from + word.length - 1) + word.slice(-1) : word,
+      from,
+    }));
+    const tokens = this.tokens.map(({ word }) => word);
     this.comment = tokens.find((word) => COMMENT.test(word)) ?? '';
     this.#all = tokens.filter((word) => !COMMENT.test(word));
     this.#words = [...this.#all];

@@ -1,4 +1,4 @@
-// Advice for lists of servers that are written with ranges, or with commas between names of several words.
+// Advice for lists of servers that are written with ranges, slashes, or commas between names of several words.
 
 import type { RaftError } from '../engine/error.js';
 import { MAX_SERVERS } from '../engine.js';
@@ -24,11 +24,22 @@ export function namesByCommas(line: Line): string | undefined {
 /** The error with a message that names its cause, if that is such a list. A suggestion of one name would then mislead. */
 export function withNameAdvice(error: RaftError, line: Line): RaftError {
   const { word, template, suggestion: _, ...args } = error.args ?? {};
-  if (!word || template || !LISTS.test(line.text)) return error;
+  if (!word || template) return error;
+  const instead = (advice: RaftError, suggestion?: string) =>
+    reworded(
+      { reason: error.reason, args: { word, ...args, ...(suggestion && { suggestion }) } },
+      inLine(line.number, advice, word),
+    );
+  if (/^snapshot\b/i.test(line.text) && /^(every|after|interval|threshold)$/i.test(word))
+    return instead(textError('needsJson', { word }));
+  if (/^(partition|split|logs)\b/i.test(line.text) && word.includes('/')) {
+    const code = line.text.slice(0, line.text.length - line.comment.length).trim();
+    return instead(textError('slashBetweenGroups', { meant: code.replace(/\s*[/／]+\s*/g, ' | ') }), '|');
+  }
+  if (!LISTS.test(line.text)) return error;
   const meant = namesByCommas(line);
   const advice = rangeAdvice(word, line) ?? (meant && textError('spacesSeparateNames', { meant }));
-  if (!advice) return error;
-  return reworded({ reason: error.reason, args: { word, ...args } }, inLine(line.number, advice, word));
+  return advice ? instead(advice) : error;
 }
 
 function rangeAdvice(word: string, line: Line): RaftError | undefined {

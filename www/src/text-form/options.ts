@@ -26,8 +26,9 @@ export function optionsIn(text: string): Record<string, string> {
       if (!/^(off|no|false)$/.test(value)) options[name] = '';
     } else if (name === 'show') options[name] = value;
     else if (name === 'allow') {
-      // In quotes, it is a string of a JSON text.
-      if (!/^\s*"/.test(line)) options[name] = value;
+      // In quotes, it is a string of a JSON text. Several lines add up.
+      if (!/^\s*"/.test(line))
+        options[name] = name in options ? [options[name], value].map((one) => one || 'crash write').join(' ') : value;
     }
     // `rule pre-vote off` belongs to the scenario.
     else if (name && (name !== 'rule' || /^o(n|ff)$/.test(value))) options[name] = value.replace(/ |(?<=\d ?)px$/g, '');

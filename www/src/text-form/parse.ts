@@ -1,17 +1,18 @@
 // Reads the text form (docs/text-form.md) into settings and statements.
 
 import { failureOf, RaftError } from '../engine/error.js';
-import { checkAllow } from '../model/allow.js';
+import { allowWordsIn, checkAllow } from '../model/allow.js';
 import { isButtonLine } from './button-line.js';
 import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
 import { ignoredGroups } from './grouping.js';
-import { inLine, Line, reworded } from './line.js';
+import { CAPTION, inLine, Line, reworded, TITLE } from './line.js';
 import { namesByCommas, withNameAdvice } from './name-advice.js';
+import { optionLines } from './option-lines.js';
 import { optionsIn } from './options.js';
 import { textError } from './reasons.js';
 import type { Command, Script, Settings } from './script.js';
-import { joinedTerms, optionWarnings, rangeWarnings, warningsOf } from './warnings.js';
+import { joinedTerms, optionWarnings, rangeWarnings, warningsOf, wrappedCaptions } from './warnings.js';
 
 export const MAX_CHARACTERS = 20_000;
 export const MAX_LINES = 200;
@@ -28,9 +29,7 @@ export function parse(text: string): Script {
   const all = linesOf(text);
   const lines = all.filter(([, written]) => !isButtonLine(written));
   const buttons = all.filter(([, written]) => isButtonLine(written));
-  // Like any setting, the names may stand below their first use.
-  const declaration = lines.find(([, written]) => /^servers\b/i.test(written.normalize('NFKC')));
-  const { names = [] } = declaration ? (readLine(...declaration, []) as Settings) : {};
+  const { names = [] } = declaredIn(text);
   const script: Script = { settings: {}, statements: [] };
   const doubts: Doubts = { warnings: [], ignoredGroups: [] };
   for (const [line, written] of lines) {
@@ -49,8 +48,8 @@ export function parse(text: string): Script {
       (line, written) => readLine(line, written, names, doubts),
       (line, written) => readLine(line, written, names),
     );
-  checkAllowLines(lines, optionsIn(text), script.buttons?.[0]?.line);
-  doubts.warnings.push(...optionWarnings(lines));
+  checkAllowLines(text, script.buttons?.[0]?.line);
+  doubts.warnings.push(...optionWarnings(lines), ...wrappedCaptions(script.statements));
   const joined = joinedTerms(script.statements);
   if (joined)
     doubts.warnings.push(
@@ -69,18 +68,24 @@ export function parse(text: string): Script {
 }
 
 /** Without an `allow` line, a mistake is reported at the first button, which implies one. */
-function checkAllowLines(lines: [number, string][], options: Record<string, string>, button?: number): void {
-  const [line = button, repeated] = lines
-    .filter(([, written]) => 'allow' in optionsIn(written))
-    .map(([number]) => number);
-  if (line === undefined) return;
-  if (repeated) throw inLine(repeated, textError('setTwice', { word: 'allow' }), 'allow');
+function checkAllowLines(text: string, button?: number): void {
+  const lines = optionLines(text, 'allow');
+  const first = lines[0]?.line ?? button;
+  if (first === undefined) return;
+  const options = optionsIn(text);
   try {
     checkAllow((name) => options[name]);
   } catch (error) {
     const failure = failureOf(error);
-    throw inLine(line, failure, failure.args?.word ?? 'allow');
+    const culprit = lines.find(({ value }) => allowWordsIn(value).includes(Object(failure.details).word));
+    throw inLine(culprit?.line ?? first, failure, failure.args?.word ?? 'allow');
   }
+}
+
+/** What the `servers` line sets. Like any setting, it may stand below the first use of its names. */
+export function declaredIn(text: string): Settings {
+  const declaration = linesOf(text).find(([, written]) => /^servers\b/i.test(written.normalize('NFKC')));
+  return declaration ? (readLine(...declaration, []) as Settings) : {};
 }
 
 /** The lines that are not blank or comments, with their numbers. */
@@ -102,10 +107,9 @@ function linesOf(text: string): [number, string][] {
 }
 
 function readLine(number: number, written: string, names: string[], doubts?: Doubts): Command | Settings {
-  // Markdown in an HTML script element is not unescaped, and a Chinese keyboard types 》 for >.
-  const [, caption] = /^(?:[>＞》]|&gt;)\s*(.*)$/s.exec(written) ?? [];
+  const [, caption] = CAPTION.exec(written) ?? [];
   if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
-  const [, title] = /^title(?:\s*[:：=]\s*|\s+)(.+)$/is.exec(written) ?? [];
+  const [, title] = TITLE.exec(written) ?? [];
   if (title) return { title };
   const line = new Line(number, written.replaceAll('\u200b', ''), names);
   if (/^(```|~~~)/.test(written)) throw line.error('fenceInSource', {}, written.slice(0, 3));

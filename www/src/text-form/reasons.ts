@@ -8,6 +8,10 @@ export const TEXT_FORM = {
   textLineTooLong: ['invalidScenario', 'a line has at most {max} characters'],
   noSuchCommand: ['invalidScenario', 'there is no command "{word}"'],
   notCommandOrCaption: ['invalidScenario', 'there is no command "{word}" (a caption starts with >)'],
+  needsJson: [
+    'invalidScenario',
+    'the text form has no "{word}": latency, loss, slow disks and automatic snapshots need a JSON scenario (see docs/text-form.md#settings-that-need-json)',
+  ],
   unexpectedWord: ['invalidScenario', 'unexpected "{word}" (example: {example})'],
   incompleteLine: ['invalidScenario', 'the line is incomplete (example: {example})'],
   notAnInteger: ['invalidScenario', '"{word}" is not a whole number from {min} to {max}'],
@@ -30,6 +34,7 @@ export const TEXT_FORM = {
   namedTwice: ['invalidScenario', 'S{server} is named twice'],
   oneGroup: ['invalidScenario', 'a partition needs two groups, separated by |'],
   ignoredGroups: ['invalidScenario', 'only | separates groups, so this is read as: {read}; for groups, write: {meant}'],
+  slashBetweenGroups: ['invalidScenario', 'only | separates groups; write: {meant}'],
   nobodyWins: ['invalidScenario', 'no server can win an election here'],
   targetCannotWin: ['invalidScenario', 'S{server} cannot win an election here'],
   cannotWin: ['invalidScenario', 'S{server} cannot win an election here (to show the attempt: timeout S{server})'],

@@ -72,6 +72,12 @@ export interface GivenLog {
 
 export type Statement = Command & { line: number };
 
+/** A statement, and the steps of the scenario's script that it became: from `start` to before `end`. */
+export interface CompiledLine extends Pick<Statement, 'line' | 'type'> {
+  start: number;
+  end: number;
+}
+
 export interface Settings {
   title?: string;
   /** The scenario version, which selects what servers do. */

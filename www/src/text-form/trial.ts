@@ -4,10 +4,11 @@ import { type Failure, failureOf } from '../engine/error.js';
 import { withoutPlace } from '../engine/failure.js';
 import { Cluster, type Scenario } from '../engine.js';
 import { pause } from '../util/yield.js';
-import { textError } from './reasons.js';
 
 /** The simulation steps that all trial runs of one text may take together. */
 const MAX_STEPS = 1_000_000;
+/** A long run lets the page respond after this many steps. */
+const BATCH_STEPS = 10_000;
 
 /** What was seen at the end of the script, or the step that could not be carried out, from 0, and why. */
 export type Trial<Seen> = { seen: Seen } | { step: number; problem: Failure };
@@ -19,7 +20,8 @@ export type Observer<Seen> = (cluster: Cluster) => Seen;
 export class Trials {
   #budget = MAX_STEPS;
 
-  async run<Seen>(scenario: Scenario, look: Observer<Seen>): Promise<Trial<Seen>> {
+  /** `passedLimitAt` is the step of the script at which the budget ran out. */
+  async run<Seen>(scenario: Scenario, look: Observer<Seen>): Promise<Trial<Seen> | { passedLimitAt: number }> {
     // A long text needs hundreds of runs, and the page must stay responsive.
     await pause();
     let cluster: Cluster;
@@ -32,7 +34,7 @@ export class Trials {
       return { step: Number(step), problem: withoutPlace(failure) };
     }
     try {
-      if (this.#budget < 0 || !cluster.runScript({ maxSteps: this.#budget })) throw textError('textRunTooLong', {});
+      if (!(await this.#runScript(cluster))) return { passedLimitAt: cluster.linesCarriedOut() };
       const problem = cluster.failures().find(({ details }) => details.line !== undefined);
       const trial = problem
         ? { step: cluster.linesCarriedOut(), problem: withoutPlace(problem) }
@@ -42,6 +44,15 @@ export class Trials {
     } finally {
       cluster.dispose();
     }
+  }
+
+  /** Returns whether the script ended within the budget. */
+  async #runScript(cluster: Cluster): Promise<boolean> {
+    for (let left = this.#budget; left >= 0; left -= BATCH_STEPS) {
+      if (cluster.runScript({ maxSteps: Math.min(left, BATCH_STEPS) })) return true;
+      await pause();
+    }
+    return false;
   }
 }
 

@@ -7,6 +7,8 @@ import { optionsIn } from './options.js';
 import { rangesIn } from './ranges.js';
 import type { JoinedTerms, Request, Statement } from './script.js';
 
+const FINAL_PUNCTUATION = /[.!?:;…。！？：；][\p{Pe}\p{Pf}"'*`]*$/u;
+
 /** Where a key, a value or a label is not quite what stands in the line. */
 export function warningsOf({ key, value, client }: Request, line: Line): string[] {
   const typed = line.text.replace(/\s+/g, ' ');
@@ -53,16 +55,32 @@ export function optionWarnings(lines: readonly [number, string][]): string[] {
   const options = lines.flatMap(([line, written]) =>
     Object.entries(optionsIn(written)).map(([name, value]) => ({ line, written, name, value })),
   );
-  return options.flatMap(({ line, written, name, value }) => {
+  const unread = lines
+    .filter(([, written]) => /^allow[[({|]/i.test(written))
+    .map(([line]) => `line ${line}: this line is ignored; put a space after "allow"`);
+  const doubtful = options.flatMap(({ line, written, name, value }) => {
     const same = options.filter((one) => one.name === name);
     const last = same.at(-1);
-    if (last && last.value !== value) {
+    if (last && last.value !== value && name !== 'allow') {
       const views = viewsIn(same.map((one) => one.value).join(' ')).join(' ');
       const advice = name === 'show' ? `for all these views, write one line: show ${views}` : 'remove one of them';
       return `line ${line}: a later "${name}" line replaces this one; ${advice}`;
     }
     return name === 'show' && /^[^#/]*sequence\s+diagram/i.test(written)
       ? `line ${line}: "sequence diagram" is read as two views; for one, write "sequence", and for both, "sequence, diagram"`
+      : [];
+  });
+  return [...unread, ...doubtful];
+}
+
+/** Where a sentence seems to go on in the next line, which is a caption of its own. */
+export function wrappedCaptions(statements: readonly Statement[]): string[] {
+  const captions = statements.filter((one) => one.type === 'caption');
+  return captions.flatMap(({ line, text }, at) => {
+    const next = captions[at + 1];
+    const isWrapped = next?.line === line + 1 && /^\p{Ll}/u.test(next.text) && !FINAL_PUNCTUATION.test(text);
+    return isWrapped
+      ? `line ${line}: each > line is a caption of its own; join this one with the next, or end it with a full stop`
       : [];
   });
 }

@@ -6,6 +6,7 @@ import { paint } from '../../../src/ui/figure/paint.js';
 import { fileName } from '../../../src/util/file-name.js';
 import { pause } from '../../../src/util/yield.js';
 import type { Figure } from '../../embed/figure.js';
+import { nameOf } from '../file-names.js';
 import type { Encoder, FilmFormat } from './encoder.js';
 import { OffscreenFigure } from './offscreen-figure.js';
 import { durationOf, gifFrameMs, placesOf, VIDEO_FRAME_MS } from './timing.js';
@@ -68,7 +69,7 @@ export async function exportFilm(figure: Figure, options: FilmOptions): Promise<
     signal.throwIfAborted();
     const { scenario, rulesOff } = store.summary;
     const { width, height } = pen.canvas;
-    return { blob, name: fileName(scenario.id, rulesOff.length > 0, format), width, height, durationMs };
+    return { blob, name: fileName(nameOf(figure, scenario), rulesOff.length > 0, format), width, height, durationMs };
   } finally {
     offscreen.dispose();
     await encoder?.cancel?.();

@@ -2,6 +2,7 @@
 
 import { recordFigure } from '../../../src/record-figure.js';
 import { part } from '../../../src/state/failure.js';
+import { isTextForm } from '../../../src/state/source.js';
 import { optionsIn } from '../../../src/text-form/options.js';
 import type { Language } from '../../../src/util/language.js';
 import type { Figure } from '../../embed/figure.js';
@@ -27,7 +28,7 @@ export async function drawPicture(figure: Figure, choices: PictureChoices, pageL
   const { caption, width } = choices;
   const { script } = figure;
   const own = { ...figure.attributes };
-  const isText = script !== undefined && !script.trimStart().startsWith('{');
+  const isText = script !== undefined && isTextForm(script);
   // The page adds `rest` to every figure. The command draws a text without that line at its `start`.
   if (isText && own.rest === '' && !('rest' in optionsIn(script))) delete own.rest;
   if (script !== undefined) own.source = script.replace(/\r\n?/g, '\n').trimEnd();

@@ -7,6 +7,7 @@ import { download } from '../../../src/util/download.js';
 import { fileName } from '../../../src/util/file-name.js';
 import type { Figure } from '../../embed/figure.js';
 import { type Option, select, TYPING_MS } from '../fields.js';
+import { nameOf } from '../file-names.js';
 import type { Preview } from '../preview.js';
 import { STRINGS as PAGE_STRINGS } from '../strings.js';
 import { drawPicture, type Picture, type PictureChoices, toPng } from './picture.js';
@@ -48,7 +49,8 @@ export class PictureSection {
       select(`picture-${name}`, label, [['', t.asPage], ...options], { value: choices[name] }, (value) =>
         set({ [name]: value }),
       );
-    const save = (blob: Blob, ending: string) => download(blob, fileName(loaded?.scenario.id ?? '', false, ending));
+    const save = (blob: Blob, ending: string) =>
+      download(blob, fileName(nameOf(figure, loaded?.scenario), false, ending));
     const png = () => toPng(this.#image as HTMLImageElement);
     const savePng = async () => save(await png(), 'png');
     const copy = async () => {

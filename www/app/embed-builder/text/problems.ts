@@ -3,8 +3,10 @@
 import { failureOf } from '../../../src/engine/error.js';
 import { type Language, loadStrings } from '../../../src/i18n/index.js';
 import { checkOptions, inOptionLine } from '../../../src/markdown/options.js';
-import { warningsIn } from '../../../src/markdown/recorder.js';
+import { warningFailure, withoutLine } from '../../../src/markdown/place.js';
+import { figureWarnings } from '../../../src/markdown/warnings.js';
 import { optionsIn } from '../../../src/text-form/options.js';
+import type { Figure } from '../../embed/figure.js';
 
 export interface Problem {
   severity: 'error' | 'warning';
@@ -12,21 +14,24 @@ export interface Problem {
   line: number;
   /** It begins with its line, if it has one. */
   message: string;
+  /** The message without its line. */
+  text: string;
 }
 
-const lineOf = (message: string): number => Number(/^line (\d+): /.exec(message)?.[1] ?? 0);
-
 /** `error` is what the figure reported, or `null`. */
-export async function problemsOf(text: string, error: unknown, language: Language): Promise<Problem[]> {
+export async function problemsOf(figure: Figure | null, error: unknown, language: Language): Promise<Problem[]> {
+  const { attributes, script: source } = figure ?? {};
   const t = await loadStrings(language).catch(() => null);
   const problem = (severity: Problem['severity'], cause: unknown): Problem => {
-    const failure = failureOf(lineOf(failureOf(cause).message) ? cause : inOptionLine(cause, text));
-    return { severity, line: lineOf(failure.message), message: t?.error(failure) ?? failure.message };
+    const failure = failureOf(Object(failureOf(cause).details).line ? cause : inOptionLine(cause, source ?? ''));
+    const [message = '', text = ''] = [failure, withoutLine(failure)].map((one) => t?.error(one) ?? one.message);
+    return { severity, line: Object(failure.details).line ?? 0, message, text };
   };
-  const warnings = warningsIn(text, undefined).map((message) => problem('warning', message));
+  const found = await figureWarnings({ ...attributes, source }, { runs: error === null });
+  const warnings = found.map((message) => problem('warning', warningFailure(message)));
   if (error !== null) return [problem('error', error), ...warnings];
   try {
-    checkOptions(optionsIn(text));
+    checkOptions(optionsIn(source ?? ''));
     return warnings;
   } catch (ignoredValue) {
     // The figure runs with the option's default.

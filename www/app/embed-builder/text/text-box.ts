@@ -1,6 +1,6 @@
 // The box for the text: a plain one at first, and CodeMirror once that has loaded.
 
-import { suggest } from './completion.js';
+import { withoutFence } from '../../../src/text-form/editing.js';
 import type { Problem } from './problems.js';
 import type { TextEditor } from './text-editor.js';
 
@@ -11,19 +11,28 @@ export class TextBox {
     spellcheck: false,
     autocapitalize: 'off',
   });
-  readonly #onInput: (text: string) => void;
+  readonly #onChange: (text: string, cursor: number) => void;
   #editor: TextEditor | null = null;
   #isRequested = false;
   #isComposing = false;
   #text = '';
   #problems: Problem[] = [];
 
-  constructor(onInput: (text: string) => void) {
-    this.#onInput = (text) => {
+  /** `onCursor` gets the line that holds the cursor, from 1. */
+  constructor(onInput: (text: string) => void, onCursor: (line: number) => void) {
+    this.#onChange = (text, cursor) => {
+      const isEdited = text !== this.#text;
       this.#text = text;
-      onInput(text);
+      if (isEdited) onInput(text);
+      onCursor(text.slice(0, cursor).split('\n').length);
     };
-    this.#plain.addEventListener('input', () => this.#onInput(this.#plain.value));
+    const plain = this.#plain;
+    for (const type of ['input', 'keyup', 'click'])
+      plain.addEventListener(type, () => {
+        const text = withoutFence(plain.value);
+        if (text !== plain.value) plain.value = text;
+        this.#onChange(text, plain.selectionEnd);
+      });
     for (const type of ['compositionstart', 'compositionend'])
       this.#plain.addEventListener(type, () => {
         this.#isComposing = type === 'compositionstart';
@@ -53,7 +62,7 @@ export class TextBox {
     const plain = this.#plain;
     if (this.#isComposing) await new Promise((resolve) => plain.addEventListener('compositionend', resolve));
     const hadFocus = document.activeElement === plain;
-    this.#editor = new module.TextEditor(this.#root, plain.value, suggest, this.#onInput);
+    this.#editor = new module.TextEditor(this.#root, plain.value, this.#onChange);
     this.#editor.annotate(plain.ariaLabel ?? '', this.#problems);
     if (hadFocus) this.#editor.focus(plain.selectionStart, plain.selectionEnd);
     plain.remove();

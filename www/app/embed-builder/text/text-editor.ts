@@ -2,11 +2,13 @@
 
 import { acceptCompletion, autocompletion, type CompletionSource } from '@codemirror/autocomplete';
 import { history, historyKeymap, isolateHistory, standardKeymap } from '@codemirror/commands';
-import { Compartment, StateEffect, StateField } from '@codemirror/state';
+import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers, WidgetType } from '@codemirror/view';
+import { suggest } from '../../../src/text-form/completion.js';
+import { withoutFence } from '../../../src/text-form/editing.js';
+import { tokensOf } from '../../../src/text-form/tokens.js';
 import { insertTypedText } from '../../../src/ui/typed-text.js';
 import { THEME } from '../../build/editor-theme.js';
-import type { Suggestions } from './completion.js';
 import type { Problem } from './problems.js';
 
 /** A longer text is refused anyway. */
@@ -15,21 +17,30 @@ const MAX_COLOURED = 20_000;
 const COLOURS = EditorView.theme({
   '.cm-content .cm-line': { paddingLeft: 'calc(6px + 2ch)', textIndent: '-2ch' },
   '.cm-command': { color: 'var(--raft-accent)', fontWeight: '600' },
-  '.cm-caption': { color: 'var(--raft-leader)' },
+  '.cm-text': { color: 'var(--raft-leader)' },
   '.cm-comment': { color: 'var(--raft-muted)' },
   '.cm-error': { background: 'var(--raft-danger-soft)', boxShadow: 'inset 3px 0 var(--raft-danger)' },
   '.cm-warning': { background: 'var(--raft-warn-soft)', boxShadow: 'inset 3px 0 var(--raft-candidate)' },
   '.cm-problem': { padding: '0 8px 4px 20px', font: '13px / 1.4 var(--raft-font)' },
 });
 
-const syntax = EditorView.decorations.compute(['doc'], (state) => {
-  const found = state.sliceDoc(0, MAX_COLOURED).matchAll(/^[ \t]*(?:([>＞》].*)|((?:#|\/\/).*)|[a-z-]+)/gim);
-  return Decoration.set(
-    [...found].map(({ 0: whole, 1: caption, 2: comment, index }) => {
-      const kind = caption ? 'caption' : comment ? 'comment' : 'command';
-      return Decoration.mark({ class: `cm-${kind}` }).range(index, index + whole.length);
+const syntax = EditorView.decorations.compute(['doc'], ({ doc }) => {
+  const lines = doc.sliceString(0, MAX_COLOURED).split('\n');
+  const ranges = lines.flatMap((line, at) =>
+    tokensOf(line).flatMap(({ kind, word, from }) => {
+      const start = doc.line(at + 1).from + from;
+      return kind === 'word' ? [] : Decoration.mark({ class: `cm-${kind}` }).range(start, start + word.length);
     }),
   );
+  return Decoration.set(ranges, true);
+});
+
+const dropFence = EditorState.transactionFilter.of((change) => {
+  const pasted = change.isUserEvent('input') ? change.newDoc.toString() : '';
+  const insert = withoutFence(pasted);
+  if (insert === pasted) return change;
+  const selection = { anchor: insert.length };
+  return [change, { changes: { from: 0, to: pasted.length, insert }, selection, sequential: true }];
 });
 
 class Message extends WidgetType {
@@ -41,8 +52,7 @@ class Message extends WidgetType {
   }
 
   toDOM(): HTMLElement {
-    const { severity, message } = this.#problem;
-    const textContent = message.replace(/^(line \d+: |第 \d+ 行：)/, '');
+    const { severity, text: textContent } = this.#problem;
     return Object.assign(document.createElement('div'), { className: `cm-problem cm-${severity}`, textContent });
   }
 }
@@ -58,23 +68,20 @@ const marks = StateField.define<DecorationSet>({
 export class TextEditor {
   readonly #view: EditorView;
 
-  constructor(
-    host: HTMLElement,
-    doc: string,
-    suggest: (line: string, text: string) => Suggestions,
-    onInput: (text: string) => void,
-  ) {
+  /** `onChange` gets the text and the cursor's position after the user has changed either. */
+  constructor(host: HTMLElement, doc: string, onChange: (text: string, cursor: number) => void) {
     const complete: CompletionSource = ({ state, pos, explicit }) => {
       const { typed, options } = suggest(state.sliceDoc(state.doc.lineAt(pos).from, pos), state.sliceDoc());
       return typed || explicit ? { from: pos - typed.length, options } : null;
     };
     const extensions = [
-      [lineNumbers(), history(), EditorView.lineWrapping, THEME, COLOURS, syntax, marks, label.of([])],
+      [lineNumbers(), history(), EditorView.lineWrapping, THEME, COLOURS, syntax, dropFence, marks, label.of([])],
       autocompletion({ icons: false, override: [complete] }),
       keymap.of([{ key: 'Tab', run: acceptCompletion }, ...standardKeymap, ...historyKeymap]),
       EditorView.domEventHandlers({ beforeinput: insertTypedText }),
-      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-        if (docChanged && !transactions.some((one) => one.isUserEvent('page'))) onInput(state.sliceDoc());
+      EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+        if ((docChanged || selectionSet) && !transactions.some((one) => one.isUserEvent('page')))
+          onChange(state.sliceDoc(), state.selection.main.head);
       }),
     ];
     const root = host.attachShadow({ mode: 'open' });

@@ -300,6 +300,8 @@ export const REASONS: Templates = {
   tooManyTextLines: '文本最多 {max} 行',
   textLineTooLong: '每行最多 {max} 个字符',
   noSuchCommand: '没有 "{word}" 这条命令',
+  needsJson:
+    '文本格式不支持 "{word}"：延迟、丢包、慢磁盘和自动快照须用 JSON 场景设置（见 docs/text-form.md#settings-that-need-json）',
   notCommandOrCaption: '没有 "{word}" 这条命令（说明文字以 > 开头）',
   unexpectedWord: '此处不应出现 "{word}"（示例：{example}）',
   incompleteLine: '该行不完整（示例：{example}）',
@@ -320,6 +322,7 @@ export const REASONS: Templates = {
   namedTwice: 'S{server} 出现了两次',
   oneGroup: '网络分区至少需要两组节点，用 | 分隔',
   ignoredGroups: '只有 | 能分组，所以这一行被读作“{read}”；要分组，请写成“{meant}”',
+  slashBetweenGroups: '只有 | 能分组，请写成“{meant}”',
   nobodyWins: '此时没有节点能当选 Leader',
   targetCannotWin: '此时 S{server} 无法当选 Leader',
   cannotWin: '此时 S{server} 无法当选 Leader（如需演示落选，请写 timeout S{server}）',

@@ -1,13 +1,14 @@
 // The words of the text form that can follow the start of a line.
 
-import { MESSAGE_KINDS, RULE_NAMES } from '../../../src/catalog/names.js';
-import { ALLOW_WORDS } from '../../../src/model/allow.js';
-import { VIEWS } from '../../../src/model/figure.js';
-import { DETAILS, DRAWING_NAMES } from '../../../src/model/highlight.js';
-import { BUTTON_COMMANDS } from '../../../src/text-form/buttons.js';
-import { commandExamples } from '../../../src/text-form/commands.js';
-import { quotedIfNeeded } from '../../../src/text-form/line.js';
-import { parse } from '../../../src/text-form/parse.js';
+import { MESSAGE_KINDS } from '../catalog/names.js';
+import { ALLOW_WORDS } from '../model/allow.js';
+import { VIEWS } from '../model/figure.js';
+import { DETAILS, DRAWING_NAMES } from '../model/highlight.js';
+import { BUTTON_COMMANDS } from './buttons.js';
+import { commandExamples } from './commands.js';
+import { quotedIfNeeded, RULES } from './line.js';
+import { declaredIn } from './parse.js';
+import { tokensOf } from './tokens.js';
 
 export interface Suggestions {
   /** The start of a word that they replace. */
@@ -15,16 +16,15 @@ export interface Suggestions {
   options: { label: string; detail?: string }[];
 }
 
-const RULES = RULE_NAMES.map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase());
 const MESSAGES = [...MESSAGE_KINDS, 'heartbeat', 'vote', 'reply'];
 /** Stands for the servers of the text. */
 const SERVER = '*';
 
-/** By what precedes the word. The first match counts. */
+/** By the tokens that precede the word, each followed by a space. The first match counts. */
 const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^show /, VIEWS],
-  [/^allow /, ALLOW_WORDS],
-  [/^(rule|compare) $/, RULES],
+  [/^allow /, [...ALLOW_WORDS, 'all']],
+  [/^(rule|compare) $/, [...RULES.keys()]],
   [/^rule \S+ $/, ['on', 'off']],
   [/^theme $/, ['light', 'dark', 'auto']],
   [/^lang $/, ['en', 'zh']],
@@ -45,22 +45,23 @@ const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^(crash|restart|pause|resume|snapshot|remove|promote|demote|change) /, [SERVER, 'nowait']],
 ];
 
-/** `whole` ends at the cursor. A complete word gets no suggestions, so that Enter starts a new line. */
-export function suggest(whole: string, text: string): Suggestions {
-  // In a button, each command is completed as a line of its own.
-  const [, command] = /^\s*button\s*(?:"[^"]*"|“[^”]*”)\s*[:：](?:.*[;；])?(.*)$/i.exec(whole) ?? [];
-  const line = command ?? whole;
-  const typed = line.split(/\s/).at(-1) ?? '';
-  const before = line
-    .slice(0, line.length - typed.length)
-    .trimStart()
-    .replace(/\s+/g, ' ')
-    .toLowerCase();
-  const words = / (#\D|\/\/)/.test(before) ? [] : (WORDS.find(([pattern]) => pattern.test(before))?.[1] ?? []);
+/** `line` ends at the cursor. A complete word gets no suggestions, so that Enter starts a new line. */
+export function suggest(line: string, text: string): Suggestions {
+  // With one more letter, the last token is the word at the cursor, even if nothing of it is typed yet.
+  const tokens = tokensOf(`${line}x`);
+  const last = tokens.at(-1);
+  if (last?.kind !== 'command' && last?.kind !== 'word') return { typed: '', options: [] };
+  const typed = line.slice(last.from);
+  const command = tokens.findLastIndex(({ kind }) => kind === 'command');
+  const before = tokens
+    .slice(command, -1)
+    .map(({ word }) => `${word.toLowerCase()} `)
+    .join('');
+  const words = WORDS.find(([pattern]) => pattern.test(before))?.[1] ?? [];
   const all =
     before === ''
       ? commandExamples()
-          .filter((one) => command === undefined || BUTTON_COMMANDS.includes(one.replace(/ .*/, '')))
+          .filter((one) => tokens.length === 1 || BUTTON_COMMANDS.includes(one.replace(/ .*/, '')))
           .map((one) => ({ label: one.replace(/ .*/, ''), detail: one.replace(/^\S+ ?/, '') }))
       : words.flatMap((word) => (word === SERVER ? [...serversIn(text), 'leader'] : word)).map((label) => ({ label }));
   const options = all.filter(({ label }) => label.toLowerCase().startsWith(typed.toLowerCase()));
@@ -69,7 +70,7 @@ export function suggest(whole: string, text: string): Suggestions {
 
 function serversIn(text: string): string[] {
   try {
-    const { names, servers = 5 } = parse(/^[ \t]*servers\b.*/im.exec(text)?.[0] ?? '').settings;
+    const { names, servers = 5 } = declaredIn(text);
     return names?.map(quotedIfNeeded) ?? Array.from({ length: servers }, (_, at) => `S${at + 1}`);
   } catch {
     // The page reports the mistake in that line.
