@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import styles from './disk.css?inline';
-import type { Drawing, Pointer } from './drawing.js';
+import { type Drawing, isRecent, type Pointer } from './drawing.js';
 import { type Tone, verdict } from './parts.js';
 
 export interface Persistent {
@@ -31,8 +31,6 @@ export interface DiskFacts {
   crash: { memory: Memory; lost: Field[] } | null;
 }
 
-/** For how long after a restart the crash is shown. */
-const RECENT_MS = 1_000;
 const MAX_KEYS = 2;
 
 function memoryOf(state: RunState, server: number): Memory {
@@ -55,7 +53,7 @@ function missingFrom(disk: Persistent, memory: Persistent): Field[] {
 function recentCrash(run: Run, server: number): number | undefined {
   const [last, previous] = run.lastEvents({ server, kinds: ['crashed', 'restarted'], limit: 2 });
   if (last?.kind !== 'restarted') return last?.step;
-  return run.frame().header.timeMs - last.timeMs <= RECENT_MS ? previous?.step : undefined;
+  return isRecent(run, last) ? previous?.step : undefined;
 }
 
 /** Without a server, it is the one that last crashed or restarted. */

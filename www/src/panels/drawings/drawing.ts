@@ -35,3 +35,8 @@ export interface Drawing<Facts = unknown> {
 
 /** A pointer at nothing in particular. */
 export const ANYWHERE: Pointer = { server: null, to: null, index: null, word: null };
+
+/** For this long after an event, a selected server still shows its drawing. */
+const RECENT_MS = 1_000;
+
+export const isRecent = (run: Run, { timeMs }: EventView): boolean => run.frame().header.timeMs - timeMs <= RECENT_MS;

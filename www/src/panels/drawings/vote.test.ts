@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { en } from '../../i18n/en/index.js';
 import { atLessonStep } from '../../testing/lesson-step.js';
+import { openCluster } from '../../testing/open-cluster.js';
 import { ANYWHERE, type Focus } from './drawing.js';
 import { drawing, voteFacts } from './vote.js';
 
@@ -66,4 +67,16 @@ test('a selected message, server or event points at its vote', async () => {
   run.runScript();
   expect(event && factsOf({ kind: 'event', event })).toMatchObject({ ...SHORTER, answer: { type: 'logBehind' } });
   expect(factsOf({ kind: 'server', id: 2 })).toBeNull();
+});
+
+test.each([
+  ['a follower', 'servers 3\nelect S1', 2],
+  ['a candidate without a majority', 'servers 5\ncrash S3 S4 S5\ntimeout S1\nwait 100ms', 1],
+])('%s points at its vote only while that is recent', async (_, script, id) => {
+  using run = await openCluster({ script });
+  run.runScript();
+  expect(drawing.pointer?.(run, { kind: 'server', id })).not.toBeNull();
+  run.advance(1_100);
+  expect(run.frame().servers[id - 1]?.term).toBe(1);
+  expect(drawing.pointer?.(run, { kind: 'server', id })).toBeNull();
 });

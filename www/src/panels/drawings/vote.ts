@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
-import type { Drawing, Pointer, ViewContext } from './drawing.js';
+import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
 
@@ -175,10 +175,12 @@ export const drawing: Drawing<VoteFacts> = {
     }
     const server = focus.kind === 'server' ? run.frame().servers[focus.id - 1] : undefined;
     if (!server || ROLE_NAMES[server.role] === 'leader') return null;
-    if (ROLE_NAMES[server.role] !== 'follower') return { server: server.id };
-    // A vote of an earlier term explains nothing about a follower.
-    const answer = latestAnswer(run, { server: null, to: server.id, index: null, word: null });
-    return answer && answer.data.term >= server.term ? { to: server.id } : null;
+    const isFollower = ROLE_NAMES[server.role] === 'follower';
+    const at = isFollower ? { to: server.id } : { server: server.id };
+    if (!isFollower && requestsIn(run, server.id, null).length > 0) return at;
+    // An old vote, or one of an earlier term, explains nothing about the server as it is.
+    const answer = latestAnswer(run, { ...ANYWHERE, ...at });
+    return answer && answer.data.term >= server.term && isRecent(run, answer) ? at : null;
   },
   view(facts, context) {
     const { t } = context;
