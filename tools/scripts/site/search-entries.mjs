@@ -14,7 +14,7 @@ const FIVE_MINUTES = {
   title: { en: BAR_STRINGS.en.fiveMinutes, zh: BAR_STRINGS.zh.fiveMinutes },
   detail: { en: 'What Raft is for, how it works and who uses it', zh: 'Raft 有什么用，怎么工作，谁在用' },
   topics: ['introduction', 'overview', 'tutorial', '入门', '简介', 'who uses Raft', '谁在用 Raft', '应用场景'],
-  keywords: ['Kubernetes', 'Consul', 'TiKV', 'GFS', 'HDFS', 'Chubby'],
+  keywords: ['Kubernetes', 'Consul', 'TiKV'],
   phrasings: [
     'What is Raft for?',
     'Where is Raft used?',
@@ -25,7 +25,7 @@ const FIVE_MINUTES = {
     'Raft 有什么用',
     '哪些系统使用 Raft',
   ],
-  text: 'etcd\nZooKeeper',
+  text: 'etcd',
 };
 
 /** @param {import('./course.mjs').Term} term */

@@ -123,8 +123,9 @@ test.each<[string, string[]]>([
 test.each([
   ['who uses raft', 'five-minutes'],
   ['Who is using Raft?', 'five-minutes'],
-  ['Chubby', 'five-minutes'],
-  ['does HDFS use raft', 'five-minutes'],
+  ['Chubby', 'zookeeper-sessions'],
+  ['GFS', 'zookeeper-sessions'],
+  ['does HDFS use raft', 'zookeeper-sessions'],
   ['谁在用 Raft', 'five-minutes'],
   ['raft 入门', 'five-minutes'],
   ['会话一致性', 'consistency-ladder'],
