@@ -10,14 +10,17 @@ import { useSite } from './harness.js';
 
 const site = useSite();
 const LANGUAGES = ['en', 'zh'] as const;
-const FIGURES = ['one-server', 'copies', 'election', 'majority', 'partition', 'split-brain'];
+const FIGURES = ['one-server', 'copies', 'election', 'majority', 'replace', 'partition', 'split-brain'];
 const PHONE = { viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' } as const;
 
-/** A server to tap or a button to press, and the caption that must follow. */
+/** A server to tap, or the move of the next button that the text names, and the caption that must follow. */
 type Suggestion = [move: number | string, caption: { en: RegExp; zh: RegExp }];
 
+/** The groups of both patterns are the same numbers: in the prose, and in the captions that follow the moves. */
+type Numbers = Record<(typeof LANGUAGES)[number], [prose: RegExp, captions: RegExp]>;
+
 /** By figure: the moves that its text suggests, and the balance that the running servers then show. */
-const PROMISES: Record<string, { moves: Suggestion[]; balances: number[] }> = {
+const PROMISES: Record<string, { moves: Suggestion[]; balances: number[]; numbers?: Numbers }> = {
   'one-server': {
     moves: [
       [1, { en: /only server is down/, zh: /唯一的节点/ }],
@@ -31,6 +34,7 @@ const PROMISES: Record<string, { moves: Suggestion[]; balances: number[] }> = {
       ['write', { en: /101: confirmed/, zh: /101：已确认/ }],
     ],
     balances: [101, 101, 101, 101],
+    numbers: { en: [/you have \$(\d+)/, /still has balance = (\d+)/], zh: [/存了 (\d+) 元/, /余额 = (\d+) 还在/] },
   },
   majority: {
     moves: [
@@ -39,6 +43,17 @@ const PROMISES: Record<string, { moves: Suggestion[]; balances: number[] }> = {
       [3, { en: /took effect/, zh: /已经生效/ }],
     ],
     balances: [101, 101, 101],
+    numbers: {
+      en: [/(\w+) servers can lose.*until (\w+) servers have it/s, /of (\d) servers are up, and (\d) are needed/],
+      zh: [/(.)个节点坏两个.*凑不齐(.)份副本/s, /(\d) 个节点中只有.*?需要 (\d) 个/],
+    },
+  },
+  replace: {
+    moves: [
+      ['button', { en: /S3 is removed/, zh: /S3.*移除/ }],
+      ['button', { en: /S4 has a vote now.*2 of 3 voters/, zh: /S4.*投票权/ }],
+    ],
+    balances: [100, 100, 100],
   },
   partition: {
     moves: [
@@ -50,10 +65,15 @@ const PROMISES: Record<string, { moves: Suggestion[]; balances: number[] }> = {
   'split-brain': {
     moves: [
       ['partition', { en: /both lead/, zh: /都是 Leader/ }],
-      ['write', { en: /confirmed.*101.*confirmed.*102/, zh: /确认了.*101.*确认了.*102/ }],
-      ['heal', { en: /confirmed write is lost.*101/, zh: /已确认的写入丢失了.*101/ }],
+      ['button', { en: /rent = paid: confirmed/, zh: /房租 = 已交：已确认/ }],
+      ['button', { en: /gas = paid: confirmed/, zh: /电费 = 已交：已确认/ }],
+      ['heal', { en: /confirmed write is lost: rent = paid/, zh: /已确认的写入丢失了.*房租/ }],
     ],
-    balances: [102, 102, 102, 102, 102],
+    balances: [],
+    numbers: {
+      en: [/so (\w+) of (\w+) servers can/, /(\d) of (\d) servers have a copy/],
+      zh: [/(.)个节点中只要有(.)个/, /(\d) 个节点中.*?(\d) 个.*副本/],
+    },
   },
 };
 
@@ -71,6 +91,13 @@ async function balancesOf(figure: Locator): Promise<number[]> {
   return labels.flatMap((label) => /^(?:· )?(?:balance|余额) = (\d+)$/.exec(label.trim())?.slice(1).map(Number) ?? []);
 }
 
+const SPELT: Record<string, string> = { two: '2', three: '3', five: '5', 两: '2', 三: '3', 五: '5' };
+
+function numbersIn(text: string, pattern: RegExp): string[] {
+  expect(text).toMatch(pattern);
+  return (pattern.exec(text) ?? []).slice(1).map((word) => SPELT[word.toLowerCase()] ?? word);
+}
+
 for (const language of LANGUAGES)
   test(`in ${language}, the suggested moves have the promised results`, {
     tags: language === 'en' ? 'quick' : [],
@@ -79,24 +106,43 @@ for (const language of LANGUAGES)
     await expect
       .poll(() => page.locator('raft-playground[allow]').evaluateAll((figures) => figures.map(({ id }) => id)))
       .toEqual(Object.keys(PROMISES));
-    for (const [id, { moves, balances }] of Object.entries(PROMISES)) {
+    const prose = (await page.locator('article > p').allTextContents()).join('\n');
+    // No other sum could stay true, whatever the reader writes.
+    expect(prose.match(/\$\d+|\d+ 元/g)).toHaveLength(1);
+    for (const [id, { moves, balances, numbers }] of Object.entries(PROMISES)) {
       const figure = await figureOf(page, id);
       const suggestion = page.locator(`blockquote:has(+ #${id})`);
       const named = await suggestion.locator('em').allTextContents();
+      let captions = '';
       for (const [move, caption] of moves) {
         const isServer = typeof move === 'number';
-        const target = figure.locator(isServer ? `[data-server="${move}"]` : `[data-move="${move}"]`);
+        const target = isServer
+          ? figure.locator(`[data-server="${move}"]`)
+          : figure.locator(`[data-move="${move}"]:text-is("${named.shift()}")`);
         if (isServer) await expect.poll(() => suggestion.innerText()).toContain(`S${move}`);
-        else await expect.poll(() => target.innerText()).toBe(named.shift());
         await target.click();
         await expect.poll(() => captionOf(figure), { message: `${id}: ${move}` }).toMatch(caption[language]);
+        captions += await captionOf(figure);
       }
+      expect(named, id).toEqual([]);
+      const [written, shown] = numbers?.[language] ?? [];
+      if (written && shown) expect(numbersIn(prose, written), id).toEqual(numbersIn(captions, shown));
       await expect.poll(() => balancesOf(figure), { message: id }).toEqual(balances);
     }
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.viewport.width);
     await expect.poll(() => faults(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
+
+test('Play is the strongest control only of the figure that has no moves', async () => {
+  const { page } = await site.visit(fiveMinutesPath('en'), PHONE);
+  const isFilled = async (id: string) =>
+    (await figureOf(page, id))
+      .locator('[data-do="play"]')
+      .evaluate((button) => getComputedStyle(button).backgroundColor !== 'rgba(0, 0, 0, 0)');
+  await expect.poll(() => isFilled('one-server')).toBe(false);
+  await expect.poll(() => isFilled('copies')).toBe(true);
+});
 
 test('the text and the captions have at most 900 words', () => {
   const captionsIn = (block: string) => block.match(/^> .*/gm)?.join(' ') ?? '';
@@ -124,7 +170,7 @@ test('if the engine cannot be loaded, each figure still shows its last caption',
     await expect.poll(() => captionOf(figure)).toContain(source?.split('> ').at(-1));
     balances.push([...new Set(await balancesOf(figure))]);
   }
-  expect(balances).toEqual([[], [100], [100], [101], [102], [102]]);
+  expect(balances).toEqual([[], [100], [100], [101], [100], [102], []]);
 });
 
 test.each(LANGUAGES)(
