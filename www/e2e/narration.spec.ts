@@ -112,6 +112,26 @@ test.each([
   await expect.poll(line).not.toContain(suggestion);
 });
 
+test('after the write the line asks for the crash, then gives the answer, and then stops leading', async () => {
+  await open();
+  await settle();
+  const leader = (await position(element)).roles.indexOf(3) + 1;
+  await press('write');
+  await expect.poll(line).toMatch(/^Write x = 1: sent/);
+  await expect.poll(line).not.toContain('crash it');
+  await settle();
+  await expect.poll(line).toContain(`have a copy. Now select the leader, S${leader}, and crash it.`);
+  await element.locator(`.ring-view [data-server="${leader}"]`).click();
+  await element.getByRole('menuitem', { name: 'Crash' }).click();
+  await expect.poll(line).toContain(`You crashed S${leader}`);
+  await expect.poll(line).not.toContain('survived');
+  await settle();
+  await expect.poll(line).toMatch(/new leader, and still has x = 1\. The write survived/);
+  await press('write');
+  await settle();
+  await expect.poll(line).toMatch(/^Write x = 2: confirmed\. 4 of 5 servers have a copy\.$/);
+});
+
 test('in another page, the line suggests nothing', async () => {
   const { page } = await site.visit('host-page.html', { reducedMotion: 'reduce' });
   await page.evaluate(() => {

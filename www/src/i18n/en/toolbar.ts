@@ -7,6 +7,8 @@ export const toolbar = {
   partitionHint: 'Cut the leader off from the majority',
   healHint: 'Reconnect all links (H)',
   suggestion: 'Press Write, then select the leader and crash it. Does the write survive?',
+  nowCrash: (leader: string): string => `Now select the leader, ${leader}, and crash it.`,
+  survived: 'The write survived, because a majority had it.',
   paused: 'Paused: press Play',
   request: 'Client request',
   requestButton: 'Request…',

@@ -9,6 +9,8 @@ export const toolbar: Strings['toolbar'] = {
   partitionHint: '把 Leader 与多数派隔开',
   healHint: '恢复所有链路（H）',
   suggestion: '先点“写入”，再选中 Leader 让它宕机。数据会丢吗？',
+  nowCrash: (leader) => `现在选中 Leader ${leader}，让它宕机。`,
+  survived: '数据没有丢，因为多数派存有副本。',
   paused: '已暂停：请点“播放”',
   request: '客户端请求',
   requestButton: '请求…',
