@@ -78,6 +78,16 @@ test.each([
   await expect.poll(() => misplaced(page, `${texts}, .live`, true)).toEqual([]);
 });
 
+test('on a laptop, the article is the one primary button, beside the figure', async () => {
+  const { hero } = await open(LAPTOP);
+  const colors = await hero
+    .locator('.why, .start, .sandbox')
+    .evaluateAll((links) => links.map((link) => getComputedStyle(link).backgroundColor));
+  expect(colors.map((color) => color === colors[0])).toEqual([true, false, false]);
+  const [article, figure] = await Promise.all(['.why', '.live'].map((part) => hero.locator(part).boundingBox()));
+  expect(article && figure && article.x + article.width < figure.x && article.y < figure.y + figure.height).toBe(true);
+});
+
 test('heartbeats move while the engine is prefetched, until the visitor crashes the leader', async () => {
   const { page, hero, problems } = await open({ ...PHONE, reducedMotion: 'no-preference' });
   const places = new Set<string | null>();

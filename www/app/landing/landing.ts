@@ -69,7 +69,7 @@ function offerTimeline(figure: RaftPlayground): void {
   });
 }
 
-/** After a few moves, the link to the article gets its question and becomes the main button. */
+/** After a few moves, the link to the article gets its question. */
 function offerArticle(figure: RaftPlayground, question: HTMLElement): void {
   figure.addEventListener('move', (event) => {
     if ((event as CustomEvent<{ count: number }>).detail.count >= MOVES_BEFORE_ARTICLE) question.hidden = false;
