@@ -53,18 +53,14 @@ function isOnTop(element: Locator, target: string): Promise<boolean> {
     const thing = node.shadowRoot?.querySelector(target);
     const { x, y, width, height } = thing?.getBoundingClientRect() ?? new DOMRect();
     const hit = node.shadowRoot?.elementFromPoint(x + width / 2, y + height / 2) ?? null;
-    return thing?.contains(hit) ?? false;
+    return (thing?.closest('[data-server]') ?? thing)?.contains(hit) ?? false;
   }, target);
 }
 
-const TARGETS = [
-  '[data-do="play"]',
-  '.inspector [data-act="crash"]',
-  '.scrubber',
-  '[data-panel="rules"]',
-  '.ask-why',
-  '[data-do="share"]',
-];
+const CLUSTER = '[data-slot="stage"] .ring-view';
+const LEADER = `${CLUSTER} .leader[data-server] .shape`;
+
+const TARGETS = ['[data-do="play"]', LEADER, '.scrubber', '[data-panel="rules"]', '.ask-why', '[data-do="share"]'];
 
 test('the tour goes through six real things, forwards and backwards, with the keyboard alone', {
   tags: 'quick',
@@ -109,7 +105,7 @@ for (const viewport of [
     await page.evaluate(() => scrollTo(0, 0));
     await expect
       .poll(async () => {
-        const ring = await element.locator('[data-slot="stage"]').boundingBox();
+        const ring = await element.locator(CLUSTER).boundingBox();
         const box = await card.boundingBox();
         return (
           ring &&
@@ -122,8 +118,11 @@ for (const viewport of [
   });
 }
 
-test('the highlighted button of step 2 crashes the leader, and shortcuts keep working', async () => {
-  const { page, element, card } = await firstVisit();
+test.each([
+  ['laptop', { viewport: { width: 1366, height: 660 } }],
+  ['phone', { viewport: { width: 390, height: 664 }, hasTouch: true }],
+])('on a %s, the leader of step 2 can be crashed in place, and shortcuts keep working', async (_, device) => {
+  const { page, element, card } = await firstVisit(device);
   await comes(card);
   // What lies on top is in sight as it is: nothing scrolls to bring it up.
   const scrolled = () => page.evaluate(() => scrollY);
@@ -133,17 +132,39 @@ test('the highlighted button of step 2 crashes the leader, and shortcuts keep wo
   else await card.locator('[data-do="tourNext"]').click({ trial: true });
   await expect.poll(scrolled).toBe(before);
   await card.locator('[data-do="tourNext"]').click();
-  await expect.poll(() => distance(element, '.inspector [data-act="crash"]')).toBeLessThan(2);
+  await expect.poll(() => distance(element, LEADER)).toBeLessThan(2);
   const leader = (await position(element)).roles.indexOf(3);
-  expect(leader).toBeGreaterThanOrEqual(0);
-  await element.locator('.inspector [data-act="crash"]').click();
+  const press = 'hasTouch' in device ? 'tap' : 'click';
+  await element.locator(`${CLUSTER} [data-server="${leader + 1}"]`)[press]();
+  await element.getByRole('menuitem', { name: 'Crash' })[press]();
   const status = async () => (await position(element)).statuses[leader];
   await expect.poll(status).toBe(1);
   await page.keyboard.press('c');
   await expect.poll(status).toBe(0);
-  await expect.poll(() => card.isVisible()).toBe(true);
+  await element.evaluate((node: Element) => {
+    node.cluster?.advance(1_500);
+    node.refresh();
+  });
+  await expect.poll(() => distance(element, LEADER)).toBeLessThan(2);
   await card.locator('[data-do="tourBack"]').click();
   await expect.poll(() => card.locator('h2').textContent()).toBe('Run the cluster');
+});
+
+test.each(['en-US', 'zh-CN'])('on a phone in %s, each card is whole, and its subject is in view', async (locale) => {
+  const { element, card } = await firstVisit({ viewport: { width: 390, height: 664 }, locale });
+  const isInView = async (selector: string) => {
+    const [box, seen] = await Promise.all([element.locator(selector).first().boundingBox(), element.boundingBox()]);
+    return box && seen && box.y >= seen.y - 1 && box.y + box.height <= seen.y + seen.height + 1;
+  };
+  const steps = [0, 1, 2, 3, 2, 1, 2, 3, 4, 5];
+  for (const [i, step] of steps.entries()) {
+    const target = TARGETS[step] as string;
+    await expect.poll(() => distance(element, target)).toBeLessThan(2);
+    await expect.poll(() => isOnTop(element, target)).toBe(true);
+    for (const subject of ['.tour-card', target, ...([0, 1, 2, 4].includes(step) ? [CLUSTER] : [])])
+      await expect.poll(() => isInView(subject), { message: `${step}: ${subject}` }).toBe(true);
+    await card.locator(`[data-do="${(steps[i + 1] ?? 6) < step ? 'tourBack' : 'tourNext'}"]`).click();
+  }
 });
 
 test('skipped or finished, it does not come again, but the help sheet brings it back', async () => {

@@ -9,9 +9,12 @@ export const tour = {
   steps: {
     play: [
       'Run the cluster',
-      'Press Play or Space and watch the servers elect a leader. Every moving shape is a message.',
+      'This button plays and pauses the run, and so does Space. Every moving shape is a message.',
     ],
-    crash: ['Crash the leader', 'The leader is selected. Press Crash: the other servers time out and elect a new one.'],
+    crash: [
+      'Crash the leader',
+      'Select the leader and choose Crash. As the run plays, the others time out and hold an election.',
+    ],
     lookBack: [
       'Go back in time',
       'Drag to any earlier moment. Acting there starts a new branch, and the old one is kept.',

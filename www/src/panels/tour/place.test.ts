@@ -15,7 +15,7 @@ test('below where there is room, above where there is none', () => {
 test('where there is room on neither side, on the one with more', () => {
   const low = { ...seen, height: 200 };
   expect(place(thing(160, 110), card, low).side).toBe('below');
-  expect(place(thing(160, 250), card, low).side).toBe('above');
+  expect(place(thing(160, 250), card, low)).toMatchObject({ side: 'above', y: low.y + MARGIN });
 });
 
 test('it stays within the page, and its tip still points at the thing', () => {
@@ -27,7 +27,7 @@ test('it stays within the page, and its tip still points at the thing', () => {
   }
 });
 
-test('a card leaves a view uncovered: to its right, above it, or not at all where there is no room', () => {
+test('a card leaves a view uncovered: to its right, below it, above it, or not at all where there is no room', () => {
   const size = { width: 300, height: 200 };
   const seen = { x: 0, y: 0, width: 1_000, height: 800 };
   const beside = { x: 8, y: 500, side: 'above', tip: 50 } as const;
@@ -35,6 +35,9 @@ test('a card leaves a view uncovered: to its right, above it, or not at all wher
     placeClearOf(view, beside, size, seen);
   expect(clear({ x: 0, y: 100, width: 500, height: 400 })).toEqual(beside);
   expect(clear({ x: 0, y: 300, width: 500, height: 400 })).toEqual({ ...beside, x: 500 + GAP, side: 'apart' });
+  const wide = { x: 0, y: 150, width: 900, height: 400 };
+  expect(clear(wide)).toEqual(beside);
+  expect(placeClearOf(wide, { ...beside, side: 'below' }, size, seen)).toEqual({ ...beside, y: 550, side: 'apart' });
   expect(clear({ x: 0, y: 300, width: 900, height: 400 })).toEqual({ ...beside, y: 100 - GAP, side: 'apart' });
   expect(clear({ x: 0, y: 200, width: 900, height: 400 })).toEqual(beside);
 });

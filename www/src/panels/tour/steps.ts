@@ -2,12 +2,14 @@ import type { Strings } from '../../i18n/index.js';
 
 export type StepName = keyof Strings['tour']['steps'];
 
-/** The steps in order. `target` selects the highlighted control, and `keepClear` a view that the card must not cover. */
+const CLUSTER = '[data-slot="stage"] .ring-view';
+
+/** The steps in order. `target` selects what is highlighted, and `keepClear` a view that must be in sight and not covered. */
 export const STEPS: readonly { name: StepName; target: string; keepClear?: string }[] = [
-  { name: 'play', target: '.transport [data-do="play"]', keepClear: '[data-slot="stage"]' },
-  { name: 'crash', target: '.inspector :is([data-act="crash"], [data-act="restart"])' },
-  { name: 'lookBack', target: '.transport .scrubber' },
+  { name: 'play', target: '.transport [data-do="play"]', keepClear: CLUSTER },
+  { name: 'crash', target: `${CLUSTER} [part~="node"]`, keepClear: CLUSTER },
+  { name: 'lookBack', target: '.transport .scrubber', keepClear: CLUSTER },
   { name: 'rules', target: '.tabs [data-panel="rules"]' },
-  { name: 'why', target: '.ask-why' },
+  { name: 'why', target: '.ask-why', keepClear: CLUSTER },
   { name: 'share', target: '.corner [data-do="share"]' },
 ];

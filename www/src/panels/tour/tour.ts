@@ -105,16 +105,19 @@ export class TourView extends View {
     const target = this.#find(this.#state.target);
     if (target === this.#revealed) return;
     this.#revealed = target;
-    const box = target?.getBoundingClientRect();
-    const room = this.#room().getBoundingClientRect();
-    if (box && (box.top < Math.max(0, room.top) || box.bottom > Math.min(innerHeight, room.bottom)))
-      target?.scrollIntoView({ block: 'center', behavior: this.#state.still ? 'instant' : 'smooth' });
+    const { y, height } = this.#seen();
+    const hidden = [this.#keptClear(), target].find((element) => {
+      const box = element?.getBoundingClientRect();
+      return box && (box.top < y || box.bottom > y + height);
+    });
+    const block = hidden === target ? 'center' : 'start';
+    hidden?.scrollIntoView({ block, behavior: this.#state.still ? 'instant' : 'smooth' });
   }
 
   /** Moves the highlight and the card to the control. */
   #follow(): void {
     const target = this.#find(this.#state.target)?.getBoundingClientRect();
-    const view = this.#find(STEPS[this.#state.step ?? -1]?.keepClear)?.getBoundingClientRect();
+    const view = this.#keptClear()?.getBoundingClientRect();
     const card = this.root.querySelector<HTMLElement>('.tour-card');
     const frame = this.root.querySelector<HTMLElement>('.tour-frame');
     if (!target || !card || !frame) return;
@@ -122,13 +125,24 @@ export class TourView extends View {
     const here = ({ x, y, width, height }: Box): Box => ({ x: x - room.x, y: y - room.y, width, height });
     const box = here(target);
     const size = { width: card.offsetWidth, height: card.offsetHeight };
-    const seen = here({ x: room.x, y: 0, width: room.width, height: innerHeight });
+    const seen = here(this.#seen());
     const beside = place(box, size, seen);
     const { x, y, side, tip } = view ? placeClearOf(here(view), beside, size, seen) : beside;
     move(frame, { '--x': box.x, '--y': box.y, '--w': box.width, '--h': box.height });
     move(card, { '--x': x, '--y': y, '--tip': tip });
     card.classList.toggle('above', side === 'above');
     card.classList.toggle('apart', side === 'apart');
+  }
+
+  /** The part of the playground that is on the screen. Its content may scroll beneath a bar of the page. */
+  #seen(): Box {
+    const { x, width, top, bottom } = this.#scope().host.getBoundingClientRect();
+    const y = Math.max(0, top);
+    return { x, y, width, height: Math.min(innerHeight, bottom) - y };
+  }
+
+  #keptClear(): HTMLElement | null {
+    return this.#find(STEPS[this.#state.step ?? -1]?.keepClear);
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
