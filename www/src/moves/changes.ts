@@ -1,4 +1,4 @@
-// What has become of the clients' writes since a move.
+// Defines a user's move, and finds out what has happened to the clients' writes since that move.
 
 import type { Refusal } from '../catalog/types.js';
 import { ROLE } from '../engine/frame.js';
@@ -15,15 +15,15 @@ export interface Move {
   actions: readonly Action[];
   /** The step at which a figure stopped waiting for the cluster to settle. */
   unsettledAt?: number;
-  /** Why the engine has refused the actions. */
+  /** Why the engine refused the actions, if it did. */
   refused?: Refusal['type'];
-  /** The author's button, of which this move is one stage. `pressedAt` is the step before its first stage. */
+  /** Set if the move is part of a press of an author's button. `pressedAt` is the step before that press. */
   button?: { label: string; pressedAt: number };
 }
 
 const NO_EFFECT: readonly Move['refused'][] = ['nothingToChange', 'notAMember', 'alreadyLeader', 'alreadyCompacted'];
 
-/** Whether the cluster already was as the move wants it. */
+/** Whether the move had no effect, because the cluster was already in the requested state. */
 export const changesNothing = ({ actions, refused }: Move): boolean =>
   refused ? NO_EFFECT.includes(refused) : actions.length === 0;
 
@@ -32,7 +32,7 @@ export interface Before {
   events: number;
   violations: number;
   configuration: Configuration;
-  /** A leader reached a quorum. */
+  /** Whether there was a leader that could reach a quorum. */
   couldWork: boolean;
   servers: FrameServer[];
   logs: LogEntryView[][];
@@ -44,7 +44,7 @@ const DEFAULT_CLIENT_TIMEOUT_MS = 2_000;
 export const clientTimeoutMs = ({ experiment }: RunState): number =>
   experiment.cluster.clients?.timeoutMs ?? DEFAULT_CLIENT_TIMEOUT_MS;
 
-/** The end of each server's log. */
+/** The last entries of each server's log. */
 export const recentEntries = (run: RunState): LogEntryView[][] =>
   run.frame().servers.map(({ id, lastIndex }) => run.log(id, Math.max(1, lastIndex - RECENT_ENTRIES)).entries);
 
@@ -65,7 +65,7 @@ export function stateOf(run: RunState): Before {
 const isEntryOf = ({ key, value, kind }: OperationView, { text }: LogEntryView): boolean =>
   kind === 'put' && (text === `${key}=${value}` || (value === '' && text === key));
 
-const isSame = (a: LogEntryView, b: LogEntryView): boolean => a.index === b.index && a.term === b.term;
+const isSameEntry = (a: LogEntryView, b: LogEntryView): boolean => a.index === b.index && a.term === b.term;
 
 export class Changes {
   readonly #operations: OperationView[];
@@ -80,25 +80,28 @@ export class Changes {
     this.#operations = recentOperations(run);
   }
 
-  /** The servers that store a write of this move. Empty if its entry is no longer at the end of any log. */
+  /** The servers that store a write made since the move. Empty if no log has it among its recent entries. */
   copiesOf(write: OperationView): FrameServer[] {
     const earlier = this.#before.logs.flat();
     const entry = this.#logs
       .flat()
-      .findLast((one) => isEntryOf(write, one) && !earlier.some((old) => isSame(old, one)));
+      .findLast((one) => isEntryOf(write, one) && !earlier.some((old) => isSameEntry(old, one)));
     return entry ? this.#run.frame().servers.filter((server) => !this.#lacks(server, entry)) : [];
   }
 
-  /** The writes that a server has dropped since the move, and that the leader lacks too. Without a leader, every server must. */
+  /**
+   * The writes that some server has removed from its log since the move, and that the leader does not have either. If
+   * there is no leader, a write counts only if no server has it.
+   */
   dropped(leader: FrameServer | undefined): OperationView[] {
     const { servers } = this.#run.frame();
-    const keepers = leader ? [leader] : servers;
+    const authorities = leader ? [leader] : servers;
     const entries = servers
       .flatMap((server) => this.#before.logs[server.id - 1]?.filter((entry) => this.#lacks(server, entry)) ?? [])
-      .filter((entry) => keepers.every((keeper) => this.#lacks(keeper, entry)));
-    const deposed = leader ? this.#takenByDeposed(leader) : [];
-    // A retry, or an equal write, has an entry of its own.
-    const kept = keepers.flatMap(({ id }) => this.#logs[id - 1] ?? []);
+      .filter((entry) => authorities.every((server) => this.#lacks(server, entry)));
+    const deposed = leader ? this.#acceptedByDeposedLeader(leader) : [];
+    // A retry or an identical write has its own entry, so the write may still be in the log.
+    const kept = authorities.flatMap(({ id }) => this.#logs[id - 1] ?? []);
     return this.#operations.filter(
       (write) =>
         (deposed.includes(write) || entries.some((entry) => isEntryOf(write, entry))) &&
@@ -125,18 +128,21 @@ export class Changes {
     return isLogged || this.#run.inspect(id).state[write.key] === write.value;
   }
 
-  /** The writes without an answer that the leader has committed since the move. */
+  /** The writes that got no answer, but that the leader has committed since the move. */
   committedLate(leader: FrameServer): OperationView[] {
-    const isDecided = ({ index }: LogEntryView) => this.#before.servers.some((old) => old.commitIndex >= index);
+    const wasCommitted = ({ index }: LogEntryView) => this.#before.servers.some((old) => old.commitIndex >= index);
     const entries =
-      this.#logs[leader.id - 1]?.filter((one) => one.index <= leader.commitIndex && !isDecided(one)) ?? [];
+      this.#logs[leader.id - 1]?.filter((one) => one.index <= leader.commitIndex && !wasCommitted(one)) ?? [];
     return this.#operations.filter(
       (one) => one.outcome === 'unknown' && entries.some((entry) => isEntryOf(one, entry)),
     );
   }
 
-  /** What a deposed leader accepted after its successor's election. This finds the writes that a snapshot has replaced. */
-  #takenByDeposed(leader: FrameServer): OperationView[] {
+  /**
+   * The writes that a deposed leader accepted after its successor was elected, and has lost since. Comparing logs would
+   * miss them if a snapshot has replaced the deposed leader's log.
+   */
+  #acceptedByDeposedLeader(leader: FrameServer): OperationView[] {
     const { servers } = this.#run.frame();
     const deposed = this.#before.servers.filter(
       (old) => isUp(old) && old.role === ROLE.leader && old.term < leader.term,
@@ -150,7 +156,9 @@ export class Changes {
     );
   }
 
-  /** An entry that is compacted, or far from the end of the log, counts as present. */
+  /**
+   * Whether a server's log lacks an entry. An entry that is compacted or not among the recent ones counts as present.
+   */
   #lacks({ id, lastIndex }: FrameServer, { index, term }: LogEntryView): boolean {
     const log = this.#logs[id - 1] ?? [];
     const own = log[index - (log[0]?.index ?? 0)];

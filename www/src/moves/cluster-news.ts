@@ -1,4 +1,4 @@
-// Sentences about the cluster after a move: who leads, what keeps it from working, and how far its servers are.
+// Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
 
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { FrameServer } from '../model/index.js';
@@ -7,18 +7,20 @@ import { describeMembership } from './membership-news.js';
 import type { Narration, Situation } from './situation.js';
 
 const SENDING_SNAPSHOT = 3;
-/** After these, the followers notice only when their timers run out. */
+/** Followers notice these faults only when their election timers run out. */
 const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
 
-/** The state of the cluster. `detail` takes the place of the news that nothing has changed. */
+/**
+ * Describes the state of the cluster. `detail`, if given, replaces the default sentence that the leader still leads.
+ */
 export function describeState(now: Situation, move: string, detail?: string): Narration {
   const obstacle = findObstacle(now);
   const membership = describeMembership(now, obstacle !== undefined);
-  if (obstacle) return { move, result: now.join(obstacle, membership ?? findRemedy(now)), isProblem: true };
+  if (obstacle) return { move, result: now.join(obstacle, membership ?? suggestRemedy(now)), isProblem: true };
   return { move, result: describeLeadership(now, detail, membership), isProblem: false };
 }
 
-/** Why no leader can work until the user acts. */
+/** Explains why the cluster cannot have a working leader until the user acts. `undefined` if it can. */
 export function findObstacle(now: Situation): string | undefined {
   const { network, words } = now;
   const { servers } = now.run.frame();
@@ -31,13 +33,13 @@ export function findObstacle(now: Situation): string | undefined {
   return best.have < best.need ? words.tooFewConnected(best) : words.nobodyElectable;
 }
 
-function findRemedy(now: Situation): string | undefined {
+function suggestRemedy(now: Situation): string | undefined {
   const { network, words } = now;
   const { voters } = network;
   const tally = network.tally(voters.filter(isUp));
   const isCut = now.run.frame().hasBadLink;
   if (tally.have >= tally.need) return isCut && now.offersHeal ? words.pressHeal : undefined;
-  // In a joint configuration, or beside servers without a vote, it matters which ones.
+  // Advise "restart N servers" only if any N will do. In a joint configuration or with non-voters, it matters which.
   const isEnough = tally.of === 'servers' && !isCut && !voters.some(({ status }) => status === STATUS.paused);
   return isEnough ? words.restartSome(tally) : undefined;
 }
@@ -67,15 +69,15 @@ export function describeLeadership(now: Situation, detail?: string, membership?:
     return kept ? words.newLeaderWith(name, now.entries([kept])) : now.join(leads, news, membership);
   }
   const tally = network.reachOf(leader);
-  // Without a move before this step, the leader may be new to the user.
+  // Say "still leads" only after a move. Before one, the user may not know who the leader is.
   const reach = now.move.actions.length > 0 || now.move.button ? words.stillLeads : words.leadsAndReaches;
   const subject = snapshot ? undefined : detail;
-  // A leader that has its quorum back is named before the other news.
+  // If the leader has just regained its quorum, name it before the other news.
   const isBack = !now.before.couldWork && news !== undefined && !subject;
   return now.join(isBack && leads, subject, news, membership) || (tally.total > 1 ? reach(name, tally) : leads);
 }
 
-/** A quorum is connected, and has no leader. */
+/** Describes a cluster that could elect a leader, but has no working one yet. */
 function describeElection(now: Situation): string {
   const { network, words } = now;
   const [isolated] = network.leaders;
@@ -95,18 +97,18 @@ export function describeStepDown(now: Situation): string | undefined {
   return former && now.words.stepsDown(now.name(former));
 }
 
-/** What has become of the writes that were open at the move. */
+/** Describes what happened to the writes that were unconfirmed at the time of the move. */
 function describeEarlierWrites(now: Situation, leader: FrameServer): string | undefined {
   const { changes, words } = now;
   const dropped = changes.dropped(leader).filter(({ outcome }) => outcome !== 'ok');
   if (dropped.length > 0) return words.overwritten(now.entries(dropped), dropped.length);
-  // After a restart of every server, old entries are committed once more.
+  // After every server has restarted, old entries are committed again. That must not be reported as a late commit.
   const wasKnown = now.before.servers.some(({ commitIndex, lastIncludedIndex }) => commitIndex > lastIncludedIndex);
   const late = wasKnown ? changes.committedLate(leader) : [];
   return late.length > 0 ? words.tookEffect(now.entries(late)) : undefined;
 }
 
-/** A snapshot that is on its way to a follower, or that one has installed since the move. */
+/** Describes a snapshot that is being sent to a follower, or that a follower has installed since the move. */
 function describeSnapshot(now: Situation, leader: FrameServer): string | undefined {
   const { network, run, words } = now;
   const reached = network.reachedBy(leader).filter((server) => server !== leader);
@@ -124,17 +126,17 @@ function describeSnapshot(now: Situation, leader: FrameServer): string | undefin
   return server && words.sentSnapshot(now.name(server), now.name(leader));
 }
 
-/** What a cluster with a leader still lacks to settle. */
+/** Explains why a cluster with a leader has not settled: a member lags behind, or entries are uncommitted. */
 function describeUnfinished(now: Situation, leader: FrameServer): string | undefined {
   const { network, words } = now;
   const reached = network.reachedBy(leader);
-  const lagging = network.members.find((one) => isUp(one) && !(reached.includes(one) && hasLogOf(one, leader)));
+  const lagging = network.members.find((one) => isUp(one) && !(reached.includes(one) && hasCaughtUpWith(one, leader)));
   if (lagging) return describeProgress(now, lagging.id);
   if (leader.commitIndex === leader.lastIndex) return undefined;
   return (leader.lastTerm < leader.term ? words.needsWrite : words.unconfirmedEntries)(now.name(leader));
 }
 
-/** How far a running server is in following the leader. */
+/** Describes whether a running server reaches the leader and has caught up with it. */
 export function describeProgress(now: Situation, id: number): string | undefined {
   const { network, words } = now;
   const { leader, members } = network;
@@ -144,8 +146,8 @@ export function describeProgress(now: Situation, id: number): string | undefined
   if (!members.includes(server)) return words.notMember(names[0]);
   if (!network.reachedBy(leader).includes(server)) return words.cutOff(...names);
   if (server.leader !== leader.id) return words.waitsForLeader(...names);
-  return (hasLogOf(server, leader) ? words.caughtUp : words.behind)(...names);
+  return (hasCaughtUpWith(server, leader) ? words.caughtUp : words.behind)(...names);
 }
 
-const hasLogOf = (server: FrameServer, leader: FrameServer): boolean =>
+const hasCaughtUpWith = (server: FrameServer, leader: FrameServer): boolean =>
   server.lastIndex === leader.lastIndex && server.lastTerm === leader.lastTerm;

@@ -14,7 +14,7 @@ export interface Tally {
   have: number;
   total: number;
   need: number;
-  /** What they are called. `servers`: every server that is drawn votes. */
+  /** The noun that a sentence uses for them. It is `servers` if every server on screen is a voter. */
   of: 'servers' | 'voters' | 'old' | 'new';
 }
 
@@ -47,10 +47,13 @@ export const quorumRulesOf = (run: RunState): QuorumRules => ({
   comparesLogs: isRuleOn(run, 'electionRestriction'),
 });
 
-/** It describes one step, and is invalid once the run has moved. */
+/** Who can reach whom at one step of a run. Create a new one after the run has moved to another step. */
 export class Connectivity {
   readonly membership: ClusterMembership;
-  /** That of the leader, or of the server that can become leader. Without either, the one that keeps the cluster from electing. */
+  /**
+   * The configuration of the leader, or else of a server that can become leader. If there is neither, the current
+   * configuration, in which no server can win an election.
+   */
   readonly configuration: Configuration;
   /** The voters and learners of `configuration`. */
   readonly members: FrameServer[];
@@ -71,14 +74,14 @@ export class Connectivity {
     this.leaders = servers.filter((one) => isUp(one) && one.role === ROLE.leader).sort((a, b) => b.term - a.term);
     this.leader = this.leaders.find((leader) => this.hasQuorum(leader));
     const running = servers.filter(isUp).sort((a, b) => compareLogs(b, a));
-    // A server that lacks the agreed configuration may have been removed, or may not know of a new voter.
+    // Ignore servers with an outdated configuration: they may have been removed, or may not know of a new voter.
     const isCurrent = ({ id }: FrameServer) => this.membership.servers[id - 1]?.isOutdated === false;
-    const principal =
+    const reference =
       this.leader ??
       running.find((server) => this.canLead(server)) ??
       this.leaders.find(isCurrent) ??
       running.find(isCurrent);
-    this.configuration = principal ? this.configurationOf(principal) : this.membership.agreed;
+    this.configuration = reference ? this.configurationOf(reference) : this.membership.agreed;
     this.voters = servers.filter(({ id }) => isVoter(this.configuration, id));
     this.members = servers.filter(({ id }) => isMember(this.configuration, id));
   }
@@ -92,7 +95,7 @@ export class Connectivity {
     return this.#frame.servers.filter((one) => isUp(one) && !isSpare(one) && exchangeMessages(this.#frame, id, one.id));
   }
 
-  /** In a joint configuration, it counts in the set of voters that is furthest from a quorum. */
+  /** Counts the voters in `group`. In a joint configuration, returns the tally of the half that is worse off. */
   tally(group: readonly FrameServer[], configuration = this.configuration): Tally {
     const count = (voters: readonly number[], of: Tally['of']): Tally => ({
       of,
@@ -110,7 +113,7 @@ export class Connectivity {
     return old.have - old.need < next.have - next.need ? old : next;
   }
 
-  /** How many of its own voters a server reaches. */
+  /** Counts the voters that a server can reach, according to its own configuration. */
   reachOf(server: FrameServer): Tally {
     return this.tally(this.reachedBy(server), this.configurationOf(server));
   }
@@ -120,7 +123,7 @@ export class Connectivity {
     return isUp(server) && have >= need;
   }
 
-  /** Whether the servers of `group` would elect it. By default they are those that it reaches. */
+  /** Whether `group` would elect the server. By default, `group` is the servers that it can reach. */
   canLead(server: FrameServer, group = this.reachedBy(server)): boolean {
     const configuration = this.configurationOf(server);
     const willing = group.filter((voter) => !this.#rules.comparesLogs || compareLogs(server, voter) >= 0);

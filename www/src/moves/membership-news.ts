@@ -6,15 +6,16 @@ import { isCandidate, isUp } from './connectivity.js';
 import type { Situation } from './situation.js';
 
 /**
- * What has changed since the move, or what is still open. `undefined` if there is nothing to say. If the cluster `isBlocked`, the
- * caption already says which voters are missing.
+ * Describes how the membership has changed since the move, or a change that is in progress. `undefined` if there is
+ * nothing to say. If `isBlocked`, only a change in progress is described, because the caption already says which voters
+ * are missing.
  */
 export function describeMembership(now: Situation, isBlocked = false): string | undefined {
   const { network, words, before } = now;
   const { configuration, membership } = network;
-  if (isBlocked) return describeOpenChange(now);
-  const unaware = describeUnaware(now);
-  const open = describeOpenChange(now);
+  if (isBlocked) return describePendingChange(now);
+  const unaware = describeUnawareOfRemoval(now);
+  const open = describePendingChange(now);
   if (open) return now.join(open, unaware);
 
   const { servers } = now.run.frame();
@@ -41,19 +42,22 @@ export function describeMembership(now: Situation, isBlocked = false): string | 
   return news || undefined;
 }
 
-/** A joint configuration, or a change that a running leader has appended and not committed. */
-function describeOpenChange(now: Situation): string | undefined {
+/** Describes a joint configuration, or a change that a running leader has appended but not committed. */
+function describePendingChange(now: Situation): string | undefined {
   const { network, words, run } = now;
   if (isJoint(network.configuration)) return words.bothMajorities(network.tally([]));
   const leader = network.leader ?? network.leaders[0];
   const open = leader ? run.log(leader.id, leader.commitIndex + 1).entries : [];
-  // A new leader does not know yet what its predecessors have committed.
+  // Only entries of the leader's term count: a new leader does not know yet what its predecessors have committed.
   const isOpen = open.some(({ kind, term }) => kind === 'configuration' && term === leader?.term);
   return isOpen ? words.changeOpen : undefined;
 }
 
-/** A removed server is sent nothing more, so it usually lacks the entry that removed it. */
-function describeUnaware(now: Situation): string | undefined {
+/**
+ * Describes removed servers that still campaign. The leader sends nothing more to a removed server, so that server
+ * usually lacks the entry that removed it.
+ */
+function describeUnawareOfRemoval(now: Situation): string | undefined {
   const { network, words } = now;
   const unaware = now.run
     .frame()

@@ -15,8 +15,9 @@ export type { Move, Narration };
 const earlierStates = new WeakMap<Move, { before: Before; operations: number }>();
 
 /**
- * Describes the current step of the branch on which the move was made. `null`: it is before the move, or the action has no words.
- * `offersHeal`: the reader has a button that heals the network.
+ * Describes the result of a move at the current step. The run must be on the move's branch. Returns `null` if that step
+ * is before the move, or if there is no sentence for the action. `offersHeal` is true if the reader has a button that
+ * heals the network.
  */
 export function narrate(run: Run, move: Move, t: Names, offersHeal = true): Narration | null {
   if (run.frame().header.step <= move.step) return null;
@@ -31,7 +32,7 @@ export function narrate(run: Run, move: Move, t: Names, offersHeal = true): Narr
   return narration && withBrokenGuarantee(now, narration);
 }
 
-/** Describes a step that follows no move. */
+/** Describes the cluster when there is no move to report on. */
 export function describeCluster(run: Run, t: Names, offersHeal = true): Narration {
   return describeState(new Situation(run, { step: 0, actions: [] }, stateOf(run), t, offersHeal), '');
 }
@@ -39,7 +40,7 @@ export function describeCluster(run: Run, t: Names, offersHeal = true): Narratio
 function describeMove(now: Situation): Narration | null {
   const { words } = now;
   const { actions, button, refused } = now.move;
-  // A partition may begin by healing an earlier one.
+  // For a button, take the last action, because its partition may begin by healing an earlier one.
   const action = button ? actions.at(-1) : actions[0];
   const move = button ? words.pressed(button.label) : action && describeAction(now, action);
   if (!move) return null;
@@ -50,10 +51,10 @@ function describeMove(now: Situation): Narration | null {
     return { move, result: now.join(reason, state.result), isProblem: state.isProblem || !isIdle };
   }
   if (action.type === 'snapshot') return { move, result: describeCompaction(now), isProblem: false };
-  return describeState(now, move, describeSubject(now, action));
+  return describeState(now, move, describeTarget(now, action));
 }
 
-/** What the user did. `undefined` for an action that has no words. */
+/** Says what the user did. `undefined` if there is no sentence for this action. */
 function describeAction(now: Situation, action: Action): string | undefined {
   const { words } = now;
   switch (action.type) {
@@ -81,8 +82,8 @@ function describeAction(now: Situation, action: Action): string | undefined {
   }
 }
 
-/** How the server fares that an action is about. */
-function describeSubject(now: Situation, action: Action): string | undefined {
+/** Describes the state of the server that the action was aimed at. */
+function describeTarget(now: Situation, action: Action): string | undefined {
   const { words } = now;
   if (action.type === 'timeout' && isCandidate(now.server(action.server)))
     return words.askForVotes(now.name(action.server), 1);
@@ -113,7 +114,10 @@ function describeCompaction(now: Situation): string {
   return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
 }
 
-/** A lost write takes the place of the result, and any other violation since the move is added to it. */
+/**
+ * Adds the safety violations since the move to a narration. A lost write replaces the result, and any other violation
+ * is appended to it.
+ */
 function withBrokenGuarantee(now: Situation, narration: Narration): Narration {
   const { run, words, changes, before } = now;
   const { leader } = now.network;
@@ -132,7 +136,7 @@ function withBrokenGuarantee(now: Situation, narration: Narration): Narration {
     .violations()
     .slice(before.violations)
     .map(({ invariant }) => invariant)
-    // The sentence about a read already calls it stale.
+    // I29 is a stale read, which the sentence about the read already reports.
     .filter((invariant) => invariant !== 'I29' || !narration.isProblem);
   if (broken.length === 0) return narration;
   const [kind = 'other'] = GUARANTEES.find(([, invariants]) => invariants.some((one) => broken.includes(one))) ?? [];

@@ -8,7 +8,7 @@ import { hasMajorityRule, isUp } from './connectivity.js';
 export type ServerMove = 'crash' | 'restart' | 'resume';
 export type ButtonMove = 'write' | 'read' | 'partition' | 'heal' | 'snapshot';
 export type BuiltInRequest = { kind: ServerMove; server: number } | { kind: ButtonMove };
-/** `index` counts the author's buttons. */
+/** `index` is the position of the button among the author's buttons. */
 export type MoveRequest = BuiltInRequest | { kind: 'button'; index: number };
 export type Unavailable = 'tooFewVoters' | 'noLeader' | 'nothingToCompact';
 
@@ -19,7 +19,7 @@ export const moveOn = ({ status }: Pick<FrameServer, 'status'>): ServerMove =>
 export const canCompact = (server: FrameServer): boolean =>
   isUp(server) && !server.takingSnapshot && server.lastApplied > server.lastIncludedIndex;
 
-/** Those of the latest leader. */
+/** The voters in the latest leader's configuration. If none is known, all servers except the spares. */
 function votersOf({ servers }: Frame): FrameServer[] {
   const voters = servers.filter(({ member }) => member & (MEMBER.voter | MEMBER.outgoingVoter));
   return voters.length > 0 ? voters : servers.filter((server) => !isSpare(server));
@@ -33,7 +33,10 @@ export function whyUnavailable(frame: Frame, kind: MoveRequest['kind']): Unavail
   return leaderOf(frame) ? undefined : 'noLeader';
 }
 
-/** Cuts off the leader with the largest minority. Without the majority rule it is half, so that both sides can decide. */
+/**
+ * The partition that puts the leader into the largest possible minority, such as 2 of 5 servers. With the majority rule
+ * off, an even cluster is split in half, so that both sides can commit.
+ */
 export function partitionOf(cluster: Cluster): Action {
   const frame = cluster.frame();
   const voters = votersOf(frame);

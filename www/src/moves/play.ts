@@ -15,7 +15,7 @@ const MAX_TIMEOUTS = 3;
 const DEFAULT_LONGEST_TIMEOUT_MS = 300;
 const MAX_STEPS = 10_000;
 
-/** The last key that a script writes or reads, or `x`. A key without a value is only a label. */
+/** The last key that the script writes or reads, or else `x`. A write without a value is a label and does not count. */
 export function keyOf({ script = [] }: Scenario): string {
   const keys = script.map(({ do: action }) => {
     if (action?.type === 'propose') return /^(\w+)=./.exec(action.command)?.[1];
@@ -24,7 +24,7 @@ export function keyOf({ script = [] }: Scenario): string {
   return keys.findLast(Boolean) ?? 'x';
 }
 
-/** Makes a move at the current step, and leaves the cluster where it has settled. `whyUnavailable` must have no objection. */
+/** Makes a move at the current step, and runs the cluster until it settles. Check `whyUnavailable` first. */
 export function makeMove(cluster: Cluster, request: BuiltInRequest, key = keyOf(cluster.experiment)): Move {
   const { step } = cluster.frame().header;
   const actions = actionsFor(cluster, request, key);
@@ -47,13 +47,16 @@ function actionsFor(cluster: Cluster, request: BuiltInRequest, key: string): Act
   if ('server' in request) return [{ type: request.kind, server: request.server }];
   if (request.kind === 'heal') return [{ type: 'heal' }];
   if (request.kind === 'partition') return [partitionOf(cluster)];
-  if (request.kind !== 'snapshot') return requests(cluster, request.kind, key);
+  if (request.kind !== 'snapshot') return buildRequests(cluster, request.kind, key);
   const { servers } = cluster.frame();
   return servers.filter(canCompact).map(({ id }) => ({ type: 'snapshot', server: id }));
 }
 
-/** One request for each of the two latest leaders, the older first. A client that looks for a leader may find only the older. */
-function requests(cluster: Cluster, kind: 'write' | 'read', key: string): Action[] {
+/**
+ * Builds the client requests of a write or a read. If two servers act as leader, each gets one, the older first.
+ * Requests name their server, because a client that searches for the leader might find only the older one.
+ */
+function buildRequests(cluster: Cluster, kind: 'write' | 'read', key: string): Action[] {
   const { leaders } = new Connectivity(cluster);
   const clients = recentOperations(cluster).map(({ client }) => client);
   const [first = 'A', second = 'B'] = new Set([...clients.reverse(), 'A', 'B']);
@@ -67,6 +70,7 @@ function requests(cluster: Cluster, kind: 'write' | 'read', key: string): Action
   return targets.map((target, i) => ({ type: 'clientWrite', key, value: String(value + i), ...target }));
 }
 
+/** The value for the next write: one more than the highest integer written to this key so far. */
 function nextValue(cluster: Cluster, key: string): number {
   // The value of a write that no server has accepted is used again.
   const asked = cluster
@@ -79,12 +83,12 @@ function nextValue(cluster: Cluster, key: string): number {
   return numbers.reduce((highest, number) => Math.max(highest, number), 0) + 1;
 }
 
-/** Returns whether the cluster has settled in time. */
+/** Runs the cluster until it has settled. Returns `false` if it has not settled by the deadline. */
 export function settle(cluster: Cluster): boolean {
   const longestMs = cluster.experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
   const deadlineMs = cluster.frame().header.timeMs + MAX_TIMEOUTS * longestMs + clientTimeoutMs(cluster);
   const rules = quorumRulesOf(cluster);
-  // Each move gets a time of its own, so that the history orders it after the last one.
+  // Let 1 ms pass, so that two moves never have the same time and the history can order them.
   cluster.advance(1);
   for (let steps = 0; !isSettled(cluster, rules); steps++)
     if (steps >= MAX_STEPS || cluster.frame().header.timeMs > deadlineMs || !cluster.step()) return false;
@@ -92,9 +96,11 @@ export function settle(cluster: Cluster): boolean {
 }
 
 /**
- * No client waits, each connected majority has a leader that has committed its whole log, the followers of every leader have caught
- * up, and each minority without a leader has tried an election. A leader without an entry of its own term has nothing to commit.
- * Removed servers are not waited for, since nothing reaches them.
+ * A cluster has settled when no client is waiting, each connected majority has a leader that has committed its whole
+ * log, every leader's followers have caught up, and each minority without a leader has tried an election.
+ *
+ * A leader without an entry of its own term cannot commit, so it need not. Removed servers are ignored, because they
+ * get no more messages.
  */
 function isSettled(cluster: Cluster, rules: QuorumRules): boolean {
   const frame = cluster.frame();
@@ -112,7 +118,7 @@ function isSettled(cluster: Cluster, rules: QuorumRules): boolean {
     server.term === leader.term &&
     server.lastIndex === leader.lastIndex &&
     server.lastTerm === leader.lastTerm &&
-    // A learner can get its vote only once the leader has its reply.
+    // A learner can be promoted only after the leader has received its acknowledgement.
     (server === leader ||
       !network.configurationOf(leader).learners.includes(server.id) ||
       frame.progress(leader.id, server.id).matchIndex === leader.lastIndex) &&
@@ -126,7 +132,7 @@ function isSettled(cluster: Cluster, rules: QuorumRules): boolean {
     );
     if (leaders.length > 0) return leaders.every((leader) => follows(server, leader));
     if (!network.voters.includes(server) || !isVoter(network.configurationOf(server), server.id)) return true;
-    // If it reaches the leader only through another server, plain Raft may elect for ever.
+    // Do not wait for a server that reaches the leader only indirectly: plain Raft may then hold elections for ever.
     const { leader } = network;
     if (leader && network.reachedBy(leader).some((one) => reached.includes(one))) return true;
     return reached.some(isCandidate) && !reached.some((one) => network.canLead(one));

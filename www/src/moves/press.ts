@@ -1,4 +1,5 @@
-// Carries out the lines of an author's button on the reader's cluster. Only a figure with buttons loads it, and the parser.
+// Runs the commands of an author's button on the reader's cluster. Only a figure with buttons loads this module and the
+// parser that it imports.
 
 import type { Cluster } from '../engine/cluster.js';
 import { STATUS } from '../engine/frame.js';
@@ -12,11 +13,11 @@ import { Connectivity, isUp } from './connectivity.js';
 import { canCompact } from './offer.js';
 import { attempt, settle } from './play.js';
 
-/** As in a script, the next line follows these at once. */
+/** As in a script, the next command follows one of these at once, without waiting for the cluster to settle. */
 const FAULTS: readonly ButtonCommand['type'][] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
 
-/** The servers on which an action has an effect. The engine throws for the others. */
-const TAKES: Record<
+/** For each action, whether it applies to a server in its current state. If it does not, the engine throws. */
+const APPLIES_TO: Record<
   'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'snapshot',
   (server: FrameServer) => boolean
 > = {
@@ -28,47 +29,54 @@ const TAKES: Record<
   snapshot: canCompact,
 };
 
-/** What each button of a text does. */
+/** Parses a text-form script, and returns a function for each of its buttons that presses that button. */
 export const pressesOf = (text: string): ((cluster: Cluster) => Move[])[] =>
   (parse(text).buttons ?? []).map((button) => (cluster) => press(cluster, button));
 
-/** Returns one move for each stage of each line, up to the first that is refused. The cluster has then settled, if it can. */
+/**
+ * Runs a button's commands until one is refused, and lets the cluster settle. Returns one move for each stage of each
+ * command.
+ */
 function press(cluster: Cluster, { label, commands }: Button): Move[] {
   const pressedAt = cluster.frame().header.step;
   const moves: Move[] = [];
-  const finish = (move: Move) => {
+  const settleAfter = (move: Move) => {
     if (!settle(cluster)) move.unsettledAt = cluster.frame().header.step;
   };
-  let goesOn = false;
+  let skipsSettling = false;
   for (const command of commands) {
-    const stages = stagesOf(cluster, command);
+    const stages = planStages(cluster, command);
     for (const actions of stages ?? [[]]) {
       const move: Move = { step: cluster.frame().header.step, actions, button: { label, pressedAt } };
       const refused = stages ? carryOut(cluster, actions) : 'noLeader';
       if (refused) move.refused = refused;
-      // A line without an effect does not end the press, and has a caption only if no line has an effect.
+      // Skip a command that has no effect. "Nothing changed" is shown only if no command of the button has one.
       if (changesNothing(move)) continue;
       moves.push(move);
-      // A caption needs a step after its move.
+      // A caption is shown from the step after its move. If the move took no step, add one.
       if (cluster.frame().header.step === move.step) cluster.act({ type: 'note', text: label });
-      goesOn = !refused && actions === stages?.at(-1) && (command.waits === false || FAULTS.includes(command.type));
-      if (goesOn) cluster.advance(1);
-      else finish(move);
+      skipsSettling =
+        !refused && actions === stages?.at(-1) && (command.waits === false || FAULTS.includes(command.type));
+      if (skipsSettling) cluster.advance(1);
+      else settleAfter(move);
       if (refused) return moves;
     }
   }
   const last = moves.at(-1);
   if (last) {
-    if (goesOn) finish(last);
+    if (skipsSettling) settleAfter(last);
     return moves;
   }
   if (cluster.frame().header.step === pressedAt) cluster.act({ type: 'note', text: label });
   const idle: Move = { step: pressedAt, actions: [], button: { label, pressedAt } };
-  finish(idle);
+  settleAfter(idle);
   return [idle];
 }
 
-/** Returns why a server has refused, unless it took another of the actions. A client's request has its answer in the history. */
+/**
+ * Carries out the actions, and returns the first refusal if all of them were refused. A client request never counts as
+ * refused here, because its answer is in the history.
+ */
 function carryOut(cluster: Cluster, actions: readonly Action[]): Move['refused'] {
   const refusals = actions.map((action) => {
     const refused = attempt(cluster, action);
@@ -77,8 +85,11 @@ function carryOut(cluster: Cluster, actions: readonly Action[]): Move['refused']
   return refusals.every(Boolean) ? refusals[0] : undefined;
 }
 
-/** The actions of a line, in stages between which the cluster settles. `undefined`: it needs a leader, and there is none. */
-function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefined {
+/**
+ * Turns a command into stages of actions. The cluster settles between two stages. Returns `undefined` if the command
+ * needs a leader and there is none.
+ */
+function planStages(cluster: Cluster, command: ButtonCommand): Action[][] | undefined {
   const { servers } = cluster.frame();
   const network = new Connectivity(cluster);
   const leader = network.leader ?? network.leaders[0];
@@ -91,9 +102,9 @@ function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefi
   };
   const idsOf = (group: readonly Server[]) => [...new Set(group.map(idOf))];
   const change = (what: object) => [{ type: 'changeMembership', server: idOf('leader'), ...what } as Action];
-  const join = (ids: number[]) =>
+  const addLearners = (ids: number[]) =>
     ids.filter((id) => !(configuration && isMember(configuration, id))).map((addLearner) => change({ addLearner }));
-  /** `leader` may be a server that another group names too. */
+  /** A server stays in the first group that names it, since `leader` may resolve to a server of another group. */
   const split = (written: readonly Server[][]): Action[] => {
     const named = [...written.map(idsOf), all];
     const groups = named.map((ids, i) => ids.filter((id) => !named.slice(0, i).flat().includes(id)));
@@ -109,7 +120,7 @@ function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefi
   const stages = ((): Action[][] => {
     switch (command.type) {
       case 'add':
-        return [...join([idOf(command.server)]), change({ addVoter: idOf(command.server) })];
+        return [...addLearners([idOf(command.server)]), change({ addVoter: idOf(command.server) })];
       case 'promote':
         return [change({ addVoter: idOf(command.server) })];
       case 'addLearner':
@@ -119,7 +130,7 @@ function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefi
       case 'change': {
         const voters = idsOf(command.servers);
         const learners = configuration?.learners.filter((id) => !voters.includes(id)) ?? [];
-        return [...join(voters), change({ voters, learners })];
+        return [...addLearners(voters), change({ voters, learners })];
       }
       case 'transfer':
         return [[{ type: 'transferLeadership', server: idOf('leader'), target: idOf(command.server) }]];
@@ -147,7 +158,9 @@ function stagesOf(cluster: Cluster, command: ButtonCommand): Action[][] | undefi
         const { type } = command;
         const named = idsOf(command.servers);
         return [
-          servers.filter((one) => named.includes(one.id) && TAKES[type](one)).map(({ id }) => ({ type, server: id })),
+          servers
+            .filter((one) => named.includes(one.id) && APPLIES_TO[type](one))
+            .map(({ id }) => ({ type, server: id })),
         ];
       }
     }

@@ -10,22 +10,27 @@ import { describeMembership } from './membership-news.js';
 import type { Narration, Situation } from './situation.js';
 import type { Answer } from './words.js';
 
-/** A read is compared with this many operations before it, and with this many after it, which may have overlapped it. */
+/**
+ * To find out whether a read is stale, it is compared with this many operations before it and after it. A later
+ * operation may overlap the read and supply its value. The limits bound the work in a long history.
+ */
 const [EARLIER_OPERATIONS, LATER_OPERATIONS] = [500, 64];
-/** A request is followed through this many of the servers that it was sent to. */
+/** How many of the clients' most recent attempts are searched for the server that a request was sent to. */
 const MAX_ATTEMPTS = 200;
 
-/** `since` is the number of operations before the move's own. */
+/** Describes the client requests of a move. `since` is the number of operations that came before them. */
 export function describeRequests(now: Situation, since: number): Narration | null {
   const requests = now.run.history({ since, limit: now.move.actions.length }).map((operation, i) => {
     const action = now.move.actions[i];
     const id =
-      operation.server ?? (action && 'server' in action ? action.server : undefined) ?? lastAsked(now, operation);
-    return { operation, answer: answerTo(now, operation), server: id ? now.server(id) : undefined };
+      operation.server ??
+      (action && 'server' in action ? action.server : undefined) ??
+      findLastAskedServer(now, operation);
+    return { operation, answer: classifyAnswer(now, operation), server: id ? now.server(id) : undefined };
   });
   const [first, second] = requests;
   if (!first) return null;
-  return second ? describeTwo(now, first, second) : describeOne(now, first);
+  return second ? describeTwoRequests(now, first, second) : describeOneRequest(now, first);
 }
 
 interface Request {
@@ -35,23 +40,23 @@ interface Request {
   server: FrameServer | undefined;
 }
 
-function lastAsked({ run, before }: Situation, { id }: OperationView): number | null | undefined {
+function findLastAskedServer({ run, before }: Situation, { id }: OperationView): number | null | undefined {
   const events = run.lastEvents({ since: before.events, kinds: ['asked'], limit: MAX_ATTEMPTS });
   return events.find((event) => event.kind === 'asked' && event.data.operation === id)?.server;
 }
 
-function describeOne(now: Situation, request: Request): Narration {
+function describeOneRequest(now: Situation, request: Request): Narration {
   const { words } = now;
   const { operation, answer } = request;
-  const isProblem = isBad(now, operation);
-  const result = findReason(now, request) ?? describeState(now, '').result;
+  const isProblem = isFailedOrStale(now, operation);
+  const result = explainAnswer(now, request) ?? describeState(now, '').result;
   if (operation.kind !== 'get') return { move: words.write(now.entries([operation]), answer), result, isProblem };
   const { key, value } = operation;
   const move = answer === 'confirmed' ? words.readValue(key, value || words.unset) : words.read(key, answer);
   return { move, result, isProblem };
 }
 
-function findReason(now: Situation, { operation, answer, server }: Request): string | undefined {
+function explainAnswer(now: Situation, { operation, answer, server }: Request): string | undefined {
   const { network, words } = now;
   if (answer === 'refused') return describeRefusal(now, server);
   if (answer === 'overwritten') return words.overwritten(now.entries([operation]), 1);
@@ -93,7 +98,7 @@ function describeRefusal(now: Situation, asked: FrameServer | undefined): string
   return now.join(describeStepDown(now) ?? (successor ? words.wasReplaced : words.declined)(name), successor);
 }
 
-/** What can still become of a write without an answer. */
+/** Says whether a write that got no answer has taken effect, still may, or will be overwritten. */
 function describeOutlook(now: Situation, write: OperationView): string | undefined {
   const { network, words, changes } = now;
   const { leader } = network;
@@ -106,7 +111,7 @@ function describeOutlook(now: Situation, write: OperationView): string | undefin
   return leader ? words.leads(now.name(leader)) : copies.length > 0 ? words.willBeOverwritten : undefined;
 }
 
-function describeTwo(now: Situation, first: Request, second: Request): Narration {
+function describeTwoRequests(now: Situation, first: Request, second: Request): Narration {
   const { words } = now;
   const isRead = first.operation.kind === 'get';
   const sentences = [first, second].map(({ operation, answer, server }) => {
@@ -123,11 +128,11 @@ function describeTwo(now: Situation, first: Request, second: Request): Narration
   return {
     move: isRead ? words.readFromBoth(first.operation.key) : words.writeToBoth,
     result: now.join(...sentences),
-    isProblem: isStaleRead(now, first.operation) || isBad(now, second.operation),
+    isProblem: isStaleRead(now, first.operation) || isFailedOrStale(now, second.operation),
   };
 }
 
-function answerTo({ run }: Situation, { kind, outcome, server, calledMs, returnedMs }: OperationView): Answer {
+function classifyAnswer({ run }: Situation, { kind, outcome, server, calledMs, returnedMs }: OperationView): Answer {
   if (outcome === null) return 'waiting';
   if (outcome !== 'fail') return outcome === 'ok' ? 'confirmed' : 'unanswered';
   if (server === null) return 'refused';
@@ -136,7 +141,7 @@ function answerTo({ run }: Situation, { kind, outcome, server, calledMs, returne
   return Math.round((returnedMs ?? 0) - calledMs) >= clientTimeoutMs(run) ? 'unanswered' : 'refused';
 }
 
-const isBad = (now: Situation, operation: OperationView): boolean =>
+const isFailedOrStale = (now: Situation, operation: OperationView): boolean =>
   (operation.outcome ?? 'ok') !== 'ok' || isStaleRead(now, operation);
 
 function isStaleRead({ run }: Situation, read: OperationView): boolean {

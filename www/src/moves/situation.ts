@@ -1,4 +1,4 @@
-// A step of a run, seen from the move before it. The sentences about the move are made from this.
+// The facts from which the sentences about a move are made: the current step, and the cluster before the move.
 
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { Run } from '../engine/run.js';
@@ -42,7 +42,7 @@ export class Situation {
     this.#t = t;
   }
 
-  /** Whether a figure has stopped waiting for the cluster to settle, at this step. */
+  /** Whether this is the step at which a figure gave up waiting for the cluster to settle. */
   get isUnsettled(): boolean {
     return this.run.frame().header.step === this.move.unsettledAt;
   }
@@ -64,7 +64,7 @@ export class Situation {
     return this.#t.serverName(typeof server === 'number' ? server : server.id);
   }
 
-  /** Of many servers, only their number is given. */
+  /** Lists servers by name. If there are many, gives only their number. */
   names(servers: readonly (FrameServer | number)[]): string {
     const drawn = this.run.frame().servers.filter((server) => !isSpare(server));
     const names = servers.map((server) => this.name(server));

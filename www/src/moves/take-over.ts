@@ -12,7 +12,10 @@ interface SavedBranches {
   current: number;
 }
 
-/** A new cluster in the same state, with one branch. Its script ends here and has no captions. The run must have a link. */
+/**
+ * Replays the run into a new cluster with a single branch, up to the current step. The new script ends at that step and
+ * has no captions. The run must be one that can be shared as a link (`hasLink`).
+ */
 export async function takeOver(run: Run): Promise<Cluster> {
   const { step, timeMs } = run.frame().header;
   const saved: SavedBranches = JSON.parse(can(run, 'cluster') ? run.save() : ((run as RecordedRun).saved() ?? ''));
@@ -20,7 +23,8 @@ export async function takeOver(run: Run): Promise<Cluster> {
   const lines = script
     .slice(0, run.linesCarriedOut())
     .map(({ caption: _caption, ...line }) => (Object.keys(line).length > 0 ? line : { afterMs: 0 }));
-  // A line that waits for a time and then for a condition takes a step at that time. Without it, later steps would shift.
+  // If the next line waits for a time and then for a condition, it takes a step at that time. Keep that wait, or the
+  // numbers of later steps would shift.
   const { when, atMs, afterMs } = script[lines.length] ?? {};
   if (when && atMs !== undefined) lines.push({ atMs });
   else if (when && afterMs !== undefined) lines.push({ afterMs });

@@ -14,14 +14,14 @@ export const GUARANTEES = [
   ['noMajority', ['I6']],
 ] as const;
 
-/** Of more servers, only the number is given. */
+/** A longer list of servers is replaced by their number. */
 const MAX_NAMES = 4;
 const MAX_WRITES = 3;
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const NOUNS = { servers: 'server', voters: 'voter', old: 'old voter', new: 'new voter' };
 
 const isMajority = ({ need, total }: Tally): boolean => 2 * need > total;
-const spelt = (number: number): string => NUMBERS[number] ?? String(number);
+const spellOut = (number: number): string => NUMBERS[number] ?? String(number);
 const list = (items: string[]): string => new Intl.ListFormat('en-GB').format(items);
 const outOf = (have: number, { total, of }: Tally): string =>
   `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
@@ -36,8 +36,8 @@ const ANSWERS: Record<Answer, string> = {
   unanswered: 'no answer',
 };
 
-/** The engine's reasons, by the sentence that explains them. */
-function kindOf(refusal: Move['refused']): keyof typeof REFUSALS {
+/** Maps the engine's reason for a refusal to the key of the sentence that explains it. */
+function refusalKey(refusal: Move['refused']): keyof typeof REFUSALS {
   if (refusal === 'notLeader' || refusal === 'knowsNoLeader') return 'noLeader';
   if (refusal === 'transferUnderway') return 'transferInProgress';
   return refusal && Object.hasOwn(REFUSALS, refusal) ? (refusal as keyof typeof REFUSALS) : 'other';
@@ -55,13 +55,13 @@ const REFUSALS = {
 };
 
 export const en = {
-  /** What stands between two sentences. */
+  /** The separator between two sentences. */
   space: ' ',
-  /** `areAll`: no other server is drawn. */
+  /** `areAll` is true if these are all the servers on screen. */
   servers: (names: string[], areAll: boolean): string =>
-    names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spelt(names.length)} servers` : list(names),
+    names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spellOut(names.length)} servers` : list(names),
   writes: (entries: string[]): string =>
-    list(entries.length > MAX_WRITES ? [entries[0] ?? '', `${spelt(entries.length - 1)} more writes`] : entries),
+    list(entries.length > MAX_WRITES ? [entries[0] ?? '', `${spellOut(entries.length - 1)} more writes`] : entries),
 
   pressed: (label: string) => `You pressed “${label}”.`,
   crash: (server: string) => `You crashed ${server}.`,
@@ -85,7 +85,7 @@ export const en = {
   readFromBoth: (key: string) => `Read ${key} from both leaders.`,
   unset: 'no value',
   nothingChanged: 'Nothing changed.',
-  refusal: (reason: Move['refused']): string => REFUSALS[kindOf(reason)],
+  refusal: (reason: Move['refused']): string => REFUSALS[refusalKey(reason)],
 
   tooFewUp: (tally: Tally) =>
     tally.have === 0
@@ -97,13 +97,13 @@ export const en = {
   reachesTooFew: (server: string, tally: Tally) =>
     `${server} reaches only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   restartSome: ({ have, need, total }: Tally) =>
-    total === 1 ? 'Restart it.' : `Restart ${spelt(need - have)} ${have > 0 ? 'more' : 'of them'}.`,
+    total === 1 ? 'Restart it.' : `Restart ${spellOut(need - have)} ${have > 0 ? 'more' : 'of them'}.`,
   pressHeal: 'Press Heal.',
 
   othersWait: 'The others wait for a heartbeat.',
   noLeader: 'There is no leader yet.',
   askForVotes: (servers: string, count: number) =>
-    `${opening(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
+    `${capitalise(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
   newLeader: (server: string) => `${server} is the new leader.`,
   newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
@@ -130,16 +130,17 @@ export const en = {
   needsWrite: (leader: string) => `${leader} can confirm its older entries only together with a new write.`,
   compacting: 'The snapshot is being written.',
   compacted: (servers: string, count: number) =>
-    `${opening(servers, count)} replaced the confirmed part of the log with a snapshot.`,
+    `${capitalise(servers, count)} replaced the confirmed part of the log with a snapshot.`,
   notCompacted: 'No log has become shorter.',
 
   notMember: (server: string) => `${server} is not in the cluster.`,
   learning: (servers: string, count: number) =>
-    `${opening(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
-  votes: (servers: string, count: number) => `${opening(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
+    `${capitalise(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
+  votes: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
   demoted: (servers: string, count: number) =>
-    `${opening(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
-  removed: (servers: string, count: number) => `${opening(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
+    `${capitalise(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
+  removed: (servers: string, count: number) => `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
   needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
   changeOpen: 'The change is not confirmed yet.',
   bothMajorities: (tally: Tally) =>
@@ -147,7 +148,7 @@ export const en = {
   unaware: (servers: string, count: number) =>
     count === 1
       ? `${servers} does not know that it was removed, and asks for votes.`
-      : `${opening(servers, count)} do not know that they were removed, and ask for votes.`,
+      : `${capitalise(servers, count)} do not know that they were removed, and ask for votes.`,
 
   copies: (tally: Tally) =>
     tally.total === 1 && tally.of === 'servers'
@@ -192,12 +193,15 @@ export const en = {
   theRead: 'its read',
 };
 
-/** A number of servers is capitalised at the start of a sentence. Names stay as they are. */
-function opening(servers: string, count: number): string {
+/** Capitalises a count such as "five servers" for the start of a sentence. Server names stay as they are. */
+function capitalise(servers: string, count: number): string {
   return count > MAX_NAMES ? servers.charAt(0).toUpperCase() + servers.slice(1) : servers;
 }
 
-/** Fills a Chinese template. Its spaces are for Latin names and keys, so they go between two Chinese characters. */
+/**
+ * Fills a Chinese template. Its spaces are meant to set off Latin names and keys, so a space that ends up between two
+ * Chinese characters is removed.
+ */
 function z(parts: TemplateStringsArray, ...values: (string | number)[]): string {
   const SPACE = '\uFDD1';
   return String.raw({ raw: parts.map((part) => part.replaceAll(' ', SPACE)) }, ...values)
@@ -255,7 +259,7 @@ export const zh: typeof en = {
   readFromBoth: (key) => z`从两个 Leader 读取 ${key}。`,
   unset: '空值',
   nothingChanged: '没有任何变化。',
-  refusal: (reason) => REFUSALS_ZH[kindOf(reason)],
+  refusal: (reason) => REFUSALS_ZH[refusalKey(reason)],
 
   tooFewUp: (tally) =>
     tally.have > 0

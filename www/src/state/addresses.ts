@@ -14,14 +14,17 @@ export const MAX_LINK = MAX_HASH;
 /** Marks the link of a modified run, for people who read the link without opening it. */
 const MODIFIED = 'modified-raft';
 
-/** The address of a run at its present moment, with what is selected. */
+/** The URL of a run at its current moment, including the selection. */
 export async function addressOf(cluster: Cluster, { workbench, state }: Store): Promise<string> {
   const link = withDisplayLink(await workbench.branches.link(cluster), displayOf(cluster));
   const selected = state.selection ? `&select=${selectionText(state.selection)}` : '';
   return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0, state.home);
 }
 
-/** The full URL for a link's hash. Without a home it is the hash alone, which the attribute `src` opens. */
+/**
+ * Builds the full URL for a link's hash. If there is no home page, returns just the hash, which the `src` attribute
+ * accepts.
+ */
 export function addressWith(link: string, isModified: boolean, home: URL | null): string {
   const hash = isModified ? `${link}&${MODIFIED}` : link;
   if (!home) return hash;

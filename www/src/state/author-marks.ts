@@ -46,7 +46,7 @@ export function isTooLong(cluster: Cluster): boolean {
   });
 }
 
-/** The branches and actions of a run, up to the length of a script. Actions in `known` are not fetched again. */
+/** Reads a run's branches and their actions, at most as many as a script can hold. Actions in `known` are reused. */
 export function read(cluster: Cluster, known?: Saved): Saved {
   const branches = cluster.branches().map(({ id, parent, forkStep }) => {
     const before = known?.branches[id]?.actions ?? [];

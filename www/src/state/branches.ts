@@ -8,13 +8,13 @@ import { part } from './failure.js';
 export const MAX_NAME = 60;
 
 /** The user's renames and deletions in one run. */
-interface Notes {
+interface BranchEdits {
   names: Map<number, string>;
-  /** Ids that were deleted together, the latest deletion last. */
+  /** For each deletion, oldest first, the ids of the branches that it removed. */
   deletions: number[][];
 }
 
-/** The same as plain data, to be kept beside the recording of the whole run. */
+/** `BranchEdits` as plain data, which the session stores beside the run's recording. */
 export interface BranchNotes {
   names: [branch: number, name: string][];
   deletions: number[][];
@@ -25,12 +25,12 @@ export interface BranchNotes {
  * while the run exists. Saved and shared runs carry the names and omit deleted branches.
  */
 export class BranchBook {
-  /** Per run, because the user can return to an earlier one. */
-  readonly #notes = new WeakMap<Run, Notes>();
+  /** Kept for each run, because the user can return to an earlier one. */
+  readonly #edits = new WeakMap<Run, BranchEdits>();
 
   /** The branches that are not deleted, with their names. */
   list(run: Run): BranchView[] {
-    const notes = this.#of(run);
+    const notes = this.#editsOf(run);
     const all = run.branches();
     // Undo or a script can switch to a deleted branch. That restores it and its ancestors.
     for (let at = all.find((branch) => branch.current); at; at = all[at.parent ?? -1]) {
@@ -50,7 +50,7 @@ export class BranchBook {
   rename(cluster: Cluster, id: number, name: string): void {
     const branch = this.#find(cluster, id);
     const clean = name.replaceAll(/\s+/g, ' ').trim().slice(0, MAX_NAME);
-    if (clean !== '') this.#of(cluster).names.set(branch.id, clean);
+    if (clean !== '') this.#editsOf(cluster).names.set(branch.id, clean);
   }
 
   /** Deletes a branch and its descendants. If one of them is current, switches to the fork point. */
@@ -58,14 +58,14 @@ export class BranchBook {
     const { parent, forkStep } = this.#find(cluster, id);
     if (parent === null) throw pageError('firstBranchStays', {});
     const branches = this.list(cluster);
-    const ids = family(branches, id);
+    const ids = withDescendants(branches, id);
     if (branches.some((branch) => branch.current && ids.includes(branch.id))) cluster.switchBranch(parent, forkStep);
-    this.#of(cluster).deletions.push(ids);
+    this.#editsOf(cluster).deletions.push(ids);
   }
 
   /** The branch that was deleted last, and its number of descendants. */
   lastDeleted(cluster: Cluster): { name: string; others: number } | null {
-    const { names, deletions } = this.#of(cluster);
+    const { names, deletions } = this.#editsOf(cluster);
     const ids = deletions.at(-1);
     const first = cluster.branches().find(({ id }) => id === ids?.[0]);
     return ids && first ? { name: names.get(first.id) ?? first.name, others: ids.length - 1 } : null;
@@ -73,34 +73,34 @@ export class BranchBook {
 
   /** Undoes the last deletion. */
   restore(cluster: Cluster): void {
-    this.#of(cluster).deletions.pop();
+    this.#editsOf(cluster).deletions.pop();
   }
 
-  /** The run as JSON with these names, and without what was deleted. */
+  /** Serializes the run with the user's branch names, and without the deleted branches. */
   save(cluster: Cluster): Packed {
     const kept = this.list(cluster);
-    const { names, deletions } = this.#of(cluster);
+    const { names, deletions } = this.#editsOf(cluster);
     if (names.size === 0 && deletions.length === 0) return cluster.pack();
-    const place = new Map(kept.map(({ id }, at) => [id, at]));
+    const newIds = new Map(kept.map(({ id }, at) => [id, at]));
     return cluster.pack((document) => {
       const branches = kept.flatMap(({ id, name }) => {
         const branch = document.branches[id];
         if (!branch) return [];
-        return { ...branch, name, ...(branch.parent === undefined ? {} : { parent: place.get(branch.parent) ?? 0 }) };
+        return { ...branch, name, ...(branch.parent === undefined ? {} : { parent: newIds.get(branch.parent) ?? 0 }) };
       });
-      return { ...document, branches, current: place.get(document.current) ?? 0 };
+      return { ...document, branches, current: newIds.get(document.current) ?? 0 };
     });
   }
 
   /** The renames and deletions of a run, for `recall`. */
   notes(run: Run): BranchNotes {
-    const { names, deletions } = this.#of(run);
+    const { names, deletions } = this.#editsOf(run);
     return { names: [...names], deletions: [...deletions] };
   }
 
   /** Restores the renames and deletions of a run that was stored with all its branches. */
   recall(run: Run, { names, deletions }: BranchNotes): void {
-    this.#notes.set(run, { names: new Map(names), deletions: [...deletions] });
+    this.#edits.set(run, { names: new Map(names), deletions: [...deletions] });
   }
 
   /** The run as the hash of a URL, like `Cluster.link`; `recordingIn` reads it. */
@@ -116,18 +116,18 @@ export class BranchBook {
     return found;
   }
 
-  #of(run: Run): Notes {
-    let notes = this.#notes.get(run);
+  #editsOf(run: Run): BranchEdits {
+    let notes = this.#edits.get(run);
     if (!notes) {
       notes = { names: new Map(), deletions: [] };
-      this.#notes.set(run, notes);
+      this.#edits.set(run, notes);
     }
     return notes;
   }
 }
 
 /** A branch and its descendants. Relies on parents being listed before their children. */
-function family(branches: readonly BranchView[], id: number): number[] {
+function withDescendants(branches: readonly BranchView[], id: number): number[] {
   const ids = [id];
   for (const branch of branches) if (branch.parent !== null && ids.includes(branch.parent)) ids.push(branch.id);
   return ids;

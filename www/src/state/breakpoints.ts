@@ -23,10 +23,10 @@ import { pageError } from '../model/reasons.js';
 
 /** The maximum number of breakpoints in a playground. */
 export const MAX_BREAKPOINTS = 50;
-/** More than any step brings. */
+/** More events than any single step produces. */
 const MAX_EVENTS = 100_000;
 
-/** The code of a breakpoint that was set from the console. */
+/** The callbacks of a breakpoint that was set from the console. */
 export interface BreakpointHooks {
   /** A further test that the event must pass. */
   test?: ((event: EventView, cluster: Cluster) => boolean) | undefined;
@@ -35,8 +35,9 @@ export interface BreakpointHooks {
 }
 
 /**
- * Repeats the step that a cluster has just executed, so that it hits breakpoints in Rust. `action` is that of a new step.
- * Returns whether the user paused or moved the run while the debugger was paused in that step.
+ * Repeats the step that a cluster has just executed in the debug engine, so that it hits breakpoints in Rust. `action`
+ * is given if the step was a new action. Returns whether the user paused or moved the run while the debugger was
+ * stopped in that step.
  */
 export type RepeatStep = (cluster: Cluster, action?: Action) => boolean;
 
@@ -49,7 +50,7 @@ interface Breakpoint {
   /**
    * The previous value of its condition. A breakpoint without an event filter stops when the condition becomes true.
    */
-  was: boolean;
+  wasTrue: boolean;
 }
 
 /**
@@ -60,20 +61,20 @@ interface Breakpoint {
  */
 export class Breakpoints {
   readonly #all: Breakpoint[] = [];
-  /** What was deleted and can be taken back, the latest last. */
+  /** Removed breakpoints that can be restored, oldest first. */
   readonly #removed: Breakpoint[] = [];
   #lastId = 0;
-  /** The only one that counts for now. */
-  #only: number | null = null;
+  /** The id that `aim` selected. While it is set, all other breakpoints are ignored. */
+  #aimedId: number | null = null;
   #cluster: Run | null = null;
   #latest: Hit | null = null;
-  /** What was hit in clusters that may be shown again. */
-  readonly #counted = new WeakMap<Run, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
-  #untold: Hit | null = null;
+  /** The hit counts and the latest hit of earlier runs, in case the user returns to one. */
+  readonly #hitsByRun = new WeakMap<Run, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
+  #unreportedHit: Hit | null = null;
   #repeat: RepeatStep | null = null;
   #stopRepeatingActions: (() => void) | undefined;
   #pauseRequests = 0;
-  /** The result of `RepeatStep` for the last step. A call that executes several steps ends there. */
+  /** What `RepeatStep` returned for the last step. If it is true, a call that executes several steps stops early. */
   isInterrupted = false;
 
   /** How often a script has asked the run to pause. */
@@ -101,10 +102,10 @@ export class Breakpoints {
 
   /** Adds an enabled breakpoint and returns its id. `hits` is its initial hit count. */
   add(when: BreakWhen, hits = 0, hooks?: BreakpointHooks): number {
-    const checked = check(when, hooks);
-    this.#needRoom();
+    const checked = validateWhen(when, hooks);
+    this.#checkLimit();
     const id = ++this.#lastId;
-    this.#all.push({ id, hooks, when: checked, enabled: true, hits: is.count()(hits, 'hits'), was: false });
+    this.#all.push({ id, hooks, when: checked, enabled: true, hits: is.count()(hits, 'hits'), wasTrue: false });
     return id;
   }
 
@@ -122,7 +123,7 @@ export class Breakpoints {
   restore(): void {
     const last = this.#removed.at(-1);
     if (!last) return;
-    this.#needRoom();
+    this.#checkLimit();
     this.#removed.pop();
     this.#all.push(last);
     this.#all.sort((a, b) => a.id - b.id);
@@ -138,10 +139,10 @@ export class Breakpoints {
     if (cluster === this.#cluster) return;
     const all = [...this.#all, ...this.#removed];
     const counts = new Map(all.map(({ id, hits }) => [id, hits]));
-    if (this.#cluster) this.#counted.set(this.#cluster, { counts, latest: this.#latest });
+    if (this.#cluster) this.#hitsByRun.set(this.#cluster, { counts, latest: this.#latest });
     this.#cluster = cluster;
     this.repeatSteps(this.#repeat);
-    const before = this.#counted.get(cluster);
+    const before = this.#hitsByRun.get(cluster);
     for (const breakpoint of all) breakpoint.hits = before?.counts.get(breakpoint.id) ?? 0;
     this.#latest = before?.latest ?? null;
   }
@@ -197,8 +198,8 @@ export class Breakpoints {
 
   /** Returns the hit since the last call, if any. */
   take(): Hit | null {
-    const hit = this.#untold;
-    this.#untold = null;
+    const hit = this.#unreportedHit;
+    this.#unreportedHit = null;
     return hit;
   }
 
@@ -207,7 +208,7 @@ export class Breakpoints {
    * `false` if there is no such breakpoint.
    */
   aim(id: number | null): boolean {
-    this.#only = id;
+    this.#aimedId = id;
     return this.#armed().length > 0;
   }
 
@@ -222,11 +223,11 @@ export class Breakpoints {
 
   /** Counts the hits of the step that `work` executes. */
   act<T>(cluster: Cluster, work: () => T): T {
-    this.#only = null;
+    this.#aimedId = null;
     const armed = this.#arm(cluster);
     const since = cluster.frame().header.events;
     const result = work();
-    if (armed.length > 0) this.#look(cluster, armed, cluster.events({ since, limit: MAX_EVENTS }));
+    if (armed.length > 0) this.#countHits(cluster, armed, cluster.events({ since, limit: MAX_EVENTS }));
     return result;
   }
 
@@ -236,12 +237,12 @@ export class Breakpoints {
     if (armed.length === 0 && !isDone && !this.#repeat) return cluster.advanceTo(timeMs, { maxSteps });
     let since = cluster.frame().header.events;
     for (let steps = 0; steps < maxSteps; steps++) {
-      // One at a time: what has been run too far could not be taken back, and acting there would be acting in the past.
+      // Go one step at a time. Steps past a hit would stay recorded, so an action at the hit would fork the run.
       if (cluster.advanceTo(timeMs, { maxSteps: 1 }) === 0) return steps;
       this.#repeatStep(cluster);
       const events = armed.length > 0 ? cluster.events({ since, limit: MAX_EVENTS }) : [];
       since += events.length;
-      if (this.#look(cluster, armed, events) || this.isInterrupted || isDone?.()) return steps + 1;
+      if (this.#countHits(cluster, armed, events) || this.isInterrupted || isDone?.()) return steps + 1;
     }
     return maxSteps;
   }
@@ -250,11 +251,11 @@ export class Breakpoints {
     this.isInterrupted = this.#repeat?.(cluster, action) ?? false;
   }
 
-  /** Counts what is hit by the events of one step. Whether it is to stop. */
-  #look(cluster: Cluster, armed: readonly Breakpoint[], events: readonly EventView[]): boolean {
+  /** Counts the hits among the events of one step, and returns whether the run must stop. */
+  #countHits(cluster: Cluster, armed: readonly Breakpoint[], events: readonly EventView[]): boolean {
     const stops: { breakpoint: Breakpoint; event: EventView | null }[] = [];
     for (const breakpoint of armed) {
-      const event = hitBy(cluster, breakpoint, events);
+      const event = findHit(cluster, breakpoint, events);
       if (event === undefined) continue;
       breakpoint.hits++;
       if (breakpoint.hits <= (breakpoint.when.skip ?? 0)) continue;
@@ -265,25 +266,26 @@ export class Breakpoints {
     const first = stops.find(({ event }) => event)?.event ?? null;
     const { branch, step, timeMs } = cluster.frame().header;
     this.#latest = { ids, event: first, branch, step, timeMs };
-    this.#untold = this.#latest;
-    this.#only = null;
+    this.#unreportedHit = this.#latest;
+    this.#aimedId = null;
     for (const { breakpoint, event } of stops) breakpoint.hooks?.onHit(event, cluster);
     return true;
   }
 
-  /** Those that count, which now know how things stand. */
+  /** Returns the active breakpoints, after recording whether each state-only condition holds now. */
   #arm(cluster: Cluster): Breakpoint[] {
     this.onRunOpened(cluster);
     const armed = this.#armed();
-    for (const breakpoint of armed) breakpoint.was = isStateOnly(breakpoint) && holds(cluster, breakpoint.when);
+    for (const breakpoint of armed)
+      breakpoint.wasTrue = isStateOnly(breakpoint) && conditionHolds(cluster, breakpoint.when);
     return armed;
   }
 
   #armed(): Breakpoint[] {
-    return this.#all.filter(({ id, enabled }) => (this.#only === null ? enabled : id === this.#only));
+    return this.#all.filter(({ id, enabled }) => (this.#aimedId === null ? enabled : id === this.#aimedId));
   }
 
-  #needRoom(): void {
+  #checkLimit(): void {
     if (this.#all.length >= MAX_BREAKPOINTS) throw pageError('tooManyBreakpoints', { max: MAX_BREAKPOINTS });
   }
 
@@ -295,43 +297,43 @@ export class Breakpoints {
 }
 
 /** The event that hits a breakpoint; `null` if its state alone does; `undefined` if it is not hit. */
-function hitBy(cluster: Cluster, breakpoint: Breakpoint, events: readonly EventView[]): EventView | null | undefined {
+function findHit(cluster: Cluster, breakpoint: Breakpoint, events: readonly EventView[]): EventView | null | undefined {
   const { when } = breakpoint;
   if (isStateOnly(breakpoint)) {
-    const was = breakpoint.was;
-    breakpoint.was = holds(cluster, when);
-    return breakpoint.was && !was ? (events[0] ?? null) : undefined;
+    const was = breakpoint.wasTrue;
+    breakpoint.wasTrue = conditionHolds(cluster, when);
+    return breakpoint.wasTrue && !was ? (events[0] ?? null) : undefined;
   }
   const event = events.find(
-    (event) => isMeant(cluster, when, event) && (breakpoint.hooks?.test?.(event, cluster) ?? true),
+    (event) => matchesEvent(cluster, when, event) && (breakpoint.hooks?.test?.(event, cluster) ?? true),
   );
-  return event && holds(cluster, when) ? event : undefined;
+  return event && conditionHolds(cluster, when) ? event : undefined;
 }
 
 function isStateOnly({ when: { while: _, skip: __, ...ofEvent }, hooks }: Breakpoint): boolean {
   return Object.keys(ofEvent).length === 0 && !hooks?.test;
 }
 
-/** Whether the state is as the breakpoint wants it. */
-function holds(cluster: Cluster, { while: condition }: BreakWhen): boolean {
+/** Whether the breakpoint's condition on the state holds. */
+function conditionHolds(cluster: Cluster, { while: condition }: BreakWhen): boolean {
   if (condition === undefined) return true;
   try {
     return cluster.runUntil(condition, { maxSteps: 0 }).held;
   } catch (error) {
-    // It may have been made for a larger cluster.
+    // The breakpoint may have been set in a larger cluster.
     if (error instanceof RaftError && error.code === 'unknownServer') return false;
     throw error;
   }
 }
 
-function isMeant(cluster: Cluster, when: BreakWhen, event: EventView): boolean {
+function matchesEvent(cluster: Cluster, when: BreakWhen, event: EventView): boolean {
   const { kind, server, message, term, index, invariant } = when;
   return (
     (kind === undefined || event.kind === kind) &&
     (server === undefined || event.server === server) &&
     (message === undefined || messageKindOf(event) === message) &&
     (index === undefined || isWithin(event.index, index)) &&
-    (term === undefined || isWithin(event.term ?? termAt(cluster, event.server), term)) &&
+    (term === undefined || isWithin(event.term ?? currentTermOf(cluster, event.server), term)) &&
     (invariant === undefined || invariantOf(cluster, event) === invariant)
   );
 }
@@ -340,8 +342,8 @@ function messageKindOf({ kind, data }: EventView): MessageKind | null {
   return kind === 'sent' || kind === 'delivered' || kind === 'duplicated' || kind === 'lost' ? data.kind : null;
 }
 
-/** Of an event that names no term, the one in which its server is. */
-function termAt(cluster: Cluster, server: number | null): number | null {
+/** A server's current term. It is used for events that have no term of their own. */
+function currentTermOf(cluster: Cluster, server: number | null): number | null {
   return cluster.frame().servers.find(({ id }) => id === server)?.term ?? null;
 }
 
@@ -369,7 +371,7 @@ const shape = is.object({
   skip: is.integer(0, 1_000_000),
 });
 
-function check(value: BreakWhen, hooks?: BreakpointHooks): BreakWhen {
+function validateWhen(value: BreakWhen, hooks?: BreakpointHooks): BreakWhen {
   const when = shape(value, 'when') as BreakWhen;
   const { skip: _, ...rest } = when;
   if (Object.keys(rest).length === 0 && !hooks?.test) throw pageError('emptyBreakpoint', {});

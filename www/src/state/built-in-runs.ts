@@ -10,7 +10,10 @@ type Runs = Record<string, Packed | (() => Promise<{ default: Packed }>)>;
 
 const MODULES = import.meta.glob<{ default: Runs }>('./*.js', { base: '../generated/recorded' });
 
-/** Downloads the recorded run of a source that is a built-in scenario and nothing else, if there is one. */
+/**
+ * Downloads the recorded run of a built-in scenario. Returns `undefined` if there is none, or if the source also has a
+ * `src`, a seed or script lines other than options.
+ */
 export async function packedRun({ script = '', src, scenario, variant = '', rule = '', seed }: Source) {
   if (src !== undefined || seed !== undefined || !hasOnlyOptions(script)) return undefined;
   const found = (await MODULES[`./${scenario}.js`]?.())?.default[`${variant}/${rule}`];

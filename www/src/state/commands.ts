@@ -106,7 +106,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
 /** Carries out the actions as one step of the undo stack. */
 function act(context: Context<RunWith<'act'>>, actions: Action[]): void {
   const { store, run, player } = context;
-  // A search for a breakpoint returns to its start if it finds nothing, which would take this action back.
+  // Stop a search for a breakpoint. If it finds nothing, it seeks back to its start, which would undo this action.
   if (player.isFastForwarding) player.pause();
   const { selection, undo, goal } = store.state;
   const isGone =
@@ -118,7 +118,7 @@ function act(context: Context<RunWith<'act'>>, actions: Action[]): void {
   store.say('');
   if (results.some(({ outcome }) => outcome.forked)) {
     sayForked(context);
-    // On the new branch, its id may be given to another message.
+    // The selected message is not in flight, and the new branch may give its id to another message.
     if (isGone) store.set({ selection: newRunView().selection });
   }
   for (const { action, outcome } of results) {
@@ -128,7 +128,7 @@ function act(context: Context<RunWith<'act'>>, actions: Action[]): void {
   }
 }
 
-/** Plays, so that the operator's requests are made. In the past this opens a branch, as any other action there does. */
+/** Starts playback, so that the operator makes its requests. At an earlier step this forks, like any other action. */
 function playAtHead(store: Store): void {
   const run = store.cluster;
   if (!run) return;
@@ -137,7 +137,10 @@ function playAtHead(store: Store): void {
   store.play();
 }
 
-/** Starts or stops a membership change. It is one action for Undo, however many requests it takes. `narrated` stands for them. */
+/**
+ * Starts or stops a membership change. Undo treats it as one action, however many requests it takes. The narration
+ * describes the actions in `narrated` in place of those requests.
+ */
 function setGoal({ store, run }: Context, goal: MembershipGoal | null, narrated: Action[] = []): void {
   const { step } = run.frame().header;
   const change = () => {
@@ -155,7 +158,7 @@ function addServer(context: Context): void {
   const isKnown = servers.some(({ member }) => member !== 0);
   const free = servers.filter((one) => (isKnown ? one.member === 0 : isSpare(one)) && !goal?.voters.includes(one.id));
   const server = (free.find(isSpare) ?? free[0])?.id;
-  // The sheet offers to restart with spare servers.
+  // If no server is free, open the sheet that offers to restart with spare servers.
   if (!server) store.set({ sheet: 'membership' });
   else {
     setGoal(context, { voters: [...(goal?.voters ?? []), server], joint: goal?.joint ?? false }, [
@@ -177,7 +180,7 @@ function restartWith({ store, run }: Context, change: Commands['restartWith']): 
 
 function sayForked({ store, run }: Context<Run>): void {
   const branch = store.workbench.branches.current(run);
-  // A lesson's page has words of its own for this.
+  // A lesson's page has its own notice about a fork.
   if (branch && !store.host.markup.isCompact()) store.workbench.say((t) => t.forked(t.branchTitle(branch.name)));
 }
 

@@ -25,11 +25,11 @@ export async function openBaseline({ text, scenario: name = '', variant, end }: 
     const known = variants.map(({ id }) => id).join(', ');
     throw pageError(known ? 'unknownVariant' : 'noVariants', { scenario: name, name: String(variant), known });
   }
-  // The story is played in a run of its own.
+  // Finding the story plays the script, so that is done in a separate run.
   const played = new BaselineRun(await ContrastCluster.fromScenario({ ...scenario, title }));
   try {
     const steps = lesson?.runs[variant ?? 'main'];
-    const story = steps ? lessonStory(scriptedRun(played), steps) : scriptStory(played);
+    const story = steps ? lessonStory(scriptedRun(played), steps) : playScriptAsStory(played);
     const run = end === undefined ? played.fresh() : played;
     rememberLesson(run, { story, variant, variants: isBuiltIn && variants.length > 0 ? runs : [] });
     if (end === undefined) return run;
@@ -39,8 +39,8 @@ export async function openBaseline({ text, scenario: name = '', variant, end }: 
   }
 }
 
-/** The whole script, without numbered steps. */
-function scriptStory(run: BaselineRun): Story {
+/** Plays the whole script, and returns it as a story without numbered steps. */
+function playScriptAsStory(run: BaselineRun): Story {
   const paced = pacedRun(run);
   const lines = run.experiment.script?.length ?? 0;
   while (run.linesCarriedOut() < lines && paced.step < MAX_STEPS && run.step());

@@ -5,7 +5,10 @@ export function embedOf(src: string, controls: 'full' | 'mini', home: URL | null
   return `<script type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
 }
 
-/** Never from `import.meta.url`: in someone else's bundle, that is a path of their build. */
+/**
+ * The URL of the element's script. It is not taken from `import.meta.url`, because in someone else's bundle that is a
+ * path inside their build.
+ */
 function scriptUrl(home: URL | null): string {
   if (home) return new URL('raft-playground.js', home).href;
   const own = [...document.scripts].find(({ src }) => /^https?:.*\/raft-playground\.js($|\?)/.test(src));

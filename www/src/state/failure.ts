@@ -10,22 +10,25 @@ export function errorText(error: unknown, t: CoreStrings): string {
 }
 
 /** Turns a failed download of code or data into a `loadFailed` error. */
-export async function part<T>(coming: Promise<T>): Promise<T> {
+export async function part<T>(promise: Promise<T>): Promise<T> {
   try {
-    return await coming;
+    return await promise;
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw pageError('partNotLoaded', { cause: reason });
   }
 }
 
-/** Whether something went wrong only because a download did: it may work the next time. */
+/** Whether the error is a failed download, so that trying again may work. */
 export const isMissing = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
 
-/** Calls a cluster that may have been disposed of or have panicked; `null` if so. The store reports that. */
-export function whileAlive<T>(ask: () => T): T | null {
+/**
+ * Runs a call on a cluster, and returns `null` if the cluster was disposed of or has panicked. The store reports a
+ * panic, so the caller need not.
+ */
+export function whileAlive<T>(call: () => T): T | null {
   try {
-    return ask();
+    return call();
   } catch (error) {
     if (error instanceof RaftError && (error.code === 'disposed' || error.code === 'panic')) return null;
     throw error;

@@ -8,23 +8,24 @@ export type FileKind = 'recording' | 'recordedRun' | 'scenario' | 'trace' | 'his
 export type Detected = { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' } | { is: 'notJson'; why: string };
 
 /** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
-const HEAD = 64 << 10;
+const HEAD_LENGTH = 64 << 10;
 const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
 const RUN_FORMAT = /"format"\s*:\s*"raft-playground-run"/;
 const JSON_START = /^\s*(\/[/*]|(\[\s*)?\{\s*["/])/;
 /** A field of Jepsen's JSON, or the header or an operation of `history-jsonl`. */
 const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
-/** Enough of the text form's lines to recognize it, and what only JSON and histories have. */
+/** Line starts that are typical of the text form. */
 const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|isolate|crash|rule|wait)\s)/im;
+/** Syntax that only JSON and histories have. */
 const NOT_TEXT_FORM = /^\s*([[{(]|\/\*)|:invoke/m;
 
 /** Whether a text is meant as a recorded run, even if it is too damaged to be parsed. */
 export const isRecordedRun = (text: string): boolean => /^\s*\{/.test(text) && RUN_FORMAT.test(text);
 
-/** Detects the kind of a file by its content. Any other text than JSON and the text form is left to the history reader. */
+/** Detects the kind of a file by its content. Text that is neither JSON nor the text form is taken for a history. */
 export function detectKind(name: string, text: string): Detected {
   if (text.trim() === '') return { is: 'emptyFile' };
-  const head = text.slice(0, HEAD);
+  const head = text.slice(0, HEAD_LENGTH);
   if (TRACE_START.test(head)) return { is: 'trace' };
   if (isRecordedRun(text)) return { is: 'recordedRun' };
   if ((/\.raft$/i.test(name) || TEXT_FORM.test(head)) && !NOT_TEXT_FORM.test(head)) return { is: 'textForm' };
@@ -37,7 +38,7 @@ export function detectKind(name: string, text: string): Detected {
   }
 }
 
-/** The kind of a JSON document, by its required fields. `null`: none of ours. */
+/** The kind of a JSON document, by its required fields. `null` if it is not one of the playground's formats. */
 export function kindOf(document: unknown): FileKind | null {
   if (typeof document !== 'object' || document === null) return null;
   const { format, branches, scenario, script, cluster, title } = document as Record<string, unknown>;

@@ -46,18 +46,18 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
 }
 
 async function openHistory(text: string, name: string, t: PanelStrings): Promise<HistoryFile> {
-  const history = await (await workshop()).readHistory(text);
+  const history = await (await loadWorkshop()).readHistory(text);
   if (history.operations.length === 0) throw new Error(t.history.file.noOperations);
   return { name, text, history, initial: '', nilMatchesAny: false };
 }
 
-async function workshop() {
+async function loadWorkshop() {
   return (await part(import('../workshop.js'))).Workshop.shared();
 }
 
 /** Replays a trace and reports where it diverges. */
 async function openTrace(trace: string, name: string, t: PanelStrings): Promise<OpenedRun> {
-  const { divergence, events, recording } = await (await workshop()).replay(trace);
+  const { divergence, events, recording } = await (await loadWorkshop()).replay(trace);
   const remark = divergence
     ? t.share.diverged(name, divergence.event, divergence.expected, divergence.got)
     : t.share.replayed(name, events);

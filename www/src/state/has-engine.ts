@@ -1,3 +1,6 @@
-/** Whether the engine can be downloaded. `raft-playground bake` marks the pages of a site for which it has copied none. */
+/**
+ * Whether the engine can be downloaded. If `raft-playground bake` did not copy the engine to a site, it marks the
+ * site's pages with this `meta` element.
+ */
 export const hasEngine = (): boolean =>
   !globalThis.document?.querySelector('meta[name=raft-playground-engine][content=none]');

@@ -4,11 +4,11 @@ import type { Scheduler } from '../player.js';
 import type { Notify } from './run-monitor.js';
 import type { Source } from './source.js';
 
-/** What the element asks for. It may change while a run is shown. */
+/** What the element's attributes ask for. The answers may change while a run is shown. */
 export interface Markup {
   /** The element's options, if it is a figure. */
   figure(): FigureOptions | null;
-  /** Whether it is valid in release 0.1.0. */
+  /** Whether the markup uses only what release 0.1.0 had, so that the run must play as it did then. */
   isPlain(): boolean;
   /** Whether the views that are mounted are those of a figure. */
   isCompact(): boolean;
@@ -21,7 +21,7 @@ export interface Host {
   markup: Markup;
   /** Dispatches an event of the element. */
   notify: Notify;
-  /** Offers the page another rule state or variant of the scenario. `true`: the page reopens the run itself. */
+  /** Asks the page to switch the rule or the variant. Returns `true` if the page reopens the run itself. */
   reflect?(attribute: 'rule' | 'variant', value: string | undefined): boolean;
   /** Opens the runs of a baseline design or a challenge. Without it, sources are opened as Raft runs. */
   open?: ((source: Source) => Promise<Run>) | undefined;

@@ -15,7 +15,7 @@ let isRequested = false;
 
 async function loadNarrator(): Promise<void> {
   isRequested = true;
-  // The actions work without the line.
+  // A failed download is ignored, because actions work without their narration.
   narrator.value = (await import('../moves/narrate.js').catch(() => undefined))?.narrate;
 }
 
@@ -27,25 +27,30 @@ export function noteMove(run: Run, move: Move): void {
 
 export const hasMoved = (run: Run): boolean => lastMoves.has(run);
 
-/** What the last move has led to. It gives way to a scenario's caption. */
+/** Describes the result of the last move. Returns `null` while the scenario shows a caption, which has priority. */
 export function narrationOf(store: Store, t: CoreStrings): Narration | null {
   const { cluster } = store;
   if (!cluster || store.playback?.caption) return null;
   if (!isRequested) void loadNarrator();
-  const move = lastMoveOf(cluster, store.summary.markers);
+  const move = findMoveToNarrate(cluster, store.summary.markers);
   return (move && narrator.value?.(cluster, move, t)) ?? null;
 }
 
-/** The header keeps room for such a scenario's text, and the narration then uses that room. */
+/**
+ * Whether a scenario has a question or captions. If so, the header reserves space for them, which the narration shares.
+ */
 export const hasCaptions = ({ question, script = [] }: Scenario): boolean =>
   Boolean(question) || script.some(({ caption }) => caption);
 
-/** `null` on another branch, and once a script or the console has added a fault, whose results are not those of the move. */
-function lastMoveOf(run: Run, markers: readonly Marker[]): Move | null {
+/**
+ * The last move, if it still explains the current state. Returns `null` on another branch, or once a script or the
+ * console has injected a later fault.
+ */
+function findMoveToNarrate(run: Run, markers: readonly Marker[]): Move | null {
   const last = lastMoves.get(run);
   const { branch, step } = run.frame().header;
   if (last?.branch !== branch) return null;
-  // Auto traffic and Add server keep making requests.
+  // Client requests and membership changes are not faults: Auto traffic and Add server keep making them.
   const fault = markers.findLast(
     (marker) =>
       marker.event === 'acted' &&

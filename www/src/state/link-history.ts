@@ -1,7 +1,7 @@
 import type { Marker } from '../model/index.js';
 import { directionKey, isSpecial, type LinkQualities, type LinkQuality } from '../model/stage-facts.js';
 
-/** A change of how links carry messages. */
+/** A change to the latency or loss rate of links. */
 interface Change {
   step: number;
   /** `null`: all links. */

@@ -8,7 +8,7 @@ import { scenarioJson, scenarioNames } from './scenarios.js';
  * names the scenario (`#v1:…&words=figure-8`). The run stays complete, and opens even if a later release changes or removes
  * the scenario.
  */
-const MARK = 'words';
+const SCENARIO_PARAMETER = 'words';
 const PLACEHOLDER = { en: '…' };
 
 interface Recording {
@@ -20,17 +20,17 @@ export async function linkToRun(recording: Packed): Promise<string> {
   // In a long run the text is a negligible part.
   if (typeof recording !== 'string') return encodeLink(recording);
   const { scenario, ...run } = JSON.parse(recording) as Recording;
-  const original = await builtIn(scenario.id);
+  const original = await loadBuiltIn(scenario.id);
   if (!original || !hasSameText(scenario, original)) return encodeLink(recording);
   const link = await encodeLink(JSON.stringify({ ...run, scenario: withoutText(scenario) }));
-  return `${link}&${MARK}=${scenario.id}`;
+  return `${link}&${SCENARIO_PARAMETER}=${scenario.id}`;
 }
 
 /** The recording in a link, with the omitted text restored. */
 export async function recordingIn(link: string): Promise<string> {
   const recording = await decodeLink(link);
   const [, ...rest] = link.split('&');
-  const original = await builtIn(new URLSearchParams(rest.join('&')).get(MARK));
+  const original = await loadBuiltIn(new URLSearchParams(rest.join('&')).get(SCENARIO_PARAMETER));
   if (!original) return recording;
   try {
     const { scenario, ...run } = JSON.parse(recording) as Recording;
@@ -41,20 +41,20 @@ export async function recordingIn(link: string): Promise<string> {
   }
 }
 
-async function builtIn(id: string | null): Promise<Scenario | null> {
+async function loadBuiltIn(id: string | null): Promise<Scenario | null> {
   if (id === null || !scenarioNames().includes(id)) return null;
   return JSON.parse(await scenarioJson(id)) as Scenario;
 }
 
 /** Whether all the omitted text can be restored from the built-in scenario. */
 function hasSameText(scenario: Scenario, original: Scenario): boolean {
-  const said = ({ title, question, variants, script = [] }: Scenario) => [
+  const textOf = ({ title, question, variants, script = [] }: Scenario) => [
     title,
     question,
     variants?.map(({ id }) => id),
     script.map(({ caption, do: action }) => [caption, action?.type]),
   ];
-  return isSame(said(scenario), said(original));
+  return isDeepEqual(textOf(scenario), textOf(original));
 }
 
 function withoutText({ question: _, variants: __, ...scenario }: Scenario): Scenario {
@@ -69,9 +69,9 @@ function withText(scenario: Scenario, { title, question, variants, script: lines
   const steps = scenario.script ?? [];
   if (steps.length !== lines.length) return scenario;
   const script = steps.map((step, at): ScriptStep => {
-    const { caption: _, ...unsaid } = step;
+    const { caption: _, ...withoutCaption } = step;
     const line = lines[at];
-    return line?.caption && line.do?.type === step.do?.type ? { ...unsaid, caption: line.caption } : step;
+    return line?.caption && line.do?.type === step.do?.type ? { ...withoutCaption, caption: line.caption } : step;
   });
   return {
     ...scenario,
@@ -83,9 +83,9 @@ function withText(scenario: Scenario, { title, question, variants, script: lines
 }
 
 /** Whether two JSON values are the same, whatever the order of their keys. */
-function isSame(a: unknown, b: unknown): boolean {
+function isDeepEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
   const one = Object.entries(a);
   const other = new Map(Object.entries(b));
-  return one.length === other.size && one.every(([key, value]) => other.has(key) && isSame(value, other.get(key)));
+  return one.length === other.size && one.every(([key, value]) => other.has(key) && isDeepEqual(value, other.get(key)));
 }

@@ -1,13 +1,13 @@
 import { Requests, type RequestToken } from './requests.js';
 import type { Source } from './source.js';
 
-/** The requests for a run, from both the run loader and the run stack, and the sources that they name. */
+/** Tracks the requests to open a run, and their sources. The run loader and the run stack share one instance. */
 export class Loading extends Requests {
   /** Where the current run came from. */
   source: Source = {};
   /** What the page asked for. */
   origin: Source = {};
-  /** What is being opened, or could not be. */
+  /** The source that is being opened, or that failed to open. */
   #requested: Source | null = null;
   #isOpening = false;
 
@@ -21,7 +21,7 @@ export class Loading extends Requests {
     return this.#isOpening ? (this.#requested ?? this.origin) : null;
   }
 
-  /** Begins a request to open `source`, or without one to restore the stored session. */
+  /** Begins a request to open `source`. Without a source, the request is to restore the stored session. */
   beginOpening(source?: Source): RequestToken {
     if (source) this.#requested = source;
     this.#isOpening = true;

@@ -3,35 +3,35 @@ import type { Marker, RuleView, Scenario } from '../model/index.js';
 import { isSafetyRule } from '../model/rules.js';
 import { markersOf } from './marker-feed.js';
 
-/** What a run is asked for to tell whether it is Raft. */
-interface Known {
+/** The facts about a run that tell whether any safety rule was off. */
+interface RuleFacts {
   scenario: Scenario;
   rules: readonly RuleView[];
-  /** At least those that switch a rule off. */
+  /** Must include every marker that switches a rule off. Others are ignored. */
   markers: readonly Marker[];
 }
 
 /**
  * The safety rules that were off at any time up to the current step. Switching one back on does not undo what happened without it.
  */
-export function rulesEverOff(run: Run, known?: Known): RuleView[] {
-  return rulesOffBefore(run.frame().header.events, known ?? ask(run));
+export function rulesEverOff(run: Run, facts?: RuleFacts): RuleView[] {
+  return rulesOffBefore(run.frame().header.events, facts ?? readRuleFacts(run));
 }
 
-/** Those that were off at any time of the shown branch, also later than the shown moment. */
-export function rulesEverOffOnBranch(run: Run, known?: Known): RuleView[] {
-  return rulesOffBefore(Number.POSITIVE_INFINITY, known ?? ask(run));
+/** The safety rules that are off at any time on the current branch, including after the current step. */
+export function rulesEverOffOnBranch(run: Run, facts?: RuleFacts): RuleView[] {
+  return rulesOffBefore(Number.POSITIVE_INFINITY, facts ?? readRuleFacts(run));
 }
 
-function rulesOffBefore(events: number, known: Known): RuleView[] {
-  const atStart = known.scenario.cluster.rules;
-  const switched = new Set(known.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
-  return known.rules.filter(
+function rulesOffBefore(events: number, facts: RuleFacts): RuleView[] {
+  const atStart = facts.scenario.cluster.rules;
+  const switched = new Set(facts.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
+  return facts.rules.filter(
     ({ name, on }) => isSafetyRule(name) && (!on || atStart?.[name] === false || switched.has(name)),
   );
 }
 
-/** The rule that a marker tells to have been switched off. */
+/** The rule that a marker's action switched off, if any. */
 export function ruleOff({ event, data }: Marker): string | null {
   return event === 'acted' && data.type === 'setRule' && !data.on ? data.rule : null;
 }
@@ -41,6 +41,6 @@ export function beginsModified({ cluster }: Scenario, rules: readonly RuleView[]
   return rules.some(({ name }) => isSafetyRule(name) && cluster.rules?.[name] === false);
 }
 
-function ask(run: Run): Known {
+function readRuleFacts(run: Run): RuleFacts {
   return { scenario: run.experiment, rules: run.rules(), markers: markersOf(run) };
 }

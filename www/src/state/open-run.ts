@@ -11,7 +11,7 @@ import type { Store } from './store.js';
 import { pacedRun } from './story/story.js';
 import { StoryPlayer } from './story/story-player.js';
 
-/** The run that a store shows, with what plays and follows it. */
+/** The run that a store shows, with its players, its monitor and its summary. */
 export class OpenRun {
   readonly run: Run;
   readonly player: Player;
@@ -45,19 +45,23 @@ export class OpenRun {
     this.monitor = new RunMonitor(run, () => store.t, store.host, breaks);
     this.summary = new RunSummary(run, () => store.loader.newQuorumFinder());
     this.#stopListening = [
-      // A script may act on `element.cluster`. The store's own changes have been seen by then.
+      // Notices the changes that a script makes through `element.cluster`. The monitor has already seen the store's own
+      // changes when this is called, so they are skipped.
       onSettledChange(run, () => store.attempt(() => this.monitor.hasMoved && store.changed())),
       onSeekAhead(run, (step) => untracked(() => this.#seekAhead(step))),
     ];
   }
 
-  /** The run itself is not disposed of. */
+  /** Stops playing and listening. It does not dispose of the run. */
   close(): void {
     for (const stop of this.#stopListening) stop();
     this.player.dispose();
   }
 
-  /** A step beyond the script is refused, and must leave the run as it was. */
+  /**
+   * Plays the script up to a step that is about to be sought. A seek beyond the script's end will be refused and must
+   * leave the run unchanged, so nothing is played for it.
+   */
   #seekAhead(step: number): void {
     const { playback } = this.#store;
     if (step <= (playback?.known?.headStep ?? 0)) playback?.recordUpTo(step);
@@ -75,7 +79,7 @@ export class OpenRun {
     if (store.playback) store.playback.isPlayingTo &&= playing;
     store.set({ playing, speed });
     store.changed();
-    // Last, because a listener may resume the run.
+    // Notify last, because a listener may resume the run.
     const hit = this.#hit;
     this.#hit = null;
     if (hit) store.host.notify('breakpoint', hit);
@@ -86,7 +90,7 @@ export class OpenRun {
     const { breakpoints } = store.loader.workbench ?? {};
     const hit = breakpoints?.take() ?? null;
     this.#hit = hit;
-    // A story has its own end, and goes on past a violation.
+    // The monitor does not stop a story, which has its own end and continues past a violation.
     const reason = hit
       ? store.t.stoppedAt(hit)
       : how === 'go' || store.playback?.pace

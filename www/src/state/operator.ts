@@ -9,15 +9,16 @@ const RETRY_MS = 60;
 const TRAFFIC_CLIENT = 'auto';
 
 /**
- * What an operator and a client would do by hand over time. It only makes ordinary requests, which are recorded like any other
- * action, and only at the end of the branch: in the past they would fork it.
+ * Automates what an operator and a client would do by hand: membership changes and a stream of requests. Its requests
+ * are recorded like any other action. It acts only at the end of the branch, because an action at an earlier step would
+ * fork the run.
  */
 export class Operator {
   #trafficAtMs = 0;
   #requests = 0;
   #retryAtMs = 0;
 
-  /** Makes the requests that are due. Returns what is left of the goal: `null` once it is reached. */
+  /** Makes the requests that are due. Returns the goal, or `null` once it has been reached. */
   act(cluster: Cluster, traffic: boolean, goal: MembershipGoal | null): MembershipGoal | null {
     const { step, headStep, timeMs } = cluster.frame().header;
     if (step < headStep) return goal;
@@ -31,7 +32,7 @@ export class Operator {
     const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal);
     if (next) {
       this.#retryAtMs = timeMs + RETRY_MS;
-      // A deposed leader that does not know it yet would accept the change, and never commit it.
+      // Address the latest leader. One that does not know it is deposed would accept the change and never commit it.
       const frame = cluster.frame();
       const hasRival = frame.servers.filter(({ role }) => role === ROLE.leader).length > 1;
       const leader = leaderOf(frame);
@@ -41,10 +42,10 @@ export class Operator {
   }
 }
 
-/** A deadline that is more than one period away belongs to another branch. */
+/** A deadline more than one period ahead was set on another branch, so it also counts as due. */
 const isDue = (nowMs: number, dueMs: number, periodMs: number): boolean => nowMs >= dueMs || nowMs < dueMs - periodMs;
 
-/** A joint change is reached when it has begun, because the leader finishes it by itself. */
+/** A joint change counts as reached once it has begun, because the leader finishes it by itself. */
 function isReached(frame: Frame, { voters, joint }: MembershipGoal): boolean {
   return frame.servers.every(({ id, member }) =>
     voters.includes(id) ? member & MEMBER.voter : !joint || !(member & MEMBER.voter),

@@ -2,9 +2,9 @@ import type { Run } from '../engine/run.js';
 
 /** The state of a panel, as plain data that IndexedDB can store. */
 export interface Notes {
-  /** What holds for any run. */
+  /** State that applies to any run. */
   always?: unknown;
-  /** What holds only for the run that is shown. */
+  /** State that applies only to the current run. */
   ofRun?: unknown;
 }
 
@@ -26,17 +26,17 @@ export class PanelState {
   readonly #attached = new Map<string, Resumable>();
   readonly #jobs = new Map<string, Job>();
 
-  /** Keeps the state that panels had with this run, until they are mounted. */
+  /** Stores the state that the panels had with this run. Each panel gets its state when it is attached. */
   fill(notes: Readonly<Record<string, Notes | undefined>>, run: Run): void {
     this.#notes = { ...notes };
     this.#run = run;
   }
 
-  /** Restores the state of a part, and reads it from that part from now on. */
+  /** Gives a panel or job its stored state. From then on, `collect` asks it for its current state. */
   attach<Part extends Resumable>(name: string, part: Part): Part {
     const notes = this.#notes[name];
     try {
-      // IndexedDB also stores what is not plain data, such as a cyclic object.
+      // The JSON round trip rejects data that IndexedDB can store but panels cannot handle, such as a cyclic object.
       if (notes && this.#run) part.resume(JSON.parse(JSON.stringify(notes)), this.#run);
     } catch {
       // Only the damaged state is lost.
@@ -45,7 +45,7 @@ export class PanelState {
     return part;
   }
 
-  /** Takes over the state of the mounted panels before they are unmounted. */
+  /** Saves the state of the mounted panels before they are unmounted. Jobs stay attached. */
   detachViews(run: Run | null): void {
     if (run) this.fill(this.collect(run), run);
     for (const name of this.#attached.keys()) if (!this.#jobs.has(name)) this.#attached.delete(name);

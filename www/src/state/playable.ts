@@ -5,7 +5,7 @@ import type { Breakpoints } from './breakpoints.js';
 /** The events after which another server, or none, may be the leader. */
 const LEADER_EVENTS = ['becomeLeader', 'becomeFollower', 'crashed', 'acted'] as const;
 
-/** The run as the player sees it: it only moves in time. Only a `Cluster` stops at breakpoints. */
+/** Adapts a run for the player, which can only move it in time. Only a `Cluster` stops at breakpoints. */
 export class PlayableRun implements Playable {
   readonly #run: Run;
   readonly #breakpoints: Breakpoints | undefined;
@@ -39,7 +39,8 @@ export class PlayableRun implements Playable {
     const run = this.#run;
     if (!this.#breakpoints || !can(run, 'cluster')) return run.advanceTo(timeMs, { maxSteps });
     const query = { since: run.frame().header.events, kinds: LEADER_EVENTS };
-    // The batch ends with such a step, so that listeners of `leaderchange` find the cluster at that step.
+    // End the batch at a step that may change the leader, so that `leaderchange` listeners see the cluster at that
+    // step.
     return this.#breakpoints.advance(run, timeMs, maxSteps, () => run.lastEvents(query).length > 0);
   }
 

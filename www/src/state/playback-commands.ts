@@ -24,7 +24,7 @@ export interface Context<R extends Run = Cluster> {
   player: Player;
 }
 
-/** A command about the run. Without a run it does nothing. */
+/** Makes a handler that needs a run, and does nothing without one. */
 export function onRun<Detail>(handle: (context: Context<Run>, detail: Detail) => void): Handler<Detail> {
   return (store, detail) => {
     const { run, player } = store;
@@ -34,7 +34,7 @@ export function onRun<Detail>(handle: (context: Context<Run>, detail: Detail) =>
   };
 }
 
-/** The same for a command that needs an ability. */
+/** Like `onRun`, but the handler also does nothing if the run lacks `ability`. */
 export function needing<A extends Ability, Detail>(
   ability: A,
   handle: (context: Context<RunWith<A>>, detail: Detail) => void,
@@ -42,7 +42,7 @@ export function needing<A extends Ability, Detail>(
   return onRun((context, detail) => can(context.run, ability) && handle(context as Context<RunWith<A>>, detail));
 }
 
-/** A command that moves to another moment, and so pauses first. */
+/** Makes a handler pause playback first. It is for commands that move to another moment. */
 export function paused<Detail>(handle: Handler<Detail>): Handler<Detail> {
   return (store, detail) => {
     store.player?.pause();
@@ -88,7 +88,7 @@ export const PLAYBACK_COMMANDS: { [K in PlaybackCommand]: Handler<Commands[K]> }
 
 function select(store: Store, selection: Selection): void {
   store.set({ selection, focus: selection });
-  // The next key acts on it.
+  // Announce the selected server, because keyboard shortcuts now act on it.
   if (selection.kind === 'server') store.host.announce('select', store.t.serverName(selection.id));
   if (layoutOf(store.state.tab) === 'sandbox') store.showTab('inspect');
 }
@@ -96,13 +96,13 @@ function select(store: Store, selection: Selection): void {
 export function explain({ store, run }: Context<Run>, event: number | null, subject: Selection | null): void {
   const explained = event === null ? null : ([run.frame().header.branch, event] as const);
   const focus = explained ? ({ kind: 'event', branch: explained[0], id: explained[1] } as const) : subject;
-  // A copy, so that asking again about the same subject explains its current state.
+  // `subject` is copied, so that asking about it again counts as a change and explains its current state.
   store.set({ explained, focus, subject: subject && { ...subject }, asksWhy: true });
   store.showTab('events');
 }
 
 function showMoment({ store }: Context<Run>, moment: string): void {
-  // A moment that is refused must not take back any action.
+  // Validate the moment first: `rejoin` discards the user's actions, which an invalid moment must not cause.
   if (store.playback?.known) parseMoment(moment, store.playback.known.moments);
   store.playback?.rejoin();
   const { run, cluster } = store;

@@ -25,11 +25,11 @@ export class QuorumFinder {
     const electionKey = `${header.branch} ${elected?.step}`;
     const commitKey = `${header.branch} ${committed?.step}`;
     const isNew = source !== this.#source;
-    const reader = new Reader(source, header.events);
+    const reader = new QuorumReader(source, header.events);
     let { election, commit } = this.#found;
-    if (isNew || electionKey !== this.#electionKey) election = elected ? reader.election(elected) : null;
+    if (isNew || electionKey !== this.#electionKey) election = elected ? reader.readElection(elected) : null;
     if (isNew || commitKey !== this.#commitKey)
-      commit = committed && reader.commit(committed, votersAt(source, committed));
+      commit = committed && reader.readCommit(committed, configurationAtCommit(source, committed));
     this.#source = source;
     this.#electionKey = electionKey;
     this.#commitKey = commitKey;
@@ -38,15 +38,18 @@ export class QuorumFinder {
   }
 }
 
-/** The configuration with which a leader counted for a commit. In the step of the commit, it may already append the next one. */
-function votersAt(run: Run, { step, server }: EventView): Configuration {
+/**
+ * The configuration in which a leader counted the quorum for a commit. It is read one step earlier, because the leader
+ * may append the next configuration in the same step as the commit.
+ */
+function configurationAtCommit(run: Run, { step, server }: EventView): Configuration {
   const indexes = configurationIndexes(run);
   const members = indexes.length > 0 ? readMembership(run.at(Math.max(0, step - 1)), indexes).servers : [];
   return members[(server ?? 0) - 1]?.configuration ?? initialConfiguration(run);
 }
 
-/** Reads backwards from an event. */
-class Reader {
+/** Reconstructs a quorum by reading the events backwards from an election or a commit. */
+class QuorumReader {
   readonly #source: EventSource;
   readonly #count: number;
 
@@ -55,34 +58,34 @@ class Reader {
     this.#count = count;
   }
 
-  election({ step, server, term }: Marker): Election | null {
+  readElection({ step, server, term }: Marker): Election | null {
     if (server === null) return null;
     const servers = new Set<number>();
     let elected: EventView | undefined;
-    let isWhole = false;
-    for (const event of this.#backwards(step)) {
+    let foundStart = false;
+    for (const event of this.#eventsBackFrom(step)) {
       if (event.server !== server) continue;
       if (!elected) {
         if (event.kind === 'becomeLeader' && event.step === step) elected = event;
       } else if (event.kind === 'becomeCandidate') {
-        isWhole = true;
+        foundStart = true;
         break;
       } else if (event.kind === 'voteCounted') {
         const { voter, granted, preVote } = event.data;
         if (granted && !preVote) servers.add(voter);
       }
     }
-    return elected && isWhole ? { leader: server, term: elected.term ?? term, servers: sorted(servers) } : null;
+    return elected && foundStart ? { leader: server, term: elected.term ?? term, servers: sorted(servers) } : null;
   }
 
-  commit({ step, server, index }: EventView, voters: Configuration): Commit | null {
+  readCommit({ step, server, index }: EventView, voters: Configuration): Commit | null {
     if (server === null || index === null) return null;
     const servers = new Set<number>();
     /** The writes of the leader's own disk after it appended the entry, the last one first. */
     const writes: DiskEvent[] = [];
     let committed = false;
-    let isWhole = false;
-    for (const event of this.#backwards(step)) {
+    let foundStart = false;
+    for (const event of this.#eventsBackFrom(step)) {
       if (event.server !== server) continue;
       if (!committed) {
         committed = event.kind === 'commitAdvanced' && event.step === step && event.index === index;
@@ -95,18 +98,18 @@ class Reader {
         event.kind === 'becomeLeader' ||
         (event.kind === 'entriesAppended' && event.data.first <= index && index <= event.data.last)
       ) {
-        isWhole = true;
+        foundStart = true;
         break;
       }
     }
-    if (!isWhole) return null;
+    if (!foundStart) return null;
     if (isVoter(voters, server) && isDurable(writes)) servers.add(server);
     return { leader: server, index, servers: sorted(servers) };
   }
 
   /** All events up to those of a step, the last one first. */
-  *#backwards(step: number): Generator<EventView> {
-    let end = this.#endOf(step);
+  *#eventsBackFrom(step: number): Generator<EventView> {
+    let end = this.#firstEventAfter(step);
     for (let batch = 0; batch < MAX_BATCHES && end > 0; batch++) {
       const since = Math.max(0, end - BATCH);
       yield* this.#source.events({ since, limit: end - since }).reverse();
@@ -115,7 +118,7 @@ class Reader {
   }
 
   /** Id of the first event after a step. */
-  #endOf(step: number): number {
+  #firstEventAfter(step: number): number {
     let low = 0;
     let high = this.#count;
     while (low < high) {

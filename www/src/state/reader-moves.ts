@@ -1,4 +1,5 @@
-// The moves that a reader makes in a figure with `allow`: it loads the engine for them, queues them meanwhile, and discards them.
+// Manages a reader's moves in a figure with `allow`. It loads the engine at the first move, queues moves while that
+// loads, and discards them on a reset.
 
 import { signal } from '@preact/signals-core';
 import { completeEngine } from '../engine/module.js';
@@ -33,7 +34,7 @@ export class ReaderMoves {
   readonly queue = signal<readonly MoveRequest[]>([]);
   /** The last attempt to load the engine has failed, and the figure has not been reset since. */
   readonly hasFailed = signal(false);
-  /** The moves since the figure was opened or reset. */
+  /** The number of moves since the figure was opened or reset. */
   count = 0;
   readonly #store: Store;
   readonly #attribute: (name: string) => string | null;
@@ -42,10 +43,10 @@ export class ReaderMoves {
   #playback: MovePlayback | undefined;
   /** Where the figure opened. */
   #opening: Position | undefined;
-  /** It changes when the queue is discarded, so that a download in progress has no effect. */
+  /** Incremented when the moves are discarded, so that a download that finishes later has no effect. */
   #generation = 0;
 
-  /** `script` returns the element's text in place. */
+  /** `script` returns the text written inside the element. */
   constructor(store: Store, attribute: (name: string) => string | null, script: () => string) {
     this.#script = script;
     this.#store = store;
@@ -79,12 +80,12 @@ export class ReaderMoves {
     if (run && this.#attribute('allow') !== null) checkPlayable(run);
   }
 
-  /** The store is about to show a new run, from its current step. */
+  /** Called just before the store shows a new run at its current step. */
   onRunOpened(run: Run): void {
     this.#playback?.original.run.dispose();
     this.#opening = positionOf(run.frame().header);
     this.hasFailed.value = false;
-    this.#forget();
+    this.#clearMoves();
   }
 
   /** Crashes, restarts or resumes a server. */
@@ -98,7 +99,8 @@ export class ReaderMoves {
     const store = this.#store;
     const isWaiting = this.queue.value.length > 0;
     const count = ++this.count;
-    if (!isWaiting && this.#current && (store.run?.branches().length ?? 0) < MAX_BRANCHES) this.#make(request, false);
+    if (!isWaiting && this.#current && (store.run?.branches().length ?? 0) < MAX_BRANCHES)
+      this.#makeMove(request, false);
     else {
       this.queue.value = [...this.queue.value, request];
       if (!isWaiting) void this.#takeOver();
@@ -132,10 +134,10 @@ export class ReaderMoves {
       store.swap(original.run, original.playback).storyPlayer.hasBegun = true;
       if (store.loader.isLive) queueMicrotask(() => void store.loader.live());
     }
-    this.#forget();
+    this.#clearMoves();
   }
 
-  #forget(): void {
+  #clearMoves(): void {
     const hadMoves = this.count > 0;
     this.#playback = undefined;
     this.#generation++;
@@ -145,11 +147,11 @@ export class ReaderMoves {
     this.#store.host.notify('move', { kind: 'reset', count: 0 });
   }
 
-  #make(request: MoveRequest, isOvertaken: boolean): void {
+  #makeMove(request: MoveRequest, skipsAnimation: boolean): void {
     const { run, state } = this.#store;
-    // The moves before it in the queue may have made it impossible.
+    // An earlier move in the queue may have made this one unavailable.
     if (run && !whyUnavailable(run.frame(), request.kind))
-      this.#store.attempt(() => this.#current?.make(request, isOvertaken || state.still));
+      this.#store.attempt(() => this.#current?.make(request, skipsAnimation || state.still));
   }
 
   /** Replaces the run by the reader's own cluster, and makes the queued moves. */
@@ -175,7 +177,7 @@ export class ReaderMoves {
       store.swap(cluster, this.#playback, run === original.run);
       const requests = this.queue.value;
       this.queue.value = [];
-      for (const request of requests) this.#make(request, request !== requests.at(-1));
+      for (const request of requests) this.#makeMove(request, request !== requests.at(-1));
     } catch (error) {
       if (generation !== this.#generation) return;
       this.discard();

@@ -15,7 +15,7 @@ import { hasEngine } from './has-engine.js';
 import { opened, serves } from './recording-in-figure.js';
 import type { Source } from './source.js';
 
-/** The recorded run if it is up to date and can serve the figure, and otherwise the `Cluster` of `openLive`. */
+/** Opens the recorded run if it is up to date and has all that the figure needs. Otherwise calls `openLive`. */
 export async function openRecordedFigure(
   source: Source,
   figure: FigureOptions | null,
@@ -25,47 +25,52 @@ export async function openRecordedFigure(
   // With `npm run dev`, the engine may have been edited since the run was recorded.
   const isWanted = figure !== null && !source.live && !import.meta.hot;
   if (!url || [script, src, scenario, servers, preset].some((given) => given !== undefined)) {
-    const loading = isWanted && (url ? madeFrom(source, url) : builtIn(source));
-    const run = loading && (await loading.catch((error) => leaveToEngine(error, url || scenario)));
+    const loading = isWanted && (url ? loadMatchingRun(source, url) : loadBuiltInRun(source));
+    const run = loading && (await loading.catch((error) => fallBackToEngine(error, url || scenario)));
     return run && serves(run, figure) ? opened(run) : openLive(source);
   }
-  // The recording is the only source, so a fault in it is reported.
-  const runs = await runsAt(url);
-  const run = runs.find((one) => hasRule(one, source.rule) && (seed === undefined || seed === one.seed));
+  // The recording is the only source, so there is no fallback and its errors are reported.
+  const runs = await loadRuns(url);
+  const run = runs.find((one) => hasRuleState(one, source.rule) && (seed === undefined || seed === one.seed));
   if (run && isWanted && serves(run, figure)) return opened(run);
   const nearest = run ?? runs[0];
   const text = (seed === undefined && nearest.saved()) || JSON.stringify(nearest.experiment);
   return withDisplay(await openLive({ ...source, text, variant: undefined }), displayOf(nearest));
 }
 
-/** The engine replaces a recording that cannot be loaded. Without the engine, the user can only try the download again. */
-function leaveToEngine(error: unknown, name = ''): undefined {
+/**
+ * Ignores a recording's load error if the engine can run the figure instead. Otherwise throws it as a failed download,
+ * which the user can retry.
+ */
+function fallBackToEngine(error: unknown, name = ''): undefined {
   if (hasEngine()) return;
-  // Some hosts answer the request for a missing file with a page.
+  // A parse error also counts as a failed download, because some hosts answer with an HTML page for a missing file.
   const failure = isMissing(error) ? error : engineError('notLoaded', { name, cause: String(error) });
   console.warn(failure);
   throw failure;
 }
 
-async function builtIn(source: Source): Promise<RecordedRun | undefined> {
+async function loadBuiltInRun(source: Source): Promise<RecordedRun | undefined> {
   const packed = await packedRun(source);
   return packed && RecordedRun.parse(textOf(packed));
 }
 
-async function madeFrom(source: Source, url: string): Promise<RecordedRun | undefined> {
+/** Loads the run at `url` that was recorded from exactly this source. `undefined` if there is none. */
+async function loadMatchingRun(source: Source, url: string): Promise<RecordedRun | undefined> {
   const { script, src } = source;
   const given = script ?? (src === undefined || src.startsWith('#') ? src : download(src, readText));
-  const [runs, text] = await Promise.all([runsAt(url), given]);
+  const [runs, text] = await Promise.all([loadRuns(url), given]);
   return runs.find((run) => run.figure?.source === sourceKey({ ...source, text }));
 }
 
-/** The run in a file, and the run without the rule if the file has that too. */
-async function runsAt(url: string): Promise<[RecordedRun, ...RecordedRun[]]> {
+/** Loads the run in a recorded file, followed by its variant with the rule off if the file has one. */
+async function loadRuns(url: string): Promise<[RecordedRun, ...RecordedRun[]]> {
   const text = url.startsWith(DATA_URL)
     ? await decodeLink(`#v1:${url.slice(DATA_URL.length)}`).catch(() => '')
     : await download(url, unzipped);
   let run = RecordedRun.parse(text);
-  // The element's `violation` event has an English sentence. With the catalog, the facts of that sentence are validated too.
+  // The element's `violation` event needs an English sentence. If a violation has none, load the catalog that words it,
+  // and parse again so that the facts in that sentence are validated too.
   const last = run.at(run.frame().header.headStep);
   if (last.violations().some((violation) => !violation.text)) {
     await part(import('../engine/wording/catalog.js'));
@@ -75,7 +80,7 @@ async function runsAt(url: string): Promise<[RecordedRun, ...RecordedRun[]]> {
   return other ? [run, RecordedRun.parse(JSON.stringify(other))] : [run];
 }
 
-function hasRule(run: RecordedRun, wanted: string | undefined): boolean {
+function hasRuleState(run: RecordedRun, wanted: string | undefined): boolean {
   const rule = run.rules().find(({ name }) => name === run.experiment.rule);
   return !rule || wanted === undefined || wanted === (rule.on ? 'on' : 'off');
 }

@@ -21,7 +21,7 @@ export function serves(run: RecordedRun, { show, start, end, rest = null, loop }
   );
 }
 
-/** A link names a step of its own. */
+/** Gives a recorded run its story. If it was recorded from a link, also seeks to the step that the link names. */
 export function opened(run: RecordedRun): RecordedRun {
   const { step } = run.figure?.recording ?? {};
   withRecordedStory(run);

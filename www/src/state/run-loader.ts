@@ -16,11 +16,11 @@ import type { Workbench } from './workbench.js';
 
 /** Opens runs, and decides when a recorded figure needs the engine. */
 export class RunLoader {
-  /** A recorded figure has none until it needs one. */
+  /** `undefined` in a recorded figure, until that needs the engine. */
   workbench: Workbench | undefined;
   readonly #store: Store;
   readonly #loading = new Loading();
-  /** The engine was asked for, so no later run is a recorded one. */
+  /** Set once the engine has been requested. From then on, no recorded run is opened in its place. */
   isLive = false;
   #QuorumFinder: typeof QuorumFinder | undefined;
   #goingLive: { request: RequestToken; isLive: Promise<boolean> } | null = null;
@@ -46,8 +46,8 @@ export class RunLoader {
   }
 
   /** Makes the store's workbench, unless it has one. */
-  createWorkbench(Bench: typeof Workbench): Workbench {
-    this.workbench ??= new Bench(this.#store, this.#loading, {
+  createWorkbench(WorkbenchClass: typeof Workbench): Workbench {
+    this.workbench ??= new WorkbenchClass(this.#store, this.#loading, {
       open: (source) => this.#open(source),
       show: (run, source, view) => this.#show(run, source, view),
     });
@@ -59,7 +59,7 @@ export class RunLoader {
     return this.#isRecordedOnly && (timeIn(moment) ?? 0) > (this.#store.run?.frame().header.endTimeMs ?? 0);
   }
 
-  /** Views are about to be shown that a recorded run may not serve. */
+  /** Call this before showing all views. It switches to the engine, because a recorded run may lack their data. */
   async prepareAllViews(): Promise<void> {
     if (this.#isRecordedOnly) await this.live();
   }
@@ -79,12 +79,15 @@ export class RunLoader {
       );
   }
 
-  /** A recorded figure has none until `prepareQuorums` has loaded its code. */
+  /** Returns `undefined` in a recorded figure, until `prepareQuorums` has loaded the code. */
   newQuorumFinder(): QuorumFinder | undefined {
     return this.#QuorumFinder ? new this.#QuorumFinder() : this.workbench?.newQuorumFinder();
   }
 
-  /** A run could not be opened. That is a notice while another is shown, unless a figure of Raft has no room for one. */
+  /**
+   * Reports that a run could not be opened. If another run is shown, it stays and the error is a notice. A figure of
+   * Raft has no room for a notice, so there the error replaces the run.
+   */
   fail(error: unknown): void {
     const { run, host } = this.#store;
     showFailure(this.#store, error, run !== null && (!host.markup.isCompact() || can(run, 'baseline')));

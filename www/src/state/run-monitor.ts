@@ -21,18 +21,21 @@ export interface PlaygroundEvents {
 
 export type Notify = <K extends keyof PlaygroundEvents>(type: K, detail: PlaygroundEvents[K]) => void;
 
-/** Who is told what happens. */
+/** Receives the element's events and the announcements for screen readers. */
 interface Listener {
   notify: Notify;
   announce(kind: string, text: string): void;
 }
 
-/** Playback stops after this many steps, because every step is recorded and full speed makes them in a second. */
-const STRETCH_STEPS = 100_000;
+/**
+ * Playback pauses each time this many more steps have run. Every step is recorded, and at full speed they take only a
+ * second.
+ */
+const STEPS_BETWEEN_PAUSES = 100_000;
 /** The limit for one run, to bound the page's memory. */
 const MAX_STEPS = 1_000_000;
 
-/** Follows one run: says what changes, and knows where a user would want the run to stop. */
+/** Watches one run: reports its changes, and decides where playback should stop. */
 export class RunMonitor {
   readonly #run: Run;
   readonly #t: () => CoreStrings;
@@ -45,13 +48,13 @@ export class RunMonitor {
   #leader: number | null = null;
   #violations = 0;
   #commitIndex = 0;
-  /** It has stopped at a violation once; after that the user knows that something is broken. */
+  /** Playback stops at only one violation. After that, the user knows that something is broken. */
   #stoppedAtViolation = false;
   /** At the last check, all expectations of the scenario were decided. */
   #ended = false;
-  #stepLimit = STRETCH_STEPS;
+  #stepLimit = STEPS_BETWEEN_PAUSES;
 
-  /** `breaks`: what the run was made to break, where its scenario does not say so. */
+  /** `breaks` names the invariant that the run is expected to violate, if its scenario does not name one. */
   constructor(run: Run, t: () => CoreStrings, listener: Listener, breaks?: string) {
     this.#run = run;
     this.#breaks = breaks;
@@ -59,7 +62,7 @@ export class RunMonitor {
     this.#listener = listener;
   }
 
-  /** Reports nothing that another monitor of the same run has reported. */
+  /** Takes over from an earlier monitor of the same run, so that nothing is reported twice. */
   continueFrom(earlier: RunMonitor): void {
     this.#reported = earlier.#reported;
     this.#leader = earlier.#leader;
@@ -70,7 +73,7 @@ export class RunMonitor {
   /** Dispatches `step` if the position has changed. */
   reportPosition(): void {
     const { step, headStep, timeMs } = this.#run.frame().header;
-    const position = positionOf(this.#run);
+    const position = positionKey(this.#run);
     if (position === this.#reported) return;
     this.#reported = position;
     this.#listener.notify('step', { step, headStep, timeMs });
@@ -90,12 +93,12 @@ export class RunMonitor {
 
   /** Whether the run has moved since `look()`. */
   get hasMoved(): boolean {
-    return positionOf(this.#run) !== this.#seen;
+    return positionKey(this.#run) !== this.#seen;
   }
 
   /** Tells the page and the live region what has changed. */
   look(): void {
-    this.#seen = positionOf(this.#run);
+    this.#seen = positionKey(this.#run);
     this.followLeader();
     const frame = this.#run.frame();
     const commitIndex = Math.max(...frame.servers.map((server) => server.commitIndex));
@@ -114,17 +117,20 @@ export class RunMonitor {
   /** The user has pressed Play: raises the step limit. */
   allowMore(): void {
     const { step } = this.#run.frame().header;
-    while (this.#stepLimit <= step && this.#stepLimit < MAX_STEPS) this.#stepLimit += STRETCH_STEPS;
-    this.#ended = this.#isDecided();
+    while (this.#stepLimit <= step && this.#stepLimit < MAX_STEPS) this.#stepLimit += STEPS_BETWEEN_PAUSES;
+    this.#ended = this.#areExpectationsDecided();
   }
 
-  /** Why a run should stop here: `null` if it should not, else what to say, which may be nothing. A search goes on after the end. */
+  /**
+   * Returns `null` if the run should continue, or else the notice to show, which may be empty. The end of the scenario
+   * stops playback, but not a search for a breakpoint.
+   */
   reasonToStop(how: 'play' | 'search' = 'play'): string | null {
     const { step, violations } = this.#run.frame().header;
     if (step >= this.#stepLimit) return this.#t().longRun(step, this.#stepLimit >= MAX_STEPS);
     if (!this.#stoppedAtViolation && violations > this.#violations && this.#stopAtViolation()) return '';
     const before = this.#ended;
-    this.#ended = this.#isDecided();
+    this.#ended = this.#areExpectationsDecided();
     return this.#ended && !before && how === 'play' ? this.#t().ended : null;
   }
 
@@ -139,13 +145,13 @@ export class RunMonitor {
     return true;
   }
 
-  #isDecided(): boolean {
-    const claims = this.#run.expectations();
-    return claims.length > 0 && claims.every(({ result }) => result !== 'pending');
+  #areExpectationsDecided(): boolean {
+    const expectations = this.#run.expectations();
+    return expectations.length > 0 && expectations.every(({ result }) => result !== 'pending');
   }
 }
 
-function positionOf(run: Run): string {
+function positionKey(run: Run): string {
   const { branch, step, headStep, timeMs } = run.frame().header;
   return `${branch} ${step} ${headStep} ${timeMs}`;
 }

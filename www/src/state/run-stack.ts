@@ -15,15 +15,18 @@ const MAX_STACK = 6;
 /** A run that has been loaded to replace the current one, or something that is shown beside it. */
 type Loaded = ({ run: Run; source: Source } | { run?: never; source?: never }) & { onShown(): void };
 
-/** What the run loader does for it. */
+/** The functions of the run loader that the stack calls. */
 export interface Loader {
   open(source: Source): Promise<boolean>;
   show(run: Run, source: Source, view?: RunView): void;
 }
 
-/** Replaces the current run by a stored, found or dropped one, and keeps the runs that the user can go back to. */
+/**
+ * Keeps the runs that the user can go back to. It also replaces the current run by one from the stored session, from a
+ * panel or from a file.
+ */
 export class RunStack {
-  /** It is there if the page keeps its session. */
+  /** Set only if the page stores its session. */
   sessions: SessionLoader | undefined;
   readonly #store: Store;
   readonly #loading: Loading;
@@ -41,7 +44,7 @@ export class RunStack {
     const request = this.#loading.beginOpening();
     this.sessions ??= new SessionLoader(this.#store, {
       origin: () => this.#loading.origin,
-      stacked: (run) => this.#stacked(run, 'restart'),
+      stacked: (run) => this.#toStackedRun(run, 'restart'),
       push: (stacked) => (this.#isDisposed ? stacked.run.dispose() : this.#push(stacked)),
       show: ({ run, source, view }) => this.#loader.show(run, source, view),
     });
@@ -96,7 +99,7 @@ export class RunStack {
     const { run, state } = store;
     const previous = state.stack.at(-1);
     if (!previous) return;
-    const kept = run && this.#isModified(run) ? [this.#stacked(run, 'other')] : [];
+    const kept = run && this.#isModified(run) ? [this.#toStackedRun(run, 'other')] : [];
     this.#loading.cancel();
     store.set({ stack: [...kept, ...state.stack.slice(0, -1)] });
     store.close(kept.length > 0);
@@ -109,7 +112,7 @@ export class RunStack {
   keepIfModified(): boolean {
     const { run } = this.#store;
     if (!run || !this.#isModified(run)) return false;
-    this.#push(this.#stacked(run, 'restart'));
+    this.#push(this.#toStackedRun(run, 'restart'));
     return true;
   }
 
@@ -133,7 +136,7 @@ export class RunStack {
       // One preview replaces another, unless the user has changed that one.
       const isPreview = replacedBy === 'preview' && store.state.stack.at(-1)?.replacedBy === 'preview';
       const keep = !(isPreview || replacedBy === 'restart') || (current !== null && this.#isModified(current));
-      if (current && keep) this.#push(this.#stacked(current, replacedBy));
+      if (current && keep) this.#push(this.#toStackedRun(current, replacedBy));
       store.close(keep);
       store.set({ historyFile: null });
       this.#loader.show(run, source);
@@ -145,7 +148,7 @@ export class RunStack {
     }
   }
 
-  /** Opens the page's first run after all, if the request that superseded it brought none. */
+  /** Opens the page's first run again, if a later request cancelled it and then produced no run of its own. */
   async #resumeOpening(): Promise<void> {
     const source = this.#loading.pendingSource;
     if (!this.#store.run && source) await this.#loader.open(source);
@@ -159,14 +162,14 @@ export class RunStack {
     store.say('');
   }
 
-  #stacked(run: Run, replacedBy: StackedRun['replacedBy']): StackedRun {
+  #toStackedRun(run: Run, replacedBy: StackedRun['replacedBy']): StackedRun {
     const { state } = this.#store;
     return { run, source: this.#loading.source, view: runViewOf(state), replacedBy, tab: state.tab };
   }
 
   #push(stacked: StackedRun): void {
     const stack = [...this.#store.state.stack, stacked];
-    // The first one is the user's own, so the second is dropped.
+    // Drop the second oldest run, because the oldest is the one that the user started with.
     if (stack.length > MAX_STACK) for (const { run } of stack.splice(1, 1)) run.dispose();
     this.#store.set({ stack });
   }

@@ -15,7 +15,7 @@ export class RunSummary {
   rules: readonly RuleView[] = [];
   /** The rules of Raft that were off at any time up to the current step. */
   rulesOff: readonly RuleView[] = [];
-  /** The same for the whole branch. */
+  /** The rules of Raft that are off at any time on the current branch. */
   rulesOffOnBranch: readonly RuleView[] = [];
   violations: readonly ViolationView[] = [];
   markers: readonly Marker[] = [];
@@ -28,10 +28,10 @@ export class RunSummary {
   #revision = -1;
   #facts: RingFacts | null = null;
   /** The few markers that switch a rule off. */
-  #switches: readonly Marker[] = [];
+  #ruleOffMarkers: readonly Marker[] = [];
   #request: OperationView | null = null;
 
-  /** A recorded figure has no finder of quorums until it shows them. */
+  /** `newQuorumFinder` returns `undefined` in a recorded figure that has not shown quorums yet. */
   constructor(run: Run, newQuorumFinder: () => QuorumFinder | undefined) {
     this.#newQuorumFinder = newQuorumFinder;
     this.#run = run;
@@ -54,9 +54,9 @@ export class RunSummary {
       violations > 0 ? run.violations() : [],
     );
     const markers = markersOf(run);
-    if (markers !== this.markers) this.#switches = markers.filter((marker) => ruleOff(marker) !== null);
+    if (markers !== this.markers) this.#ruleOffMarkers = markers.filter((marker) => ruleOff(marker) !== null);
     this.markers = markers;
-    const known = { scenario: this.scenario, rules: this.rules, markers: this.#switches };
+    const known = { scenario: this.scenario, rules: this.rules, markers: this.#ruleOffMarkers };
     this.rulesOff = rulesEverOff(run, known);
     this.rulesOffOnBranch = rulesEverOffOnBranch(run, known);
     this.#facts = null;

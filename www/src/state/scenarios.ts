@@ -13,7 +13,7 @@ const LESSONS = import.meta.glob<Lesson>('../../../content/lessons/*.yaml', { im
 
 /** The scenarios of designs other than Raft, which `<raft-contrast>` shows. */
 const BASELINES = ['async-primary', 'read-write-quorums', 'write-all'];
-/** A shorter text is part of too many names to suggest one. */
+/** The shortest input that is matched as part of a name. A shorter one would match too many names. */
 const MIN_FRAGMENT = 3;
 
 const loaders = new Map(Object.entries(FILES).map(([path, load]) => [path.replace(/^.*\/|\.json$/g, ''), load]));

@@ -7,11 +7,11 @@ import type { Store } from './store.js';
 /** Whether an error leaves the run as it was. */
 export const isRefusal = (error: unknown): boolean => error instanceof RaftError && error.code !== 'panic';
 
-/** Reports an error to the page, and shows it as a notice beside the run or else in its place. */
+/** Dispatches the `error` event, and shows the error: as a notice if `keepsRun`, or else in place of the run. */
 export function showFailure(store: Store, error: unknown, keepsRun: boolean): void {
   const failure = failureOf(error);
   const detail = { code: failure.code || 'internal', message: failure.message };
-  // The event's documented detail has two fields. The lesson page also needs the reason.
+  // The documented detail has only two fields. The lesson page also needs the failure, so that is a non-enumerable one.
   store.host.notify('error', Object.defineProperty(detail, 'failure', { value: failure }));
   if (keepsRun) store.say(errorText(error, store.t), true);
   else {

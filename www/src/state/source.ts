@@ -14,15 +14,18 @@ import { part } from './failure.js';
 import { isRecordedRun } from './file-kind.js';
 import { rememberLesson } from './lessons.js';
 
-/** Where a cluster comes from; the first of these that is given counts. */
+/** Where a run comes from. If several origins are given, `openRun` uses the first that it finds. */
 export interface Source {
   /** JSON of a scenario, a recording or a recorded run, the text form, or a link (`#v1:…`). */
   text?: string | undefined;
-  /** A scenario written in place, in the text form or as JSON. One that has only options leaves the choice to the rest. */
+  /**
+   * A scenario written inside the element, in the text form or as JSON. If it has only options, the other fields choose
+   * the scenario.
+   */
   script?: string | undefined;
-  /** Such a text that is too long to be copied whenever the session is kept. */
+  /** Like `text`, for content that is too long to copy each time the session is stored. */
   file?: Blob | undefined;
-  /** URL of such a text, or a link (`#v1:…`). */
+  /** The URL of a file with content as in `text`, or a link (`#v1:…`). */
   src?: string | undefined;
   /** Name of a built-in scenario. */
   scenario?: string | undefined;
@@ -30,7 +33,7 @@ export interface Source {
   variant?: string | undefined;
   /** Whether the rule that the scenario is about is `on` or `off`. */
   rule?: string | undefined;
-  /** A string is no number, and is refused. */
+  /** A string is an attribute value that is not a valid number. The engine refuses it. */
   servers?: number | string | undefined;
   seed?: number | string | undefined;
   /** For a free cluster: `paper` or `production`. It also gives the cluster spare servers. */
@@ -39,9 +42,11 @@ export interface Source {
   start?: string | undefined;
   /** The moment after which the application drops the rest of the script, so that the user takes over. */
   end?: string | undefined;
-  /** The URL of a recorded run that stands in for the engine. Empty: the build's own of `scenario`. */
+  /**
+   * The URL of a recorded run that stands in for the engine. If empty, the built-in recording of `scenario` is used.
+   */
   recorded?: string | undefined;
-  /** The engine is needed in spite of `recorded`. */
+  /** Use the engine even though `recorded` is set. */
   live?: boolean | undefined;
   /** A challenge: its id, the URL of its file, or that file's text. `shell/challenge.ts` opens it, and ignores the rest. */
   challenge?: string | undefined;
@@ -52,12 +57,12 @@ export interface Source {
 }
 
 const DEFAULT_SERVERS = 5;
-/** How the engine begins a recording. It may be too long to be parsed at once, only to see what it is. */
-const SAVED = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
-/** A comment of the text form also starts with `#`, but other lines follow it. */
+/** The start of a recording that the engine saved. It lets a long recording be recognized without parsing it. */
+const RECORDING_START = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
+/** Matches a link. A text-form comment also starts with `#`, but has more lines after it. */
 const LINK = /^#(?:v\d+:|.*$)/;
 /** How much of a text is read to tell the text form from JSON. */
-const SNIFFED = 20_000;
+const SNIFF_LENGTH = 20_000;
 const SCENARIO_DEFAULTS = { version: DEFAULT_VERSION, id: 'inline', title: 'Raft' };
 
 const fromTextForm = new WeakSet<Run>();
@@ -106,7 +111,7 @@ async function openRun(source: Source): Promise<Run> {
   if (source.src !== undefined) return openText(await download(source.src, readText), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
   const { servers = DEFAULT_SERVERS, seed, preset } = source;
-  // Cast, not checked: that is what the engine does, in words of its own.
+  // The cast is unchecked, because the engine validates the configuration and has its own error messages.
   const config = { servers, ...presetConfig(preset, servers), ...(seed === undefined ? {} : { seed }) } as Parameters<
     typeof Cluster.create
   >[0];
@@ -132,9 +137,9 @@ async function openLink(link: string, source: Source): Promise<Cluster> {
 async function openText(text: string, source: Source): Promise<Run> {
   if (LINK.test(text)) return openLink(text, source);
   if (isRecordedRun(text)) return openRecorded(text, source);
-  if (SAVED.test(text)) return openRecording(text, source);
+  if (RECORDING_START.test(text)) return openRecording(text, source);
   if (!isTextForm(text)) {
-    const parsed = parse(text);
+    const parsed = parseJson(text);
     if (!isScenario(parsed)) return openRecording(text, source);
     const isComplete = Object.keys(SCENARIO_DEFAULTS).every((key) => key in parsed);
     return openScenario(isComplete ? text : JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
@@ -146,29 +151,35 @@ async function openText(text: string, source: Source): Promise<Run> {
 
 async function openRecorded(text: string, { rule }: Source): Promise<Run> {
   const { openRecordedRun } = await part(import('./recorded-source.js'));
-  return openRecordedRun(text, switched(rule));
+  return openRecordedRun(text, parseRuleSwitch(rule));
 }
 
 function isScenario(parsed: unknown): parsed is object {
   return typeof parsed === 'object' && parsed !== null && ('script' in parsed || 'cluster' in parsed);
 }
 
-/** JSON starts with a bracket or a quote, after any comments. A server may also answer with an HTML page, or with nothing. */
+/**
+ * Whether a text is in the text form. JSON starts with a bracket or a quote, after any comments. An HTML page or an
+ * empty text, which a web server may return, is not the text form either.
+ */
 export function isTextForm(text: string): boolean {
-  return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFFED)).trim());
+  return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFF_LENGTH)).trim());
 }
 
 async function openInPlace(script: string, source: Source): Promise<Run> {
   const text = script.trim();
-  // HTML in place is a text that Markdown has changed, and the parser says so.
+  // HTML here means that a Markdown processor has changed the text. The text-form parser has an error for that.
   if (text === '' || text.startsWith('<') || (isTextForm(text) && !LINK.test(text)))
     return openTextForm(script, source);
-  const parsed = LINK.test(text) ? null : parse(text);
+  const parsed = LINK.test(text) ? null : parseJson(text);
   if (!isScenario(parsed)) return openText(text, source);
   return openScenario(JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
 }
 
-/** What the page or the user asks for wins over the lines of the text. Only a text in place can have buttons. */
+/**
+ * Compiles and opens the text form. The seed, rule and variant of `source` override those in the text. Only a text
+ * written inside the element can have buttons.
+ */
 async function openTextForm(text: string, source: Source, isInPlace = true): Promise<Run> {
   const {
     parse: parseText,
@@ -181,7 +192,7 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
   const parsed = parseText(read.text);
   const { settings, statements } = parsed;
   const warnings = [...(parsed.warnings ?? []), ...read.warnings, ...(isInPlace ? [] : ignoredAllow(text))];
-  // The commands and the Markdown plugins print them with the name of the file.
+  // Warn only in a browser. The CLI and the Markdown plugins print these warnings themselves, with the file name.
   if (globalThis.document) for (const warning of warnings) console.warn(`<raft-playground>: ${warning}`);
   const { scenario = source.scenario, servers = source.servers } = settings;
   const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
@@ -190,9 +201,9 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
     refuseButtons(parsed);
     return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
   }
-  const isOn = switched(rule);
+  const isOn = parseRuleSwitch(rule);
   const asked = { servers, seed, rule: isOn === undefined ? undefined : isOn ? 'on' : 'off' };
-  // Cast, not checked: the engine refuses what is no number.
+  // The cast is unchecked, because the engine refuses a value that is not a number.
   const script = { ...parsed, settings: { ...settings, ...(asked as typeof settings) } };
   const compiled = await compileText(script);
   const cluster = await openScenario(JSON.stringify(compiled.scenario), { variant });
@@ -200,21 +211,23 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
   return withDisplay(cluster, compiled.display);
 }
 
-/** A run was recorded with its rule on or off: with the rule changed, its scenario begins again. */
+/**
+ * Opens a recording. If `source` asks for its rule in the other state, starts the recording's scenario again instead.
+ */
 async function openRecording(recording: string, source: Source): Promise<Cluster> {
   const cluster = await Cluster.load(recording);
   const scenario = cluster.experiment;
-  const isOn = switched(source.rule);
+  const isOn = parseRuleSwitch(source.rule);
   const rule = cluster.rules().find(({ name }) => name === scenario.rule);
   if (isOn === undefined || rule === undefined || rule.on === isOn) return cluster;
   cluster.dispose();
   return openScenario(JSON.stringify(scenario), { rule: source.rule });
 }
 
-/** A scenario usually names its seed and rules; a user may ask for another run of the same script, or for a variant. */
+/** Opens a scenario. The source may choose a variant, or override the scenario's seed and the state of its rule. */
 async function openScenario(json: string, { seed, rule, variant }: Source): Promise<Cluster> {
   if (variant !== undefined) return openVariant(await Cluster.fromScenario(json), variant, { seed, rule });
-  const isOn = switched(rule);
+  const isOn = parseRuleSwitch(rule);
   if (seed === undefined && isOn === undefined) return Cluster.fromScenario(json);
   // The engine expands the shorthands that a scenario may use, such as a rule name in kebab-case.
   const base = await Cluster.fromScenario(json);
@@ -235,15 +248,15 @@ async function openVariant(base: Cluster, variant: string, source: Source): Prom
   throw pageError(known ? 'unknownVariant' : 'noVariants', { scenario: id, name: variant, known });
 }
 
-/** An attribute without a value is on, as elsewhere in HTML. */
-function switched(rule: string | undefined): boolean | undefined {
+/** Parses the `rule` attribute. An empty value means on, as with boolean attributes in HTML. */
+function parseRuleSwitch(rule: string | undefined): boolean | undefined {
   if (rule === undefined) return undefined;
   if (rule === 'off') return false;
   if (rule === 'on' || rule === '') return true;
   throw pageError('badRuleSwitch', { got: rule });
 }
 
-function parse(json: string): unknown {
+function parseJson(json: string): unknown {
   try {
     return parseJsonc(json);
   } catch (cause) {

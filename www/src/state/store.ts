@@ -38,7 +38,7 @@ export class Store {
   readonly panels = new PanelState();
   readonly loader = new RunLoader(this);
   readonly playbacks = new PlaybackChooser(this);
-  /** Only an element with `allow` has them. */
+  /** Set only for an element with `allow`. */
   moves: ReaderMoves | undefined;
   readonly #fields: Map<string, Signal<unknown>>;
   readonly #revision = signal(0);
@@ -65,12 +65,15 @@ export class Store {
     this.#t = this.named(strings);
   }
 
-  /** The same strings, which call servers by their names in the run that is shown. */
+  /** Wraps strings so that they use the server names of the current run. */
   named<T extends CoreStrings>(strings: T): T {
     return withNames(strings, () => displayOf(this.#open?.run));
   }
 
-  /** For code that runs only in the application or with a `Cluster`. Other code asks the loader whether there is one. */
+  /**
+   * Throws if there is no workbench, so use it only in the application or with a `Cluster`. Other code reads
+   * `loader.workbench`, which may be `undefined`.
+   */
   get workbench(): Workbench {
     if (!this.loader.workbench) throw pageError('noRun', {});
     return this.loader.workbench;
@@ -130,7 +133,7 @@ export class Store {
     if (text !== untracked(() => this.state.notice.text)) this.set({ notice: { text, problem } });
   }
 
-  /** The run, its branches or its breakpoints have changed. */
+  /** Call this after the run, its branches or its breakpoints have changed. */
   changed(): void {
     this.#revision.value = this.#revision.peek() + 1;
     this.attempt(() => {
@@ -192,7 +195,7 @@ export class Store {
     });
   }
 
-  /** Plays the same run as the markup asks for now. */
+  /** Chooses a new playback for the current run, if a change of the markup calls for one. */
   followMarkup(): void {
     const { run } = this;
     if (run && this.playbacks.isOutdated(run)) this.#playback.value = this.playbacks.choose(run);
@@ -216,13 +219,13 @@ export class Store {
     this.player?.play();
   }
 
-  /** The user asked for more of the run: it may pass the limit or the ending at which it stopped. */
+  /** Lets playback continue past the step limit or the scenario's end at which it stopped. */
   allowMore(): void {
     this.say('');
     this.#open?.monitor.allowMore();
   }
 
-  /** Holds the player while nobody can see the run. */
+  /** Suspends the player while the run is not visible. */
   suspend(hidden: boolean): void {
     this.#suspended = hidden;
     this.player?.suspend(hidden);

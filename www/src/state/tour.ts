@@ -3,7 +3,7 @@ import type { Store } from './store.js';
 /** Set in localStorage once the user has finished or skipped the tour. */
 const KEY = 'raft-playground-tour';
 
-/** Limits the offer to one for each page load, also where storage is forbidden. */
+/** The tour is offered at most once per page load, even if storage is forbidden. */
 let offered = false;
 
 /** Starts the tour for a user who has neither finished nor skipped it. */

@@ -12,7 +12,7 @@ import { UndoStack } from './undo-stack.js';
 /** The part of the UI state that belongs to one run. */
 export interface RunView {
   selection: Selection | null;
-  /** What the user selected last, which is also an entry or an event. A new run has none. */
+  /** What the user selected last. Unlike `selection`, it can also be a log entry or an event. `null` in a new run. */
   focus: Selected | null;
   /** Servers picked for one side of a partition, while that mode lasts. */
   picked: ReadonlySet<number> | null;
@@ -38,7 +38,7 @@ export interface StackedRun {
 export interface Fatal {
   kind: 'panic' | 'load';
   error: unknown;
-  /** The error in words, where the store's strings cannot translate it. */
+  /** The translated message, if the store's own strings cannot translate this error. */
   text?: string;
   /** JSON for a bug report; empty unless the engine panicked. */
   report: string;
@@ -53,12 +53,13 @@ export interface UiState extends RunView {
   asksWhy: boolean;
   /** The stage shows the quorums of the last election and commit. */
   quorums: boolean;
-  /** What the views point out. */
+  /** What the views highlight. */
   highlight: Highlight;
-  /** In a lesson with tabs: the view that is shown in any case, and whether the Algorithm panel is open. */
+  /** In a lesson with tabs: the view that is always shown. */
   mainView: string | null;
+  /** In a lesson with tabs: whether the Algorithm panel is open. */
   showsAlgorithm: boolean;
-  /** Debug this has moved the run to the debugged step, and will move it back. */
+  /** The "Debug this" button has moved the run to the step that is being debugged, and will move it back. */
   isDebugging: boolean;
   sheet: Sheet | null;
   /** A client makes requests while the run plays. */
@@ -82,7 +83,7 @@ export interface UiState extends RunView {
   /** The user prefers reduced motion. */
   still: boolean;
   notice: { text: string; problem: boolean };
-  /** A line above the transport that stays, unlike a notice, for as long as a mode is on. */
+  /** A line of text above the transport. Unlike a notice, it stays for as long as a mode is on. */
   banner: { text: Words; action?: { text: Words; run(): void } } | null;
   fatal: Fatal | null;
   /** The runs that were left, the latest one last. */

@@ -29,7 +29,7 @@ export interface Restored {
   goal: MembershipGoal | null;
 }
 
-/** What survives a reload. */
+/** The undo stack as plain data, for the session. */
 export interface UndoNotes {
   done: Done[];
   undone: Undone[];
@@ -39,8 +39,8 @@ export interface UndoNotes {
 export const MAX_UNDO = 200;
 
 /**
- * What the user did to a run, one action after the other. Nothing is lost by taking one back: the run only goes to the moment
- * before it, and whoever acts there opens a branch.
+ * The user's actions on a run, in order. Undo deletes nothing: it moves the run to the moment before the action, and a
+ * new action there opens a branch.
  */
 export class UndoStack {
   readonly #done: Done[];
@@ -66,7 +66,7 @@ export class UndoStack {
     return outcome;
   }
 
-  /** An undone action that playback has passed again can be undone again. */
+  /** Marks undone actions as done again once playback has passed them, so that they can be undone again. */
   follow(run: Run): void {
     const { branch, step } = momentOf(run);
     for (let last = this.#undone.at(-1); last; last = this.#undone.at(-1)) {
@@ -77,8 +77,8 @@ export class UndoStack {
   }
 
   /**
-   * The moment before the action that was taken back last, as long as the run stands there or earlier and would come to that action
-   * again. One that had opened a branch stays there.
+   * The moment before the last undone action, if playing on from the current position would repeat that action. `null`
+   * otherwise, such as when the action opened a branch of its own.
    */
   undoneIn(cluster: Cluster): Moment | null {
     this.follow(cluster);
@@ -94,12 +94,12 @@ export class UndoStack {
     if (!last) return null;
     this.#undone.push({ ...last, after: momentOf(cluster), goalAfter: goal });
     cluster.switchBranch(last.before.branch, last.before.step);
-    // On this branch, playback would repeat the requests made so far and leave the change half done.
+    // Fork, because on this branch playback would repeat the requests made so far and leave the change half done.
     if (last.setsGoal && last.branch === last.before.branch) cluster.fork();
     return { goal: last.goal ?? null };
   }
 
-  /** Goes back to where the last action was taken back. `null`: none was. */
+  /** Returns to where the run was before the last undo. `null`: there is nothing to redo. */
   redo(cluster: Cluster): Restored | null {
     this.follow(cluster);
     const last = this.#undone.pop();

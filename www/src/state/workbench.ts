@@ -12,7 +12,10 @@ import { isFromTextForm, openSource } from './source.js';
 import type { Store } from './store.js';
 import { previewStory } from './story/preview-story.js';
 
-/** What needs an engine. The application passes this class to its store, and a recorded figure downloads it when it goes live. */
+/**
+ * The parts of the store that need the engine. The application passes this class to its store, and a recorded figure
+ * downloads it when it switches to the engine.
+ */
 export class Workbench {
   readonly branches = new BranchBook();
   readonly breakpoints = new Breakpoints();
@@ -30,7 +33,7 @@ export class Workbench {
     this.stack = new RunStack(store, loading, loader);
   }
 
-  /** The store is about to show this run. */
+  /** Called just before the store shows this run. */
   onRunOpened(run: Run): void {
     this.breakpoints.onRunOpened(run);
     this.#operator = can(run, 'cluster') ? new Operator() : null;
@@ -50,7 +53,7 @@ export class Workbench {
     return new QuorumFinder();
   }
 
-  /** Like `Store.say`, with the words that a recorded figure does not have yet. */
+  /** Like `Store.say`, but first loads the full set of strings, which a recorded figure does not have yet. */
   say(pick: (t: Strings) => string, problem = false): void {
     withAllWords(this.#store.t, (t) => this.#store.say(pick(t), problem));
   }

@@ -11,43 +11,43 @@ import { StoryPlayback } from './story.js';
 /** Chooses how each run of a store is played, from the element's markup. */
 export class PlaybackChooser {
   readonly #store: Store;
-  /** The stories of runs that a figure plays plainly. */
+  /** The stories that `prepare` has found, for runs that get a `PlainPlayback`. */
   readonly #previews = new WeakMap<Run, Story | null>();
-  /** What decided the last choice. */
-  #reasons = '';
+  /** The inputs of the last choice, as a key that `isOutdated` compares. */
+  #choiceKey = '';
 
   constructor(store: Store) {
     this.#store = store;
   }
 
-  /** Finds the story of a run that a figure is about to play plainly. */
+  /** If the run will get a `PlainPlayback`, finds its story in advance. Call it before `choose`. */
   async prepare(run: Run): Promise<void> {
     const figure = this.#store.host.markup.figure();
     if (figure && can(run, 'cluster') && this.#isPlain(run) && !this.#previews.has(run))
       this.#previews.set(run, await this.#store.workbench.previewStory(run, figure));
   }
 
-  /** It may move the run, and throws if a figure's options do not fit it. */
+  /** Creates the playback for a run. This may move the run, and throws if a figure's options do not fit it. */
   choose(run: Run): Playback {
     const store = this.#store;
     const figure = this.#store.host.markup.figure();
     const isPlain = this.#isPlain(run);
-    this.#reasons = this.#reasonsFor(run);
+    this.#choiceKey = this.#choiceKeyFor(run);
     if (figure && !isPlain) return new StoryPlayback(store, run, runAhead(run, figure));
     const story = this.#previews.get(run) ?? lessonFor(run)?.story ?? null;
     return figure ? new PlainPlayback(store, run, story) : new FreePlayback(store, run, story, !isPlain);
   }
 
-  /** Whether the markup has changed so that the run that was chosen for last is to be played in another way. */
+  /** Whether the markup has changed since `choose`, so that the run needs another kind of playback. */
   isOutdated(run: Run): boolean {
-    return this.#reasons !== this.#reasonsFor(run);
+    return this.#choiceKey !== this.#choiceKeyFor(run);
   }
 
-  #reasonsFor(run: Run): string {
+  #choiceKeyFor(run: Run): string {
     return `${this.#store.host.markup.figure() !== null} ${this.#isPlain(run)}`;
   }
 
-  /** Release 0.1.0 did not have the text form. */
+  /** Whether the run must play as in release 0.1.0. That release had no text form, so a run from one never does. */
   #isPlain(run: Run): boolean {
     const store = this.#store;
     return store.host.markup.isPlain() && can(run, 'cluster') && !store.workbench.isFromTextForm(run);

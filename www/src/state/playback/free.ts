@@ -3,7 +3,10 @@ import { endOf, hasReached, type Moment, type Story } from '../../model/story.js
 import type { Store } from '../store.js';
 import { Playback } from './playback.js';
 
-/** The application records only what has been played. A lesson sets the pace until it ends, and the run then continues. */
+/**
+ * Playback in the full application, which does not run the script ahead. A lesson sets the pace until its end, and the
+ * run then continues at an even speed.
+ */
 export class FreePlayback extends Playback {
   readonly #isPaced: boolean;
 

@@ -19,23 +19,25 @@ export { takeOver } from '../../moves/take-over.js';
 
 /** The speed for which `planPace` plans. */
 const PLANNED_SPEED = 0.04;
-/** A move in which a follower gets a snapshot takes at least this much of the axis: two seconds. */
+/** The shortest length of a move in which a follower installs a snapshot: two seconds, in units of the story's axis. */
 const SNAPSHOT_SPAN = 2_000 * PLANNED_SPEED;
 
-/** The author's run, which waits while the reader plays. */
+/** The author's run and its playback, which are set aside while the reader plays. */
 export interface Original {
   run: Run;
   playback: Playback;
 }
 
-/** What the figure offers besides the moves that every one has. */
+/** The optional moves that a figure offers. */
 export interface Offer {
   /** What each of the author's buttons does. */
   presses: readonly ((cluster: Cluster) => Move[])[];
   offersHeal: boolean;
 }
 
-/** Each move is a short story, from its action until the cluster has settled. `known` stays the author's story. */
+/**
+ * Plays each move as a short story, from its action until the cluster has settled. `known` remains the author's story.
+ */
 export class MovePlayback extends Playback {
   readonly original: Original;
   readonly #cluster: Cluster;
@@ -83,7 +85,7 @@ export class MovePlayback extends Playback {
   make(request: MoveRequest, showsResult: boolean): void {
     const { store } = this;
     const cluster = this.#cluster;
-    // A message that will not arrive is no reason to slow down.
+    // Playback does not slow down for a message that will never arrive.
     const paced = pacedRun(cluster, ({ from, to }: FrameMessage) => {
       const frame = cluster.frame();
       return !frame.cut(from, to) && frame.servers[to - 1]?.status === STATUS.up;
@@ -100,7 +102,7 @@ export class MovePlayback extends Playback {
     const hasSnapshot = cluster.lastEvents({ since: events, kinds: ['snapshotInstalled'] }).length > 0;
     const last = positionOf(paced);
     const { branch, headStep } = cluster.frame().header;
-    // The author's `speed` is for the script. A move takes the same time in every figure.
+    // Cancel out the author's `speed`, which is meant for the script. A move takes the same time in every figure.
     const scale = Math.min(store.state.speed, MAX_SPEED) / PLANNED_SPEED;
     const planned = planPace(paced, [first, last], last.step - first.step);
     const stretch = hasSnapshot ? Math.max(1, SNAPSHOT_SPAN / (planned.at(-1)?.at || 1)) : 1;

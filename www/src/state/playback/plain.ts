@@ -10,7 +10,7 @@ export class PlainPlayback extends Playback {
     return this.isPlayingTo ? this.story : null;
   }
 
-  /** The story, and what has been played after it. */
+  /** The story, extended by whatever has been played after its end. */
   override get track(): Story | null {
     const { story } = this;
     if (!story) return null;
@@ -28,7 +28,7 @@ export class PlainPlayback extends Playback {
     for (let at = headStep; at < last && run.step(); ) at++;
   }
 
-  /** The story continues on a new branch. */
+  /** Goes back to before the user's first action, and continues the story from there on a new branch. */
   override rejoin(): void {
     const { known } = this;
     const { cluster } = this.store;

@@ -7,10 +7,13 @@ import { type Moment, momentAt, type Story } from '../../model/story.js';
 import type { Store } from '../store.js';
 import { readingMs } from '../story/story-player.js';
 
-/** The default speed. */
+/** The default playback speed. Above it, playback rests at a caption for less than its reading time. */
 const READING_SPEED = 0.04;
 
-/** How a run is played. `choose.ts` picks one for each run. What is read from it follows the store's signals. */
+/**
+ * How a run is played. `choose.ts` picks a subclass for each run. The getters read the store's signals, so views that
+ * use them are updated.
+ */
 export abstract class Playback {
   /** `playTo` is in progress. */
   isPlayingTo = false;
@@ -18,7 +21,7 @@ export abstract class Playback {
   protected readonly run: Run;
   readonly #known = signal<Story | null>(null);
   readonly #figure: () => FigureOptions | null;
-  /** The action with which the user has left the story. */
+  /** The user's first action on the story's branch, which is where the run leaves the story. */
   protected readonly firstAction = computed(() => {
     const { known } = this;
     return known ? this.store.cluster?.actions(known.branch, known.actions ?? 0, 1)[0] : undefined;
@@ -34,7 +37,7 @@ export abstract class Playback {
   /** The story that sets the pace, and at whose end playback stops. `null`: the run plays at an even speed. */
   abstract get pace(): Story | null;
 
-  /** What is known of the run from playing it ahead, also after the user has left that story. */
+  /** The story that was found by playing the run ahead. Unlike `story`, it stays set after the user has left it. */
   get known(): Story | null {
     return this.#known.value;
   }
@@ -52,7 +55,7 @@ export abstract class Playback {
     return step <= this.lastStepOf(known) ? known : null;
   }
 
-  /** What a figure's timeline shows. */
+  /** The story that a figure's timeline shows. */
   get track(): Story | null {
     return this.story;
   }
@@ -85,7 +88,7 @@ export abstract class Playback {
     return readingMs(isShown ? t.words(moment.text) : '') * Math.min(state.speed, READING_SPEED);
   }
 
-  /** Plays on to a numbered caption and stops there. `false`: it is not ahead. */
+  /** Plays up to a numbered caption and stops there. Returns `false` if that caption does not lie ahead. */
   playTo(number: number): boolean {
     const { story } = this;
     const { storyPlayer } = this.store;
@@ -104,10 +107,13 @@ export abstract class Playback {
     else player?.seek(this.run.frame().header.headStep);
   }
 
-  /** Executes the script up to a step that has not been played yet, so that it can be sought. */
+  /** Executes the script up to a step that has not been played yet, so that `seek` can go there. */
   recordUpTo(_step: number): void {}
 
-  /** Takes back a reader's moves, and the actions that are on the story's own branch. A baseline design continues the story in a new run. */
+  /**
+   * Returns to the story, by undoing a reader's moves and any actions on the story's own branch. A baseline design that
+   * the user has modified is replaced by a fresh run.
+   */
   rejoin(): void {
     const { run } = this;
     this.store.moves?.discard();

@@ -19,7 +19,10 @@ export class StoryPlayback extends Playback {
     return story.headStep;
   }
 
-  /** After an action of the page, the script's caption holds only while the picture is the one that it was written for. */
+  /**
+   * Whether the cluster looks different from when the script's caption first appeared. This is used after an action has
+   * taken the run off its story.
+   */
   #differsFromCaption(): boolean {
     const { known, caption } = this;
     const { cluster } = this.store;

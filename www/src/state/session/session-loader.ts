@@ -10,8 +10,8 @@ import { originOf, type Session, sessionOf } from './session.js';
 import type { SessionStore } from './session-store.js';
 import { readTab } from './tab.js';
 
-/** What the run loader does for it. */
-interface Runs {
+/** The functions of the run stack that the session loader calls. */
+interface StackAccess {
   /** What the page asked for. */
   origin(): Source;
   stacked(run: Run): StackedRun;
@@ -24,7 +24,7 @@ export class SessionLoader {
   /** A stored session that could not be restored yet, because a download failed. */
   unrestored: { name: string; source: Source; isRetrying: boolean } | null = null;
   readonly #store: Store;
-  readonly #runs: Runs;
+  readonly #runs: StackAccess;
   /** Set by the first `open`. Resolves to `null` if nothing can be stored. */
   #openingStorage: Promise<SessionStore | null> | null = null;
   #storage: SessionStore | null = null;
@@ -33,7 +33,7 @@ export class SessionLoader {
   /** Runs that the user has been told are too long to be stored. */
   readonly #warned = new WeakSet<Run>();
 
-  constructor(store: Store, runs: Runs) {
+  constructor(store: Store, runs: StackAccess) {
     this.#store = store;
     this.#runs = runs;
   }
@@ -70,7 +70,7 @@ export class SessionLoader {
   #openStorage(name: string): void {
     if (this.#openingStorage) return;
     const opening = import('./session-store.js')
-      .then(({ SessionStore }) => SessionStore.open(name, () => this.#session()))
+      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore()))
       .catch(() => null);
     this.#openingStorage = opening;
     void opening.then((storage) => {
@@ -81,21 +81,21 @@ export class SessionLoader {
   }
 
   /** The stored session, if it should be restored in place of this source. */
-  async #storedSession(source: Source): Promise<Session | null> {
+  async #readStoredSession(source: Source): Promise<Session | null> {
     // A tab that has stored nothing yet need not wait.
-    if (readTab() === null || isFollowed(source)) return null;
+    if (readTab() === null || isFollowedLink(source)) return null;
     const session = await (await this.#openingStorage)?.take();
     return session?.origin === originOf(source) ? session : null;
   }
 
   /** The author's draft that this tab stored with another run. Call it before the first write. */
-  async #storedDraft(): Promise<AuthorNotes | null> {
+  async #readStoredDraft(): Promise<AuthorNotes | null> {
     if (readTab() === null) return null;
     const { author } = (await (await this.#openingStorage)?.take()) ?? {};
     return author && (author.draft !== null || author.text !== null) ? author : null;
   }
 
-  #session(): Session | null {
+  #sessionToStore(): Session | null {
     const store = this.#store;
     const { run } = store;
     // Writing would overwrite the session that is waiting to be restored.
@@ -117,7 +117,7 @@ export class SessionLoader {
   async #restore(name: string, source: Source, request: RequestToken): Promise<boolean> {
     const store = this.#store;
     this.#openStorage(name);
-    const session = await this.#storedSession(source);
+    const session = await this.#readStoredSession(source);
     if (!session) return false;
     const runs = await part(import('./session-restore.js'))
       .then(async ({ restore }) => {
@@ -134,7 +134,7 @@ export class SessionLoader {
     this.unrestored = null;
     if (!runs) return false;
     if (!request.isLatest) {
-      // Another run was opened meanwhile: offer the restored ones as the way back from it.
+      // Another run was opened meanwhile. Stack the restored runs, so that the user can go back to them.
       for (const stacked of [...runs.stack, { ...runs.shown, replacedBy: 'restart' as const }])
         this.#runs.push(stacked);
       return false;
@@ -150,7 +150,7 @@ export class SessionLoader {
 
   /** An author's draft is restored whichever run the page opens. */
   async #restoreDraft(): Promise<void> {
-    this.#draft = await this.#storedDraft();
+    this.#draft = await this.#readStoredDraft();
     if (!this.#draft) return;
     try {
       const { restoreDraft } = await import('./session-restore.js');
@@ -174,8 +174,11 @@ export class SessionLoader {
   }
 }
 
-/** Following a link opens that link. Reloading it restores the session that began with it. */
-function isFollowed({ src }: Source): boolean {
+/**
+ * Whether the user has just followed a link to a run. That opens the link's run, whereas a reload restores the session
+ * that began with it.
+ */
+function isFollowedLink({ src }: Source): boolean {
   const [entry] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return (src?.startsWith('#') ?? false) && entry?.type === 'navigate';
 }

@@ -17,12 +17,12 @@ import { type Done, MAX_UNDO, type Moment, type UndoNotes, type Undone, UndoStac
 import { type KeptRun, type Session, unplayable } from './session.js';
 import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
 
-/** Most branches that a run has. */
+/** The maximum number of branches in a run. */
 const MAX_BRANCHES = 1_000;
 const MAX_MARKS = 10_000;
 
-const long = is.longText(is.MAX_JSON);
-const source = having<Source>({ text: long, src: long, breaks: long }, []);
+const longText = is.longText(is.MAX_JSON);
+const source = having<Source>({ text: longText, src: longText, breaks: longText }, []);
 const branchNotes = having<BranchNotes>({
   names: is.list(having({ 0: count, 1: is.text }), MAX_BRANCHES),
   deletions: is.list(is.list(count, MAX_BRANCHES), MAX_BRANCHES),
@@ -32,11 +32,11 @@ const mark = having<Mark>(
   ['branch', 'step', 'timeMs'],
 );
 const marks = is.list(mark, MAX_MARKS);
-const author = having<AuthorNotes>({ draft: orNull(scenario), text: orNull(long), isRecording: is.boolean });
+const author = having<AuthorNotes>({ draft: orNull(scenario), text: orNull(longText), isRecording: is.boolean });
 const moment = having<Moment>({ branch: count, step: count }, ['branch', 'step']);
 const goal = orNull(having<MembershipGoal>({ voters: is.list(count, MAX_SERVERS), joint: is.boolean }));
 const done = { before: moment, branch: count, goal, setsGoal: is.boolean };
-const trail = having<UndoNotes>(
+const undoNotes = having<UndoNotes>(
   {
     done: is.list(having<Done>(done, ['before', 'branch']), MAX_UNDO),
     undone: is.list(
@@ -64,7 +64,7 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
   const stack: StackedRun[] = [];
   let isRestarted = false;
   for (const run of runs) {
-    const opened = await openKept(run, store);
+    const opened = await openStoredRun(run, store);
     if (!opened && import.meta.hot) unplayable.push({ ...run, leftFor: run.leftFor ?? 'anew' });
     if (!opened) continue;
     stack.push(opened);
@@ -76,7 +76,7 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
     store.panels.fill(session.panels ?? {}, shown.run);
     if (isShown) {
       store.set({ speed: session.speed > 0 ? session.speed : store.state.speed, quorums: session.quorums === true });
-      // 172bb09 showed explanations in a tab of their own.
+      // Sessions of older versions may name `why`, a tab for explanations that is now part of Events.
       store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
       store.workbench.breakpoints.onRunOpened(shown.run);
     }
@@ -91,17 +91,17 @@ function isEmpty({ draft, text, isRecording }: AuthorState): boolean {
 
 /** Restores a draft that was stored with another run, unless the user has begun a new one. */
 export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
-  const { draft, text } = sound(author, notes, state.notes());
+  const { draft, text } = validOr(author, notes, state.notes());
   if (isEmpty(state)) Object.assign(state, { draft, text });
 }
 
 /** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
 function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
-  const { draft, text, isRecording } = sound(author, session.author, store.workbench.author.notes());
+  const { draft, text, isRecording } = validOr(author, session.author, store.workbench.author.notes());
   Object.assign(store.workbench.author, { draft, text, isRecording });
-  for (const breakpoint of sound(is.list(having<Kept>({}), MAX_BREAKPOINTS), session.breakpoints, [])) {
+  for (const breakpoint of validOr(is.list(having<StoredBreakpoint>({}), MAX_BREAKPOINTS), session.breakpoints, [])) {
     try {
-      const id = store.workbench.breakpoints.add(breakpoint.when, withHits ? sound(count, breakpoint.hits, 0) : 0);
+      const id = store.workbench.breakpoints.add(breakpoint.when, withHits ? validOr(count, breakpoint.hits, 0) : 0);
       store.workbench.breakpoints.enable(id, breakpoint.enabled === true);
     } catch {
       // A damaged breakpoint is left out.
@@ -109,10 +109,10 @@ function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boo
   }
 }
 
-type Kept = Session['breakpoints'][number];
+type StoredBreakpoint = Session['breakpoints'][number];
 
-/** A run as it was left; `null`: it cannot be opened. */
-async function openKept(kept: KeptRun, store: Store): Promise<StackedRun | null> {
+/** Opens a stored run in the state in which it was left. Returns `null` if it is damaged. */
+async function openStoredRun(kept: KeptRun, store: Store): Promise<StackedRun | null> {
   try {
     const from = source(kept.source, 'source');
     const loaded =
@@ -121,30 +121,30 @@ async function openKept(kept: KeptRun, store: Store): Promise<StackedRun | null>
     const run = loaded ?? (await openSource(from));
     const { servers } = run.frame().header;
     const selected = orNull(selection(servers));
-    store.workbench.branches.recall(run, sound(branchNotes, kept.notes, { names: [], deletions: [] }));
-    store.workbench.author.setMarks(run, sound(marks, kept.marks, []));
+    store.workbench.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
+    store.workbench.author.setMarks(run, validOr(marks, kept.marks, []));
     const view = {
       focus: null,
       picked: null,
-      selection: sound(selected, kept.selection, null),
-      explained: sound(event, kept.explained, null),
-      subject: sound(selected, kept.subject, null),
-      undo: new UndoStack(sound(trail, kept.trail, undefined)),
+      selection: validOr(selected, kept.selection, null),
+      explained: validOr(event, kept.explained, null),
+      subject: validOr(selected, kept.subject, null),
+      undo: new UndoStack(validOr(undoNotes, kept.trail, undefined)),
     };
-    const leftFor = sound(reason, kept.leftFor, 'file');
+    const leftFor = validOr(reason, kept.leftFor, 'file');
     return { run, source: from, view, replacedBy: leftFor === 'anew' ? 'restart' : leftFor };
   } catch (error) {
-    // Nothing is wrong with the run.
+    // A failed download does not mean that the run is damaged, so let the caller retry.
     if (isMissing(error)) throw error;
     return null;
   }
 }
 
-/** What was kept, or what there is without it if it is damaged or absent. */
-function sound<T>(check: is.Check<T>, kept: unknown, otherwise: T): T {
+/** Returns a stored value if it passes the check, and the fallback if it is damaged or absent. */
+function validOr<T>(check: is.Check<T>, stored: unknown, fallback: T): T {
   try {
-    return check(kept, 'session');
+    return check(stored, 'session');
   } catch {
-    return otherwise;
+    return fallback;
   }
 }

@@ -3,26 +3,26 @@ import type { Session } from './session.js';
 import { readTab, writeTab } from './tab.js';
 
 const DATABASE = 'raft-playground';
-/** Sessions of other tabs that are kept, the latest ones. */
+/** How many sessions of other tabs are kept. The most recent ones stay. */
 export const MAX_SESSIONS = 20;
 /** Older sessions are dropped. */
 export const MAX_AGE_MS = 30 * 24 * 3_600_000;
 /** A change is written once nothing else has changed for this long. */
-const QUIET_MS = 300;
+const DEBOUNCE_MS = 300;
 /** During playback, the interval between two writes. */
-const LONGEST_MS = 2_000;
-/** After a write, the store waits this many times its duration, so that a very long run does not stutter. */
-const REST = 20;
-const LONGEST_REST_MS = 10_000;
+const MAX_DELAY_MS = 2_000;
+/** After a write, the next one waits this many times as long as it took, so that a very long run does not stutter. */
+const COOLDOWN_FACTOR = 20;
+const MAX_COOLDOWN_MS = 10_000;
 /** If IndexedDB does not answer within this time, nothing is stored. */
-const PATIENCE_MS = 4_000;
+const OPEN_TIMEOUT_MS = 4_000;
 /** After a reload, the previous page may still hold the tab's lock for this long. */
 const HANDOVER_MS = 400;
 /**
  * Chromium often loses a large session, or one with a file, if its write starts only at `pagehide`.
  * `beforeunload` comes early enough, but phones do not always send it.
  */
-const LEAVING = ['beforeunload', 'pagehide'];
+const UNLOAD_EVENTS = ['beforeunload', 'pagehide'];
 
 interface Stored extends Session {
   /** The author's draft as JSON, because cloning the objects of a long script is slow. */
@@ -36,36 +36,39 @@ interface Schema extends DBSchema {
 }
 
 /**
- * Keeps the session of one playground of one tab in this browser.
+ * Stores the session of one playground in one browser tab, in IndexedDB.
  *
- * Storage that is forbidden, full or broken costs the session and nothing else.
+ * If storage is forbidden, full or broken, the session is lost but everything else keeps working.
  */
 export class SessionStore {
   /** `null`: the browser has dropped the connection, as it does when storage fails or is cleared. */
   #db: IDBPDatabase<Schema> | null = null;
-  #isOver = false;
+  #isDisposed = false;
   readonly #key: string;
-  readonly #cameFrom: string;
+  readonly #inheritedKey: string;
   readonly #read: () => Session | null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #dueAt = 0;
-  #restsUntil = 0;
+  #cooldownEndsAt = 0;
   #isDirty = false;
   /** The latest session that was to be written. */
   #latest: Session | null = null;
 
   private constructor(key: string, cameFrom: string, read: () => Session | null) {
     this.#key = key;
-    this.#cameFrom = cameFrom;
+    this.#inheritedKey = cameFrom;
     this.#read = read;
-    for (const type of LEAVING) addEventListener(type, this.#onLeave);
+    for (const type of UNLOAD_EVENTS) addEventListener(type, this.#onLeave);
     document.addEventListener('visibilitychange', this.#onHide);
   }
 
-  /** `name` tells the playgrounds of a page apart; `read` says what is to be kept. `null`: nothing can be kept. */
+  /**
+   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. Resolves to `null` if
+   * storage is unavailable.
+   */
   static async open(name: string, read: () => Session | null): Promise<SessionStore | null> {
     try {
-      const { own, cameFrom } = await tab();
+      const { own, cameFrom } = await claimTabId();
       const key = (id: string) => `${id} ${location.pathname} ${name}`;
       const storage = new SessionStore(key(own), key(cameFrom), read);
       if (!(await storage.#connect().catch(() => false))) {
@@ -83,7 +86,7 @@ export class SessionStore {
   async take(): Promise<Session | null> {
     try {
       const own = await this.#db?.get('sessions', this.#key);
-      const stored = own ?? (await this.#db?.get('sessions', this.#cameFrom));
+      const stored = own ?? (await this.#db?.get('sessions', this.#inheritedKey));
       if (stored?.author && stored.draft) stored.author.draft = JSON.parse(stored.draft);
       return stored ?? null;
     } catch {
@@ -94,40 +97,40 @@ export class SessionStore {
   /** Schedules a write. */
   scheduleSave(): void {
     const now = performance.now();
-    if (!this.#isDirty) this.#dueAt = now + LONGEST_MS;
+    if (!this.#isDirty) this.#dueAt = now + MAX_DELAY_MS;
     this.#isDirty = true;
     clearTimeout(this.#timer);
-    const wait = Math.max(0, Math.min(QUIET_MS, this.#dueAt - now), this.#restsUntil - now);
+    const wait = Math.max(0, Math.min(DEBOUNCE_MS, this.#dueAt - now), this.#cooldownEndsAt - now);
     this.#timer = setTimeout(() => this.#write(), wait);
   }
 
   async forget(): Promise<void> {
     this.#latest = null;
-    this.#settle();
+    this.#cancelScheduledSave();
     await this.#db?.delete('sessions', this.#key).catch(() => {});
   }
 
   dispose(): void {
-    this.#isOver = true;
-    this.#settle();
-    for (const type of LEAVING) removeEventListener(type, this.#onLeave);
+    this.#isDisposed = true;
+    this.#cancelScheduledSave();
+    for (const type of UNLOAD_EVENTS) removeEventListener(type, this.#onLeave);
     document.removeEventListener('visibilitychange', this.#onHide);
     this.#db?.close();
   }
 
-  /** Whether there is a connection now. */
+  /** Opens the database, and resolves to whether that succeeded. */
   async #connect(): Promise<boolean> {
     const database = openDB<Schema>(DATABASE, 1, {
       upgrade: (db) => void db.createObjectStore('sessions', { keyPath: 'key' }).createIndex('at', 'at'),
       terminated: () => {
         this.#db = null;
-        this.#reconnect(LONGEST_MS);
+        this.#reconnect(MAX_DELAY_MS);
       },
     });
-    const db = await Promise.race([database, new Promise<null>((done) => setTimeout(done, PATIENCE_MS, null))]);
-    // One that comes too late is not waited for any more.
+    const db = await Promise.race([database, new Promise<null>((done) => setTimeout(done, OPEN_TIMEOUT_MS, null))]);
+    // Close a connection that opens after the timeout.
     if (!db) void database.then((late) => late.close());
-    if (this.#isOver) db?.close();
+    if (this.#isDisposed) db?.close();
     else this.#db = db;
     return this.#db !== null;
   }
@@ -135,7 +138,7 @@ export class SessionStore {
   /** Reconnects with exponential backoff. */
   #reconnect(waitMs: number): void {
     setTimeout(async () => {
-      if (this.#isOver) return;
+      if (this.#isDisposed) return;
       if (await this.#connect().catch(() => false)) this.scheduleSave();
       else this.#reconnect(2 * waitMs);
     }, waitMs);
@@ -148,14 +151,14 @@ export class SessionStore {
   /** Panels scroll and zoom without telling the store, so leaving the page always writes. */
   readonly #onLeave = (): void => this.#write();
 
-  #settle(): void {
+  #cancelScheduledSave(): void {
     clearTimeout(this.#timer);
     this.#isDirty = false;
   }
 
   /** Runs synchronously up to the commit, because the page may be unloading. */
   #write(): void {
-    this.#settle();
+    this.#cancelScheduledSave();
     if (!this.#db) return;
     const start = performance.now();
     try {
@@ -166,22 +169,22 @@ export class SessionStore {
           .catch(() => this.#putAsText(session))
           .catch(() => {});
     } catch {
-      // A run that has failed is not worth keeping, and what cannot be kept is lost quietly.
+      // Errors are ignored: a run that has failed is not worth storing, and a lost session is not reported.
     } finally {
       const end = performance.now();
-      this.#restsUntil = end + Math.min(LONGEST_REST_MS, (end - start) * REST);
+      this.#cooldownEndsAt = end + Math.min(MAX_COOLDOWN_MS, (end - start) * COOLDOWN_FACTOR);
     }
   }
 
   async #put(session: Session): Promise<void> {
     if (!this.#db || session !== this.#latest) return;
     const change = this.#db.transaction('sessions', 'readwrite');
-    const put = change.store.put({ ...session, ...withWrittenDraft(session), key: this.#key, at: Date.now() });
+    const put = change.store.put({ ...session, ...serializeDraft(session), key: this.#key, at: Date.now() });
     change.commit();
     await Promise.all([put, change.done]);
   }
 
-  /** A database that lives in memory, as in a private window, may take no files. */
+  /** Stores the session with its Blobs as text. An in-memory database, as in a private window, may reject Blobs. */
   async #putAsText(session: Session): Promise<void> {
     for (const run of session.runs) {
       const { file, ...source } = run.source;
@@ -200,7 +203,7 @@ export class SessionStore {
       cursor;
       cursor = await cursor.continue()
     ) {
-      const isOwn = cursor.value.key === this.#key || cursor.value.key === this.#cameFrom;
+      const isOwn = cursor.value.key === this.#key || cursor.value.key === this.#inheritedKey;
       const isOld = Date.now() - cursor.value.at > MAX_AGE_MS;
       if (!isOwn && (isOld || ++kept > MAX_SESSIONS)) await cursor.delete();
     }
@@ -208,33 +211,36 @@ export class SessionStore {
   }
 }
 
-const written = new WeakMap<object, string>();
+const serializedDrafts = new WeakMap<object, string>();
 
-function withWrittenDraft({ author }: Session): Partial<Stored> {
+function serializeDraft({ author }: Session): Partial<Stored> {
   if (!author?.draft) return {};
-  const draft = written.get(author.draft) ?? JSON.stringify(author.draft);
-  written.set(author.draft, draft);
+  const draft = serializedDrafts.get(author.draft) ?? JSON.stringify(author.draft);
+  serializedDrafts.set(author.draft, draft);
   return { author: { ...author, draft: null }, draft };
 }
 
-let shared: Promise<{ own: string; cameFrom: string }> | undefined;
+let tabIds: Promise<{ own: string; cameFrom: string }> | undefined;
 
-/** The id of this tab. A duplicated tab inherits it, and takes a new one while the original is open. */
-function tab(): Promise<{ own: string; cameFrom: string }> {
-  shared ??= (async () => {
+/**
+ * Gets the id of this tab. A duplicated tab inherits the id of the original, and takes a new one if the original is
+ * still open. `cameFrom` is the inherited id.
+ */
+function claimTabId(): Promise<{ own: string; cameFrom: string }> {
+  tabIds ??= (async () => {
     const before = readTab();
-    if (before !== null && (await hold(before))) return { own: before, cameFrom: before };
-    // `randomUUID` is only there for pages that come by https.
+    if (before !== null && (await lockTabId(before))) return { own: before, cameFrom: before };
+    // `randomUUID` is available only on HTTPS pages.
     const own = [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(36)).join('-');
-    await hold(own);
+    await lockTabId(own);
     writeTab(own);
     return { own, cameFrom: before ?? own };
   })();
-  return shared;
+  return tabIds;
 }
 
-/** Holds a name for as long as the page lives; `false`: another page does. */
-function hold(id: string): Promise<boolean> {
+/** Takes a lock on a tab id for the life of the page. Resolves to `false` if another page holds it. */
+function lockTabId(id: string): Promise<boolean> {
   if (!navigator.locks) return Promise.resolve(true);
   return new Promise((resolve) => {
     navigator.locks

@@ -12,7 +12,7 @@ import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
 import type { UndoNotes } from '../undo-stack.js';
 
-/** A run as it is kept: the recording has the actions, the branches and the moment. */
+/** A run in its stored form. The recording has the actions, the branches and the current moment. */
 export interface KeptRun {
   /** `null`: it is opened from its source again, because it is too long or has no engine. */
   recording: Packed | null;
@@ -26,13 +26,13 @@ export interface KeptRun {
   selection: Selection | null;
   explained: readonly [branch: number, event: number] | null;
   subject: Selection | null;
-  /** `StackedRun.replacedBy` under its stored names, where `anew` is `restart`. `null` is the run that is shown. */
+  /** The stored form of `StackedRun.replacedBy`: `anew` stands for `restart`, and `null` marks the current run. */
   leftFor: 'found' | 'file' | 'preview' | 'anew' | 'other' | null;
 }
 
 /** What survives a reload. */
 export interface Session {
-  /** What the page asked for. A page that asks for something else gets that. */
+  /** The source that the page asked for, as a key. The session is restored only if the page asks for the same again. */
   origin: string;
   /** The runs that were left, oldest first, and at the end the one that is shown. */
   runs: KeptRun[];
@@ -53,14 +53,17 @@ export const unplayable: KeptRun[] = [];
 /** The most that the stored recordings may take together, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
 
-/** The session to store, and the runs that are too long for it. The current run has the first claim to space, then the oldest. */
+/**
+ * Builds the session to store, and lists the runs that are too long for it. Space goes to the current run first, and
+ * then to the others, oldest first.
+ */
 export function sessionOf(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
   const { state, panels } = store;
   const { breakpoints, author } = store.workbench;
   const tooLong: Run[] = [];
   let room = MAX_SESSION;
-  const kept = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): KeptRun[] => {
-    const stored = keptRun(stacked, replacedBy, store);
+  const storeIfItFits = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): KeptRun[] => {
+    const stored = toStoredRun(stacked, replacedBy, store);
     const size = sizeOf(stored.recording ?? stored.source.file ?? stored.source.text ?? '');
     if (size > room) {
       tooLong.push(stacked.run);
@@ -69,10 +72,14 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
     room -= size;
     return [stored];
   };
-  const [last = beginning(shown.source, origin)] = kept(shown, null);
+  const [last = toRestartedRun(shown.source, origin)] = storeIfItFits(shown, null);
   const session = {
     origin: originOf(origin),
-    runs: [...(import.meta.hot ? unplayable : []), ...state.stack.flatMap((run) => kept(run, run.replacedBy)), last],
+    runs: [
+      ...(import.meta.hot ? unplayable : []),
+      ...state.stack.flatMap((run) => storeIfItFits(run, run.replacedBy)),
+      last,
+    ],
     panel: state.tab,
     speed: state.speed,
     quorums: state.quorums,
@@ -87,20 +94,26 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
   return { session, tooLong };
 }
 
-/** What a page asks for, to be compared. The preset does not count: sessions of 172bb09 have none, and must still open. */
+/**
+ * A key for comparing two sources. It leaves out the preset, because sessions of older versions have none and must
+ * still open.
+ */
 export function originOf(source: Source): string {
   return JSON.stringify(Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset'));
 }
 
-/** The start of a run. The text that it was opened from may be as long as the run itself. */
-function beginning(source: Source, origin: Source): KeptRun {
+/**
+ * The stored form of a run that is too long to store, and will start over. If its source text is too long as well, the
+ * page's own source is stored instead.
+ */
+function toRestartedRun(source: Source, origin: Source): KeptRun {
   const isShort = (source.text?.length ?? 0) <= MAX_SESSION;
   const notes = { names: [], deletions: [] };
   const nothing = { selection: null, explained: null, subject: null, leftFor: null };
   return { recording: null, source: isShort ? source : origin, notes, ...nothing };
 }
 
-function keptRun(
+function toStoredRun(
   { run, source, view }: StackedRun,
   replacedBy: StackedRun['replacedBy'] | null,
   { workbench: { branches, author } }: Store,

@@ -1,4 +1,4 @@
-// What a browser has kept may be damaged, or come from another version of the page: it is checked before anything shows it.
+// Validators for stored data, which may be damaged or come from another version of the page.
 
 import * as is from '../../engine/arguments.js';
 import { action, condition, MAX_LINES, rule } from '../../engine/shapes.js';
@@ -11,12 +11,15 @@ export const amount = is.milliseconds;
 export const text = is.longText(100_000);
 export const rules = is.list(rule);
 
-/** As `check` wants it, or `null`. */
+/** Accepts `null`, or whatever `check` accepts. */
 export function orNull<T>(check: is.Check<T>): is.Check<T | null> {
   return (value, path) => (value === null ? null : check(value, path));
 }
 
-/** An object with these fields, or some of them if only those are `required`. Nobody here reads the others. */
+/**
+ * Accepts an object with these fields. Those not listed in `required` may be absent. Unknown fields are not checked,
+ * because nothing reads them.
+ */
 export function having<T>(shape: Record<string, is.Check<unknown>>, required = Object.keys(shape)): is.Check<T> {
   const fields = is.record(is.text, (value) => value);
   return (value, path) => {
@@ -28,11 +31,11 @@ export function having<T>(shape: Record<string, is.Check<unknown>>, required = O
   };
 }
 
-/** A stretch of time that something can be drawn for. */
+/** Accepts a time range that is not empty, so that it can be drawn. */
 export const span: is.Check<{ fromMs: number; toMs: number }> = (value, path) => {
-  const its = having<{ fromMs: number; toMs: number }>({ fromMs: amount, toMs: amount })(value, path);
-  if (its.toMs <= its.fromMs) throw new RangeError(`${path} is empty`);
-  return its;
+  const range = having<{ fromMs: number; toMs: number }>({ fromMs: amount, toMs: amount })(value, path);
+  if (range.toMs <= range.fromMs) throw new RangeError(`${path} is empty`);
+  return range;
 };
 
 export const words = having<Words>({ en: text, zh: text }, ['en']);
@@ -54,15 +57,15 @@ const document = having<Scenario>(
   ['id', 'title', 'cluster', 'script'],
 );
 
-/** A scenario, as far as the page reads it. The engine checks the rest when it runs. */
+/** Checks the parts of a scenario that the page reads. The engine checks the rest when it runs the scenario. */
 export const scenario: is.Check<Scenario> = (value, path) => {
-  // What is `null` in a scenario is absent.
+  // In a scenario, a `null` field counts as absent.
   const present: unknown = JSON.parse(JSON.stringify(value, (_, field: unknown) => field ?? undefined));
   document(present, path);
   return value as Scenario;
 };
 
-/** What is selected in a cluster of so many servers. */
+/** Accepts a selection that is valid in a cluster of this size. */
 export function selection(servers: number): is.Check<Selection> {
   const server = is.integer(1, servers);
   return (value, path) => {

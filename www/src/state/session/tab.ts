@@ -1,10 +1,10 @@
-/** The name of this tab, which survives a reload and goes with a copy of the tab. */
-const TAB = 'raft-playground-tab';
+/** The sessionStorage key of this tab's id. The id survives a reload, and a duplicated tab inherits it. */
+const TAB_ID_KEY = 'raft-playground-tab';
 
-/** `null`: the tab has none yet, or may have none. */
+/** This tab's id. `null` if it has none yet, or if storage is forbidden. */
 export function readTab(): string | null {
   try {
-    return sessionStorage.getItem(TAB);
+    return sessionStorage.getItem(TAB_ID_KEY);
   } catch {
     return null;
   }
@@ -12,5 +12,5 @@ export function readTab(): string | null {
 
 /** Throws where storage is forbidden. */
 export function writeTab(id: string): void {
-  sessionStorage.setItem(TAB, id);
+  sessionStorage.setItem(TAB_ID_KEY, id);
 }

@@ -11,7 +11,10 @@ import { lessonOf, scenarioJson, scenarioNames } from '../scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
 import { captionMoments, pacedRun, resolveMoment, storyOf } from './story.js';
 
-/** With `npm run dev`, a page may search in vain for several steps. The longest lesson has 26,000. */
+/**
+ * The limit on the search for a lesson's steps. The longest lesson needs 26,000. It is lower with `npm run dev`, where
+ * an edited engine may make the search fail for several of a lesson's steps.
+ */
 const MAX_STEPS = import.meta.hot ? 40_000 : 100_000;
 
 /** A run in which the steps of a lesson can be found. */
@@ -63,13 +66,13 @@ export function reach(scripted: ScriptedRun, { line = 0, when, afterMs }: Anchor
   return afterMs === undefined || run.advanceTo(run.timeMs + afterMs, MAX_STEPS) < MAX_STEPS;
 }
 
-/** The built-in lesson of a run, if `scenario` is exactly one of its runs. It is played in a cluster of its own. */
+/** Finds the built-in lesson of which `scenario` is exactly one run. The lesson is played in a separate cluster. */
 export async function builtInLesson(scenario: Scenario): Promise<RunLesson | null> {
   if (!scenarioNames().includes(scenario.id)) return null;
   const [lesson, json] = await Promise.all([lessonOf(scenario.id), scenarioJson(scenario.id)]);
   if (!lesson) return null;
   const base = await Cluster.fromScenario(json);
-  const found = base.runs().find((run) => behaviourOf(run.scenario) === behaviourOf(scenario));
+  const found = base.runs().find((run) => behaviourKey(run.scenario) === behaviourKey(scenario));
   const { variants = [], title } = base.experiment;
   base.dispose();
   const run = found && lesson.runs[runKey(found.name)];
@@ -106,8 +109,11 @@ export async function withScriptCut<R extends Run>(
   return run;
 }
 
-/** What decides a run. Rules are on unless a scenario switches them off. */
-function behaviourOf({ version, cluster: { rules = {}, ...cluster }, script }: Scenario): string {
+/**
+ * A key that is equal for scenarios that produce the same run. Rules are on by default, so it lists only those that are
+ * off.
+ */
+function behaviourKey({ version, cluster: { rules = {}, ...cluster }, script }: Scenario): string {
   const off = Object.entries(rules).flatMap(([name, on]) => (on ? [] : [name]));
   return JSON.stringify([version, cluster, off.sort(), script]);
 }

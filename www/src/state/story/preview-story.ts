@@ -4,7 +4,7 @@ import type { Story } from '../../model/story.js';
 import { lessonFor, rememberLesson } from '../lessons.js';
 import { runAhead } from './story.js';
 
-/** The story that `runAhead` finds, from a copy of the run. The run itself records no step. */
+/** Finds the run's story by running a copy of it ahead, so that the run itself records no step. */
 export async function previewStory(cluster: Cluster, figure: FigureOptions): Promise<Story | null> {
   if (!cluster.experiment.script?.length) return null;
   const lesson = lessonFor(cluster);

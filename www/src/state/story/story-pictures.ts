@@ -1,9 +1,10 @@
-// What a story's moments look like: for how long a caption describes the picture, and which moment is worth resting on.
+// Compares the cluster's visible state (its "picture") between steps. That tells how long a caption stays true, and
+// which moment a figure shows before it is played.
 
 import type { Run, RunState } from '../../engine/run.js';
 import type { Moment } from '../../model/story.js';
 
-/** What a caption can state about the current step. Messages and timers are left out, because they never stand still. */
+/** The state that a caption can describe. Messages and timers are left out, because they change all the time. */
 function pictureOf(run: RunState): { servers: string[]; cuts: string[]; violations: number } {
   const frame = run.frame();
   const servers = frame.servers.slice(0, frame.header.servers);
@@ -19,7 +20,7 @@ function pictureOf(run: RunState): { servers: string[]; cuts: string[]; violatio
 /** Equal for two steps that the same caption can describe. */
 export const pictureKey = (run: RunState): string => JSON.stringify(pictureOf(run));
 
-/** Notes for each moment the step at which the picture stops being the one that its caption describes. Moves the run. */
+/** Sets `outdatedAt` on each moment: the first step at which the picture differs from its caption's. Moves the run. */
 export function withOutdating(run: Run, moments: readonly Moment[]): Moment[] {
   const { headStep } = run.frame().header;
   return moments.map((moment, i) => {

@@ -16,25 +16,30 @@ export function readingMs(text: string): number {
   return Math.min(900 + 40 * text.length + 90 * ideographs, 12_000);
 }
 
-/** A run as the player sees it while it follows a story: its time is the story's axis. Without a story it is the run itself. */
+/**
+ * Adapts a run so that the player follows its story: `timeMs` is then a place on the story's axis, and not simulated
+ * time. Without a story, calls go straight to the run.
+ */
 export class StoryPlayer implements Playable {
   readonly #run: Playable;
-  readonly #plain: Playable;
+  readonly #seekable: Playable;
   readonly #options: StoryPlayerOptions;
+  /** The current place on the story's axis. */
   #at = 0;
-  /** The position that `#at` belongs to. The run can also be moved by others. */
+  /** The run's position when `#at` was set. If it differs now, other code has moved the run. */
   #seen = '';
   #story: Story | null = null;
-  #rest = 0;
+  /** How much longer playback rests at the current caption, in units of the axis. */
+  #restLeft = 0;
   /** Whether the run has been played, or sent to a moment. Until then, the story's `rest` is only a preview. */
   hasBegun = false;
   /** Playback stops at this place instead of at the end. */
   goal: number | null = null;
 
-  /** `run` is played, and `plain`, the same run without breakpoints, is used for seeking. */
-  constructor(run: Playable, plain: Playable, options: StoryPlayerOptions) {
+  /** `run` is played, and `seekable`, the same run without breakpoints, is used for seeking. */
+  constructor(run: Playable, seekable: Playable, options: StoryPlayerOptions) {
     this.#run = run;
-    this.#plain = plain;
+    this.#seekable = seekable;
     this.#options = options;
   }
 
@@ -75,7 +80,7 @@ export class StoryPlayer implements Playable {
     if (!story) return this.#run.advanceTo(target, maxSteps);
     const from = this.placeIn(story);
     const end = endOf(story).at;
-    if (this.#rest > 0) this.#rest -= target - from;
+    if (this.#restLeft > 0) this.#restLeft -= target - from;
     else if (from >= end) this.#rewind(story);
     else {
       const stop = story.stops.findLast(({ at }) => at === story.stops.find((one) => one.at > from)?.at);
@@ -83,8 +88,9 @@ export class StoryPlayer implements Playable {
       const limit = limitAt(story, to);
       const steps = advanceWithin(this.#run, limit, maxSteps);
       const isDue = this.#run.step < limit.step && this.#run.nextTimeMs <= limit.timeMs;
-      this.#note(isDue ? Math.min(to, Math.max(from, placeOf(story, this.#run))) - Number.EPSILON * to : to);
-      if (this.#at === stop?.at || this.#at === end) this.#rest = this.goal === null ? this.#options.restAt(stop) : 0;
+      this.#setPlace(isDue ? Math.min(to, Math.max(from, placeOf(story, this.#run))) - Number.EPSILON * to : to);
+      if (this.#at === stop?.at || this.#at === end)
+        this.#restLeft = this.goal === null ? this.#options.restAt(stop) : 0;
       return steps;
     }
     return 0;
@@ -95,15 +101,17 @@ export class StoryPlayer implements Playable {
     if (!story) return;
     const limit = limitAt(story, at);
     const knot = story.knots.findLast((one) => one.at <= at) ?? startOf(story);
-    if (!hasReached(this.#plain, knot) || this.#plain.timeMs > limit.timeMs || this.#plain.step > limit.step)
-      moveTo(this.#plain, knot);
-    advanceWithin(this.#plain, limit);
+    if (!hasReached(this.#seekable, knot) || this.#seekable.timeMs > limit.timeMs || this.#seekable.step > limit.step)
+      moveTo(this.#seekable, knot);
+    advanceWithin(this.#seekable, limit);
     this.#story = story;
-    this.#note(Math.min(Math.max(at, 0), endOf(story).at));
-    this.#rest = 0;
+    this.#setPlace(Math.min(Math.max(at, 0), endOf(story).at));
+    this.#restLeft = 0;
   }
 
-  /** Prepares for playback: outside the story, at its end or at its preview, it starts over. */
+  /**
+   * Prepares for playback. Rewinds if the run is before the story's start, at its end, or still showing the preview.
+   */
   cue(): void {
     const story = this.#options.story();
     this.goal = null;
@@ -112,15 +120,15 @@ export class StoryPlayer implements Playable {
     this.hasBegun = true;
     if (isPreview || this.placeIn(story) >= endOf(story).at || !hasReached(this.#run, startOf(story)))
       this.#rewind(story);
-    else this.#rest = 0;
+    else this.#restLeft = 0;
   }
 
   /** The current place on a story's axis. */
   placeIn(story: Story): number {
-    if (story !== this.#story || this.#key() !== this.#seen) {
+    if (story !== this.#story || this.#positionKey() !== this.#seen) {
       this.#story = story;
-      this.#note(placeOf(story, this.#run));
-      this.#rest = 0;
+      this.#setPlace(placeOf(story, this.#run));
+      this.#restLeft = 0;
     }
     return this.#at;
   }
@@ -128,15 +136,15 @@ export class StoryPlayer implements Playable {
   #rewind(story: Story): void {
     this.show(0);
     const first: (Moment & Knot) | undefined = story.stops.findLast(({ at }) => at === 0);
-    this.#rest = first ? this.#options.restAt(first) : 0;
+    this.#restLeft = first ? this.#options.restAt(first) : 0;
   }
 
-  #note(at: number): void {
+  #setPlace(at: number): void {
     this.#at = at;
-    this.#seen = this.#key();
+    this.#seen = this.#positionKey();
   }
 
-  #key(): string {
+  #positionKey(): string {
     return `${this.#run.step} ${this.#run.timeMs}`;
   }
 }

@@ -37,9 +37,9 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
   const shown = positionOf(paced);
   const isUntouched = run.frame().header.branch === 0 && !(can(run, 'cluster') && run.actions(0, 0, 1).length > 0);
   const known = isUntouched ? lessonFor(run)?.story : null;
-  const moments = withOutdating(run, known ? recordedMoments(paced, known) : captionMoments(run));
+  const moments = withOutdating(run, known ? playThrough(paced, known) : captionMoments(run));
   const isOpenEnded = end === null && moments.length === 0 && !run.experiment.script?.length;
-  // A run that has no end of its own ends where it rests.
+  // A run without a script or an end is played up to `rest`, which then becomes its end.
   if (isOpenEnded && rest) resolveMoment(run, rest, moments);
   const recorded = recordedEnd(run);
   const last = end === null ? recorded : resolveMoment(run, end, moments);
@@ -62,16 +62,16 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
   // A sequence diagram grows with the run, so it has the most to show at the end.
   if (viewsIn(show).includes('sequence') && !rest?.trim())
     story.rest = positionOf(story.stops.findLast(({ step }) => step > first.step) ?? last);
-  else if (rest !== null) story.rest = restOf(run, story, rest, shown);
+  else if (rest !== null) story.rest = resolveRest(run, story, rest, shown);
   else if (!hasReached(first, opening) && hasReached(last, opening)) story.rest = positionOf(opening);
   if (given && hasReached(first, given)) story.given = given;
-  // A link names a moment of its own.
+  // Without `rest` or `start`, stay where the run was opened, because a link names its own moment.
   moveTo(paced, story.rest ?? (start === null && hasReached(shown, first) && hasReached(last, shown) ? shown : first));
   return story;
 }
 
 /** The position that the option `rest` names. `shown` is where the run was opened. Moves the run. */
-function restOf(run: Run, story: Story, rest: string, shown: Position): Position {
+function resolveRest(run: Run, story: Story, rest: string, shown: Position): Position {
   const first = startOf(story);
   const last = endOf(story);
   const isInside = (position: Position) => hasReached(position, first) && hasReached(last, position);
@@ -108,7 +108,8 @@ export function resolveMoment(run: Run, text: string, moments: readonly Moment[]
   return positionOf(paced);
 }
 
-function recordedMoments(paced: PacedRun, story: Story): Moment[] {
+/** Plays the run to the end of a known story, so that its steps are recorded, and returns the story's moments. */
+function playThrough(paced: PacedRun, story: Story): Moment[] {
   moveTo(paced, endOf(story));
   return [...story.moments];
 }
@@ -138,10 +139,10 @@ function recordedEnd(run: Run): Position {
   return { step: headStep, timeMs: endTimeMs };
 }
 
-/** A run that is moved without a look at breakpoints. Only a message that `counts` makes it busy. */
+/** Adapts a run for pacing and seeking, which ignore breakpoints. Only messages that pass `counts` make it busy. */
 export function pacedRun(run: Run, counts = (_: FrameMessage) => true): PacedRun {
   const header = () => run.frame().header;
-  /** When a message other than a heartbeat or its reply was last seen. */
+  /** The latest arrival time among the messages last seen in flight, other than heartbeats and successful replies. */
   let busyMs = -1;
   return {
     get timeMs() {
@@ -171,7 +172,7 @@ export function pacedRun(run: Run, counts = (_: FrameMessage) => true): PacedRun
         one.kind === MESSAGE_KIND.appendEntries ? one.entries > 0 : !isReply(one),
       );
       if (work.length > 0) busyMs = Math.max(...work.map(({ arrivesMs }) => arrivesMs));
-      // The reply to an AppendEntries with entries is sent when that arrives; a heartbeat's looks the same.
+      // A reply to entries looks like a reply to a heartbeat. Count it if it was sent by the time the entries arrived.
       return work.length > 0 || messages.some((one) => isReply(one) && one.sentMs <= busyMs);
     },
   };
