@@ -5,7 +5,7 @@ import { optionsIn } from '../text-form/options.js';
 
 export { scriptIn };
 
-/** An element, or what stands in for one where there is no document. */
+/** An element, or a substitute for one where there is no DOM. */
 export type Attributes = Pick<Element, 'getAttribute' | 'hasAttribute' | 'querySelector'>;
 
 const DEFAULT_SPEED = 0.04;
@@ -18,11 +18,14 @@ const SINCE_4B4F5F8 =
 /** The attributes that each element has taken from option lines. */
 const adopted = new WeakMap<Element, Record<string, string>>();
 
-/** Turns the option lines of a script in place into attributes, in place of an earlier script's. The page's own attributes win. */
+/**
+ * Copies the option lines of the element's inline script to its attributes, replacing those of an earlier script.
+ * Attributes that the page set take precedence.
+ */
 export function adoptOptions(element: Element): void {
   const before = adopted.get(element) ?? {};
   const options = optionsIn(scriptIn(element) ?? '');
-  // First, because setting an attribute can run the element's other callbacks.
+  // Store this first, because setting an attribute can run the element's other callbacks.
   adopted.set(element, options);
   for (const name of Object.keys({ ...before, ...options })) {
     const current = element.getAttribute(name);
@@ -36,7 +39,7 @@ export function adoptOptions(element: Element): void {
 /** Where the run comes from. `text` is what `load()` was given. */
 export function sourceOf(element: Attributes, text: string | undefined): Source {
   const read = (name: string) => element.getAttribute(name) ?? undefined;
-  /** A word that is no number is passed on as it is, so that the engine's own message names it. */
+  /** A value that is not a number is passed on unchanged, so that the engine's error message can quote it. */
   const number = (name: string) => {
     const value = read(name);
     return value?.trim() === '' || Number.isNaN(Number(value)) ? value : Number(value);
@@ -60,7 +63,7 @@ export function sourceOf(element: Attributes, text: string | undefined): Source 
   };
 }
 
-/** `null`: the element is the full application. */
+/** The element's figure options, or `null` if it is the full application. */
 export function figureOf(element: Attributes, isLoaded = false): FigureOptions | null {
   const controls = element.getAttribute('controls');
   if (controls !== null && controls !== 'none' && controls !== 'mini') return null;
@@ -99,7 +102,7 @@ export const needsNoApplication = (element: Attributes): boolean =>
 export const isLight = (element: Attributes): boolean =>
   playsRecorded(element) && !/diagram|history/.test(element.getAttribute('show') ?? '');
 
-/** Whether the markup is valid in release 172bb09. Such an element plays its run plainly, as it did there, and not as a story. */
+/** Whether the markup uses only features of release 172bb09. Such an element keeps that release's playback, without a story. */
 export function isPlain(element: Element): boolean {
   const usesLaterMarkup =
     SINCE_4B4F5F8.some((name) => element.hasAttribute(name)) ||
@@ -108,7 +111,10 @@ export function isPlain(element: Element): boolean {
   return !usesLaterMarkup;
 }
 
-/** Markup without `show`, `allow` or a script in place loads at once, because programs wait for its `ready` event. */
+/**
+ * Whether loading is deferred. By default, markup without `show`, `allow` or an inline script loads at once, because
+ * programs wait for its `ready` event.
+ */
 export function isLazy(element: Element): boolean {
   const loading = element.getAttribute('loading');
   return loading === null ? element.matches('[show],[allow]') || scriptIn(element) !== undefined : loading === 'lazy';

@@ -16,7 +16,7 @@ interface Code {
 export interface Tag {
   /** Downloads the store and the shell. */
   code(): Promise<Code>;
-  /** Downloads what adds a reader's moves to the shell, if the element allows any. */
+  /** Downloads the code for the reader's moves, if the element allows any. */
   moves?(): Promise<{ withMoves(kit: Kit): Kit }> | false;
   /** Starts the other downloads that the first run will need. */
   preload?(): void;
@@ -26,21 +26,24 @@ export interface Tag {
   source(text: string | undefined): Source;
   figure(): FigureOptions | null;
   isPlain(): boolean;
-  /** Whether any recorded run can serve its views. */
+  /** Whether the element shows only views that work with any recorded run. */
   isLight?(): boolean;
   /** The moment to go to when a new run has been opened. */
   start(): string | null;
   notify: Notify;
-  /** Queued calls are dropped when the element is removed or their run fails to open, even if an earlier run stays. */
+  /**
+   * If true, queued calls are dropped when the element is removed or their run fails to open, even if an earlier run is
+   * still shown.
+   */
   dropsCalls?: boolean;
-  /** The store exists, and its first run is about to be opened. */
+  /** Called when the store exists, just before the first run is opened. */
   onMount?(): void;
-  /** A new run is shown, and the queued calls have been applied to it. */
+  /** Called when a new run is shown and the queued calls have been applied to it. */
   onNewRun?(playground: Playground): void;
   onDownloadFailure?(): void;
 }
 
-/** A call that waits for a run. `giveUp` answers its promise, if it has one, when that run does not come. */
+/** A call that waits for a run. If that run never opens, `giveUp` resolves the call's promise. */
 interface Call {
   work(playground: Playground): void;
   giveUp?(): void;
@@ -55,20 +58,20 @@ export class Controller {
   readonly #tag: Tag;
   readonly #id = `raft-${++instances}`;
   #state: 'idle' | 'waiting' | 'starting' | 'ready' = 'idle';
-  /** What `load()` was given, and the answer to its promise. */
+  /** The text that was passed to `load()`, and the function that resolves its promise. */
   #loaded: { text: string; answer(isShown: boolean): void } | null = null;
   #queue: Call[] = [];
-  /** How many calls of the page are being carried out. */
+  /** The number of the page's calls that are executing now. */
   #calls = 0;
   #seen: IntersectionObserver | undefined;
   #visible = true;
   #isUpdateQueued = false;
   readonly #runRequests = new Requests();
-  /** The request for a run that was answered last. */
+  /** The last request for a run that has completed. */
   #answered: RequestToken | null = null;
   /** Whether attributes have changed since the source was last read. */
   #isSourceStale = false;
-  /** What the frame was drawn for. */
+  /** The `#frameKey` of the frame that is drawn. */
   #drawn = '';
   readonly #drawRequests = new Requests();
 
@@ -77,7 +80,7 @@ export class Controller {
     this.#tag = tag;
   }
 
-  /** Whether it is connected, and waits for `start`. */
+  /** Whether the element is connected and waiting for `start`. */
   get isWaiting(): boolean {
     return this.#state === 'waiting';
   }
@@ -87,7 +90,7 @@ export class Controller {
     return this.#loaded !== null;
   }
 
-  /** Whether it is opening a run or carrying out a call of the page. */
+  /** Whether the element is opening a run or executing a call from the page. */
   get isBusy(): boolean {
     return !this.#isSettled || this.#calls > 0;
   }
@@ -112,7 +115,7 @@ export class Controller {
     const element = this.#element;
     const tag = this.#tag;
     const request = this.#drawRequests.begin();
-    // The script that defines the element may go on to remove it, as the landing page's does.
+    // Yield first: the script that defines the element may remove it right away, as the landing page's script does.
     await null;
     if (!element.isConnected) return;
     tag.preload?.();
@@ -152,7 +155,7 @@ export class Controller {
     this.#giveUp(this.#tag.dropsCalls);
   }
 
-  /** An attribute has changed. Several that change at once mean one new run, or one new frame around the same run. */
+  /** Handles a changed attribute. Changes made together are batched into one new run, or one redraw of the same run. */
   update(namesAnotherRun: boolean): void {
     if (this.playground && namesAnotherRun) this.#invalidateSource();
     if (this.#state !== 'ready' || this.#isUpdateQueued) return;
@@ -174,7 +177,7 @@ export class Controller {
     return shown;
   }
 
-  /** The attributes name the source again. */
+  /** Forgets the text from `load()`, so that the attributes determine the source again. */
   unload(): void {
     this.#loaded?.answer(false);
     this.#loaded = null;
@@ -205,7 +208,7 @@ export class Controller {
     return new Promise((answer) => {
       this.later(
         ({ store }) =>
-          // If another run was asked for meanwhile, that one is waited for.
+          // If another run was requested in the meantime, wait for that one.
           void store.loader.live().then((isLive) => answer(this.playground && !this.#isSettled ? this.live() : isLive)),
         () => answer(false),
       );
@@ -248,7 +251,7 @@ export class Controller {
     const [code, moves] = await load();
     const language = languageOf(this.#element);
     const kit = await code.loadKit(language);
-    // The attributes may ask for other code by now.
+    // The attributes may have changed during the download, and need different code now.
     const [codeNow, movesNow] = await load();
     if (code.loadKit !== codeNow.loadKit || !moves !== !movesNow) return this.#download();
     return { ...code, language, kit: moves ? moves.withMoves(kit) : kit };
@@ -263,14 +266,14 @@ export class Controller {
     }
   }
 
-  /** No run is coming: answers the promises that wait for one. */
+  /** Resolves the promises that are waiting for a run, because none will open. */
   #giveUp(dropsCalls = false): void {
     this.#loaded?.answer(false);
     for (const call of this.#queue) call.giveUp?.();
     if (dropsCalls) this.#queue = [];
   }
 
-  /** Another run is wanted, so the one that is being opened will not be shown. */
+  /** Marks the source as changed, and cancels the run that is being opened. */
   #invalidateSource(): void {
     this.#isSourceStale = true;
     this.playground?.store.loader.cancel();
@@ -287,15 +290,15 @@ export class Controller {
     const isNew = await store.loader.open(tag.source(loaded?.text), keep);
     if (this.playground !== playground) return;
     if (this.#isSourceStale) return this.#open();
-    // A later request answers the calls.
+    // A newer request will handle the queued calls.
     if (!request.isLatest) return;
     this.#answered = request;
-    // Also without a run: after a source that was refused, another one may be asked for.
+    // Ready even if no run opened, so that the page can request another source after an invalid one.
     this.#state = 'ready';
     void this.#redraw();
     // Calls that were meant for a run that failed must not reach the next one.
     if (!store.run || (!isNew && tag.dropsCalls)) return this.#giveUp(true);
-    // With `keep` there was no earlier run, so the one that is shown is the restored one.
+    // With `keep` there was no earlier run, so a run that is not new must be the restored session, which counts as success.
     loaded?.answer(isNew || keep !== null);
     const start = tag.start();
     if (isNew && start !== null) this.later(() => playground.goTo(start));
@@ -325,7 +328,10 @@ export class Controller {
     }
   }
 
-  /** What the frame around the run depends on. `zh` and `zh-Hans` have the same strings. */
+  /**
+   * A key of everything that the frame around the run depends on. It omits the language's subtags: `zh` and `zh-Hans`
+   * share strings.
+   */
   #look(language: string): string {
     const { show, controls, compare, isLesson, hasTabs, allow } = this.#tag.figure() ?? {};
     const namesViews = show === this.#element.getAttribute('show');
@@ -341,13 +347,16 @@ export class Controller {
     ].join();
   }
 
-  /** The controls of a scenario that the attribute names are reflected in `rule` and `variant`, so that the page can follow them. */
+  /**
+   * Reflects a scenario's controls in the attributes `rule` and `variant`, so that the page can follow them. This
+   * applies only while the attribute `scenario` names the run. Returns whether an attribute changed.
+   */
   #reflect(name: string, value: string | undefined): boolean {
     const element = this.#element;
     const { scenario, text } = this.playground?.store.loader.source ?? {};
     const isSame = (element.getAttribute(name) ?? undefined) === value;
     if (text !== undefined || scenario !== element.getAttribute('scenario') || isSame) return false;
-    // The steps of another run have other numbers.
+    // These positions refer to the old run, whose steps are numbered differently.
     for (const moment of ['start', 'end', 'rest']) element.removeAttribute(moment);
     if (value === undefined) element.removeAttribute(name);
     else element.setAttribute(name, value);
@@ -375,7 +384,7 @@ export class Controller {
 
   readonly #onPageKey = (event: KeyboardEvent): void => {
     const element = this.#element;
-    // A user who skips to the element focuses it, and nothing in it.
+    // A skip link focuses the element itself and none of its controls, so that counts as no focus too.
     const isUnclaimed =
       event.composedPath()[0] === document.activeElement &&
       [document.body, element].includes(event.target as HTMLElement);

@@ -1,6 +1,9 @@
 import type { Store } from '../state/store.js';
 
-/** Keeps the last tap on a server of the poster until the figure can make that move. bake/poster/taps.ts writes the targets. */
+/**
+ * Remembers the last tap on a server in the poster, until the figure has loaded and can make that move. The tap targets
+ * come from bake/poster/taps.ts.
+ */
 export class EarlyTap {
   readonly #element: HTMLElement;
   #target: SVGElement | undefined;
@@ -13,20 +16,23 @@ export class EarlyTap {
     element.addEventListener('error', () => this.#forget());
   }
 
-  /** A tapped target has the focus, also if the tap came before this script. */
+  /**
+   * Records the focused target as tapped. A tap leaves the focus on its target, so this also finds taps from before the
+   * script loaded.
+   */
   takeFocus(): void {
     const element = this.#element;
     const target = (element.getRootNode() as Document | ShadowRoot).activeElement;
     if (!(target instanceof SVGElement && target.dataset.tap && element.contains(target))) return;
     this.#forget();
-    // The target's attribute holds the tap from here on, wherever the focus goes.
+    // From here on `data-tapped` marks the tap, so the focus is no longer needed.
     target.blur();
     if (element.shadowRoot?.querySelector('.load-failure, .fatal:not([hidden])')) return;
     this.#target = target;
     target.toggleAttribute('data-tapped', true);
     this.#isInView = true;
     this.#visibility = new IntersectionObserver((entries) => {
-      // The poster is hidden just before the move is made.
+      // Ignore empty boxes: the poster is hidden just before the move is made, which is not scrolling away.
       for (const { boundingClientRect, isIntersecting } of entries)
         if (boundingClientRect.width > 0) this.#isInView = isIntersecting;
     });

@@ -10,7 +10,7 @@ export const LINE_NUMBERS = '.ln,.lineno,.linenos,.gutter';
 /** The box that a generator draws around a block. */
 const BOX =
   'div.language-raft,div.highlight-raft,div.highlight,figure.highlight,div.sourceCode,div.expressive-code,div.code-toolbar';
-/** Elements that mean nothing by themselves. Any other element beside a block is the author's. */
+/** Elements that are only layout. Any other element beside a block is the author's content. */
 const WRAPPER = 'div,span,nav,i,br,figure,figcaption,table,tbody,tr,td';
 /** Elements that end a line, with or without a newline. */
 const LINES = '.token-line,.ec-line,.line:not(:last-child),code:not(:last-of-type),code>div,pre>div,tr,li';
@@ -22,7 +22,7 @@ interface TreeNode<Node> {
   childNodes?: Iterable<Node>;
 }
 
-/** The operations in which those two differ. */
+/** The operations that differ between the DOM and `bake`'s parser. */
 export interface Tree<Node> {
   /** False unless the node is an element. */
   matches(node: Node, selector: string): boolean;
@@ -32,7 +32,7 @@ export interface Tree<Node> {
   text(node: Node): string;
 }
 
-/** A text without a newline, the node that it comes from, and the number of newlines before it in that node. */
+/** Part of a line: its text, the node that it comes from, and the number of newlines before it in that node. */
 export type Piece<Node> = [text: string, node: Node, offset: number];
 
 const TEXT_NODE = 3;
@@ -47,7 +47,7 @@ export function sourceOf<Node>(tree: Tree<Node>, pre: Node): Node {
 /** The lines of a block, without their numbers. */
 export function linesOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Piece<Node>[][] {
   const lines: Piece<Node>[][] = [[]];
-  /** An element has just ended a line, so a newline after it ends no further one. */
+  /** True right after an element has ended a line. A newline that follows it must not end a second line. */
   let isEnded = false;
   const read = (node: Node) => {
     const isBreak = tree.matches(node, 'br');
@@ -69,7 +69,8 @@ export function linesOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node
   };
   for (const child of sourceOf(tree, pre).childNodes ?? []) read(child);
 
-  // No text begins with a number, so a first line that does is numbered, whatever its markup. The others count on from it.
+  // Strip line numbers. No scenario begins with a number, so a leading number on the first line is a line number,
+  // whatever its markup. Later lines must continue the sequence.
   let next: number | undefined;
   for (const line of lines) {
     const at = line.findIndex(([text]) => text.trim());
@@ -88,8 +89,8 @@ export const textOf = (lines: Piece<unknown>[][]): string =>
   lines.map((line) => line.map(([text]) => text).join('')).join('\n');
 
 /**
- * What the figure replaces: the outermost element of the generator's that holds nothing but the block and its accessories. That is
- * less than the `pre` if a title is inside it.
+ * The element that the figure replaces: the outermost generated element that contains only the block and its
+ * accessories. If the `pre` also contains a title, the result is an element inside the `pre`.
  */
 export function boxOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Node {
   let box = sourceOf(tree, pre);
@@ -105,7 +106,10 @@ export function boxOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node):
   return box;
 }
 
-/** The element that the figure follows. Expressive Code resets all styles inside its box, so a figure cannot be in there. */
+/**
+ * The element after which the figure is inserted. Expressive Code resets all styles inside its box, so the figure goes
+ * outside it.
+ */
 export function anchorOf<Node>(tree: Tree<Node>, box: Node): Node {
   const frame = tree.closest(box, 'div.expressive-code');
   return frame && tree.all(frame, PRE).length === 1 ? frame : (tree.closest(box, PRE) ?? box);
@@ -125,7 +129,7 @@ export function isAccessory<Node>(tree: Tree<Node>, node: Node): boolean {
 function hasNoContent<Node extends TreeNode<Node>>(tree: Tree<Node>, node: Node): boolean {
   if (node.nodeType === TEXT_NODE) return !tree.text(node).trim();
   if (node.nodeType === COMMENT_NODE || isAccessory(tree, node)) return true;
-  // A link or a script may name an empty element.
+  // An empty element with an id counts as content, because a link or a script may refer to it.
   const isWrapper = tree.matches(node, WRAPPER) && !tree.matches(node, '[id]');
   return isWrapper && [...(node.childNodes ?? [])].every((child) => hasNoContent(tree, child));
 }

@@ -7,14 +7,14 @@ import { isUnclosed } from './unclosed.js';
 /** A block that is shown as a figure. */
 interface Fence {
   pre: HTMLElement;
-  /** It is hidden. */
+  /** The element that is hidden in favour of the figure. */
   box: HTMLElement;
-  /** The figure follows it. */
+  /** The element after which the figure is inserted. */
   anchor: HTMLElement;
   figure: Element;
   /** The block's `textContent` when it was last read. */
   content: string | null;
-  /** The page has removed or moved the figure itself, so it is left where it is. */
+  /** True if the page has removed or moved the figure itself. The figure is then not put back. */
   isTaken?: boolean;
 }
 
@@ -25,7 +25,7 @@ const DOM: Tree<Node> = {
   text: (node: HTMLImageElement) => node.alt ?? node.textContent,
 };
 
-/** By their `pre` and by their box. */
+/** Each fence is stored under both its `pre` and its box. */
 const fences = new WeakMap<Element, Fence>();
 /** The fences and the roots that are kept up to date. Both are forgotten when they leave the page. */
 const followed = new Set<Fence>();
@@ -46,7 +46,7 @@ export function followFences(root: ParentNode): void {
 function update(changes: MutationRecord[]): void {
   const removed = new Set(changes.flatMap(({ removedNodes }) => [...removedNodes]));
   for (const fence of followed) {
-    // A framework that renders its children again removes the block too.
+    // If the block was removed too, a framework is re-rendering its children, and the page has not taken the figure.
     fence.isTaken ||= removed.has(fence.figure) && !removed.has(fence.anchor);
     follow(fence);
   }
@@ -55,11 +55,11 @@ function update(changes: MutationRecord[]): void {
     for (const pre of blocks) followed.add(fences.get(pre) ?? show(pre));
     if (!root.isConnected) roots.delete(root);
   }
-  // These changes need no further update.
+  // Discard the mutations that this function has caused.
   observer?.takeRecords();
 }
 
-/** Keeps a figure beside its block, and removes it once the block is gone or says something else. */
+/** Keeps a figure beside its block, and removes it once the block is gone or its text has changed. */
 function follow(fence: Fence): void {
   const { pre, box, anchor, figure, isTaken } = fence;
   const isCurrent =
@@ -90,7 +90,7 @@ function show(pre: HTMLElement): Fence {
   return fence;
 }
 
-/** Its fallback is the text. */
+/** Creates the figure for a block, with the source text as its fallback content. */
 function figureFor(source: string): Element {
   const figure = document.createElement('raft-playground');
   for (const [name, value] of Object.entries({ source, show: 'ring logs caption', ...optionsIn(source) }))

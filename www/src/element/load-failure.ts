@@ -1,7 +1,7 @@
 import { sheetOf } from '../ui/sheet.js';
 import { languageIn } from '../util/language.js';
 
-// The catalogues and the styles are among the files that may be missing, so this message brings its own.
+// The files with the strings and styles may be among those that failed to load, so this module has its own.
 const en = {
   notLoaded: 'This figure could not be loaded. Reload the page to try again.',
   unclosed:
@@ -13,7 +13,7 @@ const zh: typeof en = {
 };
 const WORDS = { en, zh };
 export const UNCLOSED = en.unclosed;
-/** No box is reserved, also not by the page's style sheet. */
+/** Cancels the height that is reserved for the element, even if the page's style sheet sets it. */
 const UNCLOSED_STYLE =
   ':host { display: block; block-size: auto !important } :host::before { display: none !important }';
 const STYLE = `.load-failure { position: absolute; inset: auto 0 0; margin: 0; padding: 8px 12px; border: 1px solid #8888;
@@ -32,7 +32,7 @@ export function showLoadFailure(element: HTMLElement, language: string): void {
   root.replaceChildren(poster ?? document.createElement('slot'), message);
 }
 
-/** Says why the element never closes, above the text that it has swallowed. */
+/** Explains that the element's end tag was ignored. The message goes above the page text that ended up inside the element. */
 export function showUnclosed({ shadowRoot: root }: HTMLElement, language: string): void {
   if (!root) return;
   root.adoptedStyleSheets = [sheetOf(STYLE), sheetOf(UNCLOSED_STYLE)];

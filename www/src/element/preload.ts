@@ -1,13 +1,13 @@
-// The store finds out step by step what a run needs. The attributes tell most of it, so those downloads start at once.
+// The store discovers what a run needs one download at a time. The attributes predict most of it, so those downloads start at once.
 
 import { languageIn } from '../util/language.js';
 import { prefetch } from '../util/prefetch.js';
 import { languageOf, needsNoApplication, playsRecorded, scriptIn, sourceOf } from './attributes.js';
 
-/** Imports the chunks that a recorded figure's view imports. Only a bundle has it, from tools/scripts/build/flat-imports.mjs. */
+/** Imports the chunks that a recorded figure's view needs. It exists only in bundles: see tools/scripts/build/flat-imports.mjs. */
 declare const importViewChunks: ((isPlayable: boolean) => Promise<unknown>[]) | undefined;
 
-/** Starts the downloads of an element's first run. Whoever needs one of them later reports its failure. */
+/** Starts the downloads for an element's first run. Failures are ignored here; the code that needs a file reports them later. */
 export function preload(element: Element): void {
   const isChinese = languageIn(languageOf(element)) === 'zh';
   (playsRecorded(element) ? preloadRecorded : preloadEngine)(element, isChinese);

@@ -1,4 +1,4 @@
-// A figure cannot load while the page is printed. It then takes only the height of its fallback, or says where to see it.
+// A figure cannot load during printing. One that has not loaded shrinks to its fallback content, or prints the page's address.
 
 import { sheetOf } from '../ui/sheet.js';
 import { languageIn } from '../util/language.js';
@@ -11,7 +11,7 @@ const STYLE = `@media print { :host { grid-template-rows: auto; block-size: auto
 
 const posters = new Set<WeakRef<HTMLSlotElement>>();
 
-/** Applies for as long as the slot is in its element. */
+/** Enables the print fallback for as long as the slot stays in its element. */
 export function printFallback(slot: HTMLSlotElement): void {
   posters.add(new WeakRef(slot));
   addEventListener('beforeprint', preparePosters);

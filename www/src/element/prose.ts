@@ -1,4 +1,4 @@
-// Links and mentions in the text around figures. This file is in the first load.
+// Lets links and mentions in the page's text control the figures. This file is in the first load.
 
 import { isHiddenFence } from './fences.js';
 
@@ -7,7 +7,7 @@ interface Figure extends Element {
   highlight(targets: string | null): unknown;
 }
 
-/** What a link or a mention asks of its figure. */
+/** A parsed link or mention: its figure, the moment to go to, and the targets to highlight. */
 interface Reference {
   figure: Figure;
   moment: string | undefined;
@@ -82,14 +82,14 @@ export function followProse(page: Document): void {
     if (reference.moment) reference.figure.goTo(reference.moment);
     reference.figure.scrollIntoView({ block: 'nearest' });
   };
-  // A finger leaves at once, so a tapped mention stays highlighted until the next tap.
+  // A touch fires `pointerout` at once, so touches are ignored here. A tapped mention stays highlighted until the next tap.
   for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout'])
     page.addEventListener(type, (event) => {
       const reference = (event as PointerEvent).pointerType !== 'touch' && referenceAt(event.target);
       if (reference) show(type.endsWith('out') ? undefined : reference);
     });
   page.addEventListener('click', activate);
-  // The router that has made an address absolute would also navigate to it.
+  // A router that made the address absolute would also navigate to it, so intercept the click in the capture phase.
   page.addEventListener(
     'click',
     (event) => {

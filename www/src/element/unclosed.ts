@@ -4,10 +4,10 @@
 const AFTER_EMPTY = ':scope > p:empty ~ *';
 const AFTER_FALLBACK = ':scope > :is(p ~ :is(h1, h2, h3), script + p:has(> img, > a) ~ p)';
 
-/** Whether the element has swallowed the text after it. */
+/** Whether the page's following text has ended up inside the element. */
 export function isUnclosed(element: Element): boolean {
   if (element.nextSibling) return false;
-  // A poster may have several paragraphs too. Markdown begins each in a line of its own, without indentation.
+  // A poster may have several paragraphs too. Those from Markdown differ in that each starts a new line, without indentation.
   const isFromMarkdown = element.querySelector(':scope > p')?.previousSibling?.nodeValue?.endsWith('\n');
   return element.querySelector(isFromMarkdown ? `${AFTER_EMPTY}, ${AFTER_FALLBACK}` : AFTER_EMPTY) !== null;
 }

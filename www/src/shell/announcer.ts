@@ -1,4 +1,7 @@
-/** Speaks through one polite live region, at most once a second, and only the latest of each kind. */
+/**
+ * Announces texts to screen readers through one polite live region, at most once a second. Only the latest text of each
+ * kind is kept.
+ */
 export class Announcer {
   readonly #region: HTMLElement;
   readonly #pending = new Map<string, string>();

@@ -1,13 +1,13 @@
 import type { Command } from '../model/commands.js';
 import { command, type Press, playbackCommands, type Situation } from './keyboard.js';
 
-/** Like `playbackCommands`, with the keys that act on the run. */
+/** Like `playbackCommands`, but also handles the keys that change the run. */
 export function commandsFor(press: Press, situation: Situation): Command[] | null {
   if (press.isCommand) return withModifier(press.key, press.isShifted);
   return playbackCommands(press, situation) ?? action(press.key, situation, press.focused);
 }
 
-/** What is pressed together with Ctrl or ⌘. */
+/** The shortcuts with Ctrl or ⌘. */
 function withModifier(key: string, isShifted: boolean): Command[] | null {
   if (key === 'y' || (key === 'z' && isShifted)) return [command('redo', undefined)];
   return key === 'z' ? [command('undo', undefined)] : null;
@@ -64,7 +64,7 @@ function number(id: number, picked: ReadonlySet<number> | null): Command[] {
   return [picked ? toggled(id, picked) : command('select', { kind: 'server', id })];
 }
 
-/** Puts a server on the side that is picked, or takes it back. */
+/** Adds a server to the picked side of a partition, or removes it from that side. */
 function toggled(id: number, picked: ReadonlySet<number> | null): Command {
   const group = new Set(picked);
   if (!group.delete(id)) group.add(id);

@@ -1,4 +1,4 @@
-// All of the store and the shell. Every element downloads this, except a recorded figure.
+// The complete store and shell. Every element downloads this module, except a recorded figure.
 
 import '../i18n/en/index.js';
 import { computed } from '@preact/signals-core';
@@ -39,7 +39,7 @@ import { styles } from './styles.js';
 
 export { createPlayground } from './playground.js';
 
-/** This stage also has menus and a legend. */
+/** The stage in this set has menus and a legend, unlike that of a recorded figure. */
 const ALL_PANELS: PanelSet<Strings> = {
   ...PANELS,
   scenario: scenario.mount,
@@ -75,7 +75,7 @@ export async function loadKit(language: string): Promise<Kit> {
   };
 }
 
-/** Every panel. Those in `own` take the place of those of the same name, and show any run. */
+/** All panels. A panel in `own` replaces the shared one of the same name, and is assumed to support every run. */
 export const allPanels = <T extends Strings>(t: T, own?: PanelSet<T>): Panels => panelsOf(t, ALL_PANELS, own);
 
 export const allStyles = (): CSSStyleSheet =>
@@ -95,7 +95,7 @@ export function fullFigureLook<T extends Strings>(store: Store, figure: FigureOp
 /** The Sandbox and the Lab. `main` names the panels besides the tabs. */
 export function applicationLook(store: Store, t: Strings, panels: Panels, main: () => PanelName[]): Look {
   const { state, workbench } = store;
-  /** These do not change with each step. */
+  /** These are computed signals, so that the frame is not redrawn at every step. */
   const servers = computed(() => store.run?.frame().servers.filter((server) => !isSpare(server)).length ?? 0);
   const hasViolations = computed(() => (store.run?.frame().header.violations ?? 0) > 0);
   return {

@@ -10,7 +10,7 @@ export interface Room {
 
 export interface Content {
   servers: number;
-  /** The view that also holds a drawing. */
+  /** The view that shares its area with a drawing, if there is a drawing. */
   withDrawing: MainView | null;
 }
 
@@ -20,26 +20,29 @@ export interface Arrangement {
   template: string;
 }
 
-/** Between two views, as in lesson-tabs.css. */
+/** The gap between two views. It must match lesson-tabs.css. */
 const GAP = 6;
 /** A view needs this width to have a drawing beside its content. */
 const WIDE_VIEW = 560;
 const DRAWING_HEIGHT = 140;
 const LOG_ROW = 15;
-/** The indexes, the legend and the border of the logs. */
+/** The height of the log view's index row, legend and border. */
 const LOG_MARGINS = 45;
-/** Of a chart, a history or a diagram. */
+/** The height of a chart, a history or a diagram. */
 const CHART_HEIGHT = 200;
-/** In a narrower view, two charts are stacked. */
+/** In a view narrower than `width`, two charts are stacked and need `stackedHeight`. */
 const TWO_CHARTS = { width: 430, stackedHeight: 250 };
 
-/** The least room in which each view can be shown alone. */
+/** The smallest box in which any one view can be shown. */
 export function minimumRoom(servers: number, width: number): Room {
   const ring = minimumSize(servers, width);
   return { width: minimumSize(servers).width, height: Math.max(ring.height, TWO_CHARTS.stackedHeight) };
 }
 
-/** Shows the first of `views`, and as many of the others as fit, in their order. Several are shown only with the ring, if there is one. */
+/**
+ * Shows the first of `views`, and as many of the others as fit. The ring is tried first, and if it does not fit, no
+ * other view is added.
+ */
 export function arrangeViews(views: readonly MainView[], room: Room, content: Content): Arrangement {
   const [main, ...others] = views;
   if (!main) return { shown: [], template: 'none' };
@@ -73,13 +76,16 @@ function inRow([top, ...row]: MainView[], { width, height }: Room, content: Cont
   const needed = Math.max(...row.map((view, i) => heightOf(view, unit * (weights[i] as number), content)));
   const available = height - GAP - heightOf(top as MainView, width, content);
   if (needed > available) return null;
-  // Two fifths on a wide stage, whatever the row holds, so that the servers stay in place from step to step.
+  // On a wide stage the row aims for two fifths of the height, whatever it holds, so that the servers do not move between steps.
   const wanted = Math.min(280, width >= WIDE_VIEW ? 0.4 * height : (needed + available) / 2);
   const rowHeight = Math.floor(Math.max(needed, Math.min(wanted, available)));
   return `"${row.map(() => top).join(' ')}" ${share(1)} "${row.join(' ')}" ${rowHeight}px / ${weights.map(share).join(' ')}`;
 }
 
-/** The rows of a column of views, each in proportion to what it needs. `left` is the area beside them. */
+/**
+ * The grid rows for a column of views, in proportion to their heights; `null` if they do not fit. `left` names an area
+ * to their left.
+ */
 function rowsOf(views: MainView[], { width, height }: Room, content: Content, left = ''): string | null {
   const heights = views.map((view) => heightOf(view, width, content));
   if (sum(heights) + GAP * (views.length - 1) > height) return null;

@@ -46,7 +46,7 @@ export const createPlayground = (root: ShadowRoot, kit: Kit, options: Playground
 class ChallengeShell {
   readonly playground: Playground;
   readonly #root: ShadowRoot;
-  /** By the run with which each begins. */
+  /** The sessions, keyed by their initial run. */
   readonly #opened = new WeakMap<Run, ChallengeSession>();
   readonly #session = signal<ChallengeSession | null>(null);
 
@@ -93,7 +93,7 @@ class ChallengeShell {
     if (session.state.link && linkedMoves(session.name)) this.#root.host.scrollIntoView({ block: 'nearest' });
   }
 
-  /** A link to the same page changes only the hash. */
+  /** Reloads the challenge if the URL's hash names other moves. Following a link to the same page does not reload the page. */
   #followLink(): void {
     const session = this.#session.peek();
     const { loader } = this.playground.store;
@@ -101,13 +101,13 @@ class ChallengeShell {
     if (moves !== null && moves !== session?.moves) void loader.again();
   }
 
-  /** A menu offers the moves of the latest moment, so a click on the stage ends an animation or a look back. */
+  /** Menus offer the moves of the latest state. So a click on the stage jumps there, from an animation or from an earlier step. */
   #onCommand({ name }: Command): void {
     const session = this.#session.peek();
     if (name === 'select' && session && session.playable.length > 0) session.lookAt(session.own.position);
   }
 
-  /** Changes the session, draws the result and says what is new. */
+  /** Runs `work`, which changes the session. Then redraws, scrolls to what is new, and announces it to screen readers. */
   #run(work: () => unknown): void {
     const { store } = this.playground;
     const before = this.#news();
@@ -123,7 +123,8 @@ class ChallengeShell {
       const news = [...this.#news()].filter(([text]) => !before.has(text));
       const added = news.map(([, element]) => element);
       const first = added.find((element) => element.matches('.hint') || !element.closest('.task'));
-      // On a phone, the stage may be out of view after a question. The next move, or the replay of a win, is on it.
+      // On a phone, the stage may be out of view after a question. Scroll back, because it shows the next move or the
+      // replay of a win.
       const isAnswered = hadQuestion && !this.#root.querySelector('.question');
       const ring = this.#root.querySelector('[data-view="ring"]');
       for (const element of [
@@ -144,7 +145,7 @@ class ChallengeShell {
     });
   }
 
-  /** What a screen reader is told when it appears, by its text. */
+  /** The elements that are announced to screen readers when they appear, keyed by their text. */
   #news(): Map<string, Element> {
     const elements = this.#root.querySelectorAll(
       '.goal [data-state="met"], .verdict-title, .win .prose, .question h3, .callout',
@@ -155,7 +156,7 @@ class ChallengeShell {
   #panels(t: Strings): PanelSet<Strings> {
     const session = () => this.#session.value as ChallengeSession;
     const actor = actorOf(() => boardOf(session(), t, (work) => this.#run(work)));
-    /** These views read more of a cluster than a `Run` has. */
+    /** Gives a panel the attempt's `Cluster`, because it needs more than the `Run` interface offers. */
     const onCluster =
       (mount: Mount<Strings>): Mount<Strings, Run> =>
       async (context) => {
@@ -213,7 +214,7 @@ class ChallengeShell {
   }
 }
 
-/** What challenge.css needs to keep the cluster readable. A wide element gives the stage at least 520 px. */
+/** The CSS variables with which challenge.css keeps the cluster readable. In a wide element, the stage is at least 520 px wide. */
 function sizesFor(servers: number): string {
   const narrow = minimumSize(servers).height;
   const wide = minimumSize(servers, 520).height;
@@ -223,7 +224,7 @@ function sizesFor(servers: number): string {
 function figureOf(session: ChallengeSession | null): FigureOptions {
   const { show = can(session?.run ?? null, 'baseline') ? 'ring history' : 'ring logs', secret } =
     session?.challenge ?? {};
-  // The Algorithm panel marks the rules that are off.
+  // The Algorithm panel marks the rules that are off, which would give away a challenge's secret.
   const views = viewsIn(`ring caption ${show}`).filter((view) => !(secret && view === 'algorithm'));
   return { show: views.join(' '), controls: true, compare: false, loop: false, isLesson: true, start: null, end: null };
 }
@@ -233,14 +234,14 @@ async function baselineStage(context: PanelContext<Strings>, actor: stage.Actor)
   return stage.mount(context, (run) => stageLabels(run as BaselineRun, words), actor);
 }
 
-/** Scrolls the column that an element is in, and not the page. */
+/** Scrolls an element into view within its column, without scrolling the page. */
 function revealInColumn(element: HTMLElement): void {
   const column = element.offsetParent;
   if (column) column.scrollTop = element.offsetTop + element.offsetHeight + 6 - column.clientHeight;
 }
 
 function highlightOf({ challenge: { highlight = '' }, run }: ChallengeSession): string {
-  // A server's label often has room for only one of its vote and its state.
+  // A server's label often has room for its vote or its state machine, but not for both.
   const showsVotes = can(run, 'raft') && !highlight.split(/\s+/).includes('state');
   return `${showsVotes ? 'votes' : ''} ${highlight}`;
 }

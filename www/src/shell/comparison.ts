@@ -10,7 +10,7 @@ export class Comparison {
   readonly other: Store;
   readonly #stop: () => void;
   #followed: Run | null = null;
-  /** The position of the first run that the other one matches. */
+  /** The position that the second run was last synchronized to. */
   #matched = '';
 
   constructor(first: Store, other: Store) {
@@ -19,7 +19,7 @@ export class Comparison {
     this.#stop = effect(() => {
       const run = first.run;
       const highlight = first.state.highlight;
-      // Reading the story makes this run again once the other run has been opened.
+      // Subscribes to the second run's story, so that this effect runs again once that run is open.
       void other.playback?.known;
       untracked(() => {
         other.set({ highlight, playing: first.state.playing, still: first.state.still });
@@ -28,7 +28,7 @@ export class Comparison {
     });
   }
 
-  /** Shows the same caption or the same time as the first run has just been sent to. */
+  /** If `moment` is a time, moves the second run to it. For a caption, the second run follows the first by itself. */
   goTo(moment: string): void {
     const { run, playback } = this.other;
     if (!run || !/s\s*$/i.test(moment)) return;

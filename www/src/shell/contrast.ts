@@ -21,7 +21,7 @@ import type { PanelName } from './registry.js';
 
 const PANELS = {
   stage: (context) => stage.mount(context, (run) => stageLabels(run as BaselineRun, context.t.baseline)),
-  // The registry's would be downloaded only after the run is shown.
+  // Imported directly, because the lazy version would be downloaded only after the run is shown.
   history: history.mount,
   toolbar: panelOf(toolbar),
   status: panelOf(status),

@@ -10,7 +10,7 @@ import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;
 
-/** The command behind Debug this. */
+/** The command of the "Debug this" button. */
 export const debug = paused(
   needing('cluster', ({ store, run }, target: Commands['debug']) => void store.report(repeatStep(store, run, target))),
 );
@@ -34,7 +34,7 @@ async function repeatStep(store: Store, run: Cluster, { event, place }: Commands
   const goBack = showStep(store, run, step);
   try {
     store.say(isFirefox() ? t.debugInFirefox : t.debugPaused(step));
-    // A paused page cannot draw.
+    // Let the page draw first, because it cannot while the debugger has paused it.
     await painted();
     await stepInto(run, event, place);
   } finally {
@@ -43,7 +43,7 @@ async function repeatStep(store: Store, run: Cluster, { event, place }: Commands
   return store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`;
 }
 
-/** Moves the run to a step. The result moves it back, unless the user has moved it since. */
+/** Moves the run to a step. Returns a function that moves it back, unless the user has moved it since. */
 function showStep(store: Store, run: Cluster, step: number): () => void {
   const paced = pacedRun(run);
   const before = positionOf(paced);
@@ -61,7 +61,10 @@ function showStep(store: Store, run: Cluster, step: number): () => void {
   };
 }
 
-/** Resolves when the panels have been redrawn. A window that the developer tools cover gets no frames. */
+/**
+ * Resolves when the panels have been redrawn. The wait is limited, because a window covered by the developer tools gets
+ * no frames.
+ */
 async function painted(): Promise<void> {
   const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   await wait(TEXT_INTERVAL_MS);

@@ -4,7 +4,7 @@ import { View, type ViewHost } from '../ui/view.js';
 
 export interface FatalState {
   message: string;
-  /** What to paste into a report; empty when the failure is no bug of the engine. */
+  /** The text for a bug report. It is empty unless the failure is a bug in the engine. */
   report: string;
   /** `panic`: a bug; `load`: the engine or the scenario could not be fetched or read. */
   kind: 'panic' | 'load';
@@ -12,7 +12,7 @@ export interface FatalState {
   canRetry: boolean;
 }
 
-/** Shown instead of a cluster that cannot go on. Nothing broken is ever shown as if it were Raft. */
+/** The error card that replaces a run after a fatal error, so that a broken state is never mistaken for Raft's behaviour. */
 export class FatalView extends View<CoreStrings> {
   #report = '';
 

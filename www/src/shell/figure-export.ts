@@ -80,7 +80,7 @@ export async function drawingOf(
     marks.push(...(picture?.marks ?? []).map((mark) => lowered(mark, x - origin.x, y - origin.y)));
   };
   for (const [i, run] of [...figure.querySelectorAll('.run:not([hidden])')].entries()) {
-    // A drawing that is still being downloaded will take room from another view.
+    // A drawing that is still downloading will shrink another view, so wait for it.
     if (run.querySelector('.drawing-slot:not([hidden], :has(.drawing))')) {
       if (await (await shells[i]?.mount('drawing'))?.figure?.()) await layoutSettled(scheduler);
     }
@@ -89,13 +89,13 @@ export async function drawingOf(
       add(panel && (await pictureOf(panel)), slot);
     }
   }
-  // A picture leaves out the hint of a playable figure.
+  // The selector leaves out a playable figure's hint, which does not apply to a picture.
   for (const text of figure.querySelectorAll('.run-status, .captions-slot:not(:has(.authored)), .authored'))
     add(text, text);
   return { width: origin.width, height: origin.height, background: readPalette(figure).surface, marks };
 }
 
-/** Draws the views at their current size. A view learns its size at the end of the next frame. */
+/** Waits until the views are drawn at their current size. A view learns its size only at the end of the next frame. */
 export async function layoutSettled(scheduler: RenderScheduler): Promise<void> {
   scheduler.flush();
   for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
@@ -113,7 +113,7 @@ async function whenDrawn(panel: RunPanel, scheduler: RenderScheduler, isShown: (
   return null;
 }
 
-/** The picture of a panel. A hidden panel draws nothing, so its tab is opened for as long as this takes. */
+/** Takes a picture of a panel. A hidden panel draws nothing, so its tab is opened temporarily. */
 async function capture({ store, scheduler, mount }: Views, of: Subject): Promise<Picture | null | undefined> {
   const { tab: before, lastTabs } = store.state;
   const tab: Tab = of === 'timeline' ? before : nearestTab(store.run, findTab(of) ?? lastTabs.sandbox);

@@ -17,13 +17,13 @@ export const VIEW_PANELS = {
   algorithm: 'algorithm',
 } as const satisfies Record<string, PanelName>;
 
-/** The view of a figure that shares its room with a drawing. It is never the ring, whose servers would move. */
+/** The view that shares its area with a drawing. It is never the ring, because its servers would move when the drawing appears. */
 export const drawingHost = (show: FigureOptions['show']): MainView | undefined =>
   (['logs', 'history', 'diagram', 'metrics'] as const).find((view) => viewsIn(show).includes(view));
 
 export const hasDrawing = ({ highlight }: UiState): boolean => highlight.some(({ kind }) => kind === 'drawing');
 
-/** The markup of a figure. `views` makes that of its run. */
+/** The markup of a figure. `views` renders the views of its run. */
 export function figureFrame(
   props: FrameProps,
   figure: FigureOptions,
@@ -33,7 +33,7 @@ export function figureFrame(
   const { state, lacks, dispatch } = props;
   const hasRun = props.run !== null;
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
-  // Without controls, a click still stops what moves.
+  // In a figure without controls, a click toggles playback, so that the user can still stop the animation.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
   return html`
     <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag}>
@@ -76,7 +76,7 @@ export function runFrame(props: FrameProps, figure: FigureOptions): TemplateResu
   `;
 }
 
-/** One view, if `show` names it. */
+/** The markup of one view, or nothing if `show` does not list it. */
 export function viewFrame(
   name: keyof typeof VIEW_PANELS,
   { visible }: FrameProps,

@@ -1,4 +1,4 @@
-/** Files that are dragged over a playground and dropped on it. Anything else is left to the browser. */
+/** Handles files that are dragged over a playground and dropped on it. Other drags are left to the browser. */
 export class FileDrop {
   readonly #root: HTMLElement;
   readonly #hint = document.createElement('p');
@@ -25,7 +25,7 @@ export class FileDrop {
   };
 
   readonly #onLeave = (event: DragEvent): void => {
-    // Between two parts of the playground it is not left.
+    // `dragleave` also fires when the pointer moves between two children of the playground.
     if (!this.#root.contains(event.relatedTarget as Node | null)) this.#hint.hidden = true;
   };
 

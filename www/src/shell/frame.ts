@@ -11,7 +11,7 @@ import type { PanelName } from './registry.js';
 interface Props extends FrameProps {
   t: Strings;
   isBaseline: boolean;
-  /** How many the stage shows. */
+  /** The number of servers that the stage shows. */
   servers: number;
 }
 
@@ -19,7 +19,7 @@ interface Props extends FrameProps {
 export function frame(props: Props): TemplateResult {
   const { t, id, state, visible, lacks, isBaseline, dispatch } = props;
   const hasRun = props.run !== null;
-  // A baseline design has no logs, and shows its client history there.
+  // A baseline design has no logs, so its client history takes their place below the stage.
   const below = isBaseline ? 'history' : 'logs';
   const layout = layoutOf(state.tab);
   const slot = (name: PanelName, className: string = name) =>
@@ -65,7 +65,7 @@ export function frame(props: Props): TemplateResult {
   `;
 }
 
-/** The least width of the stage, and its least height at each of its widths, for application.css. */
+/** CSS variables for application.css: the stage's minimum width, and its minimum height at each of three widths. */
 function stageSizes(servers: number): string {
   const heights = [0, 520, 800].map((width) => `--stage-${width}: ${minimumSize(servers, width).height}px`);
   return [`--stage-width: ${minimumSize(servers).width}px`, ...heights].join(';');
@@ -88,7 +88,7 @@ function corner({ t, state, run, dispatch }: Props): TemplateResult {
   `;
 }
 
-/** The tabs of the current layout. Left and right move between them. */
+/** The tabs of the current layout. The left and right arrow keys move between them. */
 function tabList(props: Props): TemplateResult {
   const { t, id, state, dispatch } = props;
   const tabs = tabsOf(props.run, layoutOf(state.tab));
@@ -114,7 +114,7 @@ function tabList(props: Props): TemplateResult {
   `;
 }
 
-/** The way back to the run that was left last. */
+/** The notice with a button that returns to the previous run. */
 function wayBack({ t, state: { stack }, dispatch }: Props): TemplateResult {
   const replacedBy = stack.at(-1)?.replacedBy;
   const label =

@@ -1,28 +1,28 @@
 import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
 
-/** What a key press depends on. */
+/** The state that determines what a key does. */
 export interface Situation {
   frame: Frame;
   selection: Selection | null;
-  /** Servers picked for one side of a partition, while that mode lasts. */
+  /** The servers picked for one side of a partition; `null` unless the user is picking. */
   picked: ReadonlySet<number> | null;
-  /** The quorums of the last election and commit are shown. */
+  /** True if the quorums of the last election and commit are shown. */
   quorums: boolean;
 }
 
-/** A key that was pressed for the playground. */
+/** A key press that the playground may handle. */
 export interface Press {
   /** In lower case. */
   key: string;
   isShifted: boolean;
-  /** With Ctrl or ⌘. */
+  /** True if Ctrl or ⌘ was held. */
   isCommand: boolean;
-  /** The server that had the focus; 0: none. */
+  /** The id of the focused server, or 0 if there is none. */
   focused: number;
 }
 
-/** `null`: the key is for the browser, or for the control that has the focus. */
+/** Returns `null` if the key belongs to the browser or to the focused control. */
 export function pressOf(event: KeyboardEvent): Press | null {
   if (event.defaultPrevented || event.altKey) return null;
   const target = event.composedPath()[0];
@@ -32,20 +32,20 @@ export function pressOf(event: KeyboardEvent): Press | null {
   return { key, isShifted: event.shiftKey, isCommand: event.ctrlKey || event.metaKey, focused };
 }
 
-/** Keeps a key that the playground or one of its controls has handled from the page, which might turn a slide with it. */
+/** Stops a key that the playground or one of its controls has handled from reaching the page, where it might change slides. */
 export function keepHandledKey(event: KeyboardEvent): void {
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
   const isForPage = key === 'tab' || key === 'escape' || event.ctrlKey || event.metaKey;
   const isForControl = !isForPage && target instanceof HTMLElement && needsForItself(target, key);
-  // The page's own children of the element are not retargeted.
+  // Only events from the shadow root have the element as their target. Those from the page's own children pass through.
   if (event.target === event.currentTarget && (event.defaultPrevented || isForControl)) event.stopPropagation();
 }
 
 /**
- * What a key press asks for, in the order in which it is to be done; `null` leaves the key to the browser.
+ * The commands for a key press, in order. `null` leaves the key to the browser.
  *
- * An empty list is a key of the playground that means nothing at the moment.
+ * An empty list means that the key belongs to the playground, but does nothing at the moment.
  */
 export function playbackCommands({ key, isShifted, isCommand }: Press, situation: Situation): Command[] | null {
   return isCommand ? null : playback(key, isShifted ? 10 : 1, situation);
@@ -88,7 +88,7 @@ function playback(key: string, steps: number, { frame, quorums }: Situation): Co
   }
 }
 
-/** Keys that the focused control needs for itself. */
+/** Whether the focused control uses this key itself. */
 function needsForItself(target: HTMLElement, key: string): boolean {
   const moves = key.startsWith('arrow') || key === 'home' || key === 'end';
   if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement || target.isContentEditable)

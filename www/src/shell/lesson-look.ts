@@ -1,4 +1,4 @@
-// A lesson's figure with `main-view`: that view, as many others as fit, and tabs for the rest.
+// The layout of a lesson figure with `main-view`. It shows that view and as many others as fit, and has tabs for the rest.
 
 import { computed, signal, untracked } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit';
@@ -17,13 +17,13 @@ type View = Exclude<keyof typeof VIEW_PANELS, 'sequence'>;
 
 interface Layout extends Pick<Arrangement, 'template'> {
   shown: View[];
-  /** The views that hold a highlight. */
+  /** The views that contain something highlighted. */
   marked: View[];
   hasDrawing: boolean;
   minimum: Room;
 }
 
-/** From this width on, the Algorithm panel is a column beside the other views, and leaves them this part of the width. */
+/** From the width `from` on, the Algorithm panel is a column beside the other views. They keep the fraction `rest` of the width. */
 const ALGORITHM_COLUMN = { from: 720, rest: 0.55 };
 
 /** `base` is the look of the same figure without tabs. */
@@ -44,12 +44,12 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
   let element: Element | undefined;
 
   const layout = computed((): Layout => {
-    // A page that changes `show` as well may name a view before it is there.
+    // A page that also changes `show` may name a view that is not offered yet. The previous main view stays until it is.
     main = views.find((view) => view === state.mainView) ?? main;
     const marked = highlight.value.map((target) => viewOf(target, host));
     const hasDrawing = targetsOf(highlight.value, 'drawing').length > 0;
     const hasAlgorithm = offered.includes('algorithm') && (state.showsAlgorithm || !main);
-    // In a narrow box, empty logs leave their room to the stage.
+    // In a narrow box, empty logs are left out so that the stage gets their space.
     const others = views.filter((view) => view !== 'logs' || hasColumn() || hasLogs.value);
     const wanted = [...new Set([main, ...marked, ...others])].filter((view) => view && views.includes(view));
     const room = {
@@ -119,17 +119,17 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
   };
 }
 
-/** Whether the status line has something to say at any step. Another design always has its counters there. */
+/** Whether the status line has content at any step of the run. A baseline design always shows its counters there. */
 function hasStatus({ run, summary }: Store): boolean {
   return !run || !can(run, 'raft') || summary.rulesOffOnBranch.length > 0 || atHead(run).frame().header.violations > 0;
 }
 
-/** The step that is being played to, so that the views do not move on arrival. */
+/** The lesson step that playback is heading for. The layout uses it in advance, so that the views do not move on arrival. */
 function comingStep({ state, story, storyPlayer }: Store): Moment | undefined {
   return state.playing ? story?.stops.find(({ at }) => at === storyPlayer?.goal) : undefined;
 }
 
-/** Whether any log has an entry at the current step of the lesson or, outside its story, now. */
+/** Whether any log has an entry. With a story, this looks at the current lesson step; otherwise at the run's current state. */
 function hasEntries(store: Store): boolean {
   const { run, story } = store;
   if (!run) return false;

@@ -15,11 +15,11 @@ export interface Look extends Panels, Pick<PanelContext, 'isCompact' | 'isIntera
   styles: CSSStyleSheet;
   /** The markup around the panels. Each `data-slot` is the root of the panel of that name, and Lit leaves its children alone. */
   frame(props: FrameProps): unknown;
-  /** The panels that are visible now. It is asked again when a signal that it read has changed. */
+  /** The panels that are visible now. It is called again whenever a signal that it read changes. */
   visible(): (PanelName | false)[];
-  /** What a key press asks for. `null` leaves the key to the browser. */
+  /** The commands for a key press. `null` leaves the key to the browser. */
   keys(press: Press, situation: Situation): Command[] | null;
-  /** The shell has drawn the frame into `container` for the first time. */
+  /** Called after the shell has first drawn the frame into `container`. */
   onMount?(shell: Shell, container: HTMLElement): void;
 }
 
@@ -40,10 +40,10 @@ export interface FrameProps {
   dispatch(command: Command): void;
 }
 
-/** What an element has downloaded, in one language. */
+/** The code and strings that an element has downloaded, for one language. */
 export interface Kit {
   t: CoreStrings;
-  /** A recorded figure has none. */
+  /** Absent in a recorded figure. */
   Workbench?: typeof Workbench;
   /** `figure` is `null` if the element asks for the application. */
   look(store: Store, figure: FigureOptions | null, root: ShadowRoot): Look;

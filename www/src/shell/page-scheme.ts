@@ -1,6 +1,9 @@
-// Many pages are dark without saying so in `color-scheme`, so their colours decide.
+// Many dark pages do not declare `color-scheme`, so the scheme is inferred from their colours.
 
-/** Gives the element the page's colour scheme, and a figure's caption its font, also after a change of theme, until `signal` aborts. */
+/**
+ * Gives the element the page's colour scheme, and a figure's caption the page's font. Follows theme changes until
+ * `signal` aborts.
+ */
 export function followPageScheme(root: ShadowRoot, signal: AbortSignal): void {
   const sheet = new CSSStyleSheet();
   let applied = '';
@@ -29,24 +32,24 @@ export function followPageScheme(root: ShadowRoot, signal: AbortSignal): void {
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', update, { signal });
 }
 
-/** Empty if the inherited scheme is right. */
+/** The scheme that the ancestors' styles suggest. It is empty if the inherited scheme should stay. */
 function schemeOf(styles: CSSStyleDeclaration[]): 'dark' | 'light' | '' {
   const [around] = styles;
   if (!around || /^(only )?(light|dark)( only)?$/.test(around.colorScheme)) return '';
-  // Light text also reveals a dark image, or the background of a slide.
+  // Light text implies a dark background, even if that is an image or a slide whose colour cannot be read.
   if ((lightnessOf(around.color) ?? 0) > 0.75) return 'dark';
   const background = styles.map((style) => lightnessOf(style.backgroundColor)).find((value) => value !== undefined);
   if (background === undefined) return '';
   return background < 0.4 ? 'dark' : 'light';
 }
 
-/** From the parent outwards, across shadow roots. */
+/** The element's ancestors, from its parent outwards and across shadow roots. */
 function ancestorsOf(element: Element): Element[] {
   const parent = element.parentElement ?? (element.parentNode as ShadowRoot | null)?.host;
   return parent ? [parent, ...ancestorsOf(parent)] : [];
 }
 
-/** Of a computed colour, roughly, from 0 to 1. `undefined` if it is mostly transparent. */
+/** The approximate lightness of a computed colour, from 0 to 1. `undefined` if it is mostly transparent. */
 function lightnessOf(color: string): number | undefined {
   const [first, second = 0, third = 0, alpha = 1] = color.match(/(?<=[( ])(-?\d[\d.e-]*|none)/g)?.map(Number) ?? [];
   if (first === undefined || alpha < 0.5) return undefined;

@@ -11,10 +11,10 @@ import type { Look } from './look.js';
 import type { PanelName } from './registry.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
 
-/** These draw their own closed state, so they are updated when hidden too. */
+/** These panels hide themselves when they are closed, so they are updated even while they are not visible. */
 const OVERLAYS: ReadonlySet<PanelName> = new Set(['help', 'tour']);
 
-/** The views of one store in one look: it draws the frame and mounts the visible panels. Their commands bubble to a `Shell`. */
+/** Draws the frame of a `Look` for one store, and mounts the visible panels. Their commands bubble up to a `Shell`. */
 export class PanelViews {
   protected readonly root: ShadowRoot;
   protected readonly container = document.createElement('div');
@@ -27,7 +27,7 @@ export class PanelViews {
   readonly #loading = new Map<PanelName, Promise<RunPanel | undefined>>();
   /** Panels whose download failed. */
   readonly #failed = new Set<PanelName>();
-  /** Changes only with another run, and not with each step. */
+  /** The current run. It notifies only when the run is replaced, and not at every step. */
   readonly #run = computed(() => this.store.run);
   readonly #visible = computed(
     () => new Set(this.look.visible().flatMap((name) => (name && this.isServed(name) ? name : []))),
@@ -48,7 +48,7 @@ export class PanelViews {
     this.#frameTask = this.addTask(() => this.#drawFrame(), true);
   }
 
-  /** The controller of a panel, which is mounted on first use. `undefined`: its download failed. */
+  /** Returns a panel's controller, and mounts the panel on first use. Resolves to `undefined` if its download fails. */
   mount(name: PanelName): Promise<RunPanel | undefined> {
     const loading = this.#loading.get(name) ?? this.#load(name);
     this.#loading.set(name, loading);
@@ -68,13 +68,13 @@ export class PanelViews {
     this.container.remove();
   }
 
-  /** Without a run, every panel keeps its place. */
+  /** Whether the panel can show the current run. Without a run it is true, so that every panel keeps its place in the layout. */
   protected isServed(name: PanelName): boolean {
     const run = this.#run.value;
     return !run || this.look.serves(run, name);
   }
 
-  /** Downloads again the panels that could not be. */
+  /** Retries the panels whose download failed. */
   protected retry(): void {
     if (this.#failed.size > 0) this.#frameTask.invalidate();
     this.#failed.clear();
@@ -141,7 +141,7 @@ export class PanelViews {
       const drawFrame = whenShown((run) => panel.frame?.(run));
       tasks.push(this.addTask(drawFrame, true));
     }
-    // A view's empty frame must not be painted, because its content would move it.
+    // Draw at once. If the browser painted the empty panel first, the layout would shift when the content arrived.
     this.scheduler.flush();
     return panel;
   }

@@ -1,4 +1,4 @@
-// What an element with `allow` downloads besides its shell. The engine comes later.
+// The extra code that an element with `allow` downloads. The engine is loaded later.
 
 import { type AllowWord, checkAllow, parseAllow } from '../model/allow.js';
 import { scriptIn } from '../model/script-in-place.js';
@@ -9,7 +9,7 @@ import { ReaderMoves } from '../state/reader-moves.js';
 import type { Store } from '../state/store.js';
 import type { Kit, Look } from './look.js';
 
-/** The same kit, whose figures offer the moves that the attribute `allow` names. */
+/** Extends a kit, so that its figures offer the moves that the attribute `allow` names. */
 export const withMoves = (kit: Kit): Kit => ({
   ...kit,
   look: (store, figure, root) => playableLook(kit.look(store, figure, root), store, root.host),
@@ -26,7 +26,8 @@ function playableLook(look: Look, store: Store, element: Element): Look {
     ...look,
     visible: () => ['moves', ...look.visible()],
     serves: (run, name) => name === 'moves' || look.serves(run, name),
-    // Without controls, a click on the views toggles playback. A move must not, and neither must a tap that misses a server.
+    // Without controls, a click on the views toggles playback. That stops with the first move, so that neither a move
+    // nor a tap that misses a server toggles it.
     frame: (props) => look.frame({ ...props, dispatch: (command) => moves.count === 0 && props.dispatch(command) }),
     mount(name, context) {
       if (name === 'moves') return mountMoves({ ...context, t }, moves, allowed);
@@ -42,7 +43,7 @@ function allowedBy(attribute: (name: string) => string | null): AllowWord[] {
     checkAllow(attribute);
     return value === null ? [] : parseAllow(value);
   } catch {
-    // `ReaderMoves.check` reports it, in place of the run.
+    // `ReaderMoves.check` reports the error, which is then shown instead of the run.
     return [];
   }
 }

@@ -35,11 +35,11 @@ export interface PlaygroundOptions {
   reflect(attribute: 'rule' | 'variant', value: string | undefined): boolean;
   /** Opens the runs of a baseline design or a challenge. */
   open?(source: Source): Promise<Run>;
-  /** It is called before a run that was opened is first drawn. */
+  /** Called after a run has been opened, before it is first drawn. */
   begin?(): void;
 }
 
-/** What stands behind one element: a store, a render scheduler, and the shell that shows them. */
+/** The store, the render scheduler and the shell of one element. */
 export class Playground {
   readonly store: Store;
   readonly #root: ShadowRoot;
@@ -50,9 +50,9 @@ export class Playground {
   #look: Look | undefined;
   #shell: Shell;
   #compared: { comparison: Comparison; views: PanelViews } | null = null;
-  /** What the attribute `highlight` and the prose point out. */
+  /** The parsed highlights from each source: the attribute `highlight`, the page's prose and the current caption. */
   readonly #highlights = { attribute: NO_HIGHLIGHT, prose: NO_HIGHLIGHT, moment: NO_HIGHLIGHT };
-  /** The same as written: a run with other names reads them again. */
+  /** The unparsed highlights. They are parsed again for a run whose servers have other names. */
   readonly #targets: { attribute?: string | null; prose?: string | null } = {};
   #home: string | null | undefined;
 
@@ -70,14 +70,14 @@ export class Playground {
         scheduler: this.#scheduler,
         notify: (type, detail) => {
           if (type === 'ready') options.begin?.();
-          // Listeners of these find the page as the event describes it.
+          // Draw first, so that listeners of these events see the state that the event describes.
           if (type === 'ready' || type === 'breakpoint') this.#scheduler.flush();
           notify(type, detail);
         },
         reflect,
         open,
         markup: { figure, isPlain, isCompact: () => this.#look?.isCompact ?? false },
-        // The sentence about a reader's move says the rest too.
+        // Once the reader has made a move, only the move's narration is announced, because it covers the other events too.
         announce: (kind, text) =>
           (kind === 'move' || !this.store.moves?.count) && this.#shell.announcer.say(kind, text),
       },
@@ -119,7 +119,7 @@ export class Playground {
     if (wanted) this.#shell.dispatch({ name: 'showPanel', detail: wanted });
   }
 
-  /** Chooses the main view of a lesson with tabs. A name that is no view is an error. */
+  /** Chooses the main view of a lesson with tabs. An unknown name is reported as an error. */
   showMainView(name: string | null): void {
     this.store.set({ mainView: name });
     if (name) this.store.attempt(() => checkViews(name));
@@ -132,7 +132,7 @@ export class Playground {
     return isShown && this.store.run !== null;
   }
 
-  /** Plays on to a numbered caption. If that is not ahead, or the user prefers reduced motion, it is shown at once. */
+  /** Plays up to a numbered caption. Jumps there instead if the caption is not ahead, or if the user prefers reduced motion. */
   playTo(number: number): void {
     const { store } = this;
     if (store.story) store.playback?.rejoin();
@@ -144,7 +144,7 @@ export class Playground {
   highlight(by: 'attribute' | 'prose', text: string | null): void {
     const { run } = this.store;
     this.#targets[by] = text;
-    // Only a run can tell a name from a mistake.
+    // Parsing needs the run's server names, to tell a custom name from a typo. `#followNames` retries when there is a run.
     if (text && !run) return;
     this.store.attempt(() => this.#setHighlight(by, text ? parseHighlight(text, displayOf(run).names) : NO_HIGHLIGHT));
   }
@@ -162,7 +162,7 @@ export class Playground {
     return posterOf(this.views);
   }
 
-  /** It is aborted when the playground is disposed of. */
+  /** Aborts when the playground is disposed of. */
   get signal(): AbortSignal {
     return this.#lifetime.signal;
   }
@@ -196,7 +196,10 @@ export class Playground {
     return this.#compared ? [this.#shell, this.#compared.views] : [this.#shell];
   }
 
-  /** Its style sheet takes the place of the last one's, before those of the element and the panels. */
+  /**
+   * Creates the look. Its style sheet replaces that of the previous look, and precedes the sheets of the element and
+   * the panels.
+   */
   #chooseLook(): Look {
     const { store } = this;
     const root = this.#root;
@@ -218,7 +221,7 @@ export class Playground {
     const other: Store = new Store(kit.t, {
       scheduler: this.#scheduler,
       markup: {
-        // It follows the first run, also to where that rests.
+        // The second run has no resting position of its own, because it follows the first run.
         figure: () => ({ ...(this.#options.figure() ?? figure), rest: null }),
         isPlain: () => false,
         isCompact: () => true,
@@ -247,12 +250,13 @@ export class Playground {
     if (highlight === this.#highlights[by]) return;
     this.#highlights[by] = highlight;
     const { attribute, prose, moment } = this.#highlights;
-    // While the user points at a mention, only that is marked. A caption's choice of chart stays.
+    // While the user points at a mention in the prose, it replaces the caption's highlights. Only the caption's choice
+    // of chart stays.
     const ofMoment = prose.length > 0 ? moment.filter(({ kind }) => kind === 'chart') : moment;
     this.store.set({ highlight: [...ofMoment, ...attribute, ...prose] });
   }
 
-  /** Reads the highlights that wait for a run, or that were read with other names. Returns a function that stops it. */
+  /** Parses the highlights again when a run opens or the server names change. Returns a function that stops this. */
   #followNames(): () => void {
     const names = computed(() => this.store.run && String(displayOf(this.store.run).names));
     let read: string | null = null;
@@ -268,11 +272,11 @@ export class Playground {
     });
   }
 
-  /** Points out what the current caption names, and dispatches `momentchange`. Returns a function that stops it. */
+  /** Applies the current caption's highlights, and dispatches `momentchange`. Returns a function that stops this. */
   #followMoments(): () => void {
     const current = () => {
       const { run, playback } = this.store;
-      // The story of a reader's move is not the author's.
+      // After a reader's move, playback follows another story, in which the author's captions do not apply.
       const story = playback && playback.story === playback.known ? playback.known : null;
       return { run, story, moment: run && story ? momentAt(story, run.frame().header) : undefined };
     };
@@ -290,7 +294,7 @@ export class Playground {
       const moment = whileAlive(current)?.moment;
       const ofLesson = showsText(this.#options.figure()) ? moment?.highlight : undefined;
       this.#setHighlight('moment', (moment && authored.value[moment.number - 1]) ?? ofLesson ?? NO_HIGHLIGHT);
-      // After the calls that were queued for a new run, so that a page that opens at step 3 is not told of step 0.
+      // Report after the calls queued for a new run, so that a page that opens at step 3 gets no event for step 0.
       setTimeout(report);
     });
   }
@@ -307,7 +311,7 @@ export class Playground {
   /** Dispatches `viewchange`. Returns a function that stops it. */
   #reportViews(): () => void {
     let reported = this.store.state.tab;
-    // Only the latest tab is reported: a page that copies each event into `tab` would reopen an earlier one, without end.
+    // Only the latest tab is reported. Otherwise a page that copies each event into `tab` would switch between tabs forever.
     const report = () => {
       const { tab } = this.store.state;
       if (tab === reported) return;

@@ -1,6 +1,6 @@
 // What a recorded figure downloads: the store and the shell without `application.ts`.
 
-// The run loader imports it lazily, which would cost another round of requests.
+// Imported here because the run loader's lazy import would cost another round trip.
 import '../state/recorded-figure.js';
 import { type CoreStrings, languageIn, loadStrings } from '../i18n/index.js';
 import type { FigureOptions } from '../model/figure.js';
@@ -11,7 +11,7 @@ import { styles } from './styles.js';
 
 export { createPlayground } from './playground.js';
 
-/** For the moment between a change of the markup and the download that it needs. */
+/** Used while an element that is no longer a figure waits for the application's code. */
 const DEFAULT: FigureOptions = {
   show: 'ring caption',
   controls: true,
@@ -22,7 +22,7 @@ const DEFAULT: FigureOptions = {
   end: null,
 };
 
-/** It has only the words of a figure. */
+/** This kit has only the strings that a figure needs. The others are loaded on demand. */
 export async function loadKit(language: string): Promise<Kit> {
   const { core } = await (languageIn(language) === 'zh' ? import('../i18n/zh/core.js') : import('../i18n/en/core.js'));
   const strings: CoreStrings = { ...core, allWords: () => loadStrings(language) };

@@ -19,7 +19,7 @@ export function lazy<R extends Run>(load: () => Promise<{ mount: Mount<PanelStri
   };
 }
 
-/** The same strings, but `happened` leaves the spares of the current run out of a partition, as the stage does. */
+/** Wraps the strings so that `happened` omits spare servers when it describes a partition, as the stage does. */
 function hidingSpares(t: PanelStrings, { store }: PanelContext<CoreStrings>): PanelStrings {
   const isHidden = (server: number) => store.run !== null && isSpareIn(store.run.frame(), server);
   return {
@@ -45,12 +45,12 @@ export const FIGURE_PANELS = {
 
 export type PanelName = keyof typeof PANELS | 'scenario' | 'toolbar' | 'transport' | 'moves';
 
-/** Panels that have the strings `T`. Each needs its own kind of run. */
+/** A set of panels that use the strings `T`. The run type is `never` because each panel needs a different kind of run. */
 export type PanelSet<T extends CoreStrings> = Partial<Record<PanelName, Mount<T, never>>>;
 
 type Need<M> = M extends Mount<CoreStrings, Run> ? Ability | null : never;
 
-/** The panels that need no `Cluster`, and the ability that each needs instead. `null`: it shows any run. */
+/** The ability that each panel needs from a run; `null` if it can show any run. Panels that are not listed need a `Cluster`. */
 const NEEDS: { [K in PanelName]?: K extends keyof typeof PANELS ? Need<(typeof PANELS)[K]> : null } = {
   scenario: null,
   stage: null,
@@ -69,13 +69,13 @@ const NEEDS: { [K in PanelName]?: K extends keyof typeof PANELS ? Need<(typeof P
   history: 'history',
 };
 
-/** The panels of a look. Those in `own` take the place of those of the same name, and show any run that the look opens. */
+/** The panels of a look. A panel in `own` replaces the shared one of the same name, and is assumed to support every run. */
 export const panelsOf = <T extends CoreStrings>(t: T, shared: PanelSet<T>, own: PanelSet<T> = {}): Panels => ({
   serves(run, name) {
     const { [name]: ability = 'cluster' } = NEEDS;
     return name in own || ability === null || run.abilities.has(ability);
   },
-  // A panel is only ever given a run that it serves.
+  // The cast is safe, because a panel only gets runs for which `serves` is true.
   mount: (name, context) => ((own[name] ?? shared[name]) as Mount<T, Run>)({ ...context, t }),
 });
 

@@ -3,12 +3,12 @@ import type { Scheduler } from '../player.js';
 
 /** Text panels that are still dirty after this much of a frame wait for the next one. */
 const BUDGET_MS = 8;
-/** The least time between two updates of a text panel that the user did not ask for. */
+/** The minimum time between two updates of a text panel, unless `flush` forces one. */
 export const TEXT_INTERVAL_MS = 100;
 
 /** Something that the scheduler draws. */
 export interface TaskHandle {
-  /** Asks for a redraw. Signals that the last drawing read do so by themselves. */
+  /** Requests a redraw. This happens automatically when a signal that the last draw read changes. */
   invalidate(): void;
   remove(): void;
 }

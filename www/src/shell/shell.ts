@@ -14,7 +14,7 @@ import { PanelViews } from './panel-views.js';
 import { COMMAND_OWNERS, type PanelName } from './registry.js';
 import type { RenderScheduler } from './scheduler.js';
 
-/** The views of an element, with the commands, keys, announcements and errors that belong to all of them. */
+/** The panels of an element, plus what they share: command routing, keyboard handling, announcements and the fatal error card. */
 export class Shell extends PanelViews {
   readonly announcer: Announcer;
 

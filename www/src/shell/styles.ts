@@ -7,6 +7,6 @@ import tokens from '../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
 import shared from './layout.css?inline';
 
-/** The style sheet of a figure, and with the arguments that of the application. What is opened later brings its own. */
+/** The style sheet of a figure. The application passes its extra styles as arguments. Lazy panels bring their own. */
 export const styles = ({ controls = '', panels = [''], layout = '', lessonLayout = '' } = {}): CSSStyleSheet =>
   sheetOf([tokens, base, controls, ring, logs, ...panels, fatal, shared, layout, figure, lessonLayout].join('\n'));

@@ -1,6 +1,6 @@
-// The lines of raft-core that decide something. The build finds their numbers: see tools/scripts/build/core-places.mjs.
+// The lines of raft-core where its decisions are made. The build finds their numbers: see tools/scripts/build/core-places.mjs.
 
-/** By file of raft-core/src: a function, and a text that exactly one line of that function contains. */
+/** For each file of raft-core/src and each anchor: the name of a function, and a text that occurs in exactly one of its lines. */
 export const ANCHORS = {
   'node/mod.rs': {
     notForMe: ['step', 'if to != self.id'],

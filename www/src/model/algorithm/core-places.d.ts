@@ -1,4 +1,4 @@
-// The modules of tools/scripts/build/core-places.mjs.
+// Types of the virtual modules that tools/scripts/build/core-places.mjs generates.
 
 declare module 'core-places:lines' {
   const lines: Record<import('./anchors.js').Place, { file: string; line: number }>;

@@ -1,4 +1,4 @@
-// The rules behind each event, apart from those that `messages.ts` reads together with their request.
+// Maps each event to the rules that caused it. `messages.ts` handles the events that can only be explained with their request.
 
 import type { EventView } from '../../engine.js';
 import { causeOfExtraTimeout, isExtraTimeout } from '../extra-timeouts.js';
@@ -106,7 +106,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       return place ? [row('refuseRequest', 'failed', place, data, event)] : [];
     }
     case 'applied': {
-      // A slow state machine got the entry in an earlier step.
+      // A slow state machine received the entry in an earlier step, so the event's cause is not in this one.
       const isSlow = !step.events.some(({ id }) => id === event.cause);
       return [row('apply', 'done', isSlow ? 'applied' : 'apply', data, event)];
     }
@@ -119,7 +119,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
   }
 }
 
-/** The term of the message is higher than the node's. Without an event, the node kept its role. */
+/** The row for a message whose term is higher than the node's. `event` is absent if the node did not step down. */
 export function higherTerm(handling: Handling, event?: EventView): Row {
   const { kind, from = 0, term = 0 } = handling.message ?? {};
   const values = () => ({ from, term, currentTerm: handling.before.currentTerm });
@@ -129,7 +129,7 @@ export function higherTerm(handling: Handling, event?: EventView): Row {
   return row('higherTerm', 'done', place, values, event);
 }
 
-/** An election timeout after which the node started no election. */
+/** The row for an election timeout after which the node started no election. */
 function nonVoter(handling: Handling, event: EventView): Row {
   const { server, step } = handling;
   const values = (): RuleValues['nonVoter'] => {
@@ -151,7 +151,7 @@ function becomeFollower(handling: Handling, event: EventOf<'becomeFollower'>): R
     case 'noQuorum':
       return row('checkQuorum', 'failed', handling.find('commitBlocked') ? 'noCommits' : 'noReplies', { term }, event);
     case 'votesDenied':
-      // In older scenario versions, a candidate gives up as well.
+      // In older scenario versions a candidate gives up too, and not only a pre-candidate.
       return handling.message?.kind === 'RequestVoteReply'
         ? row('winElection', 'failed', 'votesDenied', { term }, event)
         : row('preVote', 'failed', 'votesDenied', { term: term + 1 }, event);
@@ -172,7 +172,7 @@ function becomeCandidate(handling: Handling, event: EventOf<'becomeCandidate'>):
   return [row('preVote', 'off', 'preVote', event.data), start('preVote')];
 }
 
-/** The switch that keeps a vote from the disk, if one does. */
+/** A row for the safeguard that is switched off, if that keeps the vote from being persisted. */
 export function unpersistedVote({ step }: Handling): Row[] {
   const rule = (['persistTerm', 'persistVote'] as const).find((name) => step.isOff(name));
   return rule ? [row(rule, 'off', rule, null)] : [];

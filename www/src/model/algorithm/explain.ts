@@ -1,4 +1,4 @@
-// Which rules a node applied in a step. Outcomes are read from the core's events; no rule is evaluated here.
+// Finds the rules that a node applied in a step. Outcomes are read from the core's events; no rule is evaluated here.
 
 import type { Cluster, EventView } from '../../engine.js';
 import { rowsOfEvent } from './events.js';
@@ -9,7 +9,7 @@ import { type RuleId, switchThatChanges } from './rules.js';
 import { hasLine } from './source.js';
 import type { Applied, Explanation } from './types.js';
 
-/** If no check failed, the first of these that acted is the one that decided. Other rules come after them. */
+/** If no check failed, the deciding rule is the first in this list that acted. Rules that are not listed rank last. */
 const TELLING: readonly RuleId[] = [
   'winElection',
   'leaveCluster',
@@ -36,11 +36,11 @@ const TELLING: readonly RuleId[] = [
   'countVote',
 ];
 
-/** A write is listed after the rules that cause one, and before those that wait for it. */
+/** A disk write is listed after the rules that cause it, and before those that wait for it. */
 const WRITING: ReadonlySet<RuleId> = new Set(['startElection', 'appendCommand', 'noOp', 'configuration']);
 const WAITING_FOR_DISK: ReadonlySet<RuleId> = new Set(['countVote', 'commitMajority', 'apply', 'restore']);
 
-/** Explains a recorded step. If its nodes handled several inputs, it is the one with the most telling outcome. */
+/** Explains a recorded step. If its nodes handled several inputs, it explains the one with the step's deciding rule. */
 export function explainStep(cluster: Cluster, step = cluster.frame().header.step): Explanation {
   const recorded = new Step(cluster, step);
   const all = recorded.handlings.map((handling) => ({ handling, rows: rowsOf(handling) }));
@@ -50,7 +50,7 @@ export function explainStep(cluster: Cluster, step = cluster.frame().header.step
   return found ? explanation(found.handling, found.rows, decided) : ofSimulator(step, recorded.events[0] ?? null);
 }
 
-/** Explains the input during which an event happened. The rule that decided is that of the event, if it has one. */
+/** Explains the input that caused an event. The deciding rule is the event's own rule, if it has one. */
 export function explainEvent(cluster: Cluster, event: Pick<EventView, 'id' | 'step'>): Explanation {
   const { handlings, events } = new Step(cluster, event.step);
   const isIt = (it?: EventView) => it?.id === event.id;
@@ -60,7 +60,7 @@ export function explainEvent(cluster: Cluster, event: Pick<EventView, 'id' | 'st
   return explanation(handling, rows, rows.find((it) => it.events.some(isIt)) ?? deciding(rows));
 }
 
-/** Explains the last input of a step for which a server reached a rule. `counts` chooses among its outcomes. */
+/** Explains the last input in a step for which a server reached a rule. Only rows that `counts` accepts are considered. */
 export function explainRule(
   cluster: Cluster,
   step: number,
@@ -75,14 +75,14 @@ export function explainRule(
   return undefined;
 }
 
-/** Whether a rule acted in a step, or refused something. It reads less than `explainStep`. */
+/** Whether a rule acted or refused something in a step. It is cheaper than `explainStep`. */
 export function ruleDecides(cluster: Cluster, rule: RuleId, step = cluster.frame().header.step): boolean {
   return new Step(cluster, step).handlings.some((handling) =>
     rowsOf(handling).some((it) => it.rule === rule && (it.outcome === 'done' || it.outcome === 'failed')),
   );
 }
 
-/** The rule that decided an event, and its line. For a delivery, what decided about the message. */
+/** The rule that decided an event, and its source line. For a delivery, it is the rule that decided the message's outcome. */
 export function decisionOf(
   cluster: Cluster,
   event: Pick<EventView, 'id' | 'step'>,
@@ -111,7 +111,7 @@ function rowsOf(handling: Handling): Row[] {
   return rows.toSpliced(waiting < 0 ? rows.length : waiting, 0, ...persisted(handling));
 }
 
-/** What has changed on the disk. */
+/** Rows for the term, vote and log changes that reached the disk. */
 function persisted({ before: { durable: was }, after: { durable, status } }: Handling): Row[] {
   const { currentTerm, votedFor, lastIndex } = durable;
   if (status !== 'up') return [];
@@ -148,7 +148,10 @@ function explanation({ step, server, input, trigger, events }: Handling, rows: R
   };
 }
 
-/** Every row passes through here, so no rule that a switch has changed is reported as passed or done. */
+/**
+ * Converts a row to its public form. Every row passes through here, so a rule that a switch has changed is always
+ * reported as `off` instead of `passed` or `done`.
+ */
 function appliedOf(step: Step, { rule, outcome, place, values }: Row): Applied {
   const changedBy = switchThatChanges(rule, (name) => step.isOff(name));
   const isOff = changedBy !== null && (outcome === 'passed' || outcome === 'done');

@@ -77,7 +77,7 @@ export class Step {
     }
   }
 
-  /** The cluster before the step. Do not keep it: reading another step moves it. */
+  /** The cluster before the step. Do not keep the result, because reading another step moves the same object to that step. */
   get before() {
     return this.#at(this.number - 1);
   }
@@ -110,7 +110,7 @@ export class Handling {
   readonly step: Step;
   readonly server: number;
   readonly events: EventView[] = [];
-  /** The event that reports the input, if it is in this step. A leader's timers have none. */
+  /** The event that reports the input, if it is in this step. A leader's timers have no such event. */
   readonly trigger: EventView | undefined;
   readonly #input: Input;
   #before: ServerView | undefined;
@@ -124,7 +124,7 @@ export class Handling {
   }
 
   get input(): Input {
-    // An extra timeout has no event of its own, like a leader's timers.
+    // Like a leader's timers, an extra timeout has no event of its own, so it is recognized by the timeout that it draws.
     const isExtra =
       this.#input.type !== 'message' &&
       this.find('electionTimeoutDrawn', (event) => isExtraTimeout(this.step.after, event));
@@ -148,7 +148,7 @@ export class Handling {
     return found as Extract<Rpc, { type: T }>;
   }
 
-  /** The node before the input. An election timer that was due fires earlier in the same step. */
+  /** The node before this input. It includes the effect of an election timer that fired earlier in the same step. */
   get before(): ServerView {
     if (this.#before) return this.#before;
     const node = this.step.before.inspect(this.server);
@@ -193,7 +193,7 @@ function inputOf(trigger: EventView | undefined): Input {
       return { type: 'disk' };
     case 'acted':
       return TIMER_ACTIONS.has(trigger.data.type) ? { type: 'timer', timer: 'leader' } : { type: 'request' };
-    // Only applying and taking a snapshot continue what an earlier step began.
+    // The trigger is in an earlier step. Only applying entries and taking a snapshot span several steps.
     case undefined:
     case 'snapshotBegun':
       return { type: 'stateMachine' };

@@ -8,7 +8,7 @@ import { notReached, type Row, row } from './rows.js';
 
 type Message = EventOf<'delivered'>['data'];
 
-/** A message, after the receiver has compared its term. */
+/** A received message, and the result of comparing its term with the receiver's. */
 interface Received {
   handling: Handling;
   message: Message;
@@ -31,7 +31,7 @@ export function rowsOfMessage(handling: Handling, message: Message): Row[] {
   return [...rows, ...rest.flatMap((event) => rowsOfEvent(handling, event))];
 }
 
-/** A node that does not step down reports no event when it adopts a term. */
+/** Whether the node adopted the message's term without stepping down. The core reports no event for that. */
 function adoptsSilently(handling: Handling, { kind, term, success }: Message): boolean {
   // A granted pre-vote has the term of the election that it may start.
   if (!handling.step.isOff('stepDownOnHigherTerm') || (kind === 'PreVoteReply' && success)) return false;
@@ -75,7 +75,7 @@ function requestVote({ handling, message, hasAdopted, terms }: Received): Row[] 
   switch (denial?.type) {
     case 'leaderAlive': {
       const sticky = (place: Place) => row('stickiness', 'failed', place, { remainingMs: denial.ticks }, verdict);
-      // The first of its two checks comes before the term is adopted.
+      // The core checks stickiness twice. The first check comes before the term is adopted.
       return isLaterTerm()
         ? [sticky('leaderAlive'), ...notReached('voteTerm', 'voteOnce', 'voteLog', 'grantVote')]
         : [termCheck, voteCheck, sticky('leaseActive'), ...notReached('voteLog', 'grantVote')];

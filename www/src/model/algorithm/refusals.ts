@@ -1,4 +1,4 @@
-// Where the core ignores a message or refuses a request.
+// Finds the line of raft-core that ignored a message or refused a request.
 
 import type { Refusal } from '../../catalog/types.js';
 import type { Place } from './anchors.js';
@@ -55,7 +55,7 @@ export function placeOfIgnored(handling: Handling, { data: { kind, reason } }: E
   }
 }
 
-/** `null` for the refusals of the simulator. */
+/** The line for each refusal. It is `null` if the simulator refuses, and not the core. */
 const REFUSALS: Record<Refusal['type'], Place | null> = {
   noLeader: null,
   crashed: null,

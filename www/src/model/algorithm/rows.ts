@@ -3,7 +3,7 @@ import type { Place } from './anchors.js';
 import type { RuleId, RuleValues } from './rules.js';
 import type { Outcome } from './types.js';
 
-/** An `Applied` whose values are not read yet. It is `passed` or `done` also if a switch has changed its rule. */
+/** An `Applied` whose values are read on demand. Its outcome may still be `passed` or `done` if a switch has changed the rule. */
 export interface Row {
   rule: RuleId;
   outcome: Outcome;
@@ -13,7 +13,10 @@ export interface Row {
   events: EventView[];
 }
 
-/** Values that need another step are given as a function, so that a search for a rule does not pay for them. */
+/**
+ * Creates a row. Pass values that require reading another step as a function, so that a search for a rule does not
+ * compute them.
+ */
 export function row<R extends RuleId>(
   rule: R,
   outcome: Outcome,

@@ -26,7 +26,7 @@ interface Terms {
   currentTerm: number;
 }
 
-/** The values that each rule reports. A server is its number. */
+/** The values that each rule reports. Servers are given by their ids. */
 export interface RuleValues {
   persistTerm: { currentTerm: number };
   persistVote: { votedFor: number | null };
@@ -48,7 +48,7 @@ export interface RuleValues {
   followCommit: { leaderCommit: number; matchIndex: number; from: number; to: number };
 
   apply: { index: number };
-  /** `currentTerm` is the term before. */
+  /** `currentTerm` is the receiver's term before it adopts the new one. */
   higherTerm: Terms & { from: number };
   /** For replies and for the RPCs of the extensions. */
   staleTerm: Terms & { from: number };
@@ -66,7 +66,7 @@ export interface RuleValues {
   appendCommand: { index: number; term: number };
   sendEntries: { followers: number[] };
   recordMatch: { follower: number; matchIndex: number };
-  /** `from` is `nextIndex` before. `conflictTerm` is `null` if the follower's log is too short. */
+  /** `from` is the previous `nextIndex`. `conflictTerm` is `null` if the follower's log is too short. */
   backUp: { follower: number; from: number; nextIndex: number; conflictIndex: number; conflictTerm: number | null };
   /** `holders` are the voters known to store `index`, out of `voters`. */
   commitMajority: { index: number; holders: number[]; voters: number };
@@ -108,13 +108,13 @@ export type RuleId = keyof RuleValues;
 export interface AlgorithmRule {
   id: RuleId;
   group: RuleGroup;
-  /** In the form of an event's `section`. */
+  /** The section of the paper or dissertation, in the same format as an event's `section`. */
   section: string | null;
   /** The safeguard that switches it off, or weakens it. */
   switch: RuleName | null;
 }
 
-/** A rule's own switch comes first. The others change it too: without `majority`, every quorum is smaller. */
+/** The first switch is the rule's own. The others affect it too: for example, without `majority` every quorum is smaller. */
 const TABLE: Record<RuleId, [group: RuleGroup, section: string | null, ...switches: RuleName[]]> = {
   persistTerm: ['state', 'dissertation §3.8', 'persistTerm'],
   persistVote: ['state', 'dissertation §3.8', 'persistVote', 'persistTerm'],
@@ -179,7 +179,7 @@ export const ALGORITHM_RULES: readonly AlgorithmRule[] = Object.entries(TABLE).m
   switch: name ?? null,
 }));
 
-/** The first of the switches that are off and change a rule. `null`: the rule is Raft's own. */
+/** The first switch that is off and affects the rule, or `null` if the rule is unmodified. */
 export function switchThatChanges(rule: RuleId, isOff: (name: RuleName) => boolean): RuleName | null {
   const [, , ...switches] = TABLE[rule];
   return switches.find(isOff) ?? null;

@@ -14,12 +14,12 @@ export interface Excerpt extends SourceLine {
   lines: string[];
 }
 
-/** With `npm run dev`, an edit can remove the line of a place. Every other build fails then. */
+/** Whether the anchor's line was found. It can be missing only after an edit under `npm run dev`; other builds fail instead. */
 export const hasLine = (place: Place | null | undefined): place is Place => Boolean(place && lines[place]);
 
 export const sourceOf = (place: Place): SourceLine => ({ ...lines[place] });
 
-/** The first call downloads the excerpts. */
+/** The source code around a line. The first call downloads all excerpts. */
 export async function excerptOf(place: Place): Promise<Excerpt> {
   const { default: excerpts } = await arriving(import('core-places:excerpts'));
   return { ...lines[place], ...excerpts[place] };

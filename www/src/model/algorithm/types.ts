@@ -6,7 +6,7 @@ import type { RuleId, RuleValues } from './rules.js';
 /** A check is `passed` or `failed`, and an action is `done`. `off` replaces `passed` and `done` if a switch has changed the rule. */
 export type Outcome = 'passed' | 'failed' | 'done' | 'off' | 'notReached';
 
-/** What became of one rule while a node handled an input. */
+/** The outcome of one rule while a node handled an input. */
 export type Applied = {
   [R in RuleId]: {
     rule: R;

@@ -1,4 +1,4 @@
-// A figure or a lesson that rests at a caption is read as a picture, so it leaves out routine messages. It needs no DOM.
+// A figure or lesson that is paused at a caption is read like a still picture, so it hides routine messages. This needs no DOM.
 
 import { MESSAGE_KIND } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
@@ -10,17 +10,18 @@ import { hasReached, type Story } from '../../model/story.js';
 export type MessageFilter = (message: FrameMessage | Loss) => boolean;
 
 /**
- * Which messages, in flight or just lost, the caption can be about. `null`: the run is neither at a caption nor at its rest.
+ * Returns a filter for the messages, in flight or just lost, that the caption may refer to. Returns `null` unless the
+ * run is at a caption or at the story's resting position.
  *
- * Heartbeats, acknowledgements and messages that are lost or on a cut link count only if they are highlighted, or if the script
- * held, dropped or waited for them.
+ * Heartbeats, acknowledgements and messages that are lost or on a cut link pass only if they are highlighted, or if the
+ * script held, dropped or waited for them.
  */
 export function messagesAtRest(run: Run, story: Story | null, highlight: Highlight): MessageFilter | null {
   const frame = run.frame();
   const { header } = frame;
   if (!story || ![story.rest, ...story.stops].some((at) => at && hasReached(at, header) && hasReached(header, at)))
     return null;
-  // `wait for heartbeat` and its like stop at the time when their messages are halfway.
+  // Lines such as `wait for heartbeat` stop when their messages are halfway, which is how those messages are recognized below.
   const line = run.experiment.script?.slice(0, run.linesCarriedOut()).findLast(({ caption }) => !caption);
   return (message) => {
     const { kind, from, to, entries } = message;

@@ -1,4 +1,4 @@
-// Where the caption of a server may stand: its role next to it, and each detail next to the role.
+// The possible positions of a server's caption. The role goes next to the server, and each detail next to the role.
 
 import { type Geometry, lineHeight, placeOf } from './geometry.js';
 import { type Box, IMPORTANCE, type Label, type Placement, type Spot } from './placement.js';
@@ -6,13 +6,13 @@ import { besideServer, type Measure, onStage, sizeOf } from './spots.js';
 import { distance } from './walls.js';
 
 export interface CaptionPart {
-  /** The text, and shorter forms for less room. */
+  /** The text, followed by shorter forms for tight spaces. */
   texts: readonly string[];
   importance: number;
   isBold?: boolean;
 }
 
-/** One label for the role, and one for each part. The boxes of the parts have `lines`. */
+/** Returns one label for the role and one for each part. Their boxes carry the chosen text in `lines`. */
 export function captionOf(
   id: number,
   role: string,
@@ -59,7 +59,7 @@ export function captionOf(
         return [{ ...box, x: x + (side * (width + box.width)) / 2, y }];
       };
       if (isExtra) {
-        // A long row would pass for the caption of a neighbour.
+        // A long row could be mistaken for a neighbour's caption.
         const others = [...geometry.places.values()];
         const isOwn = ([box]: Spot) => others.every((other) => distance(box, other) >= distance(box, place));
         for (const spot of [stacked(head), inLine(last, 1)]) yield isOwn(spot) ? spot : null;

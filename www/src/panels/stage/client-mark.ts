@@ -12,24 +12,24 @@ import { translate } from './svg.js';
 import { between, distance } from './walls.js';
 
 const BOX = 26;
-/** Around the box, for its halo. */
+/** The space around the box, for its halo. */
 const MARGIN = 4;
 const PADDING = 7;
-/** The widths to which a bubble's text is wrapped, as room gets scarce. */
+/** The widths to which a bubble's text is wrapped. The widest is tried first. */
 const WRAPS = [170, 110, 64];
-/** From a server's timer to a client's center, the best first. */
+/** Distances from a server's timer ring to a client's center, in order of preference. */
 const DISTANCES = [52, 24, 76, 104];
-/** A highlighted client shows keys and values up to this length whole. */
+/** A highlighted client shows keys and values in full up to this length. */
 const MAX_HIGHLIGHTED = 48;
 
 export interface ClientLabel extends DrawnLabel {
-  /** The line to its server, which lies below the servers. */
+  /** Draws the line from the client to its server. It goes in a layer behind the servers. */
   line(spot: Spot): SVGTemplateResult;
 }
 
 /**
- * The highlighted clients and those that asked last, each with its request and its answer. Beyond the first two, a client is
- * shown only on a wide stage, and only outside the ring.
+ * Labels for the highlighted clients and the most recent ones, each with its request and response. After the first two,
+ * a client that is not highlighted is shown only on a wide stage, and only outside the ring.
  */
 export function clientLabels(
   clients: readonly ClientFact[],
@@ -103,7 +103,7 @@ export function* clientSpots(
     for (const bubble of bubbles) {
       const dx = (away * (box.width + bubble.width)) / 2;
       const dy = (box.height + bubble.height) / 2;
-      // A bubble above or below is centered, or else ends with the box.
+      // A bubble above or below the box is either centered on it or aligned with its edge.
       const flush = (away * (bubble.width - box.width)) / 2;
       const xs = [dx, 0, 0, flush, flush, -dx];
       for (const [i, down] of [0, -dy, dy, -dy, dy, 0].entries()) {
@@ -129,7 +129,10 @@ function standsOf(geometry: Geometry, server: number | null): readonly Point[] {
   return points;
 }
 
-/** Points that are nearer to this server than to any other, so that the line to it touches no other. Those beside the ring come first. */
+/**
+ * Positions for a client, best first. Each is nearer to this server than to any other, so that the client's line
+ * crosses no other server. Positions to the side of the ring are preferred.
+ */
 function nearServer(geometry: Geometry, server: number): Point[] {
   const { places, radius, timer, width, height } = geometry;
   const target = places.get(server) as Point;
@@ -153,7 +156,7 @@ function nearServer(geometry: Geometry, server: number): Point[] {
     .sort((a, b) => a.cost - b.cost);
 }
 
-/** For a client that has reached no server: down the left and the right edge. */
+/** Positions along the left and right edges, for a client that has reached no server. */
 const alongEdges = ({ width, height }: Geometry): Point[] =>
   [0, 0.2, 0.4, 0.6, 0.8, 1].flatMap((part) =>
     [0, width].map((x) => between({ x, y: BOX / 2 + MARGIN }, { x, y: height - BOX / 2 - MARGIN }, part)),

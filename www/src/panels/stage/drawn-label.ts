@@ -6,18 +6,18 @@ import type { Measure } from './spots.js';
 
 /** A label that can draw itself at any of its spots. */
 export interface DrawnLabel extends Label {
-  /** It changes whenever the label's size does. */
+  /** A cache key that changes whenever the label's size does. */
   content: string;
   draw(spot: Spot): SVGTemplateResult;
 }
 
-/** What all labels of a frame are made with. */
+/** What is needed to create the labels of a frame. */
 export interface LabelContext {
   geometry: Geometry;
   t: CoreStrings;
   measure: Measure;
   isOutsideRing(box: Box): boolean;
-  /** Always true during playback, because labels must not dodge what flies past. */
+  /** Always true during playback, so that labels do not jump away from passing messages. */
   isClearOfMessages(box: Box): boolean;
 }
 

@@ -7,17 +7,17 @@ import type { ClientFact, LinkQualities } from '../../model/stage-facts.js';
 import { entryText } from '../../ui/request-text.js';
 
 const MAX_VALUES = 8;
-/** Even a highlighted key or value loses its middle beyond this length. */
+/** Even a highlighted key or value is shortened in the middle if it is longer than this. */
 const MAX_WHOLE = 48;
 const SENDING_SNAPSHOT = 3;
 
 /** A server's state machine. */
 export interface State {
-  /** Some `key = value`, the key that clients used last first. */
+  /** Up to `MAX_VALUES` texts of the form `key = value`. The key that clients used most recently is first. */
   values: readonly string[];
   /** The same, with long keys and values written out. */
   whole: readonly string[];
-  /** The number of all its keys. */
+  /** The total number of keys. */
   size: number;
 }
 
@@ -29,7 +29,7 @@ export interface Data {
   states: ReadonlyMap<number, State>;
   /** The client with the latest request first. */
   clients: readonly ClientFact[];
-  /** By server id: the part of its snapshot that it has written, from 0 to 1. */
+  /** By server id: the fraction of its snapshot that it has written. */
   written: ReadonlyMap<number, number>;
 }
 
@@ -43,7 +43,8 @@ export function readData(
   const operations = recentOperations(run);
   const keys = operations.map(({ key }) => key);
   const { labels } = displayOf(run);
-  // The invented history has no clients.
+  // The history that is generated for given logs has no clients, so its values are hidden. Only values that a client
+  // wrote are shown.
   const isAuthored = ([key, value]: [string, string]) =>
     !given || operations.some((one) => one.key === key && one.value === value);
   const states = new Map<number, State>();
@@ -59,7 +60,7 @@ export function readData(
   return { states, clients: latestRequests(run, operations, violations, named), written: snapshotsWritten(run) };
 }
 
-/** Writing a snapshot takes the time that the cluster's options name. */
+/** The progress of each server that is writing a snapshot, from 0 to 1. The duration is the cluster option `snapshotMs`. */
 export function snapshotsWritten(run: Run): Map<number, number> {
   const { header, servers } = run.frame();
   const durationMs = run.experiment.cluster.options?.snapshotMs || 1;
@@ -87,8 +88,9 @@ export function groupsOf(frame: Frame): number[][] {
 }
 
 /**
- * The fraction of its snapshot that a leader has sent to a server. It is `null` if none is sending one, if nothing of it can
- * arrive, or if the server has installed it and only the leader does not know that yet.
+ * The fraction of its snapshot that a leader has sent to a server. It is `null` if no leader is sending one, if the
+ * link is cut and no chunk has got through, or if the server has already installed it and the leader does not know that
+ * yet.
  */
 export function snapshotProgress(frame: Frame, to: number): number | null {
   const receiver = frame.servers[to - 1];
@@ -102,7 +104,10 @@ export function snapshotProgress(frame: Frame, to: number): number | null {
   return null;
 }
 
-/** The same links, with a quality that most of them share as the usual one: a change to the whole network marks no single link. */
+/**
+ * If every link has been changed and most share one quality, makes that the usual quality. A change to the whole
+ * network then marks no individual link.
+ */
 export function withCommonQuality(links: LinkQualities, servers: number): LinkQualities {
   const counts = new Map<string, number>();
   const directions = servers * (servers - 1);

@@ -1,4 +1,4 @@
-// The messages of a frame: where each is, and its labels.
+// Computes the position and the labels of each message in a frame.
 
 import { nothing, svg } from 'lit';
 import { type Highlight, hasMessage, reveals } from '../../model/highlight.js';
@@ -20,15 +20,15 @@ const MAX_NAMED = 2;
 const MAX_NAMED_BASELINE = 4;
 /** More messages than this are not spread over their links. */
 const MAX_SPREAD = 60;
-/** The part of its path that a message trails behind it. */
+/** The length of a message's trail, as a fraction of its path. */
 const TAIL = 0.16;
-/** The part at each end of its path that a message at rest stays out of. */
+/** While paused at a caption or for a move, messages stay out of this fraction of their path at each end. */
 const REST_MARGIN = 0.3;
-/** Messages that the user can choose from are this far apart, where there is room. */
+/** Messages that the user can choose from are kept this far apart, where there is room. */
 const TAP_DISTANCE = 40;
-/** They show their sender and receiver, unless there are more than this. */
+/** Messages that the user can choose from show their sender and receiver, unless there are more than this. */
 const MAX_ROUTED = 8;
-/** The parts of its path to which such a message may move. */
+/** The fractions of its path to which such a message may be moved. */
 const STOPS = Array.from({ length: 21 }, (_, i) => i / 20);
 /** At a caption, a message moves to one of these if it would cover another. */
 const INNER_STOPS = STOPS.slice(2, -2);
@@ -38,16 +38,16 @@ const CLEARANCE = 3;
 /** A message and the box of its shape. */
 export interface Flight extends Box {
   message: FrameMessage;
-  /** The end of its tail. */
+  /** The end of its trail. */
   tail: Point;
   /** It flies in the upper lane of its link. */
   isAbove: boolean;
   highlighted: boolean;
   /** The name of a baseline design's message; `null` for Raft. */
   name: string | null;
-  /** Its name is written beside it. */
+  /** True if its name is written beside it. */
   named: boolean;
-  /** Its sender and receiver are written beside it. */
+  /** True if its sender and receiver are written beside it. */
   routed: boolean;
 }
 
@@ -56,7 +56,7 @@ export interface FlightsState {
   highlight: Highlight;
   /** The user prefers reduced motion. */
   still: boolean;
-  /** In a figure that rests at a caption: the messages to draw. They keep clear of the servers' labels. */
+  /** Selects the messages to draw while a figure is paused at a caption. They are kept clear of the servers' labels. */
   atRest?: MessageFilter | null;
   /** In a paused challenge: whether a move can be made with a message. */
   isOffered?: ((message: FrameMessage) => boolean) | undefined;
@@ -109,13 +109,16 @@ export function flightsOf(state: FlightsState, geometry: Geometry, measure: Meas
   });
 }
 
-/** A held message waits halfway. */
+/** How far along its path a message is, from 0 to 1. A held message waits halfway. */
 function fraction({ sentMs, arrivesMs }: FrameMessage, timeMs: number): number {
   if (arrivesMs < 0) return 0.5;
   return arrivesMs > sentMs ? Math.min(1, Math.max(0, (timeMs - sentMs) / (arrivesMs - sentMs))) : 1;
 }
 
-/** How far along its path each message stands, so that they are `gap` apart. Each moves as little as it must. */
+/**
+ * Moves messages along their paths until they are `gap` apart, each as little as possible. Returns each one's fraction
+ * of its path.
+ */
 function placesApart(
   messages: readonly FrameMessage[],
   ownPlace: (message: FrameMessage) => number,
@@ -137,7 +140,7 @@ function placesApart(
   return places;
 }
 
-/** Messages that stand still are spread evenly over their link, starting with those from the lower id. */
+/** With reduced motion, messages stand still and are spread evenly over their link, starting with those from the lower id. */
 function restingPlace(messages: readonly FrameMessage[], message: FrameMessage): number {
   const { from, to } = message;
   const onLink = messages
@@ -149,7 +152,7 @@ function restingPlace(messages: readonly FrameMessage[], message: FrameMessage):
 
 export const countKey = ({ message }: Flight): string => `count ${message.id}`;
 
-/** The number of entries on each box. Where boxes overlap, the one that is drawn last keeps its number. */
+/** Labels for the number of entries in each message. Where messages overlap, the one that is drawn last keeps its number. */
 export const countLabels = (flights: readonly Flight[]): Label[] =>
   flights
     .filter(({ message }) => countText(message))
@@ -161,7 +164,10 @@ export const countLabels = (flights: readonly Flight[]): Label[] =>
       spots: () => [[{ x: flight.x, y: flight.y, width: flight.width - 4, height: MIN_FONT - 1 }]],
     }));
 
-/** The name of a message, its route, or both. At rest it may stand further away, at the end of a line. In flight it displaces nothing. */
+/**
+ * The label with a message's name, its route, or both. While paused, it may be further away and joined to the message
+ * by a line. During playback it displaces no other label.
+ */
 export function nameLabel(flight: Flight, playing: boolean, context: LabelContext): DrawnLabel {
   const { geometry, measure, t } = context;
   const { message, highlighted, named, routed } = flight;

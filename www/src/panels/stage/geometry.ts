@@ -8,7 +8,7 @@ export interface Point {
 
 /** The center of a server. */
 export interface Place extends Point {
-  /** The label is above the server, outside the ring. */
+  /** True if the server's label goes above it, to stay outside the ring. */
   above: boolean;
 }
 
@@ -25,9 +25,9 @@ export interface Geometry extends Partition {
   message: number;
   /** Font size of labels. */
   font: number;
-  /** Lines that are kept free for a server's label; 0 in a crowd. */
+  /** The number of lines reserved for a server's label. It is 0 from `CROWD` servers on. */
   lines: number;
-  /** There is room for clients at both sides of the ring. */
+  /** True if there is room for clients on both sides of the ring. */
   isWide: boolean;
   /** By server id. */
   places: ReadonlyMap<number, Place>;
@@ -40,9 +40,9 @@ export interface Plan {
   groups: readonly (readonly number[])[];
   /** Servers that join later. Their places are kept free. */
   reserved?: readonly number[];
-  /** Buttons cover the bottom corners. */
+  /** True if buttons cover the bottom corners. */
   hasFooter: boolean;
-  /** Labels need a line for the server's name. */
+  /** True if labels need an extra line for the server's name. */
   hasLongNames?: boolean;
   /** The height of the voter table, in CSS pixels. The ring leaves it free. */
   below?: number;
@@ -53,20 +53,20 @@ export const CROWD = 10;
 const WIDE = 620;
 const WIDE_WITH_TABLE = 800;
 const FOOTER = 27;
-/** A ring to which the voter table leaves less height than this keeps only one line free for each label. */
+/** If the voter table leaves the ring less height than this, only one line is reserved for each label. */
 const LOW_RING = 170;
 /** The least distance between the centers of two servers. */
 export const MIN_DISTANCE = 56;
 const CROWD_RADIUS = 22;
 const CROWD_WIDTH = 560;
-/** Up to a number of servers: sizes at which they are readable, the narrowest first. */
+/** Each row has a maximum number of servers, and the smallest stage sizes at which that many are readable, narrowest first. */
 const SIZES: readonly (readonly [servers: number, ...sizes: (readonly [width: number, height: number])[]])[] = [
   [3, [296, 220], [520, 180], [700, 160]],
   [5, [296, 250], [520, 230], [700, 190]],
   [7, [296, 320], [480, 270], [800, 220]],
   [9, [296, 400], [520, 310], [800, 260]],
 ];
-/** Segments in which an ellipse is measured. */
+/** The number of segments used to approximate an ellipse's length. */
 const SAMPLES = 720;
 const NOWHERE: Place = { x: 0, y: 0, above: false };
 
@@ -80,14 +80,15 @@ const sizesFor = (servers: number) => {
 };
 
 /**
- * The size in which this many servers are readable, with their clients and the buttons at the bottom. Count the servers that
- * join later too. The width fits the smallest phone; a stage that is known to be wider needs less height.
+ * The smallest stage on which this many servers are readable, with their clients and the buttons at the bottom.
+ * `servers` must include those that join later. By default the width fits the smallest phone; a larger `stageWidth`
+ * needs less height.
  */
 export function minimumSize(servers: number, stageWidth = 0): { width: number; height: number } {
   const sizes = sizesFor(servers);
   const [width, height] = sizes.findLast(([least]) => least <= stageWidth) ?? sizes[0] ?? [0, 0];
   if (servers < CROWD) return { width, height };
-  // A crowd needs a ring that is long enough.
+  // With this many servers, the ring's circumference must grow with their number.
   return stageWidth >= CROWD_WIDTH
     ? { width: CROWD_WIDTH, height: Math.max(300, 19 * servers) }
     : { width: 296, height: Math.max(400, 31 * servers) };
@@ -123,7 +124,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   const areaHeight = height - below - footerOf(width, hasFooter, below > 0);
 
   const share = count <= 5 ? 1 : count <= 7 ? 0.88 : 0.8;
-  // Three Chinese characters need a radius of 19, for which a flat ring of many servers has no room.
+  // A name of three Chinese characters needs a radius of 19, but a flat ring with many servers has no room for that.
   const least = hasLongNames && (count <= 3 || (count <= 5 && height - below >= 220)) ? 19 : 17;
   const roomy = Math.round(clamp(Math.min(areaHeight * 0.086, areaWidth * 0.053, 36) * share, least, 36));
   const radius = count < CROWD ? roomy : CROWD_RADIUS;
@@ -133,7 +134,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   const lines = count >= CROWD ? 0 : isFlat || (below > 0 && areaHeight < LOW_RING) ? 1 : 2;
   const reach = radius + timer;
   const spread = clamp(areaHeight - 2 * (reach + 4 + lines * lineHeight(font)), 0, count < CROWD ? 440 : height);
-  // The margin is for the term of a server at the side.
+  // The margin leaves room for the term labels of the leftmost and rightmost servers.
   const margin = lines === 0 ? reach + 4 : radius * 0.62 + 38;
   const rx = Math.max(0, Math.min(areaWidth / 2 - margin, (spread + below) * (0.6 + 0.2 * count)));
   const places = new Map<number, Place>(
@@ -146,7 +147,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   return { width, height, radius, timer, message, font, lines, isWide, places };
 }
 
-/** Points around the origin that span `spread` vertically. The first is on top; two are side by side. */
+/** Points on a ring around the origin, `spread` high. The first is at the top, except that two points are placed side by side. */
 function ring(count: number, rx: number, spread: number): (Point & { above: boolean })[] {
   if (count === 1) return [{ x: 0, y: 0, above: false }];
   if (count === 2) return [-rx, rx].map((x) => ({ x, y: 0, above: false }));
@@ -157,7 +158,7 @@ function ring(count: number, rx: number, spread: number): (Point & { above: bool
   return angles.map((angle) => ({
     x: (rx * Math.cos(angle)) / widest,
     y: ry * (1 + Math.sin(angle)) - spread / 2,
-    // Below a server at the very side, a label would meet the term of the next one.
+    // A server at the far left or right has its label above it, because below it the label would hit the next server's term.
     above: Math.sin(angle) < (count > 4 ? 0.01 : -0.01),
   }));
 }
@@ -185,7 +186,7 @@ function evenAngles(servers: number, rx: number, ry: number): number[] {
   });
 }
 
-/** The layout `to`, with its servers `fraction` of the way from their places in `from`. */
+/** Interpolates between two layouts: returns `to`, with each server `fraction` of the way from its position in `from`. */
 export function blend(from: Geometry, to: Geometry, fraction: number): Geometry {
   const places = [...to.places].map(
     ([id, place]) => [id, { ...place, ...between(from.places.get(id) ?? place, place, fraction) }] as const,

@@ -5,11 +5,11 @@ import { svg } from './svg.js';
 
 export interface Drawing {
   geometry(): Geometry;
-  /** False in a figure. */
+  /** Whether gestures are enabled now. */
   isOffered(): boolean;
-  /** One side of a partition is being picked: a finger draws, and a drag from a server does nothing. */
+  /** Whether the user is picking one side of a partition. Then a touch draws, and a drag from a server does nothing. */
   picking(): boolean;
-  /** A finger draws even while nothing is being picked, so it cannot scroll the page from the stage. */
+  /** If true, a touch always draws, so the page cannot be scrolled from the stage. */
   takesTouch?: boolean;
   parted(group: number[]): void;
   joined(from: number, to: number): void;
@@ -35,7 +35,7 @@ export class Gestures {
   }
 
   readonly #onDown = (event: PointerEvent): void => {
-    // A second finger begins no drag. If the two pinch, the browser cancels that of the first.
+    // A second finger starts no drag. If the user pinches, the browser cancels the first finger's drag.
     if (event.button !== 0 || !event.isPrimary || !this.#drawing.isOffered()) return;
     const target = event.target instanceof Element ? event.target : null;
     const server = target?.closest<SVGElement>('[data-server]');

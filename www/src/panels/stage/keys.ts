@@ -1,4 +1,4 @@
-// The labels that belong to the whole cluster: the name of a partition, and the key of the quorums.
+// The labels that belong to the whole cluster: the name of a partition, and the legend of the quorum badges.
 
 import { svg } from 'lit';
 import type { Quorums } from '../../model/stage-facts.js';
@@ -32,7 +32,7 @@ export function wallLabel(at: Point, heal: Size | null, context: LabelContext): 
   };
 }
 
-/** What the quorum badges mean: a column in a corner, or a row at the bottom of a narrow stage. */
+/** The legend of the quorum badges: a column in a corner, or a row at the bottom of a narrow stage. */
 export function quorumKey({ election, commit }: Quorums, context: LabelContext): DrawnLabel {
   const { geometry, t, measure } = context;
   const words = t.cluster.quorumKey;

@@ -1,4 +1,4 @@
-/** Servers by name. Three or more in a row that have no names of their own are a range, such as `S1–S3`. */
+/** Lists servers by name. Three or more consecutive servers with default names become a range, such as `S1–S3`. */
 export function serverList(ids: readonly number[], nameOf: (id: number) => string): string {
   const isPlain = (id: number) => ids.includes(id) && nameOf(id) === `S${id}`;
   return ids
@@ -8,7 +8,7 @@ export function serverList(ids: readonly number[], nameOf: (id: number) => strin
     .replace(/(, –)+, /g, '–');
 }
 
-/** Lines that fit. They break between `parts` if that is enough, else between words, else anywhere. */
+/** Wraps text into lines that fit. It breaks between `parts` if that is enough, else between words, else anywhere. */
 export function wrap(parts: readonly string[], fits: (line: string) => boolean): string[] {
   const fill = (pieces: readonly string[], glue: string, split: (piece: string) => string[]) =>
     pieces.reduce<string[]>((lines, piece) => {

@@ -8,7 +8,7 @@ import { BADGES } from './server-mark.js';
 
 export interface LegendState {
   frame: Frame;
-  /** A lesson has only the legend. */
+  /** In a lesson, the buttons and notes beside the legend are left out. */
   isLesson: boolean;
   /** `null` unless quorums are shown. */
   quorums: Quorums | null;
@@ -16,7 +16,7 @@ export interface LegendState {
   network: LinkQuality | null;
 }
 
-/** The bottom edge of the stage: the legend, notes on quorums and links, and the way to an explanation. */
+/** The bottom edge of the stage: the legend, notes on quorums and links, and the button that asks for an explanation. */
 export class LegendView extends View {
   update({ frame, isLesson, quorums, network }: LegendState): void {
     const { t } = this;

@@ -14,7 +14,7 @@ import { firstWall } from './walls.js';
 
 const BARS = 'M-3 -6V6M3 -6V6';
 const ZIGZAG = 'M-8 3L-4 -4L0 3L4 -4L8 3';
-/** On a narrower or fuller stage, only a selected or highlighted link shows its latency and loss. */
+/** On a stage that is narrower or has more servers than this, only a selected or highlighted link shows its latency and loss. */
 const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
 const FAULTS = ['cut', 'held', 'flapping', 'slow', 'lossy'] as const;
@@ -111,7 +111,7 @@ function way(state: WayState, from: Point, to: Point, isBoth: boolean): SVGTempl
   const aside = isBoth ? 0 : APART;
   const sign = state.cut ? cross(5) : state.held ? BARS : state.flapping ? ZIGZAG : '';
   const at = (fraction: number) => translate(alongLink(from, to, aside, fraction));
-  // The sign of one direction is nearer to the server that cannot be reached.
+  // A fault in only one direction has its sign nearer to the receiver.
   return svg`<g class=${['way', ...FAULTS.filter((name) => state[name])].join(' ')}>
     <path class="line" d=${linkPath(from, to, aside, state.slow)}></path>
     ${isBoth ? nothing : svg`<path class="tip" d=${tip(from, to)} transform=${at(0.78)}></path>`}

@@ -4,10 +4,10 @@ import type { Size, Spot } from './placement.js';
 /** How far apart the two directions of a link are drawn where they differ. */
 export const APART = 5;
 const WAVE = { length: 12, height: 3 };
-/** A wave begins and ends as a straight line, under the servers. */
+/** The length of the straight part at each end of a wavy line, which lies under the servers. */
 const STRAIGHT = 14;
 
-/** A line from `a` to `b`, `aside` to the right of the straight one. A slow link is a wave. */
+/** The path of a line from `a` to `b`, offset by `aside` to the right. A slow link is drawn wavy. */
 export function linkPath(a: Point, b: Point, aside: number, wavy: boolean): string {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
@@ -40,7 +40,10 @@ export function tip(a: Point, b: Point): string {
   return `M${at(-6, -4)}L${at(0, 0)}L${at(-6, 4)}`;
 }
 
-/** Spots for the label of a direction, to its right. The label of both directions may also stand to the left, or on the line. */
+/**
+ * Spots for the label of one direction, to the right of the link. A label for both directions may also go to the left,
+ * or on the line.
+ */
 export function* besideLink(a: Point, b: Point, size: Size, isBoth: boolean): Generator<Spot> {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const half = (Math.abs(b.y - a.y) * size.width + Math.abs(b.x - a.x) * size.height) / (2 * length);

@@ -11,7 +11,7 @@ import { between } from './walls.js';
 export interface LossMark {
   loss: Loss;
   at: Point;
-  /** Why it was lost. A cut link and a crashed server are already marked, so those have none. */
+  /** The label that says why it was lost. It is empty for a cut link or a crashed server, because those are marked already. */
   why: DrawnLabel[];
 }
 

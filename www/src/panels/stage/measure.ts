@@ -1,15 +1,15 @@
 import type { Measure } from './spots.js';
 
-/** Texts that are remembered, before all are forgotten. */
+/** The cache of text widths is cleared when it grows beyond this size. */
 const MAX_CACHED = 2000;
 
-/** Measures texts in the font that an element has now. */
+/** Returns a function that measures text in the element's current font. */
 export function measureIn(element: Element): Measure {
   const { fontFamily, fontWeight } = getComputedStyle(element);
   const context = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
   const widths = new Map<string, number>();
   return (text, size, isBold) => {
-    // Digits count as equally wide, so that a label stands still while its number changes.
+    // All digits are measured as 0, so that a label does not move when its number changes.
     const letters = text.replace(/\d/g, '0');
     const font = `${isBold ? 600 : fontWeight} ${size}px ${fontFamily}`;
     let width = widths.get(font + letters);

@@ -9,7 +9,10 @@ import type { MenuContent, MenuItem } from '../../ui/menu.js';
 import { groupsOf } from './facts.js';
 
 const DELAY_MS = 50;
-/** A request goes to the first of these clients that is idle. Reads have their own, so that the last write stays on the stage. */
+/**
+ * A request comes from the first idle client in its list. Reads start with another client, so that the last write stays
+ * on the stage.
+ */
 const WRITERS = ['A', 'C', 'D'];
 const READERS = ['B', 'C', 'D'];
 
@@ -22,13 +25,16 @@ export interface MenuContext {
   dispatch(command: Command): void;
   /** Opens the inspector's list of other actions. */
   showMore(): void;
-  /** The application's panels and keys are there. A lesson has neither. */
+  /** True if the application's panels and keyboard shortcuts are available. A lesson has neither. */
   hasPanels: boolean;
   /** `null` for Raft. */
   design: DesignLabels | null;
 }
 
-/** The menu of a server, a message or a link; `null` if it is gone. Items that do not apply are disabled, so that none moves. */
+/**
+ * The menu of a server, a message or a link; `null` if that no longer exists. Items that do not apply are disabled and
+ * not removed, so that the others keep their positions.
+ */
 export function menuOf(selection: Selection, context: MenuContext): MenuContent | null {
   const { run, t, dispatch, hasPanels, design } = context;
   const frame = run.frame();
@@ -133,7 +139,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
 
 const isCutBothWays = (frame: Frame, a: number, b: number): boolean => frame.cut(a, b) && frame.cut(b, a);
 
-/** A request for the key that was used last. A write has a number that is higher than any recent one. */
+/** A client request for the most recently used key. A write's value is a number higher than any recent value. */
 function request(
   run: Run,
   type: 'clientWrite' | 'clientRead',

@@ -5,10 +5,10 @@ import { svg } from './svg.js';
 
 export interface MessageState {
   selected: boolean;
-  /** There is room for the number of its entries. */
+  /** True if there is room to show the number of entries. */
   showsCount: boolean;
   cut: boolean;
-  /** There are too many messages for tails. */
+  /** True if so many messages are in flight that their trails are not drawn. */
   dense: boolean;
   hasMenu: boolean;
 }
@@ -21,7 +21,7 @@ export class MessageMark {
   readonly element = svg('g', { part: 'message', tabindex: -1, role: 'button' });
   #tail: SVGLineElement | null = null;
   #count: SVGTextElement | null = null;
-  /** Everything that its look depends on. On another branch, another message may have the same id. */
+  /** A key of everything that its appearance depends on. The id is not enough, because another branch may reuse it. */
   #key = '';
 
   update(flight: Flight, t: CoreStrings, state: MessageState): void {
@@ -60,7 +60,7 @@ export class MessageMark {
     this.#count = count ? svg('text', { class: 'label', 'aria-hidden': 'true' }) : null;
     if (this.#count) element.append(Object.assign(this.#count, { textContent: count }));
     const kind = KIND_NAMES[message.kind] ?? 'AppendEntries';
-    // Someone who uses voice control says the text that they see.
+    // Users of voice control say the text that they see, so the accessible name starts with it.
     const visible = flight.named ? `${kind} T${message.term}${count}: ` : '';
     const label = name
       ? `${name}, ${t.serverName(message.from)} → ${t.serverName(message.to)}`
@@ -116,7 +116,7 @@ export function lookOf(message: { kind: number; entries: number }): Look {
   }
 }
 
-/** `s` is half the size of a message. Only a box has a `width` of its own. */
+/** The path of a message's shape. `s` is half the size of a message. `width` applies only to a box. */
 export function bodyPath(shape: Look['shape'], s: number, width = s * 2.9): string {
   switch (shape) {
     case 'diamond':

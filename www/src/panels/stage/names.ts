@@ -2,22 +2,22 @@ import { fittedNames, nameWidth } from '../../ui/figure/names.js';
 import type { Geometry } from './geometry.js';
 import { type Measure, MIN_FONT } from './spots.js';
 
-/** What is written in the servers' shapes, from server 1 on, and in what size. */
+/** The names written inside the servers' shapes, starting with server 1, and their font size. */
 export interface Inscriptions {
   texts: readonly string[];
   size: number;
 }
 
-/** The width of a text in a shape, in radii. */
+/** The maximum width of a name inside a shape, in radii. */
 const ROOM = 1.8;
 /** The radius of a server in a small figure. */
 const SMALL_RADIUS = 19;
 
-/** Whether a name may have to stand in its server's label. */
+/** Whether any name may be too long for its shape, and so need a line in the server's label. */
 export const hasLongName = (names: readonly string[]): boolean =>
   names.some((name) => nameWidth(name, MIN_FONT) > ROOM * SMALL_RADIUS);
 
-/** Names get smaller letters before they are abbreviated. */
+/** Fits the names into the shapes. It reduces the font size first, and abbreviates only if that is not enough. */
 export function inscriptionsOf(names: readonly string[], { radius }: Geometry, measure: Measure): Inscriptions {
   const usual = Math.max(radius * 0.6, MIN_FONT);
   if (names.every((name) => /^S\d\d?$/.test(name))) return { texts: names, size: usual };

@@ -20,7 +20,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
   const ring = mountRing(context, labelsOf, { toggleMenu, Gestures, partitions: actor?.partitions }, actor);
   const legend = new LegendView(childHost(context, 'stage-corner'));
   const menu = new Menu(root);
-  /** What the open menu is about. */
+  /** The selection that the open menu belongs to. */
   let subject: { run: Run; selection: Selection } | undefined;
 
   const engineMenu = (run: Run, selection: Selection) =>
@@ -48,7 +48,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     menu.close();
     const content = run && !wasOpen && contentOf(run, selection);
     if (!content) return;
-    // A message would arrive while the user reads its menu.
+    // Pause playback, or the message would arrive while the user reads its menu.
     const pauses = selection.kind === 'message' && store.state.playing;
     if (pauses) dispatch(root, 'togglePlay', undefined);
     const box = opener.getBoundingClientRect();
@@ -73,7 +73,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     if (!menu.opener) return;
     const content = subject?.run === run && menu.opener.isConnected && contentOf(run, subject.selection);
     if (content) menu.update(content);
-    // Closing may resume playback, which is not for a drawing to do.
+    // Close it later: closing may resume playback, which must not happen during a draw.
     else queueMicrotask(() => menu.close());
   }
 

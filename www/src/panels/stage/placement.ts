@@ -9,7 +9,7 @@ export interface Size {
 
 /** A rectangle around its center. */
 export interface Box extends Point, Size {
-  /** The text, where it depends on the spot. */
+  /** The lines of text, for a label whose text depends on the spot. */
   lines?: readonly string[];
 }
 
@@ -22,26 +22,26 @@ export const IMPORTANCE = { extra: 0, detail: 1, client: 2, term: 3, highlighted
 export interface Label {
   key: string;
   importance: number;
-  /** The best spot first. `null` keeps the numbering when a spot does not apply. */
+  /** The candidate spots, best first. A spot that does not apply is `null`, so that the others keep their indexes. */
   spots(placed: Placement): Iterable<Spot | null>;
   /** Among the free spots, one whose boxes all pass this test is taken first. */
   prefers?: ((box: Box) => boolean) | undefined;
-  /** The server on whose edge it sits. */
+  /** The server that the label is attached to, and may overlap. */
   server?: number;
-  /** It may cover a server's timer. */
+  /** If true, the label may cover a server's timer ring. */
   isTight?: boolean;
-  /** Once it is left out during playback it stays out, so that it does not blink. */
+  /** If true, a label that was left out during playback stays out, so that it does not flicker. */
   staysOut?: boolean;
 }
 
 interface Choice {
   label: Label;
   spot: Spot;
-  /** Its number among the label's spots. */
+  /** The index of `spot` among the label's spots. */
   index: number;
 }
 
-/** By key. `null` for a label that is left out. */
+/** The chosen spot for each label's key, or `null` if the label is left out. */
 export type Placement = ReadonlyMap<string, Choice | null>;
 
 export const overlap = (a: Box, b: Box): boolean =>
@@ -65,7 +65,7 @@ export function place(
   const taken = new Set<Choice>();
   const collides = (spot: Spot, other: Choice) => spot.some((a) => other.spot.some((b) => overlap(a, b)));
 
-  /** 0 for a free spot. Otherwise it grows with the importance of what must give way, and is infinite if something cannot. */
+  /** The cost is 0 for a free spot, grows with the importance of the labels to displace, and is infinite if the spot is blocked. */
   function costOf(label: Label, spot: Spot): number {
     const isBlocked = (box: Box) => !isOpen(box, label, geometry) || controls.some((control) => overlap(box, control));
     if (spot.some(isBlocked)) return Number.POSITIVE_INFINITY;

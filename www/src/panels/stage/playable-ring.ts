@@ -22,7 +22,7 @@ export function mountPlayableRing(context: PanelContext<CoreStrings>, moves: Rea
   return {
     ...ring,
     figure() {
-      // Nobody can tap a picture. The next frame restores the mark.
+      // An exported picture cannot be tapped, so remove the suggestion. The next frame restores it.
       root.querySelector('[data-suggested]')?.removeAttribute('data-suggested');
       context.invalidate();
       return ring.figure?.();
@@ -35,7 +35,7 @@ export function mountPlayableRing(context: PanelContext<CoreStrings>, moves: Rea
         const id = Number(mark.dataset.server);
         mark.toggleAttribute('data-queued', queued.includes(id));
         mark.toggleAttribute('data-suggested', id === suggested);
-        // It is an action, not a switch.
+        // Here a server is an action button, and not a toggle.
         mark.removeAttribute('aria-pressed');
       }
     },

@@ -30,7 +30,7 @@ export function mountRing(
 
   let lastMembers = '';
 
-  /** The spares that have joined by the end of a figure's story, or that its buttons can add. */
+  /** The servers that get a place on the ring in advance: all that have joined by the end of the run, or that a reader can add. */
   function reservedIn(run: Run): number[] {
     if (!compact || !run.frame().servers.some(isSpare)) return [];
     if (store.moves?.changesMembership) return run.frame().servers.map(({ id }) => id);
@@ -39,12 +39,12 @@ export function mountRing(
       .servers.flatMap((server) => (isSpare(server) ? [] : [server.id]));
   }
 
-  /** What is not in the frame. During playback this is read ten times a second. */
+  /** Reads the data that the frame does not contain. During playback this runs ten times a second. */
   function readFacts(run: Run) {
     const { summary } = store;
     const named = targetsOf(store.state.highlight, 'client').map(({ name }) => name);
     const data = readData(run, summary.violations, named, store.story?.given);
-    // While a reader plays, the answers to earlier requests would pile up.
+    // Once the reader has made a move, show only the latest requests, because the earlier responses would pile up.
     const sinceMs = (store.moves?.count && data.clients[0]?.operation.calledMs) || 0;
     return {
       run,
@@ -65,7 +65,7 @@ export function mountRing(
     const selection = compact ? null : store.state.selection;
     const isNew = run !== facts?.run;
     const frame = run.frame();
-    // A server's role and its configuration must be of the same step.
+    // Read the facts again when membership changes, so that a server's role and its configuration come from the same step.
     const members = frame.servers.map(({ member, voters }) => `${member} ${voters}`).join();
     if (!facts || isNew || !playing || highlight !== facts.highlight || members !== lastMembers) facts = readFacts(run);
     lastMembers = members;

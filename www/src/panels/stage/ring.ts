@@ -32,9 +32,9 @@ const MAX_TABLE_WIDTH = 440;
 const MARKS = '[data-server], [data-message], [data-link]';
 
 export interface RingState extends SceneState {
-  /** Servers jump to new places, without moving there. */
+  /** If true, servers jump to new positions without animation. */
   jumps: boolean;
-  /** A drag makes a partition or edits a link. */
+  /** If true, a drag makes a partition or edits a link. */
   hasGestures: boolean;
   /** Servers that join later in the story. */
   reserved: readonly number[];
@@ -42,13 +42,13 @@ export interface RingState extends SceneState {
 }
 
 export interface RingHooks {
-  /** A stage that can only be watched has none. */
+  /** Absent on a stage that is not interactive. */
   Gestures?: typeof Gestures;
-  /** Takes the partitions that are drawn, which otherwise are actions on the run. */
+  /** Handles the partitions that the user draws. Without it, they are dispatched as actions on the run. */
   partitions?: Actor['partitions'];
   /** Asks for another `update`. */
   invalidate(): void;
-  /** Takes a click or Enter on a server, which is then not selected. */
+  /** Handles a click or Enter on a server, instead of selecting it. */
   onServer?(id: number): void;
   /** Opens or closes the menu of what has just been selected. `at` is the click's position in the viewport. */
   toggleMenu(selection: Selection, mark: SVGElement, at: DOMRect | null): void;
@@ -65,7 +65,7 @@ export class RingView extends View<CoreStrings> {
   readonly #back = svg('g', { 'aria-hidden': 'true' });
   readonly #links = svg('g', { class: 'links' });
   readonly #front = svg('g');
-  /** Above the messages, which would otherwise hide a server's name as they pass. */
+  /** This layer is above the messages, which would otherwise hide a server's name as they pass. */
   readonly #names = svg('g', { 'aria-hidden': 'true' });
   readonly #voters = svg('g');
   readonly #heal = document.createElement('button');
@@ -82,10 +82,10 @@ export class RingView extends View<CoreStrings> {
   /** The layout that is drawn, interpolated between `from` and `to`. */
   #geometry = layOut({ ...this.#size, groups: [], hasFooter: false });
   #move = { plan: '', from: this.#geometry, to: this.#geometry, startedAt: 0 };
-  /** What the links were last drawn from. */
+  /** The inputs from which the links were last drawn. */
   #linksOf: readonly unknown[] = [];
   #tabStop: Element | null = null;
-  /** The message that the pointer last went down on. By the time of the click it may have flown on. */
+  /** The message that the pointer last went down on. It may have moved away by the time of the click. */
   #pressed: SVGElement | null = null;
 
   constructor(host: ViewHost<CoreStrings>, hooks: RingHooks) {
@@ -142,7 +142,7 @@ export class RingView extends View<CoreStrings> {
     if (isGone) (this.#tabStop as SVGElement | null)?.focus({ preventScroll: true });
   }
 
-  /** Keeps labels from under these elements, which lie over the stage. */
+  /** Keeps labels clear of these elements, which lie over the stage. */
   avoid(elements: Iterable<Element>): void {
     for (const element of elements) {
       if (!this.#controls.has(element)) this.#resize.observe(element);
@@ -321,7 +321,7 @@ export class RingView extends View<CoreStrings> {
       marks.at((marks.indexOf(target) + (key === 'ArrowDown' ? 1 : -1)) % marks.length)?.focus();
       this.#updateTabStop(this.#focusedMark());
     } else if (/^[1-9]$/.test(key)) {
-      // The shell selects the server. The focus follows, so that the next key is about the same one.
+      // The shell selects the server. Move the focus too, so that the next key applies to the same server.
       this.#markOf({ kind: 'server', id: Number(key) })?.focus();
       return;
     } else if (
@@ -378,7 +378,7 @@ export class RingView extends View<CoreStrings> {
     }
   }
 
-  /** A figure has no editor of links, so the link's menu opens. */
+  /** Handles a drag between two servers. It opens the link editor, or the link's menu in a figure, which has no editor. */
   #join(a: number, b: number): void {
     const link = this.#markOf({ kind: 'link', a: Math.min(a, b), b: Math.max(a, b) });
     if (!this.#state?.compact) this.emit('editLink', { a, b });

@@ -1,4 +1,4 @@
-// All labels of one frame, placed. It needs no DOM.
+// Creates and places all labels of one frame. This needs no DOM.
 
 import type { CoreStrings } from '../../i18n/index.js';
 import { serverNames } from '../../i18n/named.js';
@@ -26,9 +26,9 @@ const NARROW = 480;
 
 export interface SceneState extends Data, FlightsState, LinksState {
   playing: boolean;
-  /** Servers picked for one side of a partition, while that mode lasts. */
+  /** The servers picked for one side of a partition; `null` unless the user is picking. */
   picked: ReadonlySet<number> | null;
-  /** A figure or a lesson. */
+  /** True in a figure or a lesson. */
   compact: boolean;
   /** `null` unless quorums and votes are shown. */
   quorums: Quorums | null;
@@ -36,7 +36,7 @@ export interface SceneState extends Data, FlightsState, LinksState {
   membership: ClusterMembership;
 }
 
-/** What the page adds to the state. */
+/** The inputs of a scene that come from the page, and not from the run. */
 export interface Surroundings {
   geometry: Geometry;
   t: CoreStrings;
@@ -65,7 +65,7 @@ export interface Scene {
   fixed?: { inputs: string; placement: Placement };
 }
 
-/** `before` is the last frame. It counts only during playback. */
+/** `before` is the previous frame's scene. It is used only during playback. */
 export function sceneOf(state: SceneState, surroundings: Surroundings, before?: Scene): Scene {
   const { frame, quorums, playing } = state;
   const { geometry, t, measure, controls, heal } = surroundings;
@@ -119,7 +119,7 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
     withEqualStates(placed, states, { isHighlighted: showsState, isStory: state.compact }, controls, context);
   if (!playing) return { ...scene, placement: equalized(place(labels, geometry, controls)) };
 
-  // During playback the standing labels are placed again only when one of them changes, and the moving ones take what is left.
+  // During playback, the stationary labels are placed again only when one of them changes. The moving ones use the remaining space.
   const inputs = JSON.stringify([
     controls,
     heal,

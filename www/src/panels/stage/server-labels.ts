@@ -16,7 +16,7 @@ const BADGE = 15;
 /** The widths to which a long name is shortened if it finds no room. */
 const TITLE_WIDTHS = [130, 80];
 
-/** The labels of a server. They are drawn relative to its center. A crowd has none. */
+/** The labels of a server, drawn relative to its center. From `CROWD` servers on, the lists are empty. */
 export interface ServerLabels {
   server: FrameServer;
   notes: ServerNotes;
@@ -24,7 +24,7 @@ export interface ServerLabels {
   /** The term and the badges of quorums. */
   tags: DrawnLabel[];
   details: DrawnLabel[];
-  /** Those of `details` that show its state machine. */
+  /** The labels in `details` that show the server's state machine. */
   values: DrawnLabel[];
 }
 
@@ -68,7 +68,7 @@ export function serverText(
   </g>`;
 }
 
-/** The note with the values for which not every server has room. Screen readers get them from the servers. */
+/** Draws the note with the values that do not fit beside every server. Screen readers get those values from the servers. */
 export function stateNote(placement: Placement): SVGTemplateResult | typeof nothing {
   const [box] = placement.get(NOTE)?.spot ?? [];
   if (!box) return nothing;
@@ -132,7 +132,7 @@ function captionLabels(
   const { font } = geometry;
   const description = describeServer(server, notes, t);
   const role = notes.design?.role ?? description.role;
-  // A vote names its candidate as the candidate's shape does.
+  // A vote abbreviates the candidate's name in the same way as the candidate's shape does.
   const briefName = (other: number) => withEllipsis(inscribed[other - 1] ?? t.serverName(other), t.serverName(other));
   const vote = t.votedFor(votedFor);
   const candidate = t.serverName(votedFor);
@@ -153,7 +153,7 @@ function captionLabels(
     .map((text) => ({ texts: [brief(text)], kind: 'detail', importance: IMPORTANCE.detail }));
   const { showsState, stale } = notes;
   const values = notes.state.values.slice(0, USUAL_KEYS).map((text, i) => {
-    // Of a state machine, only the first key is sure of its room.
+    // Unless the state is highlighted, a value is an optional extra, except for the first key of a server with no other details.
     const isSure = showsState || description.notes.length + asked.length + others.length + i === 0;
     const usual = isSure ? IMPORTANCE.detail : IMPORTANCE.extra;
     const kind = `detail${stale && i === 0 ? ' stale' : ''}${showsState ? ' revealed' : ''}`;

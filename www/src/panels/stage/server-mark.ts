@@ -18,19 +18,19 @@ export interface ServerNotes extends MemberStatus {
   selected: boolean;
   highlighted: boolean;
   picked: boolean;
-  /** It is in the quorum of the last election; of the last commit. */
+  /** Whether the server is in the quorum of the last election, and in that of the last commit. */
   elected: boolean;
   commits: boolean;
   state: State;
-  /** It has answered a stale read with the first value of its state. */
+  /** True if it has answered a stale read with the first value of its state. */
   stale: boolean;
   /** The fraction of a snapshot that the leader has sent it. */
   receiving: number | null;
-  /** The part of its own snapshot that it has written. */
+  /** The fraction of its own snapshot that it has written. */
   written: number;
   /** Which votes its label names: any, or only one for another server. */
   showsVote: 'any' | 'others' | null;
-  /** A highlight asks for its election timeout; for its state machine. */
+  /** Whether a highlight requests its election timeout, and its state machine. */
   showsTimeout: boolean;
   showsState: boolean;
   hasMenu: boolean;
@@ -107,7 +107,7 @@ function tally({ votesGranted }: FrameServer, { configuration }: ServerNotes, t:
     : [t.votes(...count(voters))];
 }
 
-/** Snapshots and votes. */
+/** The texts about a server's snapshot progress and votes. */
 export function activity(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
   const { id, status, votedFor } = server;
   const { receiving, written, showsVote } = notes;

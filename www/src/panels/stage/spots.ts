@@ -1,4 +1,4 @@
-// Where a label may stand.
+// Generates the candidate positions of labels.
 
 import { type Geometry, lineHeight, type Place, type Point } from './geometry.js';
 import type { Box, Size, Spot } from './placement.js';
@@ -10,7 +10,7 @@ export type Measure = (text: string, size: number, isBold?: boolean) => number;
 /** The size of the smallest text on the stage. */
 export const MIN_FONT = 11;
 
-/** A line of text, with a margin at each end. */
+/** The size of a line of text, with a margin at each end. */
 export const sizeOf = (measure: Measure, text: string, font: number, isBold = false): Size => ({
   width: measure(text, font, isBold) + 4,
   height: lineHeight(font),
@@ -28,7 +28,7 @@ export const onStage = (box: Box, { width }: Geometry): Box => ({
 /** -1 in the left half of the stage, and otherwise 1. */
 export const outward = ({ x }: Point, { width }: Geometry): number => (x < width / 2 - 1 ? -1 : 1);
 
-/** Spots at each of `distances` from a point: below (`first` = 1) or above it (-1), then opposite, at its sides and diagonally. */
+/** Spots at each of `distances` from a point: first below it (`first` = 1) or above it (-1), then opposite, beside and diagonal. */
 export function* around(
   center: Point,
   distances: readonly number[],
@@ -58,13 +58,13 @@ export function* corners(place: Point, size: Size, first: number, geometry: Geom
     for (const up of [first, -first]) yield [{ ...size, x: place.x + side * dx, y: place.y + up * dy }];
 }
 
-/** Around a server, on the outside of the ring first. */
+/** Spots around a server, starting on the outside of the ring. */
 export function besideServer(place: Place, size: Omit<Box, 'x' | 'y'>, geometry: Geometry): Generator<Spot> {
   const reach = geometry.radius + geometry.timer + 3;
   return around(place, [reach, reach + 14], size, place.above ? -1 : 1, geometry);
 }
 
-/** For the name of a partition: its usual place, along the walls and a little beyond their ends, and then near that place. */
+/** Spots for a partition's name: first `at`, then along the walls and a little beyond their ends, and then around `at`. */
 export function* alongWalls(at: Point, size: Size, geometry: Geometry): Generator<Spot> {
   yield [{ ...at, ...size }];
   for (const part of [0, 0.3, 0.6, 0.9, 1.15])
@@ -72,7 +72,7 @@ export function* alongWalls(at: Point, size: Size, geometry: Geometry): Generato
   yield* around(at, [0, 16, 36], size, 1, geometry);
 }
 
-/** A test of whether a box is outside the ring, where no link and no message is. */
+/** Returns a function that tests whether a box is outside the ring, where there are no links or messages. */
 export function outsideRing({ places, message }: Geometry): (box: Box) => boolean {
   const points = [...places.values()];
   const xs = points.map(({ x }) => x);

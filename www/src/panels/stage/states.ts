@@ -1,4 +1,4 @@
-// Shows the servers' state machines alike, and marks where keys are left out. It runs after all labels are placed.
+// Shows the same number of state machine keys for every server, and marks omitted keys. This runs after all labels are placed.
 
 import type { CoreStrings } from '../../i18n/index.js';
 import type { State } from './facts.js';
@@ -8,9 +8,9 @@ import { type Box, IMPORTANCE, type Label, overlap, type Placement, place, type 
 import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './spots.js';
 import { distance } from './walls.js';
 
-/** A label has this many keys, unless the state is highlighted. */
+/** The most keys that a server shows, unless the state is highlighted. */
 export const USUAL_KEYS = 3;
-/** The key of the note that has the values for which not every server has room. */
+/** The label key of the note, which lists the values that do not fit beside every server. */
 export const NOTE = 'state note';
 const MAX_NOTE_LINES = 3;
 const NOTE_WIDTHS = [260, 120];
@@ -19,11 +19,11 @@ const NOTE_STEP = 14;
 export interface ServerState {
   id: number;
   state: State;
-  /** The keys of its role's label, and of the details that are not values. */
+  /** The label keys of its role, and of the details that are not values. */
   caption: readonly string[];
-  /** One for each of its first values. */
+  /** One label for each of its first values. */
   labels: readonly Label[];
-  /** Its first value is the answer to a stale read, and keeps a line of its own. */
+  /** True if its first value answered a stale read. That value keeps a line of its own. */
   isStale: boolean;
 }
 
@@ -63,7 +63,7 @@ export function* stateSpots(
   if (!head || !last) return;
   const step = lineHeight(geometry.font);
   const boxOf = (text: string) => ({ ...sizeOf(measure, text, geometry.font), lines: [text] });
-  // A line that is nearer to a neighbour would pass for that server's.
+  // A line that is nearer to a neighbour would be mistaken for that server's.
   const isOwn = (box: Box) =>
     [...geometry.places.values()].every((other) => distance(box, other) >= distance(box, center));
   function* arrangements(lines: string[], anchor: Box): Generator<Box[]> {
@@ -119,7 +119,7 @@ export function withEqualStates(
       ...controls,
       ...boxesIn(placed, placed.keys()),
     ]).get(label.key)?.spot;
-    // The index is that of the first pass, which playback keeps from frame to frame.
+    // Keep the index from the first pass, because playback uses it to find the same spot in the next frame.
     const index = placement.get(label.key)?.index ?? -1;
     return spot ? new Map(placed).set(label.key, { label, spot, index }) : null;
   }
@@ -127,7 +127,7 @@ export function withEqualStates(
   const without = (placed: Placement, labels: readonly Label[]): Placement =>
     new Map([...placed, ...labels.map(({ key }) => [key, null] as const)]);
 
-  /** The server's first label takes all its values. */
+  /** Places the first `count` values of a server, all in its first label. */
   function withValues(
     placed: Placement,
     server: ServerState,
@@ -168,7 +168,7 @@ export function withEqualStates(
     const textOf = ({ state }: ServerState) => (count ? state.values.slice(count, last) : marked(state, last));
     const texts = servers.map((server) => [server.id, textOf(server).join(' · ')] as const);
     const lines = sharedLines(texts, geometry.places.size, t);
-    // Servers that differ keep a value beside them.
+    // With no value beside the servers, the note must be one line, so servers whose states differ keep a value beside them.
     if (lines.length > (count ? MAX_NOTE_LINES : 1)) return null;
     const placed = count
       ? withAll(count, allows)
@@ -189,7 +189,7 @@ export function withEqualStates(
     return null;
   }
 
-  // Text inside the ring lies among the links and the messages, so a story prefers the note. Under a workload it would blink.
+  // Text inside the ring collides with links and messages, so a story prefers the note. Elsewhere a workload would make it flicker.
   const equal =
     besideServers(isOutside) ??
     (isStory && !isHighlighted ? withNote(isOutside) : null) ??
@@ -217,7 +217,7 @@ export function withEqualStates(
   }, placement);
 }
 
-/** Anywhere on the stage, from the bottom up and from the middle outwards. The text wraps if that helps. */
+/** Spots for the note, anywhere on the stage: from the bottom up and from the middle outwards. Narrower wrapping is tried last. */
 function* noteSpots(texts: readonly string[], { geometry, measure }: Stage): Generator<Spot> {
   for (const room of NOTE_WIDTHS) {
     const lines = texts.flatMap((text) => wrap(text.split(/(?<=[·:]) /), (line) => measure(line, MIN_FONT) <= room));

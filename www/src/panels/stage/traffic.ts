@@ -5,7 +5,7 @@ import { MessageMark } from './message-mark.js';
 import type { Placement } from './placement.js';
 import { svg } from './svg.js';
 
-/** Above the first number messages lose their tails, until there are fewer than the second. */
+/** Trails are hidden above `DENSE` messages, and shown again at `SPARSE` or fewer. */
 const DENSE = 60;
 const SPARSE = 40;
 
@@ -15,7 +15,7 @@ export interface TrafficState {
   interactive: boolean;
 }
 
-/** The messages in flight. Each keeps its element, and so the focus, until it arrives. */
+/** The messages in flight. Each keeps its element until it arrives, so that it does not lose the focus. */
 export class Traffic {
   readonly element = svg('g', { class: 'messages' });
   readonly #marks = new Map<number, MessageMark>();

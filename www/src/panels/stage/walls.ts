@@ -5,7 +5,7 @@ export type Wall = readonly [from: Point, to: Point];
 export interface Partition {
   /** Empty if there is no partition, or if its sides alternate on the ring. Then the cut links are drawn instead. */
   walls: readonly Wall[];
-  /** Where the partition is named; `null` if there is none. */
+  /** The position of the partition's label; `null` if there is no partition. */
   label: Point | null;
 }
 
@@ -43,7 +43,7 @@ export function partitionOf(places: ReadonlyMap<number, Point>, groups: readonly
   // On a flat ring, a straight wall would touch a server that is alone.
   const hub = between(middleOf(gaps), center, groups.some(({ length }) => length === 1) ? 0.3 : 0);
   const room = (at: Point) => Math.min(...points.map((point) => distance(point, at)));
-  // The labels of the upper servers reach into the gaps between them.
+  // Only the lower gaps can take the label, because the upper servers' labels reach into the upper gaps.
   const free = gaps.filter(({ y }) => y > center.y);
   return {
     walls: gaps.map((gap) => [hub, between(hub, gap, 1 + OVERHANG / (distance(hub, gap) || 1))]),

@@ -1,4 +1,4 @@
-// What the voter table says about one step.
+// Computes the content of the voter table for one step.
 
 import { ROLE, STATUS } from '../../../engine/frame.js';
 import type { RunState } from '../../../engine/run.js';
@@ -22,7 +22,7 @@ export interface VoterRow {
 
 export type VoterHeading =
   | { kind: 'disjoint' | 'differ' }
-  /** `index` is the entry that removed it, if a log still has that. */
+  /** `index` is the entry that removed the server, or `null` if no log has it any more. */
   | { kind: 'removed'; server: number; index: number | null }
   /** `server` is `null` if there is no leader or candidate. */
   | { kind: 'joint' | 'plain'; server: number | null };
@@ -42,7 +42,10 @@ export function voterFacts(run: RunState, membership: ClusterMembership, groups:
   return { heading: findHeading(frame, membership, groups, rows), groups: rows, needsMajority };
 }
 
-/** The rows are those of a leader that reaches enough voters, or else of the leader or candidate with the latest term. */
+/**
+ * A group's rows are counted for its first server if that has a quorum, and otherwise for a leader or candidate of a
+ * later term.
+ */
 function chooseRows(frame: Frame, group: VoterGroup, needsMajority: boolean): VoterRow[] {
   const [first] = group.servers;
   const rows = rowsOf(frame, group, first, needsMajority);
@@ -81,7 +84,7 @@ function findHeading(
   rows: VoterRow[][],
 ): VoterHeading {
   const termOf = (id = 0) => frame.servers[id - 1]?.term ?? 0;
-  // A voter that is in a later term refuses the leader, although it is reached.
+  // A voter in a later term rejects the leader even if it is reachable, so it does not count towards a quorum.
   const quorums = rows.flatMap((own) => {
     const sets = own.map(({ counted, owners }) => counted.filter((id) => termOf(id) <= termOf(owners[0])));
     return own.every(({ needed }, i) => (sets[i]?.length ?? 0) >= needed) ? [sets.flat()] : [];

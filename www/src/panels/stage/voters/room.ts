@@ -1,4 +1,4 @@
-// When the voter table is shown, and how much room it takes. Every ring has this part; the table itself loads on demand.
+// Decides when the voter table is shown, and how much height it needs. Every ring loads this module; the table loads on demand.
 
 import { ROLE, STATUS } from '../../../engine/frame.js';
 import { atHead, type Run } from '../../../engine/run.js';
@@ -9,13 +9,13 @@ import { countBits, type Frame, type FrameServer, isSpare } from '../../../model
 import { type ClusterMembership, hasSameVoters, readMembership } from '../../../model/membership.js';
 import { endOf, type Story, startOf } from '../../../model/story.js';
 
-/** Further rows are only counted in the heading, and are in the text alternative. */
+/** Rows beyond this number are not drawn. The heading counts them, and the text alternative lists them. */
 export const MAX_ROWS = 4;
-/** Those of a joint configuration, or of two leaders. */
+/** Enough rows for a joint configuration, or for two leaders. */
 export const USUAL_ROWS = 2;
 export const HEADING = 22;
 export const ROW = 20;
-/** Below the last row, and between the table and the ring. */
+/** The margin below the last row, and between the table and the ring. */
 export const MARGIN = 3;
 
 /** The servers that use one set of voters, or one pair of sets. */
@@ -33,7 +33,10 @@ export const rowsIn = (groups: readonly VoterGroup[]): number =>
 
 export const tableHeight = (rows: number): number => rows && HEADING + Math.min(rows, MAX_ROWS) * ROW + 2 * MARGIN;
 
-/** The groups that get rows; none if the table is not shown. `isAsked`: a highlight asks for it, with the followers' rows. */
+/**
+ * The groups that get rows; empty if the table is not shown. `isAsked` is true if a highlight requests the table, which
+ * then includes the followers.
+ */
 export function voterGroups(frame: Frame, { servers }: ClusterMembership, isAsked: boolean): VoterGroup[] {
   const rank = (server: FrameServer) => (countsVoters(server) ? (server.role === ROLE.leader ? 2 : 1) : 0);
   const candidates = frame.servers

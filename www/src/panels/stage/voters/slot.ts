@@ -16,11 +16,11 @@ export interface VoterState {
   draw?(width: number, measure: Measure): VoterTableView;
 }
 
-/** Keeps room for the voter table of a ring, and downloads the table's code when there is some. */
+/** Reserves space for a ring's voter table, and downloads the table's code once space is reserved. */
 export class VoterSlot {
   readonly #context: PanelContext<CoreStrings>;
   #code: typeof import('./view.js') | 'loading' | 'failed' | undefined;
-  /** The rows that are kept free, and what that was decided for. */
+  /** The number of reserved rows, and the inputs that it was computed from. */
   #reserved: { inputs: readonly unknown[]; rows: number } = { inputs: [], rows: 0 };
   #drawn: { key: string; measure: Measure; view: VoterTableView } | undefined;
 
@@ -39,7 +39,7 @@ export class VoterSlot {
     const groups = voterGroups(frame, membership, reveals(state.highlight, 'configuration'));
     const inputs = [run, story, state.highlight];
     if (inputs.some((input, i) => input !== this.#reserved.inputs[i])) this.#reserve(run, inputs, isCompact);
-    // The room stays free after the table has gone, so that the servers move only once.
+    // The space stays reserved after the table disappears, so that the servers move only once.
     this.#reserved.rows = Math.max(this.#reserved.rows, rowsIn(groups));
     const room = tableHeight(this.#reserved.rows);
     if (room > 0 && !this.#code) void this.#download();
@@ -62,7 +62,7 @@ export class VoterSlot {
     const { story, state, moves } = this.#context.store;
     const isAsked = asksForVoters(run, story, state.highlight);
     const [lastRun, lastStory, , wasAsked] = this.#reserved.inputs;
-    // A reader's moves continue the author's run.
+    // A reader's moves continue the author's run, so they keep its reservation.
     const isSame = Boolean(moves?.count) || (run === lastRun && story === lastStory && isAsked === wasAsked);
     const ofFigure = () => Math.max(mostRows(run, story, isAsked), moves?.changesMembership ? USUAL_ROWS : 0);
     const rows = isSame ? this.#reserved.rows : isFigure ? ofFigure() : 0;

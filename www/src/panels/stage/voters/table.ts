@@ -32,19 +32,19 @@ export interface TableStyle {
 interface Form {
   labels: string[];
   counts: string[];
-  /** The text of each server's chip, from server 1 on; `null` leaves only the counts. */
+  /** The text of each server's chip, starting with server 1. If it is `null`, no chips are drawn. */
   chips: string[] | null;
 }
 
 const PADDING = 7;
 const GAP = 6;
 const CHIP_HEIGHT = 17;
-/** For the sign after a count. */
+/** The width of the tick or cross after a count. */
 const SIGN = 14;
 /** The widths to which names are shortened. */
 const NAME_WIDTHS = [Number.POSITIVE_INFINITY, 64, 36];
 
-/** It is at most `room` wide. */
+/** Lays out the table, at most `room` pixels wide. */
 export function drawVoterTable(facts: VoterFacts, room: number, style: TableStyle): VoterTable {
   const { t, palette, measure } = style;
   const words = WORDS[languageIn(t.tag)];
@@ -131,7 +131,10 @@ function headingsOf({ heading, needsMajority }: VoterFacts, names: string[], wor
 const countsOf = ({ counts, counted, needed }: VoterRow, words: VoterWords): string[] =>
   counts ? words[counts](counted.length, needed) : [words.needs(needed)];
 
-/** The fullest first. Labels are shortened first, then names, then counts; after that the chips go. */
+/**
+ * The ways to write the rows, longest first. Labels are shortened first, then counts, then names. Finally the chips are
+ * dropped.
+ */
 function formsOf(rows: VoterRow[], namesOwners: boolean, namings: string[][], words: VoterWords): Form[] {
   const label = ({ owners, of }: VoterRow, names: string[], isShort: boolean) => {
     if (!namesOwners) return words.of[of];

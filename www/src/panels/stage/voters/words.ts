@@ -1,4 +1,4 @@
-// The words of the voter table. Where there are several forms, the fullest is first.
+// The strings of the voter table. Where there are several forms, the longest is first.
 
 import type { VoterRow } from './facts.js';
 
@@ -36,7 +36,7 @@ const en = {
   sentences: (all: string[]) => `${all.join('. ')}.`,
 };
 
-/** A name before Chinese text. One in Latin letters needs a space. */
+/** Prepares a name that precedes Chinese text: it gets a space unless it ends in a Chinese character. */
 const spaced = (name: string): string => (/\p{Script=Han}$/u.test(name) ? name : `${name} `);
 
 const zh: typeof en = {
