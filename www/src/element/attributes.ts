@@ -10,7 +10,7 @@ export type Attributes = Pick<Element, 'getAttribute' | 'hasAttribute' | 'queryS
 
 const DEFAULT_SPEED = 0.04;
 /** The attributes that release 172bb09 did not have. */
-const SINCE_4B4F5F8 =
+const LATER_ATTRIBUTES =
   'show start end rest loop compare highlight home height layout tab preset page-nav recorded challenge moves allow'.split(
     ' ',
   );
@@ -105,7 +105,7 @@ export const isLight = (element: Attributes): boolean =>
 /** Whether the markup uses only features of release 172bb09. Such an element keeps that release's playback, without a story. */
 export function isPlain(element: Element): boolean {
   const usesLaterMarkup =
-    SINCE_4B4F5F8.some((name) => element.hasAttribute(name)) ||
+    LATER_ATTRIBUTES.some((name) => element.hasAttribute(name)) ||
     element.getAttribute('loading') === 'eager' ||
     scriptIn(element) !== undefined;
   return !usesLaterMarkup;

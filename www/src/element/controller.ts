@@ -7,7 +7,7 @@ import type { Notify } from '../state/run-monitor.js';
 import type { Source } from '../state/source.js';
 import { languageOf, speedOf } from './attributes.js';
 
-interface Code {
+interface ShellModule {
   loadKit(language: string): Promise<Kit>;
   createPlayground(root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground;
 }
@@ -15,7 +15,7 @@ interface Code {
 /** What differs between `<raft-playground>` and `<raft-contrast>`. */
 export interface Tag {
   /** Downloads the store and the shell. */
-  code(): Promise<Code>;
+  code(): Promise<ShellModule>;
   /** Downloads the code for the reader's moves, if the element allows any. */
   moves?(): Promise<{ withMoves(kit: Kit): Kit }> | false;
   /** Starts the other downloads that the first run will need. */
@@ -44,7 +44,7 @@ export interface Tag {
 }
 
 /** A call that waits for a run. If that run never opens, `giveUp` resolves the call's promise. */
-interface Call {
+interface QueuedCall {
   work(playground: Playground): void;
   giveUp?(): void;
 }
@@ -60,19 +60,19 @@ export class Controller {
   #state: 'idle' | 'waiting' | 'starting' | 'ready' = 'idle';
   /** The text that was passed to `load()`, and the function that resolves its promise. */
   #loaded: { text: string; answer(isShown: boolean): void } | null = null;
-  #queue: Call[] = [];
+  #queue: QueuedCall[] = [];
   /** The number of the page's calls that are executing now. */
-  #calls = 0;
-  #seen: IntersectionObserver | undefined;
+  #activeCalls = 0;
+  #visibilityObserver: IntersectionObserver | undefined;
   #visible = true;
   #isUpdateQueued = false;
   readonly #runRequests = new Requests();
   /** The last request for a run that has completed. */
-  #answered: RequestToken | null = null;
+  #completedRequest: RequestToken | null = null;
   /** Whether attributes have changed since the source was last read. */
   #isSourceStale = false;
   /** The `#frameKey` of the frame that is drawn. */
-  #drawn = '';
+  #drawnKey = '';
   readonly #drawRequests = new Requests();
 
   constructor(element: HTMLElement, tag: Tag) {
@@ -92,7 +92,7 @@ export class Controller {
 
   /** Whether the element is opening a run or executing a call from the page. */
   get isBusy(): boolean {
-    return !this.#isSettled || this.#calls > 0;
+    return !this.#isSettled || this.#activeCalls > 0;
   }
 
   get moments(): { number: number; step: number; timeMs: number; text: string }[] {
@@ -131,7 +131,7 @@ export class Controller {
         notify: tag.notify,
         reflect: (name, value) => this.#reflect(name, value),
       });
-      this.#drawn = this.#look(language);
+      this.#drawnKey = this.#frameKey(language);
     } catch (error) {
       this.#state = 'idle';
       tag.onDownloadFailure?.();
@@ -145,7 +145,7 @@ export class Controller {
   }
 
   release(): void {
-    this.#seen?.disconnect();
+    this.#visibilityObserver?.disconnect();
     globalThis.document?.removeEventListener('visibilitychange', this.#onVisibility);
     globalThis.document?.removeEventListener('keydown', this.#onPageKey);
     this.playground?.dispose();
@@ -235,7 +235,7 @@ export class Controller {
   }
 
   /** Calls that are made while a run is being opened are queued, and apply to that run. */
-  later(work: Call['work'], giveUp = () => {}): void {
+  later(work: QueuedCall['work'], giveUp = () => {}): void {
     const { playground } = this;
     if (playground && this.#isSettled) this.#call(() => work(playground));
     else this.#queue.push({ work, giveUp });
@@ -243,10 +243,10 @@ export class Controller {
 
   /** Whether the run that is shown is the one that was asked for last. */
   get #isSettled(): boolean {
-    return this.#state === 'ready' && this.#answered === this.#runRequests.latest && !this.#isSourceStale;
+    return this.#state === 'ready' && this.#completedRequest === this.#runRequests.latest && !this.#isSourceStale;
   }
 
-  async #download(): Promise<Code & { language: string; kit: Kit }> {
+  async #download(): Promise<ShellModule & { language: string; kit: Kit }> {
     const load = () => Promise.all([this.#tag.code(), this.#tag.moves?.()]);
     const [code, moves] = await load();
     const language = languageOf(this.#element);
@@ -258,11 +258,11 @@ export class Controller {
   }
 
   #call(work: () => void): void {
-    this.#calls++;
+    this.#activeCalls++;
     try {
       work();
     } finally {
-      this.#calls--;
+      this.#activeCalls--;
     }
   }
 
@@ -292,7 +292,7 @@ export class Controller {
     if (this.#isSourceStale) return this.#open();
     // A newer request will handle the queued calls.
     if (!request.isLatest) return;
-    this.#answered = request;
+    this.#completedRequest = request;
     // Ready even if no run opened, so that the page can request another source after an invalid one.
     this.#state = 'ready';
     void this.#redraw();
@@ -313,15 +313,15 @@ export class Controller {
     const request = this.#drawRequests.begin();
     const { playground } = this;
     const language = languageOf(this.#element);
-    if (!playground || this.#look(language) === this.#drawn) return;
+    if (!playground || this.#frameKey(language) === this.#drawnKey) return;
     try {
       const [{ loadKit }, moves] = await Promise.all([this.#tag.code(), this.#tag.moves?.()]);
       const { store } = playground;
-      const hasOtherViews = this.#look('') !== this.#drawn.replace(/[^,]*$/, '');
+      const hasOtherViews = this.#frameKey('') !== this.#drawnKey.replace(/[^,]*$/, '');
       if (hasOtherViews && !this.#tag.isLight?.()) await store.loader.prepareAllViews();
       const [kit] = await Promise.all([loadKit(language), store.run && store.playbacks.prepare(store.run)]);
       if (!request.isLatest || playground !== this.playground) return;
-      this.#drawn = this.#look(language);
+      this.#drawnKey = this.#frameKey(language);
       playground.remount(moves ? moves.withMoves(kit) : kit);
     } catch (error) {
       this.#notifyDownloadFailure(error);
@@ -332,7 +332,7 @@ export class Controller {
    * A key of everything that the frame around the run depends on. It omits the language's subtags: `zh` and `zh-Hans`
    * share strings.
    */
-  #look(language: string): string {
+  #frameKey(language: string): string {
     const { show, controls, compare, isLesson, hasTabs, allow } = this.#tag.figure() ?? {};
     const namesViews = show === this.#element.getAttribute('show');
     return [
@@ -371,11 +371,11 @@ export class Controller {
   #watchVisibility(): void {
     document.addEventListener('visibilitychange', this.#onVisibility);
     document.addEventListener('keydown', this.#onPageKey);
-    this.#seen = new IntersectionObserver((entries) => {
+    this.#visibilityObserver = new IntersectionObserver((entries) => {
       this.#visible = entries.at(-1)?.isIntersecting ?? true;
       this.#onVisibility();
     });
-    this.#seen.observe(this.#element);
+    this.#visibilityObserver.observe(this.#element);
   }
 
   readonly #onVisibility = (): void => {

@@ -48,11 +48,11 @@ function update(changes: MutationRecord[]): void {
   for (const fence of followed) {
     // If the block was removed too, a framework is re-rendering its children, and the page has not taken the figure.
     fence.isTaken ||= removed.has(fence.figure) && !removed.has(fence.anchor);
-    follow(fence);
+    syncFigure(fence);
   }
   for (const root of roots) {
     const blocks = [...root.querySelectorAll<HTMLElement>(PRE)].filter(isBlock);
-    for (const pre of blocks) followed.add(fences.get(pre) ?? show(pre));
+    for (const pre of blocks) followed.add(fences.get(pre) ?? showAsFigure(pre));
     if (!root.isConnected) roots.delete(root);
   }
   // Discard the mutations that this function has caused.
@@ -60,7 +60,7 @@ function update(changes: MutationRecord[]): void {
 }
 
 /** Keeps a figure beside its block, and removes it once the block is gone or its text has changed. */
-function follow(fence: Fence): void {
+function syncFigure(fence: Fence): void {
   const { pre, box, anchor, figure, isTaken } = fence;
   const isCurrent =
     (pre.getRootNode() === figure.getRootNode() || (isTaken && (pre.isConnected || !figure.isConnected))) &&
@@ -75,13 +75,13 @@ function follow(fence: Fence): void {
   if (!isCurrent || !pre.isConnected) followed.delete(fence);
 }
 
-function show(pre: HTMLElement): Fence {
+function showAsFigure(pre: HTMLElement): Fence {
   const source = textOf(linesOf(DOM, pre));
   const box = boxOf(DOM, pre) as HTMLElement;
   const anchor = anchorOf(DOM, box) as HTMLElement;
   const next = anchor.nextElementSibling;
   // A router may restore a copy of the page, which has its figures already.
-  const figure = box.style.display === 'none' && next?.getAttribute('source') === source ? next : figureFor(source);
+  const figure = box.style.display === 'none' && next?.getAttribute('source') === source ? next : createFigure(source);
   // Unlike `hidden`, this wins over the page's style sheets.
   box.style.setProperty('display', 'none', 'important');
   if (figure !== next) anchor.after(figure);
@@ -91,7 +91,7 @@ function show(pre: HTMLElement): Fence {
 }
 
 /** Creates the figure for a block, with the source text as its fallback content. */
-function figureFor(source: string): Element {
+function createFigure(source: string): Element {
   const figure = document.createElement('raft-playground');
   for (const [name, value] of Object.entries({ source, show: 'ring logs caption', ...optionsIn(source) }))
     figure.setAttribute(name, value);

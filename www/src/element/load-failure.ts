@@ -27,7 +27,7 @@ export function showLoadFailure(element: HTMLElement, language: string): void {
   const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
   // Only a poster has a reserved box to place the message in.
   const poster = root.querySelector('.poster');
-  const message = alertOf(WORDS[languageIn(language)].notLoaded, !poster);
+  const message = createAlert(WORDS[languageIn(language)].notLoaded, !poster);
   root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, sheetOf(STYLE)])];
   root.replaceChildren(poster ?? document.createElement('slot'), message);
 }
@@ -36,10 +36,10 @@ export function showLoadFailure(element: HTMLElement, language: string): void {
 export function showUnclosed({ shadowRoot: root }: HTMLElement, language: string): void {
   if (!root) return;
   root.adoptedStyleSheets = [sheetOf(STYLE), sheetOf(UNCLOSED_STYLE)];
-  root.replaceChildren(alertOf(WORDS[languageIn(language)].unclosed, true), document.createElement('slot'));
+  root.replaceChildren(createAlert(WORDS[languageIn(language)].unclosed, true), document.createElement('slot'));
 }
 
-function alertOf(text: string, isInFlow: boolean): HTMLElement {
+function createAlert(text: string, isInFlow: boolean): HTMLElement {
   const message = document.createElement('p');
   message.className = isInFlow ? 'load-failure in-flow' : 'load-failure';
   message.role = 'alert';

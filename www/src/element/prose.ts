@@ -20,23 +20,26 @@ const MARKED = '[data-raft-moment],[data-raft-highlight]';
 const figureIn = (element: Element | null | undefined): Element | null | undefined =>
   element?.matches(TAG) ? element : element?.querySelector(TAG);
 
-function siblingOf(element: Element | null, side: 'nextElementSibling' | 'previousElementSibling'): Element | null {
+function visibleSibling(
+  element: Element | null,
+  side: 'nextElementSibling' | 'previousElementSibling',
+): Element | null {
   const sibling = element?.[side] ?? null;
-  return sibling && isHiddenFence(sibling) ? siblingOf(sibling, side) : sibling;
+  return sibling && isHiddenFence(sibling) ? visibleSibling(sibling, side) : sibling;
 }
 
 /** The figure with the fewest blocks between it and `element`. Of two that are equally near, the following one wins. */
-function nearestFigure(element: Element | null): Element | null | undefined {
+function findNearestFigure(element: Element | null): Element | null | undefined {
   if (!element) return null;
-  let after = siblingOf(element, 'nextElementSibling');
-  let before = siblingOf(element, 'previousElementSibling');
+  let after = visibleSibling(element, 'nextElementSibling');
+  let before = visibleSibling(element, 'previousElementSibling');
   while (after || before) {
     const figure = figureIn(after) ?? figureIn(before);
     if (figure) return figure;
-    after = siblingOf(after, 'nextElementSibling');
-    before = siblingOf(before, 'previousElementSibling');
+    after = visibleSibling(after, 'nextElementSibling');
+    before = visibleSibling(before, 'previousElementSibling');
   }
-  return nearestFigure(element.parentElement);
+  return findNearestFigure(element.parentElement);
 }
 
 /** The fragment of a link within the page. A router may have made its address absolute. */
@@ -46,7 +49,7 @@ function hashOf(element: Element): string {
   return isHere ? hash : '';
 }
 
-function referenceAt(target: EventTarget | null): Reference | undefined {
+function parseReference(target: EventTarget | null): Reference | undefined {
   const element = (target as Element | null)?.closest?.<HTMLElement>(`a[href*="#"],${MARKED}`);
   if (!element) return;
   const { raftMoment, raftHighlight, raftFigure } = element.dataset;
@@ -57,7 +60,7 @@ function referenceAt(target: EventTarget | null): Reference | undefined {
   const targets = raftHighlight ?? words.filter((word) => word !== moment).join(' ');
   if (!moment && !targets) return;
   const id = raftFigure ?? name;
-  const figure = id && id !== 'raft' ? figureIn(element.ownerDocument.getElementById(id)) : nearestFigure(element);
+  const figure = id && id !== 'raft' ? figureIn(element.ownerDocument.getElementById(id)) : findNearestFigure(element);
   return figure ? { figure: figure as Figure, moment, targets } : undefined;
 }
 
@@ -75,7 +78,7 @@ export function followProse(page: Document): void {
       if (!element.matches('[href],[tabindex]')) element.tabIndex = 0;
   };
   const activate = (event: MouseEvent | KeyboardEvent) => {
-    const reference = referenceAt(event.target);
+    const reference = parseReference(event.target);
     show(reference);
     if (!reference || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -85,7 +88,7 @@ export function followProse(page: Document): void {
   // A touch fires `pointerout` at once, so touches are ignored here. A tapped mention stays highlighted until the next tap.
   for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout'])
     page.addEventListener(type, (event) => {
-      const reference = (event as PointerEvent).pointerType !== 'touch' && referenceAt(event.target);
+      const reference = (event as PointerEvent).pointerType !== 'touch' && parseReference(event.target);
       if (reference) show(type.endsWith('out') ? undefined : reference);
     });
   page.addEventListener('click', activate);
@@ -94,7 +97,7 @@ export function followProse(page: Document): void {
     'click',
     (event) => {
       const link = (event.target as Element).closest?.('a[href]:not([href^="#"])');
-      if (!link || !hashOf(link) || !referenceAt(link)) return;
+      if (!link || !hashOf(link) || !parseReference(link)) return;
       event.stopPropagation();
       activate(event);
     },

@@ -3,17 +3,17 @@ import { command, type Press, playbackCommands, type Situation } from './keyboar
 
 /** Like `playbackCommands`, but also handles the keys that change the run. */
 export function commandsFor(press: Press, situation: Situation): Command[] | null {
-  if (press.isCommand) return withModifier(press.key, press.isShifted);
-  return playbackCommands(press, situation) ?? action(press.key, situation, press.focused);
+  if (press.isCommand) return modifierCommands(press.key, press.isShifted);
+  return playbackCommands(press, situation) ?? actionCommands(press.key, situation, press.focused);
 }
 
 /** The shortcuts with Ctrl or ⌘. */
-function withModifier(key: string, isShifted: boolean): Command[] | null {
+function modifierCommands(key: string, isShifted: boolean): Command[] | null {
   if (key === 'y' || (key === 'z' && isShifted)) return [command('redo', undefined)];
   return key === 'z' ? [command('undo', undefined)] : null;
 }
 
-function action(key: string, { frame, selection, picked }: Situation, focused: number): Command[] | null {
+function actionCommands(key: string, { frame, selection, picked }: Situation, focused: number): Command[] | null {
   const server = selection?.kind === 'server' ? frame.servers[selection.id - 1] : undefined;
   switch (key) {
     case 'c':
@@ -39,7 +39,7 @@ function action(key: string, { frame, selection, picked }: Situation, focused: n
       return [command('pick', picked ? null : [])];
     case 'm': {
       const id = focused || server?.id;
-      return id ? [toggled(id, picked)] : [];
+      return id ? [togglePickCommand(id, picked)] : [];
     }
     case 'l': {
       if (selection?.kind === 'link') return [command('editLink', selection)];
@@ -56,16 +56,16 @@ function action(key: string, { frame, selection, picked }: Situation, focused: n
       return [command('act', { type: 'partition', groups: [[...picked], others] }), command('pick', null)];
     }
     default:
-      return /^[1-9]$/.test(key) ? number(Number(key), picked) : null;
+      return /^[1-9]$/.test(key) ? digitCommands(Number(key), picked) : null;
   }
 }
 
-function number(id: number, picked: ReadonlySet<number> | null): Command[] {
-  return [picked ? toggled(id, picked) : command('select', { kind: 'server', id })];
+function digitCommands(id: number, picked: ReadonlySet<number> | null): Command[] {
+  return [picked ? togglePickCommand(id, picked) : command('select', { kind: 'server', id })];
 }
 
 /** Adds a server to the picked side of a partition, or removes it from that side. */
-function toggled(id: number, picked: ReadonlySet<number> | null): Command {
+function togglePickCommand(id: number, picked: ReadonlySet<number> | null): Command {
   const group = new Set(picked);
   if (!group.delete(id)) group.add(id);
   return command(

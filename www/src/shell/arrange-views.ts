@@ -49,7 +49,10 @@ export function arrangeViews(views: readonly MainView[], room: Room, content: Co
   let best: Arrangement = { shown: [main], template: `"${main}" minmax(0, 1fr) / minmax(0, 1fr)` };
   for (const view of others.toSorted((a, b) => Number(b === 'ring') - Number(a === 'ring'))) {
     const shown = MAIN_VIEWS.filter((one) => one === view || best.shown.includes(one));
-    const template = inRow(shown, room, content) ?? inColumn(shown, room, content) ?? beside(shown, room, content);
+    const template =
+      rowTemplate(shown, room, content) ??
+      columnTemplate(shown, room, content) ??
+      sideBySideTemplate(shown, room, content);
     if (template) best = { shown, template };
     else if (view === 'ring') break;
   }
@@ -57,10 +60,10 @@ export function arrangeViews(views: readonly MainView[], room: Room, content: Co
 }
 
 const sum = (values: number[]): number => values.reduce((a, b) => a + b, 0);
-const share = (weight: number): string => `minmax(0, ${weight}fr)`;
+const gridTrack = (weight: number): string => `minmax(0, ${weight}fr)`;
 
 /** The height that a view needs at a width. It is infinite if the view is too narrow. */
-function heightOf(view: MainView, width: number, { servers, withDrawing }: Content): number {
+function neededHeight(view: MainView, width: number, { servers, withDrawing }: Content): number {
   const ring = minimumSize(servers, width);
   if (width < ring.width) return Number.POSITIVE_INFINITY;
   if (view === 'metrics' && width < TWO_CHARTS.width) return TWO_CHARTS.stackedHeight;
@@ -70,36 +73,36 @@ function heightOf(view: MainView, width: number, { servers, withDrawing }: Conte
 }
 
 /** The first view on top, and the others in one row below it. */
-function inRow([top, ...row]: MainView[], { width, height }: Room, content: Content): string | null {
+function rowTemplate([top, ...row]: MainView[], { width, height }: Room, content: Content): string | null {
   const weights = row.map((view) => (view === content.withDrawing ? 2 : 1));
   const unit = (width - GAP * (row.length - 1)) / sum(weights);
-  const needed = Math.max(...row.map((view, i) => heightOf(view, unit * (weights[i] as number), content)));
-  const available = height - GAP - heightOf(top as MainView, width, content);
+  const needed = Math.max(...row.map((view, i) => neededHeight(view, unit * (weights[i] as number), content)));
+  const available = height - GAP - neededHeight(top as MainView, width, content);
   if (needed > available) return null;
   // On a wide stage the row aims for two fifths of the height, whatever it holds, so that the servers do not move between steps.
   const wanted = Math.min(280, width >= WIDE_VIEW ? 0.4 * height : (needed + available) / 2);
   const rowHeight = Math.floor(Math.max(needed, Math.min(wanted, available)));
-  return `"${row.map(() => top).join(' ')}" ${share(1)} "${row.join(' ')}" ${rowHeight}px / ${weights.map(share).join(' ')}`;
+  return `"${row.map(() => top).join(' ')}" ${gridTrack(1)} "${row.join(' ')}" ${rowHeight}px / ${weights.map(gridTrack).join(' ')}`;
 }
 
 /**
  * The grid rows for a column of views, in proportion to their heights; `null` if they do not fit. `left` names an area
  * to their left.
  */
-function rowsOf(views: MainView[], { width, height }: Room, content: Content, left = ''): string | null {
-  const heights = views.map((view) => heightOf(view, width, content));
+function gridRows(views: MainView[], { width, height }: Room, content: Content, left = ''): string | null {
+  const heights = views.map((view) => neededHeight(view, width, content));
   if (sum(heights) + GAP * (views.length - 1) > height) return null;
-  return views.map((view, i) => `"${left} ${view}" ${share(heights[i] as number)}`).join(' ');
+  return views.map((view, i) => `"${left} ${view}" ${gridTrack(heights[i] as number)}`).join(' ');
 }
 
-function inColumn(views: MainView[], room: Room, content: Content): string | null {
-  const rows = rowsOf(views, room, content);
-  return rows && `${rows} / ${share(1)}`;
+function columnTemplate(views: MainView[], room: Room, content: Content): string | null {
+  const rows = gridRows(views, room, content);
+  return rows && `${rows} / ${gridTrack(1)}`;
 }
 
 /** The first view on the left, and the others in a column beside it. */
-function beside([left, ...column]: MainView[], { width, height }: Room, content: Content): string | null {
+function sideBySideTemplate([left, ...column]: MainView[], { width, height }: Room, content: Content): string | null {
   const half = { width: (width - GAP) / 2, height };
-  const rows = heightOf(left as MainView, half.width, content) <= height && rowsOf(column, half, content, left);
-  return rows ? `${rows} / ${share(1)} ${share(1)}` : null;
+  const rows = neededHeight(left as MainView, half.width, content) <= height && gridRows(column, half, content, left);
+  return rows ? `${rows} / ${gridTrack(1)} ${gridTrack(1)}` : null;
 }

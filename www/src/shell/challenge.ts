@@ -47,7 +47,7 @@ class ChallengeShell {
   readonly playground: Playground;
   readonly #root: ShadowRoot;
   /** The sessions, keyed by their initial run. */
-  readonly #opened = new WeakMap<Run, ChallengeSession>();
+  readonly #sessionsByRun = new WeakMap<Run, ChallengeSession>();
   readonly #session = signal<ChallengeSession | null>(null);
 
   constructor(root: ShadowRoot, kit: Kit, options: PlaygroundOptions) {
@@ -55,7 +55,7 @@ class ChallengeShell {
     shells.set(root, this);
     this.playground = new Playground(root, kit, {
       ...options,
-      figure: () => figureOf(this.#session.peek()),
+      figure: () => figureOptionsFor(this.#session.peek()),
       open: (source) => this.#open(source),
       begin: () => this.#begin(),
     });
@@ -70,19 +70,19 @@ class ChallengeShell {
   }
 
   look(store: Store, t: Strings): Look {
-    const figure = figureOf(this.#session.peek());
+    const figure = figureOptionsFor(this.#session.peek());
     return { ...fullFigureLook(store, figure, t, this.#panels(t)), frame: (props) => this.#frame(props, figure, t) };
   }
 
   async #open(source: Source): Promise<Run> {
     const session = await ChallengeSession.open(this.playground.store, source);
-    this.#opened.set(session.run, session);
+    this.#sessionsByRun.set(session.run, session);
     return session.run;
   }
 
   #begin(): void {
     const { store } = this.playground;
-    const session = store.run && this.#opened.get(store.run);
+    const session = store.run && this.#sessionsByRun.get(store.run);
     if (!session) return;
     this.#session.value = session;
     // Another challenge may have other views.
@@ -108,9 +108,9 @@ class ChallengeShell {
   }
 
   /** Runs `work`, which changes the session. Then redraws, scrolls to what is new, and announces it to screen readers. */
-  #run(work: () => unknown): void {
+  #applyChange(work: () => unknown): void {
     const { store } = this.playground;
-    const before = this.#news();
+    const before = this.#findAnnouncements();
     const hadQuestion = this.#root.querySelector('.question') !== null;
     const draw = () => {
       const session = this.#session.peek();
@@ -119,8 +119,8 @@ class ChallengeShell {
       for (const last of this.#root.querySelectorAll<HTMLElement>(
         '.so-far > :last-child, .goal [data-state="current"]',
       ))
-        revealInColumn(last);
-      const news = [...this.#news()].filter(([text]) => !before.has(text));
+        scrollIntoColumn(last);
+      const news = [...this.#findAnnouncements()].filter(([text]) => !before.has(text));
       const added = news.map(([, element]) => element);
       const first = added.find((element) => element.matches('.hint') || !element.closest('.task'));
       // On a phone, the stage may be out of view after a question. Scroll back, because it shows the next move or the
@@ -146,7 +146,7 @@ class ChallengeShell {
   }
 
   /** The elements that are announced to screen readers when they appear, keyed by their text. */
-  #news(): Map<string, Element> {
+  #findAnnouncements(): Map<string, Element> {
     const elements = this.#root.querySelectorAll(
       '.goal [data-state="met"], .verdict-title, .win .prose, .question h3, .callout',
     );
@@ -155,7 +155,7 @@ class ChallengeShell {
 
   #panels(t: Strings): PanelSet<Strings> {
     const session = () => this.#session.value as ChallengeSession;
-    const actor = actorOf(() => boardOf(session(), t, (work) => this.#run(work)));
+    const actor = actorOf(() => boardOf(session(), t, (work) => this.#applyChange(work)));
     /** Gives a panel the attempt's `Cluster`, because it needs more than the `Run` interface offers. */
     const onCluster =
       (mount: Mount<Strings>): Mount<Strings, Run> =>
@@ -182,12 +182,12 @@ class ChallengeShell {
     const { state, lacks } = props;
     const hasRun = props.run !== null;
     const session = hasRun ? this.#session.value : null;
-    const board = session && boardOf(session, t, (work) => this.#run(work));
+    const board = session && boardOf(session, t, (work) => this.#applyChange(work));
     return html`
       <div class="playground figure lesson challenge ${state.fatal ? 'broken' : hasRun ? '' : 'waiting'}" data-layout="challenge" data-lacks=${lacks} part="playground" lang=${t.tag}>
         <div class="main">
           <div class="task" tabindex="0">${board ? task(board) : nothing}</div>
-          <div class="challenge-stage" .style=${sizesFor(session?.run.frame().header.servers ?? 0)}>
+          <div class="challenge-stage" .style=${stageSizeStyle(session?.run.frame().header.servers ?? 0)}>
             ${board ? goalTrack(board) : nothing}
             <div class="runs"><div class="run">${runFrame(props, figure)}</div></div>
             <div class="dock">
@@ -215,13 +215,13 @@ class ChallengeShell {
 }
 
 /** The CSS variables with which challenge.css keeps the cluster readable. In a wide element, the stage is at least 520 px wide. */
-function sizesFor(servers: number): string {
+function stageSizeStyle(servers: number): string {
   const narrow = minimumSize(servers).height;
   const wide = minimumSize(servers, 520).height;
   return `--servers: ${servers}; --ring-height: ${narrow}px; --wide-ring-height: ${wide}px`;
 }
 
-function figureOf(session: ChallengeSession | null): FigureOptions {
+function figureOptionsFor(session: ChallengeSession | null): FigureOptions {
   const { show = can(session?.run ?? null, 'baseline') ? 'ring history' : 'ring logs', secret } =
     session?.challenge ?? {};
   // The Algorithm panel marks the rules that are off, which would give away a challenge's secret.
@@ -235,7 +235,7 @@ async function baselineStage(context: PanelContext<Strings>, actor: stage.Actor)
 }
 
 /** Scrolls an element into view within its column, without scrolling the page. */
-function revealInColumn(element: HTMLElement): void {
+function scrollIntoColumn(element: HTMLElement): void {
   const column = element.offsetParent;
   if (column) column.scrollTop = element.offsetTop + element.offsetHeight + 6 - column.clientHeight;
 }

@@ -35,7 +35,7 @@ async function repeatStep(store: Store, run: Cluster, { event, place }: Commands
   try {
     store.say(isFirefox() ? t.debugInFirefox : t.debugPaused(step));
     // Let the page draw first, because it cannot while the debugger has paused it.
-    await painted();
+    await waitForPaint();
     await stepInto(run, event, place);
   } finally {
     goBack();
@@ -65,7 +65,7 @@ function showStep(store: Store, run: Cluster, step: number): () => void {
  * Resolves when the panels have been redrawn. The wait is limited, because a window covered by the developer tools gets
  * no frames.
  */
-async function painted(): Promise<void> {
+async function waitForPaint(): Promise<void> {
   const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   await wait(TEXT_INTERVAL_MS);
   for (let frame = 0; frame < 3; frame++) await Promise.race([new Promise(requestAnimationFrame), wait(MAX_FRAME_MS)]);

@@ -16,7 +16,7 @@ import type { PanelName } from './registry.js';
 import type { RenderScheduler } from './scheduler.js';
 
 type Subject = FigureCommand['of'];
-type Drawn = Element | Picture | null | undefined;
+type PanelImage = Element | Picture | null | undefined;
 
 /** Views that also show what comes after the current step. */
 const WHOLE_BRANCH = new Set<Subject>(['timeline', 'metrics', 'branches', 'diagram', 'history']);
@@ -62,19 +62,19 @@ export type FigureViews = Omit<Views, 'mount'> & { shells: Pick<Views, 'mount'>[
 export async function posterOf(views: FigureViews): Promise<string> {
   const { store, scheduler } = views;
   const title = store.t.words(store.playback?.caption ?? store.run?.experiment.title ?? { en: '' });
-  return toSvg(await drawingOf(views, (panel) => whenDrawn(panel, scheduler, () => true)), title);
+  return toSvg(await drawingOf(views, (panel) => waitForFigure(panel, scheduler, () => true)), title);
 }
 
 /** A figure's views and caption, laid out as they are on the screen. */
 export async function drawingOf(
   { root, store, scheduler, shells }: FigureViews,
-  pictureOf: (panel: RunPanel) => Drawn | Promise<Drawn>,
+  pictureOf: (panel: RunPanel) => PanelImage | Promise<PanelImage>,
 ): Promise<Drawing> {
   const figure = root.querySelector<HTMLElement>('.figure');
   if (!figure || !store.run) throw pageError('noPoster', {});
   const origin = figure.getBoundingClientRect();
   const marks: Picture['marks'][number][] = [];
-  const add = (drawn: Drawn, box: Element) => {
+  const add = (drawn: PanelImage, box: Element) => {
     const { x, y } = (drawn instanceof Element ? drawn : box).getBoundingClientRect();
     const picture = drawn instanceof Element ? pictured(drawn) : drawn;
     marks.push(...(picture?.marks ?? []).map((mark) => lowered(mark, x - origin.x, y - origin.y)));
@@ -103,7 +103,7 @@ export async function layoutSettled(scheduler: RenderScheduler): Promise<void> {
 }
 
 /** Waits until a panel has something to export. */
-async function whenDrawn(panel: RunPanel, scheduler: RenderScheduler, isShown: () => boolean): Promise<Drawn> {
+async function waitForFigure(panel: RunPanel, scheduler: RenderScheduler, isShown: () => boolean): Promise<PanelImage> {
   const deadline = scheduler.now() + TIMEOUT_MS;
   while (isShown() && scheduler.now() < deadline) {
     await layoutSettled(scheduler);
@@ -120,7 +120,7 @@ async function capture({ store, scheduler, mount }: Views, of: Subject): Promise
   store.set({ tab });
   try {
     const panel = await mount(of === 'ring' ? 'stage' : of === 'timeline' ? 'transport' : of);
-    const figure = panel ? await whenDrawn(panel, scheduler, () => store.state.tab === tab) : null;
+    const figure = panel ? await waitForFigure(panel, scheduler, () => store.state.tab === tab) : null;
     return figure instanceof Element ? pictured(figure) : figure;
   } finally {
     if (store.state.tab === tab) store.set({ tab: before });

@@ -32,8 +32,8 @@ export function frame(props: Props): TemplateResult {
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   return html`
     <div class="playground full ${status} ${state.home ? '' : 'homeless'}" data-layout=${layout} data-lacks=${lacks} part="playground" lang=${t.tag}>
-      <div class="main" .style=${stageSizes(props.servers)}>
-        <header class="top">${slot('scenario')} ${corner(props)}</header>
+      <div class="main" .style=${stageSizeStyle(props.servers)}>
+        <header class="top">${slot('scenario')} ${cornerButtons(props)}</header>
         ${slot('toolbar', 'tools')} ${slot('stage')}
         <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
         <div class="dock">
@@ -42,7 +42,7 @@ export function frame(props: Props): TemplateResult {
           <div class="transport" part="toolbar" data-slot="transport"></div>
         </div>
         <div class="side">
-          ${wayBack(props)} ${slot('recording')} ${slot('violations')} ${slot('status', 'summary')}
+          ${backNotice(props)} ${slot('recording')} ${slot('violations')} ${slot('status', 'summary')}
           <div class="panels">
             ${tabList(props)} ${allTabs(props).map(tabPanel)}
           </div>
@@ -66,14 +66,14 @@ export function frame(props: Props): TemplateResult {
 }
 
 /** CSS variables for application.css: the stage's minimum width, and its minimum height at each of three widths. */
-function stageSizes(servers: number): string {
+function stageSizeStyle(servers: number): string {
   const heights = [0, 520, 800].map((width) => `--stage-${width}: ${minimumSize(servers, width).height}px`);
   return [`--stage-width: ${minimumSize(servers).width}px`, ...heights].join(';');
 }
 
 const allTabs = ({ isBaseline }: Props): Tab[] => [...TABS.sandbox, ...(isBaseline ? [] : TABS.lab)];
 
-function corner({ t, state, run, dispatch }: Props): TemplateResult {
+function cornerButtons({ t, state, run, dispatch }: Props): TemplateResult {
   const on = (command: Command) => () => dispatch(command);
   const layoutButton = (layout: Layout) =>
     html`<button type="button" data-layout=${layout} aria-pressed=${layoutOf(state.tab) === layout} @click=${on({ name: 'showLayout', detail: layout })}>${t.layouts[layout]}</button>`;
@@ -115,7 +115,7 @@ function tabList(props: Props): TemplateResult {
 }
 
 /** The notice with a button that returns to the previous run. */
-function wayBack({ t, state: { stack }, dispatch }: Props): TemplateResult {
+function backNotice({ t, state: { stack }, dispatch }: Props): TemplateResult {
   const replacedBy = stack.at(-1)?.replacedBy;
   const label =
     replacedBy === 'other' ? t.runStack.toOther : stack.length === 1 ? t.runStack.back : t.runStack.backOnce;

@@ -27,7 +27,7 @@ export function pressOf(event: KeyboardEvent): Press | null {
   if (event.defaultPrevented || event.altKey) return null;
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
-  if (target instanceof HTMLElement && needsForItself(target, key)) return null;
+  if (target instanceof HTMLElement && controlUsesKey(target, key)) return null;
   const focused = target instanceof SVGElement ? Number(target.dataset.server ?? 0) : 0;
   return { key, isShifted: event.shiftKey, isCommand: event.ctrlKey || event.metaKey, focused };
 }
@@ -37,7 +37,7 @@ export function keepHandledKey(event: KeyboardEvent): void {
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
   const isForPage = key === 'tab' || key === 'escape' || event.ctrlKey || event.metaKey;
-  const isForControl = !isForPage && target instanceof HTMLElement && needsForItself(target, key);
+  const isForControl = !isForPage && target instanceof HTMLElement && controlUsesKey(target, key);
   // Only events from the shadow root have the element as their target. Those from the page's own children pass through.
   if (event.target === event.currentTarget && (event.defaultPrevented || isForControl)) event.stopPropagation();
 }
@@ -48,7 +48,7 @@ export function keepHandledKey(event: KeyboardEvent): void {
  * An empty list means that the key belongs to the playground, but does nothing at the moment.
  */
 export function playbackCommands({ key, isShifted, isCommand }: Press, situation: Situation): Command[] | null {
-  return isCommand ? null : playback(key, isShifted ? 10 : 1, situation);
+  return isCommand ? null : plainKeyCommands(key, isShifted ? 10 : 1, situation);
 }
 
 export function command<K extends keyof Commands>(name: K, detail: Commands[K]): Command {
@@ -74,7 +74,7 @@ function transportCommands(key: string, steps: number): Command[] | null {
   }
 }
 
-function playback(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
+function plainKeyCommands(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
   switch (key) {
     case '.':
     case ',':
@@ -89,7 +89,7 @@ function playback(key: string, steps: number, { frame, quorums }: Situation): Co
 }
 
 /** Whether the focused control uses this key itself. */
-function needsForItself(target: HTMLElement, key: string): boolean {
+function controlUsesKey(target: HTMLElement, key: string): boolean {
   const moves = key.startsWith('arrow') || key === 'home' || key === 'end';
   if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement || target.isContentEditable)
     return true;

@@ -37,7 +37,7 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
   const servers = computed(() => store.run?.frame().header.servers ?? 0);
   const run = computed(() => store.run);
   const expectsStatus = computed(() => run.value !== null && untracked(() => hasStatus(store)));
-  const highlight = computed(() => comingStep(store)?.highlight ?? state.highlight);
+  const highlight = computed(() => targetMoment(store)?.highlight ?? state.highlight);
   const hasLogs = computed(() => views.includes('logs') && hasEntries(store));
   const hasColumn = () => width.value >= ALGORITHM_COLUMN.from && views.length > 0;
   let main = views[0];
@@ -125,7 +125,7 @@ function hasStatus({ run, summary }: Store): boolean {
 }
 
 /** The lesson step that playback is heading for. The layout uses it in advance, so that the views do not move on arrival. */
-function comingStep({ state, story, storyPlayer }: Store): Moment | undefined {
+function targetMoment({ state, story, storyPlayer }: Store): Moment | undefined {
   return state.playing ? story?.stops.find(({ at }) => at === storyPlayer?.goal) : undefined;
 }
 
@@ -134,6 +134,6 @@ function hasEntries(store: Store): boolean {
   const { run, story } = store;
   if (!run) return false;
   const now = run.frame().header;
-  const step = story ? ((comingStep(store) ?? momentAt(story, now))?.step ?? 0) : now.step;
+  const step = story ? ((targetMoment(store) ?? momentAt(story, now))?.step ?? 0) : now.step;
   return (step === now.step ? run : run.at(step)).frame().servers.some(({ lastIndex }) => lastIndex > 0);
 }

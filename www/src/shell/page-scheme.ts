@@ -9,7 +9,7 @@ export function followPageScheme(root: ShadowRoot, signal: AbortSignal): void {
   let applied = '';
   const update = () => {
     const styles = ancestorsOf(root.host).map((ancestor) => getComputedStyle(ancestor));
-    const scheme = schemeOf(styles);
+    const scheme = detectScheme(styles);
     const font = styles[0]?.getPropertyValue('--raft-font-serif') || getComputedStyle(root.host).fontFamily;
     // The attribute `theme` and the page's own rules for the element win over these.
     const rules = `:host([show]) { --raft-font-serif: ${font} } ${scheme && `:host { color-scheme: ${scheme} }`}`;
@@ -33,12 +33,14 @@ export function followPageScheme(root: ShadowRoot, signal: AbortSignal): void {
 }
 
 /** The scheme that the ancestors' styles suggest. It is empty if the inherited scheme should stay. */
-function schemeOf(styles: CSSStyleDeclaration[]): 'dark' | 'light' | '' {
+function detectScheme(styles: CSSStyleDeclaration[]): 'dark' | 'light' | '' {
   const [around] = styles;
   if (!around || /^(only )?(light|dark)( only)?$/.test(around.colorScheme)) return '';
   // Light text implies a dark background, even if that is an image or a slide whose colour cannot be read.
-  if ((lightnessOf(around.color) ?? 0) > 0.75) return 'dark';
-  const background = styles.map((style) => lightnessOf(style.backgroundColor)).find((value) => value !== undefined);
+  if ((estimateLightness(around.color) ?? 0) > 0.75) return 'dark';
+  const background = styles
+    .map((style) => estimateLightness(style.backgroundColor))
+    .find((value) => value !== undefined);
   if (background === undefined) return '';
   return background < 0.4 ? 'dark' : 'light';
 }
@@ -50,7 +52,7 @@ function ancestorsOf(element: Element): Element[] {
 }
 
 /** The approximate lightness of a computed colour, from 0 to 1. `undefined` if it is mostly transparent. */
-function lightnessOf(color: string): number | undefined {
+function estimateLightness(color: string): number | undefined {
   const [first, second = 0, third = 0, alpha = 1] = color.match(/(?<=[( ])(-?\d[\d.e-]*|none)/g)?.map(Number) ?? [];
   if (first === undefined || alpha < 0.5) return undefined;
   if (color.startsWith('ok')) return first;

@@ -19,7 +19,7 @@ function playableLook(look: Look, store: Store, element: Element): Look {
   const attribute = (name: string) => element.getAttribute(name);
   store.moves ??= new ReaderMoves(store, attribute, () => scriptIn(element) ?? '');
   const { moves, t } = store;
-  const allowed = allowedBy(attribute);
+  const allowed = readAllowedMoves(attribute);
   if (allowed.length === 0) return look;
   const takesTaps = allowed.includes('crash');
   return {
@@ -37,7 +37,7 @@ function playableLook(look: Look, store: Store, element: Element): Look {
   };
 }
 
-function allowedBy(attribute: (name: string) => string | null): AllowWord[] {
+function readAllowedMoves(attribute: (name: string) => string | null): AllowWord[] {
   const value = attribute('allow');
   try {
     checkAllow(attribute);

@@ -53,7 +53,7 @@ export class Playground {
   /** The parsed highlights from each source: the attribute `highlight`, the page's prose and the current caption. */
   readonly #highlights = { attribute: NO_HIGHLIGHT, prose: NO_HIGHLIGHT, moment: NO_HIGHLIGHT };
   /** The unparsed highlights. They are parsed again for a run whose servers have other names. */
-  readonly #targets: { attribute?: string | null; prose?: string | null } = {};
+  readonly #highlightTexts: { attribute?: string | null; prose?: string | null } = {};
   #home: string | null | undefined;
 
   constructor(root: ShadowRoot, kit: Kit, options: PlaygroundOptions) {
@@ -85,7 +85,7 @@ export class Playground {
     );
     followPageScheme(root, signal);
     (root.host as HTMLElement).addEventListener('keydown', keepHandledKey, { signal });
-    this.#shell = this.#mount(this.#chooseLook());
+    this.#shell = this.#mount(this.#createLook());
     signal.addEventListener('abort', this.#reportViews());
     signal.addEventListener('abort', this.#followMoments());
     signal.addEventListener('abort', this.#followQuorums());
@@ -100,7 +100,7 @@ export class Playground {
     this.#kit = kit;
     store.t = kit.t;
     store.say('');
-    const look = this.#chooseLook();
+    const look = this.#createLook();
     try {
       if (figure) checkViews(figure.show);
       store.moves?.check(store.run);
@@ -143,7 +143,7 @@ export class Playground {
 
   highlight(by: 'attribute' | 'prose', text: string | null): void {
     const { run } = this.store;
-    this.#targets[by] = text;
+    this.#highlightTexts[by] = text;
     // Parsing needs the run's server names, to tell a custom name from a typo. `#followNames` retries when there is a run.
     if (text && !run) return;
     this.store.attempt(() => this.#setHighlight(by, text ? parseHighlight(text, displayOf(run).names) : NO_HIGHLIGHT));
@@ -200,7 +200,7 @@ export class Playground {
    * Creates the look. Its style sheet replaces that of the previous look, and precedes the sheets of the element and
    * the panels.
    */
-  #chooseLook(): Look {
+  #createLook(): Look {
     const { store } = this;
     const root = this.#root;
     const kit = this.#kit;
@@ -266,8 +266,8 @@ export class Playground {
       read = names.value;
       untracked(() => {
         for (const by of ['attribute', 'prose'] as const)
-          if (this.#targets[by] && (isNew || this.#highlights[by] === NO_HIGHLIGHT))
-            this.highlight(by, this.#targets[by]);
+          if (this.#highlightTexts[by] && (isNew || this.#highlights[by] === NO_HIGHLIGHT))
+            this.highlight(by, this.#highlightTexts[by]);
       });
     });
   }

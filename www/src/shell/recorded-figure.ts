@@ -12,7 +12,7 @@ import { styles } from './styles.js';
 export { createPlayground } from './playground.js';
 
 /** Used while an element that is no longer a figure waits for the application's code. */
-const DEFAULT: FigureOptions = {
+const FALLBACK_FIGURE: FigureOptions = {
   show: 'ring caption',
   controls: true,
   compare: false,
@@ -30,7 +30,7 @@ export async function loadKit(language: string): Promise<Kit> {
     t: strings,
     look(store, figure) {
       const t = store.named(strings);
-      return figureLook(store, figure ?? DEFAULT, t, panelsOf(t, FIGURE_PANELS), styles());
+      return figureLook(store, figure ?? FALLBACK_FIGURE, t, panelsOf(t, FIGURE_PANELS), styles());
     },
   };
 }

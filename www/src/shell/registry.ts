@@ -15,12 +15,12 @@ import type { Panels } from './look.js';
 export function lazy<R extends Run>(load: () => Promise<{ mount: Mount<PanelStrings, R> }>): Mount<CoreStrings, R> {
   return async (context: PanelContext<CoreStrings>) => {
     const [{ mount }, t] = await Promise.all([load(), withPanelWords(context.t)]);
-    return mount({ ...context, t: hidingSpares(t, context) });
+    return mount({ ...context, t: hideSparesInEvents(t, context) });
   };
 }
 
 /** Wraps the strings so that `happened` omits spare servers when it describes a partition, as the stage does. */
-function hidingSpares(t: PanelStrings, { store }: PanelContext<CoreStrings>): PanelStrings {
+function hideSparesInEvents(t: PanelStrings, { store }: PanelContext<CoreStrings>): PanelStrings {
   const isHidden = (server: number) => store.run !== null && isSpareIn(store.run.frame(), server);
   return {
     ...t,

@@ -36,7 +36,7 @@ export class RenderScheduler implements Scheduler {
   /** Calls back at the start of the next frame, before anything is drawn. */
   request(callback: () => void): number {
     this.#callbacks.set(++this.#lastHandle, callback);
-    this.#wake();
+    this.#scheduleFrame();
     return this.#lastHandle;
   }
 
@@ -66,10 +66,10 @@ export class RenderScheduler implements Scheduler {
 
   #invalidate(task: Task): void {
     task.dirty = true;
-    this.#wake();
+    this.#scheduleFrame();
   }
 
-  #wake(): void {
+  #scheduleFrame(): void {
     this.#frame ??= requestAnimationFrame(this.#onFrame);
   }
 
@@ -85,7 +85,7 @@ export class RenderScheduler implements Scheduler {
       if (this.#tasks.has(task)) this.#draw(task);
       if (this.now() - start > BUDGET_MS) break;
     }
-    if ([...this.#tasks].some(({ dirty }) => dirty)) this.#wake();
+    if ([...this.#tasks].some(({ dirty }) => dirty)) this.#scheduleFrame();
   };
 
   #draw(task: Task): void {

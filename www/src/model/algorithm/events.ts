@@ -14,7 +14,8 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
   const { kind, data } = event;
   switch (kind) {
     case 'electionTimeout': {
-      if (!handling.find('becomePreCandidate') && !handling.find('becomeCandidate')) return [nonVoter(handling, event)];
+      if (!handling.find('becomePreCandidate') && !handling.find('becomeCandidate'))
+        return [nonVoterRow(handling, event)];
       const cause = step.events.find(({ id }) => id === event.cause);
       const isForced = cause?.kind === 'acted' && cause.data.type === 'timeout';
       return [row('electionTimeout', 'done', isForced ? 'campaign' : 'electionTimeout', {}, event)];
@@ -26,11 +27,11 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       return [row('extraTimeout', 'done', 'extraTimeout', () => causeOfExtraTimeout(step.after, event), event), drawn];
     }
     case 'becomeFollower':
-      return [becomeFollower(handling, event)];
+      return [becomeFollowerRow(handling, event)];
     case 'becomePreCandidate':
       return [row('preVote', 'done', 'preVote', data, event)];
     case 'becomeCandidate':
-      return [...becomeCandidate(handling, event), ...unpersistedVote(handling)];
+      return [...becomeCandidateRows(handling, event), ...unpersistedVote(handling)];
     case 'becomeLeader':
       return [
         row('winElection', 'done', 'votesGranted', data, event),
@@ -39,7 +40,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
     case 'voteCounted':
       return [row('countVote', 'done', 'countVote', data, event)];
     case 'entriesAppended':
-      return [leaderAppends(handling, event)];
+      return [leaderAppendRow(handling, event)];
     case 'configurationChanged':
       return appendsConfiguration(handling, data.index)
         ? []
@@ -62,7 +63,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
     case 'commitAdvanced':
       return [
         commitMajority(handling, 'passed', data.to),
-        commitOwnTerm(handling, 'passed', data.to),
+        commitOwnTermRow(handling, 'passed', data.to),
         row('advanceCommit', 'done', 'advanceCommit', data, event),
       ];
     case 'commitBlocked': {
@@ -70,7 +71,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       const checks =
         type === 'noQuorum'
           ? [commitMajority(handling, 'failed', index, event)]
-          : [commitMajority(handling, 'passed', index), commitOwnTerm(handling, 'failed', index, event)];
+          : [commitMajority(handling, 'passed', index), commitOwnTermRow(handling, 'failed', index, event)];
       // A leader whose commits have stalled reports why before it steps down.
       return input.type === 'timer' ? checks.map((check) => ({ ...check, place: 'noCommits' })) : checks;
     }
@@ -113,7 +114,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
     case 'restored':
       return [row('restore', 'done', 'restore', data, event)];
     case 'sent':
-      return sends(handling, event);
+      return sendRows(handling, event);
     default:
       return [];
   }
@@ -130,7 +131,7 @@ export function higherTerm(handling: Handling, event?: EventView): Row {
 }
 
 /** The row for an election timeout after which the node started no election. */
-function nonVoter(handling: Handling, event: EventView): Row {
+function nonVoterRow(handling: Handling, event: EventView): Row {
   const { server, step } = handling;
   const values = (): RuleValues['nonVoter'] => {
     if (isSpareIn(step.after.frame(), server)) return { server, standing: 'spare' };
@@ -139,7 +140,7 @@ function nonVoter(handling: Handling, event: EventView): Row {
   return row('nonVoter', 'done', 'mayCampaign', values, event);
 }
 
-function becomeFollower(handling: Handling, event: EventOf<'becomeFollower'>): Row {
+function becomeFollowerRow(handling: Handling, event: EventOf<'becomeFollower'>): Row {
   const { term, leader, reason } = event.data;
   switch (reason.type) {
     case 'higherTerm':
@@ -160,7 +161,7 @@ function becomeFollower(handling: Handling, event: EventOf<'becomeFollower'>): R
   }
 }
 
-function becomeCandidate(handling: Handling, event: EventOf<'becomeCandidate'>): Row[] {
+function becomeCandidateRows(handling: Handling, event: EventOf<'becomeCandidate'>): Row[] {
   const { message } = handling;
   const start = (place: Place) => row('startElection', 'done', place, event.data, event);
   if (message?.kind === 'TimeoutNow') {
@@ -181,7 +182,7 @@ export function unpersistedVote({ step }: Handling): Row[] {
 const appendsConfiguration = (handling: Handling, index: number) =>
   handling.message?.kind !== 'AppendEntries' && handling.find('entriesAppended', ({ data }) => data.last === index);
 
-function leaderAppends(handling: Handling, event: EventOf<'entriesAppended'>): Row {
+function leaderAppendRow(handling: Handling, event: EventOf<'entriesAppended'>): Row {
   const { last: index, term } = event.data;
   const { kind } = handling.entry('after', index);
   if (kind === 'noop') return row('noOp', 'done', 'noOp', { index, term }, event);
@@ -214,7 +215,7 @@ export function commitMajority(
   return row('commitMajority', outcome, 'commitMajority', values, event);
 }
 
-function commitOwnTerm(handling: Handling, outcome: Row['outcome'], index: number, event?: EventView): Row {
+function commitOwnTermRow(handling: Handling, outcome: Row['outcome'], index: number, event?: EventView): Row {
   const values = () => ({
     index,
     entryTerm: handling.entry('after', index).term ?? 0,
@@ -224,7 +225,7 @@ function commitOwnTerm(handling: Handling, outcome: Row['outcome'], index: numbe
 }
 
 /** One row for all of a leader's messages with entries, and one for all its heartbeats. */
-function sends(handling: Handling, event: EventOf<'sent'>): Row[] {
+function sendRows(handling: Handling, event: EventOf<'sent'>): Row[] {
   const hasEntries = event.data.entries > 0;
   const all = handling.events.filter(
     (it): it is EventOf<'sent'> =>

@@ -10,7 +10,7 @@ import { hasLine } from './source.js';
 import type { Applied, Explanation } from './types.js';
 
 /** If no check failed, the deciding rule is the first in this list that acted. Rules that are not listed rank last. */
-const TELLING: readonly RuleId[] = [
+const PRIORITY: readonly RuleId[] = [
   'winElection',
   'leaveCluster',
   'installSnapshot',
@@ -37,17 +37,19 @@ const TELLING: readonly RuleId[] = [
 ];
 
 /** A disk write is listed after the rules that cause it, and before those that wait for it. */
-const WRITING: ReadonlySet<RuleId> = new Set(['startElection', 'appendCommand', 'noOp', 'configuration']);
+const CAUSES_WRITE: ReadonlySet<RuleId> = new Set(['startElection', 'appendCommand', 'noOp', 'configuration']);
 const WAITING_FOR_DISK: ReadonlySet<RuleId> = new Set(['countVote', 'commitMajority', 'apply', 'restore']);
 
 /** Explains a recorded step. If its nodes handled several inputs, it explains the one with the step's deciding rule. */
 export function explainStep(cluster: Cluster, step = cluster.frame().header.step): Explanation {
   const recorded = new Step(cluster, step);
-  const all = recorded.handlings.map((handling) => ({ handling, rows: rowsOf(handling) }));
-  const decided = deciding(all.flatMap(({ rows }) => rows));
+  const all = recorded.handlings.map((handling) => ({ handling, rows: collectRows(handling) }));
+  const decided = findDecidingRule(all.flatMap(({ rows }) => rows));
   const found =
-    all.find(({ rows }) => decided && rows.includes(decided)) ?? all.find(({ handling }) => isInput(handling));
-  return found ? explanation(found.handling, found.rows, decided) : ofSimulator(step, recorded.events[0] ?? null);
+    all.find(({ rows }) => decided && rows.includes(decided)) ?? all.find(({ handling }) => hasNodeRun(handling));
+  return found
+    ? buildExplanation(found.handling, found.rows, decided)
+    : explainSimulatorEvent(step, recorded.events[0] ?? null);
 }
 
 /** Explains the input that caused an event. The deciding rule is the event's own rule, if it has one. */
@@ -55,9 +57,10 @@ export function explainEvent(cluster: Cluster, event: Pick<EventView, 'id' | 'st
   const { handlings, events } = new Step(cluster, event.step);
   const isIt = (it?: EventView) => it?.id === event.id;
   const handling = handlings.find((it) => it.events.some(isIt)) ?? handlings.find((it) => isIt(it.trigger));
-  const rows = handling ? rowsOf(handling) : [];
-  if (!handling || (rows.length === 0 && !isInput(handling))) return ofSimulator(event.step, events.find(isIt) ?? null);
-  return explanation(handling, rows, rows.find((it) => it.events.some(isIt)) ?? deciding(rows));
+  const rows = handling ? collectRows(handling) : [];
+  if (!handling || (rows.length === 0 && !hasNodeRun(handling)))
+    return explainSimulatorEvent(event.step, events.find(isIt) ?? null);
+  return buildExplanation(handling, rows, rows.find((it) => it.events.some(isIt)) ?? findDecidingRule(rows));
 }
 
 /** Explains the last input in a step for which a server reached a rule. Only rows that `counts` accepts are considered. */
@@ -69,8 +72,9 @@ export function explainRule(
 ): Explanation | undefined {
   for (const handling of new Step(cluster, step).handlings.toReversed()) {
     if (server !== undefined && handling.server !== server) continue;
-    const rows = rowsOf(handling);
-    if (rows.some((it) => it.rule === id && counts(it))) return explanation(handling, rows, deciding(rows));
+    const rows = collectRows(handling);
+    if (rows.some((it) => it.rule === id && counts(it)))
+      return buildExplanation(handling, rows, findDecidingRule(rows));
   }
   return undefined;
 }
@@ -78,7 +82,7 @@ export function explainRule(
 /** Whether a rule acted or refused something in a step. It is cheaper than `explainStep`. */
 export function ruleDecides(cluster: Cluster, rule: RuleId, step = cluster.frame().header.step): boolean {
   return new Step(cluster, step).handlings.some((handling) =>
-    rowsOf(handling).some((it) => it.rule === rule && (it.outcome === 'done' || it.outcome === 'failed')),
+    collectRows(handling).some((it) => it.rule === rule && (it.outcome === 'done' || it.outcome === 'failed')),
   );
 }
 
@@ -88,31 +92,31 @@ export function decisionOf(
   event: Pick<EventView, 'id' | 'step'>,
 ): Pick<Row, 'rule' | 'place'> | null {
   for (const handling of new Step(cluster, event.step).handlings) {
-    if (handling.message && handling.trigger?.id === event.id) return deciding(rowsOf(handling)) ?? null;
+    if (handling.message && handling.trigger?.id === event.id) return findDecidingRule(collectRows(handling)) ?? null;
     if (!handling.events.some(({ id }) => id === event.id)) continue;
-    return rowsOf(handling).find(({ events }) => events.some(({ id }) => id === event.id)) ?? null;
+    return collectRows(handling).find(({ events }) => events.some(({ id }) => id === event.id)) ?? null;
   }
   return null;
 }
 
 /** Whether the node certainly ran, even if it reported nothing. */
-const isInput = ({ input }: Handling) => input.type === 'message' || input.type === 'disk';
+const hasNodeRun = ({ input }: Handling) => input.type === 'message' || input.type === 'disk';
 
-function rowsOf(handling: Handling): Row[] {
+function collectRows(handling: Handling): Row[] {
   const { message, input, events } = handling;
   const rows = message ? rowsOfMessage(handling, message) : events.flatMap((event) => rowsOfEvent(handling, event));
-  if (input.type === 'disk') return [...persisted(handling), ...rows];
+  if (input.type === 'disk') return [...persistenceRows(handling), ...rows];
   // A disk without latency finishes in the step of the write.
   const isLast = handling.step.handlings.findLast(({ server }) => server === handling.server) === handling;
   const mayWrite = isLast && rows.some(({ outcome }) => outcome === 'done');
   if (!mayWrite || handling.after.disk.maxLatencyMs > 0) return rows;
-  const written = rows.findLastIndex(({ rule }) => WRITING.has(rule));
+  const written = rows.findLastIndex(({ rule }) => CAUSES_WRITE.has(rule));
   const waiting = rows.findIndex(({ rule }, at) => at > written && WAITING_FOR_DISK.has(rule));
-  return rows.toSpliced(waiting < 0 ? rows.length : waiting, 0, ...persisted(handling));
+  return rows.toSpliced(waiting < 0 ? rows.length : waiting, 0, ...persistenceRows(handling));
 }
 
 /** Rows for the term, vote and log changes that reached the disk. */
-function persisted({ before: { durable: was }, after: { durable, status } }: Handling): Row[] {
+function persistenceRows({ before: { durable: was }, after: { durable, status } }: Handling): Row[] {
   const { currentTerm, votedFor, lastIndex } = durable;
   if (status !== 'up') return [];
   const hasNewTerm = currentTerm !== was.currentTerm;
@@ -124,19 +128,19 @@ function persisted({ before: { durable: was }, after: { durable, status } }: Han
   ];
 }
 
-function deciding(rows: readonly Row[]): Row | undefined {
+function findDecidingRule(rows: readonly Row[]): Row | undefined {
   const done = rows.filter(({ outcome }) => outcome === 'done');
   return (
     rows.find(({ outcome }) => outcome === 'failed') ??
-    TELLING.flatMap((rule) => done.filter((it) => it.rule === rule))[0] ??
+    PRIORITY.flatMap((rule) => done.filter((it) => it.rule === rule))[0] ??
     done[0] ??
     rows.find(({ events }) => events.length > 0) ??
     rows.findLast(({ place }) => place !== null)
   );
 }
 
-function explanation({ step, server, input, trigger, events }: Handling, rows: Row[], decided?: Row): Explanation {
-  const applied = rows.map((it) => appliedOf(step, it));
+function buildExplanation({ step, server, input, trigger, events }: Handling, rows: Row[], decided?: Row): Explanation {
+  const applied = rows.map((it) => toApplied(step, it));
   const event = trigger ?? events[0] ?? null;
   return {
     step: step.number,
@@ -152,7 +156,7 @@ function explanation({ step, server, input, trigger, events }: Handling, rows: R
  * Converts a row to its public form. Every row passes through here, so a rule that a switch has changed is always
  * reported as `off` instead of `passed` or `done`.
  */
-function appliedOf(step: Step, { rule, outcome, place, values }: Row): Applied {
+function toApplied(step: Step, { rule, outcome, place, values }: Row): Applied {
   const changedBy = switchThatChanges(rule, (name) => step.isOff(name));
   const isOff = changedBy !== null && (outcome === 'passed' || outcome === 'done');
   return {
@@ -164,6 +168,6 @@ function appliedOf(step: Step, { rule, outcome, place, values }: Row): Applied {
   } as Applied;
 }
 
-function ofSimulator(step: number, event: EventView | null): Explanation {
+function explainSimulatorEvent(step: number, event: EventView | null): Explanation {
   return { step, server: event?.server ?? null, input: { type: 'simulator' }, event, applied: [], decided: null };
 }

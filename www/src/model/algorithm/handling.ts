@@ -120,7 +120,7 @@ export class Handling {
     this.step = step;
     this.server = server;
     this.trigger = step.events.find(({ id }) => id === trigger);
-    this.#input = trigger === null ? { type: 'timer', timer: 'leader' } : inputOf(this.trigger);
+    this.#input = trigger === null ? { type: 'timer', timer: 'leader' } : classifyInput(this.trigger);
   }
 
   get input(): Input {
@@ -183,7 +183,7 @@ export class Handling {
   }
 }
 
-function inputOf(trigger: EventView | undefined): Input {
+function classifyInput(trigger: EventView | undefined): Input {
   switch (trigger?.kind) {
     case 'delivered':
       return { type: 'message', kind: trigger.data.kind, from: trigger.data.from };

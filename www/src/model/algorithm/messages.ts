@@ -24,7 +24,7 @@ export function rowsOfMessage(handling: Handling, message: Message): Row[] {
   const first = handling.events.filter(({ id }) => steppedDown && id <= steppedDown.id);
   const rows = [
     ...(keptRole ? [higherTerm(handling)] : first.flatMap((event) => rowsOfEvent(handling, event))),
-    ...checks({ handling, message, hasAdopted, terms }),
+    ...checkRows({ handling, message, hasAdopted, terms }),
   ];
   const explained = new Set(rows.flatMap(({ events }) => events));
   const rest = handling.events.filter((event) => !explained.has(event));
@@ -38,24 +38,24 @@ function adoptsSilently(handling: Handling, { kind, term, success }: Message): b
   return handling.before.currentTerm !== term && handling.after.currentTerm === term;
 }
 
-function checks(received: Received): Row[] {
+function checkRows(received: Received): Row[] {
   switch (received.message.kind) {
     case 'RequestVote':
     case 'PreVote':
-      return requestVote(received);
+      return requestVoteRows(received);
     case 'AppendEntries':
-      return fromLeader(received, 'appendTerm', appendEntries);
+      return leaderMessageRows(received, 'appendTerm', appendEntriesRows);
     case 'InstallSnapshot':
-      return fromLeader(received, 'snapshotTerm', installSnapshot);
+      return leaderMessageRows(received, 'snapshotTerm', installSnapshotRows);
     case 'AppendEntriesReply':
     case 'InstallSnapshotReply':
-      return acknowledgement(received);
+      return acknowledgementRows(received);
     default:
       return [];
   }
 }
 
-function requestVote({ handling, message, hasAdopted, terms }: Received): Row[] {
+function requestVoteRows({ handling, message, hasAdopted, terms }: Received): Row[] {
   const verdict = handling.find('voteDenied') ?? handling.find('voteGranted');
   if (!verdict) return [];
   const { candidate, term, preVote } = verdict.data;
@@ -100,18 +100,22 @@ function requestVote({ handling, message, hasAdopted, terms }: Received): Row[] 
   }
 }
 
-const AFTER_TERM = {
+const RULES_AFTER_TERM_CHECK = {
   appendTerm: ['consistencyCheck', 'appendNew', 'followCommit'],
   snapshotTerm: ['snapshotIsNew', 'snapshotChunk', 'installSnapshot'],
 } as const;
 
 /** What AppendEntries and InstallSnapshot share: the check of the term, and following the sender. */
-function fromLeader(received: Received, rule: keyof typeof AFTER_TERM, then: (received: Received) => Row[]): Row[] {
+function leaderMessageRows(
+  received: Received,
+  rule: keyof typeof RULES_AFTER_TERM_CHECK,
+  then: (received: Received) => Row[],
+): Row[] {
   const { handling, message, terms } = received;
   const ignored = handling.find('messageIgnored');
   const reason = ignored?.data.reason;
   if (reason === 'staleTerm')
-    return [row(rule, 'failed', 'staleLeader', terms, ignored), ...notReached(...AFTER_TERM[rule])];
+    return [row(rule, 'failed', 'staleLeader', terms, ignored), ...notReached(...RULES_AFTER_TERM_CHECK[rule])];
   if (reason === 'impossible') return [];
   const termCheck = row(rule, 'passed', 'staleLeader', terms);
   if (reason === 'leadsItself') return [termCheck];
@@ -122,7 +126,7 @@ function fromLeader(received: Received, rule: keyof typeof AFTER_TERM, then: (re
   return [termCheck, ...follows, ...then(received)];
 }
 
-function appendEntries({ handling, message: { index: prevLogIndex, entries } }: Received): Row[] {
+function appendEntriesRows({ handling, message: { index: prevLogIndex, entries } }: Received): Row[] {
   const logs = () => {
     const { term: termAtPrev, lastIndex } = handling.entry('before', prevLogIndex);
     return { prevLogIndex, prevLogTerm: handling.rpc('AppendEntries').prevLogTerm, termAtPrev, lastIndex };
@@ -153,7 +157,7 @@ function appendEntries({ handling, message: { index: prevLogIndex, entries } }: 
   ];
 }
 
-function installSnapshot({ handling, message: { index: lastIncludedIndex } }: Received): Row[] {
+function installSnapshotRows({ handling, message: { index: lastIncludedIndex } }: Received): Row[] {
   const indexes = () => ({ lastIncludedIndex, commitIndex: handling.before.commitIndex });
   const ignored = handling.find('messageIgnored');
   if (ignored) {
@@ -175,7 +179,7 @@ function installSnapshot({ handling, message: { index: lastIncludedIndex } }: Re
   ];
 }
 
-function acknowledgement({ handling, message: { from: follower, index, success }, hasAdopted }: Received): Row[] {
+function acknowledgementRows({ handling, message: { from: follower, index, success }, hasAdopted }: Received): Row[] {
   if (!success || hasAdopted || handling.find('messageIgnored')) return [];
   const known = handling.before.progress.find(({ server }) => server === follower)?.matchIndex ?? 0;
   if (index <= known) return [row('recordMatch', 'passed', 'recordMatch', { follower, matchIndex: known })];

@@ -11,12 +11,12 @@ import { baseline, MIN_FONT, onStage, outward } from './spots.js';
 import { translate } from './svg.js';
 import { between, distance } from './walls.js';
 
-const BOX = 26;
+const BOX_SIZE = 26;
 /** The space around the box, for its halo. */
 const MARGIN = 4;
 const PADDING = 7;
 /** The widths to which a bubble's text is wrapped. The widest is tried first. */
-const WRAPS = [170, 110, 64];
+const WRAP_WIDTHS = [170, 110, 64];
 /** Distances from a server's timer ring to a client's center, in order of preference. */
 const DISTANCES = [52, 24, 76, 104];
 /** A highlighted client shows keys and values in full up to this length. */
@@ -50,7 +50,7 @@ function clientLabel(client: ClientFact, highlighted: boolean, isMain: boolean, 
   const { operation, server, stale } = client;
   const font = geometry.isWide ? Math.min(13, geometry.font) : MIN_FONT;
   const name = highlighted ? operation.client : fitted(operation.client, 12, geometry.isWide ? 110 : 60);
-  const width = Math.max(BOX + 4, measure(name, 12, true) + 14);
+  const width = Math.max(BOX_SIZE + 4, measure(name, 12, true) + 14);
   const length = highlighted ? MAX_HIGHLIGHTED : MAX_LENGTH;
   const request = requestText(operation, t.isLabel(operation.key, operation.value), length);
   const answer = answerText(client, t, length);
@@ -63,9 +63,9 @@ function clientLabel(client: ClientFact, highlighted: boolean, isMain: boolean, 
       svg`<text y=${baseline((i - (lines.length - 1) / 2) * lineHeight(font), font)} font-size=${font}>${line}</text>`;
     return svg`<g class="stage-client ${state}${highlighted ? ' highlighted' : ''}" data-client-mark=${operation.client} role="img" aria-label=${t.cluster.clientLabel(operation.client, server, `${request} ${answer}`)}>
       <g class="client-box" transform=${translate(box)}>
-        ${highlighted ? rounded(box, 10, 'halo') : nothing}${rounded({ width: width + 2, height: BOX + 2 }, 7)}<text y="4.3">${name}</text>
+        ${highlighted ? roundedRect(box, 10, 'halo') : nothing}${roundedRect({ width: width + 2, height: BOX_SIZE + 2 }, 7)}<text y="4.3">${name}</text>
       </g>
-      <g class="bubble" transform=${translate(bubble)}>${rounded(bubble, 7)}${lines.map(text)}</g>
+      <g class="bubble" transform=${translate(bubble)}>${roundedRect(bubble, 7)}${lines.map(text)}</g>
     </g>`;
   }
 
@@ -92,13 +92,13 @@ export function* clientSpots(
   allows = (_: Box): boolean => true,
 ): Generator<Spot | null> {
   const target = geometry.places.get(server ?? 0);
-  const bubbles = WRAPS.map((room) => {
+  const bubbles = WRAP_WIDTHS.map((room) => {
     const lines = wrap(texts, (text) => measure(text, font) <= room);
     const widest = Math.max(...lines.map((line) => measure(line, font)));
     return { lines, width: widest + 2 * PADDING, height: lines.length * lineHeight(font) + 8 };
   });
-  for (const center of standsOf(geometry, target ? server : null)) {
-    const box = onStage({ ...center, width: width + 2 * MARGIN, height: BOX + 2 * MARGIN }, geometry);
+  for (const center of clientPositions(geometry, target ? server : null)) {
+    const box = onStage({ ...center, width: width + 2 * MARGIN, height: BOX_SIZE + 2 * MARGIN }, geometry);
     const away = target ? Math.sign(box.x - target.x) || 1 : outward(box, geometry);
     for (const bubble of bubbles) {
       const dx = (away * (box.width + bubble.width)) / 2;
@@ -117,15 +117,16 @@ export function* clientSpots(
 }
 
 /** A rectangle whose outline stays inside the size. */
-const rounded = ({ width, height }: Pick<Box, 'width' | 'height'>, radius: number, name = ''): SVGTemplateResult =>
+const roundedRect = ({ width, height }: Pick<Box, 'width' | 'height'>, radius: number, name = ''): SVGTemplateResult =>
   svg`<rect class=${name} x=${1 - width / 2} y=${1 - height / 2} width=${width - 2} height=${height - 2} rx=${radius}></rect>`;
 
-const stands = new WeakMap<Geometry, Map<number | null, readonly Point[]>>();
+const positionCache = new WeakMap<Geometry, Map<number | null, readonly Point[]>>();
 
-function standsOf(geometry: Geometry, server: number | null): readonly Point[] {
-  const known = stands.get(geometry) ?? new Map<number | null, readonly Point[]>();
-  const points = known.get(server) ?? (server === null ? alongEdges(geometry) : nearServer(geometry, server));
-  stands.set(geometry, known.set(server, points));
+function clientPositions(geometry: Geometry, server: number | null): readonly Point[] {
+  const known = positionCache.get(geometry) ?? new Map<number | null, readonly Point[]>();
+  const points =
+    known.get(server) ?? (server === null ? positionsAlongEdges(geometry) : positionsNearServer(geometry, server));
+  positionCache.set(geometry, known.set(server, points));
   return points;
 }
 
@@ -133,11 +134,11 @@ function standsOf(geometry: Geometry, server: number | null): readonly Point[] {
  * Positions for a client, best first. Each is nearer to this server than to any other, so that the client's line
  * crosses no other server. Positions to the side of the ring are preferred.
  */
-function nearServer(geometry: Geometry, server: number): Point[] {
+function positionsNearServer(geometry: Geometry, server: number): Point[] {
   const { places, radius, timer, width, height } = geometry;
   const target = places.get(server) as Point;
   const side = target.x > width / 2 + 1 ? 1 : -1;
-  const edge = BOX / 2 + MARGIN;
+  const edge = BOX_SIZE / 2 + MARGIN;
   return DISTANCES.flatMap((gap, rank) =>
     Array.from({ length: 16 }, (_, i) => {
       const far = radius + timer + gap;
@@ -157,7 +158,7 @@ function nearServer(geometry: Geometry, server: number): Point[] {
 }
 
 /** Positions along the left and right edges, for a client that has reached no server. */
-const alongEdges = ({ width, height }: Geometry): Point[] =>
+const positionsAlongEdges = ({ width, height }: Geometry): Point[] =>
   [0, 0.2, 0.4, 0.6, 0.8, 1].flatMap((part) =>
-    [0, width].map((x) => between({ x, y: BOX / 2 + MARGIN }, { x, y: height - BOX / 2 - MARGIN }, part)),
+    [0, width].map((x) => between({ x, y: BOX_SIZE / 2 + MARGIN }, { x, y: height - BOX_SIZE / 2 - MARGIN }, part)),
   );

@@ -21,7 +21,7 @@ const MAX_NAMED_BASELINE = 4;
 /** More messages than this are not spread over their links. */
 const MAX_SPREAD = 60;
 /** The length of a message's trail, as a fraction of its path. */
-const TAIL = 0.16;
+const TRAIL_LENGTH = 0.16;
 /** While paused at a caption or for a move, messages stay out of this fraction of their path at each end. */
 const REST_MARGIN = 0.3;
 /** Messages that the user can choose from are kept this far apart, where there is room. */
@@ -70,7 +70,7 @@ export function flightsOf(state: FlightsState, geometry: Geometry, measure: Meas
     .slice(0, Math.min(frame.header.messages, MAX_DRAWN))
     .filter(({ from, to }) => geometry.places.has(from) && geometry.places.has(to))
     .filter(atRest ?? Boolean);
-  const lit = messages.filter(
+  const highlightedMessages = messages.filter(
     ({ kind, from, to }) =>
       hasMessage(highlight, KIND_NAMES[kind], from, to) ||
       (KIND_NAMES[kind] === 'InstallSnapshot' && reveals(highlight, 'snapshot')),
@@ -79,38 +79,40 @@ export function flightsOf(state: FlightsState, geometry: Geometry, measure: Meas
   const { timeMs } = frame.header;
   const canSpread = messages.length <= MAX_SPREAD;
   const margin = atRest || offered.length > 0 ? REST_MARGIN : 0;
-  const ownPlace = (message: FrameMessage) =>
+  const ownProgress = (message: FrameMessage) =>
     still && offered.length === 0
-      ? restingPlace(canSpread ? messages : [message], message)
-      : margin + (1 - 2 * margin) * fraction(message, timeMs);
+      ? staticProgress(canSpread ? messages : [message], message)
+      : margin + (1 - 2 * margin) * flightProgress(message, timeMs);
   const apart =
     offered.length > 0
-      ? placesApart(messages, ownPlace, geometry, TAP_DISTANCE, STOPS)
+      ? spreadApart(messages, ownProgress, geometry, TAP_DISTANCE, STOPS)
       : atRest && canSpread && !still
-        ? placesApart(messages, ownPlace, geometry, CLEARANCE * geometry.message, INNER_STOPS)
+        ? spreadApart(messages, ownProgress, geometry, CLEARANCE * geometry.message, INNER_STOPS)
         : null;
   return messages.map((message) => {
     const { start, end } = lane(geometry, message.from, message.to);
-    const progress = apart?.get(message) ?? ownPlace(message);
-    const highlighted = lit.includes(message);
+    const progress = apart?.get(message) ?? ownProgress(message);
+    const highlighted = highlightedMessages.includes(message);
     const count = countText(message);
     return {
       ...between(start, end, progress),
       width: Math.max(2.9 * geometry.message, count ? measure(count, MIN_FONT, true) + 5 : 0),
       height: 2 * geometry.message,
       message,
-      tail: between(start, end, still || offered.length > 0 ? 0 : Math.max(0, progress - TAIL)),
+      tail: between(start, end, still || offered.length > 0 ? 0 : Math.max(0, progress - TRAIL_LENGTH)),
       isAbove: (end.x - start.x || end.y - start.y) < 0,
       highlighted,
       name: design?.message(message.id) ?? null,
-      named: design ? messages.length <= MAX_NAMED_BASELINE && geometry.isWide : highlighted && lit.length <= MAX_NAMED,
+      named: design
+        ? messages.length <= MAX_NAMED_BASELINE && geometry.isWide
+        : highlighted && highlightedMessages.length <= MAX_NAMED,
       routed: offered.length <= MAX_ROUTED && offered.includes(message),
     };
   });
 }
 
 /** How far along its path a message is, from 0 to 1. A held message waits halfway. */
-function fraction({ sentMs, arrivesMs }: FrameMessage, timeMs: number): number {
+function flightProgress({ sentMs, arrivesMs }: FrameMessage, timeMs: number): number {
   if (arrivesMs < 0) return 0.5;
   return arrivesMs > sentMs ? Math.min(1, Math.max(0, (timeMs - sentMs) / (arrivesMs - sentMs))) : 1;
 }
@@ -119,9 +121,9 @@ function fraction({ sentMs, arrivesMs }: FrameMessage, timeMs: number): number {
  * Moves messages along their paths until they are `gap` apart, each as little as possible. Returns each one's fraction
  * of its path.
  */
-function placesApart(
+function spreadApart(
   messages: readonly FrameMessage[],
-  ownPlace: (message: FrameMessage) => number,
+  ownProgress: (message: FrameMessage) => number,
   geometry: Geometry,
   gap: number,
   stops: number[],
@@ -130,7 +132,7 @@ function placesApart(
   const taken: Point[] = [];
   for (const message of messages) {
     const { start, end } = lane(geometry, message.from, message.to);
-    const wanted = ownPlace(message);
+    const wanted = ownProgress(message);
     const room = (part: number) => Math.min(gap, ...taken.map((other) => distance(between(start, end, part), other)));
     const nearestFirst = stops.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
     const place = nearestFirst.reduce((best, part) => (room(part) > room(best) ? part : best), wanted);
@@ -141,7 +143,7 @@ function placesApart(
 }
 
 /** With reduced motion, messages stand still and are spread evenly over their link, starting with those from the lower id. */
-function restingPlace(messages: readonly FrameMessage[], message: FrameMessage): number {
+function staticProgress(messages: readonly FrameMessage[], message: FrameMessage): number {
   const { from, to } = message;
   const onLink = messages
     .filter((other) => (other.from === from && other.to === to) || (other.from === to && other.to === from))

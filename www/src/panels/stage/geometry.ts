@@ -126,8 +126,8 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   const share = count <= 5 ? 1 : count <= 7 ? 0.88 : 0.8;
   // A name of three Chinese characters needs a radius of 19, but a flat ring with many servers has no room for that.
   const least = hasLongNames && (count <= 3 || (count <= 5 && height - below >= 220)) ? 19 : 17;
-  const roomy = Math.round(clamp(Math.min(areaHeight * 0.086, areaWidth * 0.053, 36) * share, least, 36));
-  const radius = count < CROWD ? roomy : CROWD_RADIUS;
+  const fittedRadius = Math.round(clamp(Math.min(areaHeight * 0.086, areaWidth * 0.053, 36) * share, least, 36));
+  const radius = count < CROWD ? fittedRadius : CROWD_RADIUS;
   const timer = radius < 20 || count >= CROWD ? 4 : 5;
   const font = radius >= 30 ? 14 : radius >= 23 ? 13 : radius >= 18 || isWide ? 12 : 11;
   const isFlat = width >= 480 && width / count >= 130 && height - below < 360 && !hasLongNames;
@@ -138,7 +138,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   const margin = lines === 0 ? reach + 4 : radius * 0.62 + 38;
   const rx = Math.max(0, Math.min(areaWidth / 2 - margin, (spread + below) * (0.6 + 0.2 * count)));
   const places = new Map<number, Place>(
-    ring(count, rx, spread).map(({ x, y, above }, i) => [
+    ringPoints(count, rx, spread).map(({ x, y, above }, i) => [
       ids[i] as number,
       { x: width / 2 + x, y: areaHeight / 2 + y, above },
     ]),
@@ -148,7 +148,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
 }
 
 /** Points on a ring around the origin, `spread` high. The first is at the top, except that two points are placed side by side. */
-function ring(count: number, rx: number, spread: number): (Point & { above: boolean })[] {
+function ringPoints(count: number, rx: number, spread: number): (Point & { above: boolean })[] {
   if (count === 1) return [{ x: 0, y: 0, above: false }];
   if (count === 2) return [-rx, rx].map((x) => ({ x, y: 0, above: false }));
   // Equal angles keep links clear of other servers; from seven servers on they would crowd the ends of a flat ring.

@@ -16,13 +16,13 @@ export interface Drawing {
 }
 
 /** A drag of fewer pixels is a click. */
-const SLACK = 8;
+const DRAG_THRESHOLD = 8;
 
 /** Drags on the stage: a loop around servers or a line between them makes a partition; a drag between two servers edits their link. */
 export class Gestures {
   readonly element = svg('path', { class: 'stroke' });
   readonly #root: HTMLElement;
-  readonly #drawing: Drawing;
+  readonly #host: Drawing;
   /** The pointer that is drawing. */
   #pointer: number | null = null;
   #from: number | null = null;
@@ -30,18 +30,18 @@ export class Gestures {
 
   constructor(root: HTMLElement, drawing: Drawing) {
     this.#root = root;
-    this.#drawing = drawing;
+    this.#host = drawing;
     root.addEventListener('pointerdown', this.#onDown);
   }
 
   readonly #onDown = (event: PointerEvent): void => {
     // A second finger starts no drag. If the user pinches, the browser cancels the first finger's drag.
-    if (event.button !== 0 || !event.isPrimary || !this.#drawing.isOffered()) return;
+    if (event.button !== 0 || !event.isPrimary || !this.#host.isOffered()) return;
     const target = event.target instanceof Element ? event.target : null;
     const server = target?.closest<SVGElement>('[data-server]');
-    const picking = this.#drawing.picking();
+    const picking = this.#host.picking();
     // On a touch screen a stroke scrolls the page, unless it begins at a server or the user has asked to draw a partition.
-    const scrolls = event.pointerType === 'touch' && !server && !picking && !this.#drawing.takesTouch;
+    const scrolls = event.pointerType === 'touch' && !server && !picking && !this.#host.takesTouch;
     if (target?.closest('[data-message], button') || scrolls) return;
     if (server && picking) return;
     this.#from = server ? Number(server.dataset.server) : null;
@@ -68,14 +68,14 @@ export class Gestures {
     }
     const here = this.#point(event);
     // Capturing earlier would retarget a click.
-    const isAway = Math.hypot(here.x - first.x, here.y - first.y) > SLACK;
+    const isAway = Math.hypot(here.x - first.x, here.y - first.y) > DRAG_THRESHOLD;
     if (isAway) this.#root.setPointerCapture(event.pointerId);
     if (this.#from === null) this.#points.push(here);
     else {
       if (this.#points.length === 1 && !isAway) return;
-      const from = this.#drawing.geometry().places.get(this.#from) ?? first;
-      const to = serverAt(this.#drawing.geometry(), here);
-      this.#points = [from, to === null ? here : (this.#drawing.geometry().places.get(to) ?? here)];
+      const from = this.#host.geometry().places.get(this.#from) ?? first;
+      const to = serverAt(this.#host.geometry(), here);
+      this.#points = [from, to === null ? here : (this.#host.geometry().places.get(to) ?? here)];
     }
     this.element.setAttribute('class', this.#from === null ? 'stroke' : 'stroke wire');
     this.element.setAttribute('d', pathOf(this.#points));
@@ -98,20 +98,20 @@ export class Gestures {
     const points = this.#points;
     this.#end();
     if (event.type !== 'pointerup') return;
-    const geometry = this.#drawing.geometry();
+    const geometry = this.#host.geometry();
     if (from === null) {
       const group = partedBy(points, geometry.places);
-      if (group) this.#drawing.parted(group);
+      if (group) this.#host.parted(group);
     } else if (points.length > 1) {
       const to = serverAt(geometry, this.#point(event));
-      if (to !== null && to !== from) this.#drawing.joined(from, to);
+      if (to !== null && to !== from) this.#host.joined(from, to);
     }
   };
 
   #point(event: PointerEvent): Point {
     const { left, top, width } = this.#root.getBoundingClientRect();
     // The cluster may be scaled down.
-    const scale = width / this.#drawing.geometry().width;
+    const scale = width / this.#host.geometry().width;
     return { x: (event.clientX - left) / scale, y: (event.clientY - top) / scale };
   }
 }

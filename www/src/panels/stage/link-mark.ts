@@ -27,7 +27,7 @@ export interface LinksState {
   interactive: boolean;
 }
 
-function wayState({ frame, links }: LinksState, from: number, to: number): WayState {
+function directionState({ frame, links }: LinksState, from: number, to: number): WayState {
   const link = frame.link(from, to);
   const { usual } = links;
   const quality = qualityOf(links, from, to);
@@ -43,14 +43,14 @@ function wayState({ frame, links }: LinksState, from: number, to: number): WaySt
   };
 }
 
-function factsOf(a: number, b: number, state: LinksState, geometry: Geometry) {
+function describeLink(a: number, b: number, state: LinksState, geometry: Geometry) {
   const { selection } = state;
   const selected = selection?.kind === 'link' && selection.a === a && selection.b === b;
   const highlighted = targetsOf(state.highlight, 'link').some((link) => link.a === a && link.b === b);
   const from = placeOf(geometry, a);
   const to = placeOf(geometry, b);
-  const there = wayState(state, a, b);
-  const back = wayState(state, b, a);
+  const there = directionState(state, a, b);
+  const back = directionState(state, b, a);
   const isAlike = JSON.stringify(there) === JSON.stringify(back);
   const ways: [WayState, Point, Point][] = [[there, from, to]];
   if (!isAlike) ways.push([back, to, from]);
@@ -61,7 +61,7 @@ function factsOf(a: number, b: number, state: LinksState, geometry: Geometry) {
 /** The link between two servers: one line, or one for each direction if they differ. */
 export function linkMark(a: number, b: number, state: LinksState, geometry: Geometry, t: CoreStrings) {
   const { interactive } = state;
-  const { selected, highlighted, from, to, there, back, isAlike, ways, isWalled } = factsOf(a, b, state, geometry);
+  const { selected, highlighted, from, to, there, back, isAlike, ways, isWalled } = describeLink(a, b, state, geometry);
   const isWhole = isAlike && Object.values(there).every((value) => value === false || value === null);
   const cut = there.cut && back.cut ? 'cut' : there.cut ? 'cut-there' : back.cut ? 'cut-back' : '';
   const classes = [
@@ -75,7 +75,7 @@ export function linkMark(a: number, b: number, state: LinksState, geometry: Geom
   const line = svg`<g part="link" role="button" tabindex="-1" data-link="${a} ${b}" class=${classes.filter(Boolean).join(' ')}
       aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${interactive ? 'menu' : nothing}>
     <path class="target" d=${linkPath(from, to, 0, false)}></path>
-    ${ways.map((one) => way(...one, isAlike))}
+    ${ways.map((one) => drawDirection(...one, isAlike))}
   </g>`;
   return { key: `${a} ${b}`, line };
 }
@@ -88,7 +88,7 @@ export function linkLabels(state: LinksState, context: LabelContext): DrawnLabel
   const isTight = geometry.width < TIGHT_WIDTH || ids.length > TIGHT_SERVERS;
   const differs = (from: number, to: number) => isSpecial(qualityOf(links, from, to), links.usual);
   const labelsOf = (a: number, b: number): DrawnLabel[] => {
-    const { selected, highlighted, isAlike, ways, isWalled } = factsOf(a, b, state, geometry);
+    const { selected, highlighted, isAlike, ways, isWalled } = describeLink(a, b, state, geometry);
     const isMeant = selected || highlighted;
     if (isWalled || (isTight && !isMeant)) return [];
     return ways.flatMap(([quality, from, to], i): DrawnLabel | [] => {
@@ -107,7 +107,7 @@ export function linkLabels(state: LinksState, context: LabelContext): DrawnLabel
   return ids.flatMap((a) => ids.flatMap((b) => (a < b && (differs(a, b) || differs(b, a)) ? labelsOf(a, b) : [])));
 }
 
-function way(state: WayState, from: Point, to: Point, isBoth: boolean): SVGTemplateResult {
+function drawDirection(state: WayState, from: Point, to: Point, isBoth: boolean): SVGTemplateResult {
   const aside = isBoth ? 0 : APART;
   const sign = state.cut ? cross(5) : state.held ? BARS : state.flapping ? ZIGZAG : '';
   const at = (fraction: number) => translate(alongLink(from, to, aside, fraction));

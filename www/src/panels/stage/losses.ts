@@ -3,7 +3,7 @@ import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import type { EventSource } from '../../state/quorum-finder.js';
 
 /** The most events that are searched between two frames. */
-const MOST_EVENTS = 240;
+const MAX_EVENTS = 240;
 /** The messages that were lost recently, in simulated time. */
 export class Losses {
   #source: EventSource | null = null;
@@ -17,10 +17,11 @@ export class Losses {
 
   recent(source: EventSource, frame: Frame): readonly Loss[] {
     const { branch, events: count, losses, timeMs } = frame.header;
-    const goesOn = source === this.#source && branch === this.#branch && count >= this.#count && timeMs >= this.#timeMs;
-    if (!goesOn) this.#recent = [];
-    const since = Math.max(goesOn ? this.#count : 0, count - MOST_EVENTS);
-    if (losses !== (goesOn ? this.#losses : 0)) {
+    const isContinuation =
+      source === this.#source && branch === this.#branch && count >= this.#count && timeMs >= this.#timeMs;
+    if (!isContinuation) this.#recent = [];
+    const since = Math.max(isContinuation ? this.#count : 0, count - MAX_EVENTS);
+    if (losses !== (isContinuation ? this.#losses : 0)) {
       for (const event of source.events({ since, limit: count - since })) {
         if (event.kind === 'lost' && event.timeMs >= timeMs - LOSS_SHOWN_MS) this.#add(event);
       }

@@ -76,9 +76,9 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
         : act('isolate', { type: 'partition', groups: [[server], others] }, { disabled: groups.flat().length < 2 }),
     ];
     const requests = [
-      item('write', () => send(request(run, 'clientWrite', server)), down),
-      item('read', () => send(request(run, 'clientRead', server)), down),
-      item('readLocal', () => send(request(run, 'clientRead', server, 'local')), down),
+      item('write', () => send(buildRequest(run, 'clientWrite', server)), down),
+      item('read', () => send(buildRequest(run, 'clientRead', server)), down),
+      item('readLocal', () => send(buildRequest(run, 'clientRead', server, 'local')), down),
     ];
     if (design) return { title: t.serverName(server), groups: [faults, requests] };
     const operations = [
@@ -140,7 +140,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
 const isCutBothWays = (frame: Frame, a: number, b: number): boolean => frame.cut(a, b) && frame.cut(b, a);
 
 /** A client request for the most recently used key. A write's value is a number higher than any recent value. */
-function request(
+function buildRequest(
   run: Run,
   type: 'clientWrite' | 'clientRead',
   server: number,

@@ -67,7 +67,8 @@ export function place(
 
   /** The cost is 0 for a free spot, grows with the importance of the labels to displace, and is infinite if the spot is blocked. */
   function costOf(label: Label, spot: Spot): number {
-    const isBlocked = (box: Box) => !isOpen(box, label, geometry) || controls.some((control) => overlap(box, control));
+    const isBlocked = (box: Box) =>
+      !isClearOnStage(box, label, geometry) || controls.some((control) => overlap(box, control));
     if (spot.some(isBlocked)) return Number.POSITIVE_INFINITY;
     let cost = 0;
     for (const other of taken) {
@@ -125,7 +126,11 @@ export function place(
 }
 
 /** Whether a box is on the stage and clear of the servers. */
-function isOpen(box: Box, { server, isTight }: Label, { width, height, places, radius, timer }: Geometry): boolean {
+function isClearOnStage(
+  box: Box,
+  { server, isTight }: Label,
+  { width, height, places, radius, timer }: Geometry,
+): boolean {
   const [x, y] = [box.width / 2 - 0.1, box.height / 2 - 0.1];
   if (box.x < x || box.y < y || box.x > width - x || box.y > height - y) return false;
   // The corners of a leader's or a candidate's shape reach beyond the radius.

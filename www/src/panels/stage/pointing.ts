@@ -20,16 +20,16 @@ export function partedBy(stroke: Point[], places: ReadonlyMap<number, Point>): n
   }
   if (length < 40) return null;
   const straight = Math.hypot(last.x - first.x, last.y - first.y) / length > 0.75;
-  const inside = straight ? (p: Point) => side(first, last, p) > 0 : (p: Point) => within(stroke, p);
+  const inside = straight ? (p: Point) => sideOfLine(first, last, p) > 0 : (p: Point) => isInPolygon(stroke, p);
   const group = [...places].flatMap(([id, place]) => (inside(place) ? [id] : []));
   return group.length === 0 || group.length === places.size ? null : group;
 }
 
-function side(a: Point, b: Point, p: Point): number {
+function sideOfLine(a: Point, b: Point, p: Point): number {
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
 
-function within(polygon: Point[], p: Point): boolean {
+function isInPolygon(polygon: Point[], p: Point): boolean {
   let inside = false;
   for (let i = 0, j = polygon.length - 1; i < polygon.length; j = i++) {
     const a = polygon[i] as Point;

@@ -31,7 +31,7 @@ export function mountRing(
   let lastMembers = '';
 
   /** The servers that get a place on the ring in advance: all that have joined by the end of the run, or that a reader can add. */
-  function reservedIn(run: Run): number[] {
+  function findReservedServers(run: Run): number[] {
     if (!compact || !run.frame().servers.some(isSpare)) return [];
     if (store.moves?.changesMembership) return run.frame().servers.map(({ id }) => id);
     return atHead(run)
@@ -51,7 +51,7 @@ export function mountRing(
       ...data,
       clients: data.clients.filter(({ operation }) => operation.calledMs >= sinceMs),
       membership: readMembership(run),
-      reserved: reservedIn(run),
+      reserved: findReservedServers(run),
       highlight: store.state.highlight,
       quorums: showsQuorums(store) ? summary.facts.quorums : null,
       links: withCommonQuality(summary.facts.links, run.frame().header.servers),

@@ -78,12 +78,12 @@ export class RingView extends View<CoreStrings> {
   #scene: Scene | undefined;
   /** The elements that lie over the stage, and their boxes as fractions of it. */
   readonly #controls = new Set<Element>();
-  #covered: Box[] = [];
+  #controlBoxes: Box[] = [];
   /** The layout that is drawn, interpolated between `from` and `to`. */
   #geometry = layOut({ ...this.#size, groups: [], hasFooter: false });
   #move = { plan: '', from: this.#geometry, to: this.#geometry, startedAt: 0 };
   /** The inputs from which the links were last drawn. */
-  #linksOf: readonly unknown[] = [];
+  #linkInputs: readonly unknown[] = [];
   #tabStop: Element | null = null;
   /** The message that the pointer last went down on. It may have moved away by the time of the click. */
   #pressed: SVGElement | null = null;
@@ -99,7 +99,7 @@ export class RingView extends View<CoreStrings> {
         picking: () => this.#state?.picked != null,
         takesTouch: hooks.partitions !== undefined,
         parted: (group) => this.#partition(group),
-        joined: (a, b) => this.#join(a, b),
+        joined: (a, b) => this.#editLink(a, b),
       });
     this.svg.append(this.#back, this.#links, this.#front, this.#traffic.element, this.#names, this.#voters);
     if (gestures) this.svg.append(gestures.element);
@@ -166,7 +166,7 @@ export class RingView extends View<CoreStrings> {
     this.#size = { width, height };
     this.#measureText = undefined;
     const stage = this.root.getBoundingClientRect();
-    this.#covered = [...this.#controls]
+    this.#controlBoxes = [...this.#controls]
       .map((element) => element.getBoundingClientRect())
       .filter((box) => box.width > 1)
       .map((box) => ({
@@ -216,8 +216,8 @@ export class RingView extends View<CoreStrings> {
       }
     }
     const inputs = [geometry, faults, state.links, state.selection, state.highlight, names.join()];
-    if (inputs.every((input, i) => input === this.#linksOf[i])) return;
-    this.#linksOf = inputs;
+    if (inputs.every((input, i) => input === this.#linkInputs[i])) return;
+    this.#linkInputs = inputs;
     const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => linkMark(a, b, state, geometry, this.t)));
     render(
       repeat(
@@ -235,7 +235,7 @@ export class RingView extends View<CoreStrings> {
     const { width, height, scale, label } = geometry;
     this.#measureText ??= measureIn(this.root);
     const measure = this.#measureText;
-    const controls = this.#covered.map((box) => ({
+    const controls = this.#controlBoxes.map((box) => ({
       x: box.x * width,
       y: box.y * height,
       width: box.width * width,
@@ -379,7 +379,7 @@ export class RingView extends View<CoreStrings> {
   }
 
   /** Handles a drag between two servers. It opens the link editor, or the link's menu in a figure, which has no editor. */
-  #join(a: number, b: number): void {
+  #editLink(a: number, b: number): void {
     const link = this.#markOf({ kind: 'link', a: Math.min(a, b), b: Math.max(a, b) });
     if (!this.#state?.compact) this.emit('editLink', { a, b });
     else if (link) this.#activate(link, null);

@@ -81,7 +81,7 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
   const inscriptions = inscriptionsOf(serverNames(frame.header.servers, t), geometry, measure);
   const servers = frame.servers
     .filter(({ id }) => geometry.places.has(id))
-    .map((server) => serverLabels(server, notesOf(server.id, state), inscriptions, context));
+    .map((server) => serverLabels(server, collectNotes(server.id, state), inscriptions, context));
   const clients = clientLabels(state.clients, state.highlight, context);
   const losses = lossMarks(state.losses, context);
   const wall = geometry.label ? [wallLabel(geometry.label, heal, context)] : [];
@@ -115,9 +115,9 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
       isStale: notes.stale,
     }));
   const showsState = reveals(state.highlight, 'state');
-  const equalized = (placed: Placement) =>
+  const equalize = (placed: Placement) =>
     withEqualStates(placed, states, { isHighlighted: showsState, isStory: state.compact }, controls, context);
-  if (!playing) return { ...scene, placement: equalized(place(labels, geometry, controls)) };
+  if (!playing) return { ...scene, placement: equalize(place(labels, geometry, controls)) };
 
   // During playback, the stationary labels are placed again only when one of them changes. The moving ones use the remaining space.
   const inputs = JSON.stringify([
@@ -130,14 +130,14 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
     before?.fixed?.inputs === inputs && before.context.geometry === geometry && before.context.measure === measure;
   const fixed = (isSame && before.fixed) || {
     inputs,
-    placement: equalized(place(standing, geometry, controls, before?.placement)),
+    placement: equalize(place(standing, geometry, controls, before?.placement)),
   };
   const taken = [...controls, ...[...fixed.placement.values()].flatMap((choice) => choice?.spot ?? [])];
   const placement = new Map([...fixed.placement, ...place(moving, geometry, taken, before?.placement)]);
   return { ...scene, placement, fixed };
 }
 
-function notesOf(id: number, state: SceneState): ServerNotes {
+function collectNotes(id: number, state: SceneState): ServerNotes {
   const { frame, written, selection, picked, quorums, clients, compact, interactive, highlight, design } = state;
   const server = frame.servers[id - 1];
   const own = state.states.get(id) ?? NO_STATE;

@@ -40,7 +40,7 @@ export function serverLabels(
     server,
     notes,
     role: caption.slice(0, 1),
-    tags: tagsOf(server, notes, context),
+    tags: tagLabels(server, notes, context),
     details: caption.slice(1),
     values: caption.filter(({ isValue }) => isValue),
   };
@@ -85,7 +85,7 @@ function relativeTo(geometry: Geometry, id: number, { x, y }: Point): Point {
   return { x: x - center.x, y: y - center.y };
 }
 
-function tagsOf({ id, term }: FrameServer, notes: ServerNotes, context: LabelContext): DrawnLabel[] {
+function tagLabels({ id, term }: FrameServer, notes: ServerNotes, context: LabelContext): DrawnLabel[] {
   const { geometry, t, measure } = context;
   const tag = (
     name: string,
@@ -154,8 +154,8 @@ function captionLabels(
   const { showsState, stale } = notes;
   const values = notes.state.values.slice(0, USUAL_KEYS).map((text, i) => {
     // Unless the state is highlighted, a value is an optional extra, except for the first key of a server with no other details.
-    const isSure = showsState || description.notes.length + asked.length + others.length + i === 0;
-    const usual = isSure ? IMPORTANCE.detail : IMPORTANCE.extra;
+    const hasPriority = showsState || description.notes.length + asked.length + others.length + i === 0;
+    const usual = hasPriority ? IMPORTANCE.detail : IMPORTANCE.extra;
     const kind = `detail${stale && i === 0 ? ' stale' : ''}${showsState ? ' revealed' : ''}`;
     return {
       texts: [text],

@@ -90,7 +90,9 @@ export function revealed(server: FrameServer, notes: ServerNotes, t: CoreStrings
   const hasTimeout = status === STATUS.up && timerKind === TIMER.election;
   return [
     ...(notes.showsTimeout && hasTimeout ? [`${Math.round(timerTotalMs)} ms`] : []),
-    ...(notes.showsVote === 'any' && status !== STATUS.crashed && isCampaigning(server) ? tally(server, notes, t) : []),
+    ...(notes.showsVote === 'any' && status !== STATUS.crashed && isCampaigning(server)
+      ? voteCountTexts(server, notes, t)
+      : []),
     ...(notes.showsVote === 'any' ? [votedFor > 0 ? t.votedFor(votedFor) : t.cluster.noVote] : []),
   ];
 }
@@ -98,7 +100,7 @@ export function revealed(server: FrameServer, notes: ServerNotes, t: CoreStrings
 const isCampaigning = ({ role }: FrameServer): boolean => role === 1 || role === 2;
 
 /** A candidate's votes. In a joint configuration it has two counts. */
-function tally({ votesGranted }: FrameServer, { configuration }: ServerNotes, t: CoreStrings): string[] {
+function voteCountTexts({ votesGranted }: FrameServer, { configuration }: ServerNotes, t: CoreStrings): string[] {
   const { voters, votersOutgoing } = configuration;
   const count = (ids: readonly number[]) => [ids.filter((id) => hasBit(votesGranted, id)).length, ids.length] as const;
   const { half } = t.cluster;
@@ -115,7 +117,7 @@ export function activity(server: FrameServer, notes: ServerNotes, t: CoreStrings
   const texts: string[] = [];
   if (receiving !== null) texts.push(t.cluster.receivingSnapshot(Math.round(receiving * 100)));
   if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot(Math.round(written * 100)));
-  if (isCampaigning(server)) texts.push(...tally(server, notes, t));
+  if (isCampaigning(server)) texts.push(...voteCountTexts(server, notes, t));
   else if (showsVote === 'others' && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
   return texts;
 }

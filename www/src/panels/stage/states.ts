@@ -106,7 +106,7 @@ export function withEqualStates(
   const { geometry, t } = stage;
   const boxesIn = (placed: Placement, keys: Iterable<string>) =>
     [...keys].flatMap((key) => placed.get(key)?.spot ?? []);
-  const shownBy = ({ labels }: ServerState) => labels.findLastIndex(({ key }) => placement.get(key)) + 1;
+  const countShown = ({ labels }: ServerState) => labels.findLastIndex(({ key }) => placement.get(key)) + 1;
   const isComplete = ({ labels, state }: ServerState, isWhole: boolean) =>
     labels.length === state.size &&
     labels.every(({ key }) => placement.get(key)) &&
@@ -114,7 +114,7 @@ export function withEqualStates(
   if (servers.every((server) => isComplete(server, isHighlighted))) return placement;
 
   /** Puts a label in a free spot. `null` if there is none. */
-  function withLabel(placed: Placement, label: Label, spots: Label['spots']): Placement | null {
+  function placeLabel(placed: Placement, label: Label, spots: Label['spots']): Placement | null {
     const spot = place([{ ...label, importance: IMPORTANCE.extra, spots }], geometry, [
       ...controls,
       ...boxesIn(placed, placed.keys()),
@@ -128,7 +128,7 @@ export function withEqualStates(
     new Map([...placed, ...labels.map(({ key }) => [key, null] as const)]);
 
   /** Places the first `count` values of a server, all in its first label. */
-  function withValues(
+  function placeValues(
     placed: Placement,
     server: ServerState,
     count: number,
@@ -137,33 +137,33 @@ export function withEqualStates(
   ): Placement | null {
     const { id, state, labels, caption, isStale } = server;
     const texts = marked(state, count, isWhole);
-    return withLabel(without(placed, labels), labels[0] as Label, function* () {
+    return placeLabel(without(placed, labels), labels[0] as Label, function* () {
       for (const spot of stateSpots(id, texts, boxesIn(placed, caption), stage, isStale ? 1 : texts.length))
         if (spot.every(allows)) yield spot;
     });
   }
 
-  const withAll = (count: number, allows: Filter, isWhole = false) =>
+  const placeAllValues = (count: number, allows: Filter, isWhole = false) =>
     servers.reduce<Placement | null>((placed, server) => {
       const isKept = isComplete(server, isWhole) && server.state.size <= count;
-      return placed && !isKept ? withValues(placed, server, count, allows, isWhole) : placed;
+      return placed && !isKept ? placeValues(placed, server, count, allows, isWhole) : placed;
     }, placement);
 
   const isOutside = outsideRing(geometry);
-  const most = Math.max(...servers.map(shownBy));
+  const most = Math.max(...servers.map(countShown));
   const longest = Math.max(...servers.map(({ state }) => state.values.length));
   const limit = isHighlighted ? longest : Math.min(USUAL_KEYS, longest);
 
-  function besideServers(allows: Filter): Placement | null {
+  function tryBesideServers(allows: Filter): Placement | null {
     for (let count = limit; count >= Math.max(1, most); count--) {
-      const placed = (isHighlighted && withAll(count, allows, true)) || withAll(count, allows);
+      const placed = (isHighlighted && placeAllValues(count, allows, true)) || placeAllValues(count, allows);
       if (placed) return placed;
     }
     return null;
   }
 
   /** `count` values stay beside each server, and the note has the others up to `last`. */
-  function withNoteOf(count: number, last: number, allows: Filter): Placement | null {
+  function tryNoteWith(count: number, last: number, allows: Filter): Placement | null {
     // Without a value beside the servers, the note ends with the ellipsis.
     const textOf = ({ state }: ServerState) => (count ? state.values.slice(count, last) : marked(state, last));
     const texts = servers.map((server) => [server.id, textOf(server).join(' · ')] as const);
@@ -171,19 +171,19 @@ export function withEqualStates(
     // With no value beside the servers, the note must be one line, so servers whose states differ keep a value beside them.
     if (lines.length > (count ? MAX_NOTE_LINES : 1)) return null;
     const placed = count
-      ? withAll(count, allows)
+      ? placeAllValues(count, allows)
       : without(
           placement,
           servers.flatMap(({ labels }) => labels),
         );
     const spots = () => noteSpots(lines, stage);
-    return placed && withLabel(placed, { key: NOTE, importance: IMPORTANCE.extra, prefers: isOutside, spots }, spots);
+    return placed && placeLabel(placed, { key: NOTE, importance: IMPORTANCE.extra, prefers: isOutside, spots }, spots);
   }
 
-  function withNote(allows: Filter): Placement | null {
+  function tryNote(allows: Filter): Placement | null {
     const least = servers.some(({ isStale }) => isStale) ? 1 : 0;
     for (let count = most - 1; count >= least; count--) {
-      const placed = withNoteOf(count, limit, allows) ?? (most < limit ? withNoteOf(count, most, allows) : null);
+      const placed = tryNoteWith(count, limit, allows) ?? (most < limit ? tryNoteWith(count, most, allows) : null);
       if (placed) return placed;
     }
     return null;
@@ -191,29 +191,29 @@ export function withEqualStates(
 
   // Text inside the ring collides with links and messages, so a story prefers the note. Elsewhere a workload would make it flicker.
   const equal =
-    besideServers(isOutside) ??
-    (isStory && !isHighlighted ? withNote(isOutside) : null) ??
-    besideServers(anywhere) ??
-    withNote(anywhere);
+    tryBesideServers(isOutside) ??
+    (isStory && !isHighlighted ? tryNote(isOutside) : null) ??
+    tryBesideServers(anywhere) ??
+    tryNote(anywhere);
   if (equal) return equal;
 
   /** The values stay where they are, and the ellipsis gets a box of its own. */
-  function withEllipsis(placed: Placement, { id, labels, caption }: ServerState): Placement | null {
+  function placeEllipsis(placed: Placement, { id, labels, caption }: ServerState): Placement | null {
     const keys = labels.map(({ key }) => key);
     const label = labels.findLast(({ key }) => placed.get(key)) ?? (labels[0] as Label);
     const own = placed.get(label.key)?.spot;
-    return withLabel(without(placed, [label]), label, function* () {
+    return placeLabel(without(placed, [label]), label, function* () {
       for (const spot of stateSpots(id, ['…'], boxesIn(placed, [...caption, ...keys]), stage))
         if (own && !overlap(own[0], spot[0])) yield [...own, ...spot];
     });
   }
   return servers.reduce((placed, server) => {
     if (isComplete(server, false)) return placed;
-    for (let count = Math.max(1, most); count >= shownBy(server); count--) {
-      const next = withValues(placed, server, count);
+    for (let count = Math.max(1, most); count >= countShown(server); count--) {
+      const next = placeValues(placed, server, count);
       if (next) return next;
     }
-    return withEllipsis(placed, server) ?? placed;
+    return placeEllipsis(placed, server) ?? placed;
   }, placement);
 }
 

@@ -48,13 +48,13 @@ export function voterFacts(run: RunState, membership: ClusterMembership, groups:
  */
 function chooseRows(frame: Frame, group: VoterGroup, needsMajority: boolean): VoterRow[] {
   const [first] = group.servers;
-  const rows = rowsOf(frame, group, first, needsMajority);
+  const rows = buildRows(frame, group, first, needsMajority);
   if (rows.every(({ counted, needed }) => counted.length >= needed)) return rows;
   const latest = group.servers.find((server) => countsVoters(server) && server.term > first.term);
-  return latest ? rowsOf(frame, group, latest, needsMajority) : rows;
+  return latest ? buildRows(frame, group, latest, needsMajority) : rows;
 }
 
-function rowsOf(
+function buildRows(
   frame: Frame,
   { configuration, servers }: VoterGroup,
   owner: FrameServer,

@@ -29,7 +29,7 @@ export interface TableStyle {
 }
 
 /** One way to write the rows. */
-interface Form {
+interface RowFormat {
   labels: string[];
   counts: string[];
   /** The text of each server's chip, starting with server 1. If it is `null`, no chips are drawn. */
@@ -40,7 +40,7 @@ const PADDING = 7;
 const GAP = 6;
 const CHIP_HEIGHT = 17;
 /** The width of the tick or cross after a count. */
-const SIGN = 14;
+const SIGN_WIDTH = 14;
 /** The widths to which names are shortened. */
 const NAME_WIDTHS = [Number.POSITIVE_INFINITY, 64, 36];
 
@@ -58,14 +58,14 @@ export function drawVoterTable(facts: VoterFacts, room: number, style: TableStyl
   const namings = NAME_WIDTHS.map((most) => fittedNames(fullNames, MIN_FONT, most, (name) => widthOf([name], true)));
 
   const chipWidth = (chips: string[], id: number) => widthOf([chips[id - 1] ?? ''], true) + 6;
-  const neededBy = ({ labels, counts, chips }: Form) =>
+  const neededBy = ({ labels, counts, chips }: RowFormat) =>
     widthOf(labels, true) +
     (chips ? columns.reduce((sum, id) => sum + chipWidth(chips, id) + 2, GAP - 2) : 0) +
-    (GAP + widthOf(counts) + SIGN + 2 * PADDING);
-  const forms = formsOf(rows, facts.groups.length > 1, namings, words);
-  const form = forms.find((one) => neededBy(one) <= room) ?? (forms.at(-1) as Form);
+    (GAP + widthOf(counts) + SIGN_WIDTH + 2 * PADDING);
+  const forms = listFormats(rows, facts.groups.length > 1, namings, words);
+  const form = forms.find((one) => neededBy(one) <= room) ?? (forms.at(-1) as RowFormat);
   const more = all.length > rows.length ? words.more(all.length - rows.length) : '';
-  const headings = namings.flatMap((names) => headingsOf(facts, names, words).map((one) => one + more));
+  const headings = namings.flatMap((names) => headingTexts(facts, names, words).map((one) => one + more));
   const heading = headings.find((one) => widthOf([one], true) + 2 * PADDING <= room) ?? words.title + more;
   const width = Math.min(room, Math.max(neededBy(form), widthOf([heading], true) + 2 * PADDING));
   const height = HEADING + rows.length * ROW + MARGIN;
@@ -101,20 +101,20 @@ export function drawVoterTable(facts: VoterFacts, room: number, style: TableStyl
         );
       x += size + 2;
     }
-    marks.push(write(form.counts[i] ?? '', width - PADDING - SIGN, y, { anchor: 'end' }));
+    marks.push(write(form.counts[i] ?? '', width - PADDING - SIGN_WIDTH, y, { anchor: 'end' }));
     const [sign, fill] = counted.length >= needed ? ['✓', palette.leader] : ['✗', palette.candidate];
     if (counts) marks.push(write(sign, width - PADDING, y, { anchor: 'end', fill }));
   }
 
   const list = (ids: readonly number[]) => words.list(ids.map((id) => t.serverName(id)));
   const spoken = all.map((row) =>
-    words.row(list(row.owners), row.of, list(row.voters), countsOf(row, words)[0] ?? '', list(row.counted)),
+    words.row(list(row.owners), row.of, list(row.voters), countTexts(row, words)[0] ?? '', list(row.counted)),
   );
-  const alternative = words.sentences([headingsOf(facts, fullNames, words)[0] ?? '', ...spoken]);
+  const alternative = words.sentences([headingTexts(facts, fullNames, words)[0] ?? '', ...spoken]);
   return { width, height, marks, alternative };
 }
 
-function headingsOf({ heading, needsMajority }: VoterFacts, names: string[], words: VoterWords): string[] {
+function headingTexts({ heading, needsMajority }: VoterFacts, names: string[], words: VoterWords): string[] {
   const name = ('server' in heading && names[(heading.server ?? 0) - 1]) || null;
   switch (heading.kind) {
     case 'disjoint':
@@ -128,14 +128,14 @@ function headingsOf({ heading, needsMajority }: VoterFacts, names: string[], wor
   }
 }
 
-const countsOf = ({ counts, counted, needed }: VoterRow, words: VoterWords): string[] =>
+const countTexts = ({ counts, counted, needed }: VoterRow, words: VoterWords): string[] =>
   counts ? words[counts](counted.length, needed) : [words.needs(needed)];
 
 /**
  * The ways to write the rows, longest first. Labels are shortened first, then counts, then names. Finally the chips are
  * dropped.
  */
-function formsOf(rows: VoterRow[], namesOwners: boolean, namings: string[][], words: VoterWords): Form[] {
+function listFormats(rows: VoterRow[], namesOwners: boolean, namings: string[][], words: VoterWords): RowFormat[] {
   const label = ({ owners, of }: VoterRow, names: string[], isShort: boolean) => {
     if (!namesOwners) return words.of[of];
     const [first = 0, ...others] = owners;
@@ -143,12 +143,12 @@ function formsOf(rows: VoterRow[], namesOwners: boolean, namings: string[][], wo
     const name = isShort && others.length > 0 ? `${who} +${others.length}` : who;
     return of === 'all' && (isShort || others.length > 0) ? name : words.owned(name, of);
   };
-  const form = (names: string[], hasShortLabels: boolean, count: 0 | -1, hasChips: boolean): Form => ({
+  const form = (names: string[], hasShortLabels: boolean, count: 0 | -1, hasChips: boolean): RowFormat => ({
     labels: rows.map((row) => label(row, names, hasShortLabels)),
-    counts: rows.map((row) => countsOf(row, words).at(count) ?? ''),
+    counts: rows.map((row) => countTexts(row, words).at(count) ?? ''),
     chips: hasChips ? names : null,
   });
-  const withSizes = (plain: Form): Form => ({
+  const withSizes = (plain: RowFormat): RowFormat => ({
     ...plain,
     counts: rows.map(({ voters }, i) => `${words.size(voters.length)} · ${plain.counts[i]}`),
   });

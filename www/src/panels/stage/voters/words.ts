@@ -37,28 +37,30 @@ const en = {
 };
 
 /** Prepares a name that precedes Chinese text: it gets a space unless it ends in a Chinese character. */
-const spaced = (name: string): string => (/\p{Script=Han}$/u.test(name) ? name : `${name} `);
+const padName = (name: string): string => (/\p{Script=Han}$/u.test(name) ? name : `${name} `);
 
 const zh: typeof en = {
   title: '投票成员',
   disjoint: (isMajority) => [`两个${isMajority ? '多数派' : '法定人数集合'}没有交集`],
   differ: '各节点认定的投票成员不同',
-  lacks: (name, index) => `${spaced(name)}没有收到移除它的条目 ${index}`,
-  unaware: (name) => [`${spaced(name)}不知道自己已被移除`],
+  lacks: (name, index) => `${padName(name)}没有收到移除它的条目 ${index}`,
+  unaware: (name) => [`${padName(name)}不知道自己已被移除`],
   joint: (name, isMajority) => [
-    `${name ? spaced(name) : '任何决定都'}需要新旧配置各自的${isMajority ? '多数派' : '半数'}`,
+    `${name ? padName(name) : '任何决定都'}需要新旧配置各自的${isMajority ? '多数派' : '半数'}`,
   ],
-  plain: (name, isMajority) => [`${name ? spaced(name) : '任何决定都'}需要投票成员的${isMajority ? '多数派' : '半数'}`],
+  plain: (name, isMajority) => [
+    `${name ? padName(name) : '任何决定都'}需要投票成员的${isMajority ? '多数派' : '半数'}`,
+  ],
   more: (rows) => `（另有 ${rows} 行）`,
   of: { all: '投票成员', old: '旧', new: '新' },
-  owned: (name, of) => (of === 'all' ? `${spaced(name)}的配置` : `${name}：${zh.of[of]}`),
+  owned: (name, of) => (of === 'all' ? `${padName(name)}的配置` : `${name}：${zh.of[of]}`),
   reach: (have, needed) => [`可达 ${have}，需要 ${needed}`, `有 ${have}，需 ${needed}`],
   votes: (have, needed) => [`得票 ${have}，需要 ${needed}`, `有 ${have}，需 ${needed}`],
   needs: (needed) => `需要 ${needed}`,
   size: (voters) => `共 ${voters} 个`,
   list: (names) => names.join('、'),
   row: (owners, of, voters, count, counted) =>
-    `${spaced(owners)}的${of === 'all' ? '' : `${zh.of[of]}配置`}投票成员：${voters}；${count}${counted && `；已计入：${counted}`}`,
+    `${padName(owners)}的${of === 'all' ? '' : `${zh.of[of]}配置`}投票成员：${voters}；${count}${counted && `；已计入：${counted}`}`,
   sentences: (all) => `${all.join('。')}。`,
 };
 
