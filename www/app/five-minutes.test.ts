@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readFiveMinutes } from '../../tools/scripts/site/five-minutes.mjs';
 import type { Cluster } from '../src/engine.js';
 import { makeMove } from '../src/moves/play.js';
-import { pressesOf } from '../src/moves/press.js';
+import { compileButtons } from '../src/moves/press.js';
 import { takeOver } from '../src/moves/take-over.js';
 import { openCluster } from '../src/testing/open-cluster.js';
 
@@ -21,7 +21,7 @@ async function play(id: string, buttons: string): Promise<Cluster> {
   for (const button of buttons) {
     const kind = ({ w: 'write', p: 'partition', h: 'heal' } as const)[button as 'w'];
     if (kind) makeMove(cluster, { kind });
-    else pressesOf(script)[Number(button)]?.(cluster);
+    else compileButtons(script)[Number(button)]?.(cluster);
   }
   return cluster;
 }

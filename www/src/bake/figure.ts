@@ -11,7 +11,7 @@ import { timeIn } from '../model/story.js';
 import { mostRows } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
-import { serves } from '../state/recording-in-figure.js';
+import { canServeFigure } from '../state/recording-in-figure.js';
 import { buttonsIn } from '../text-form/button-line.js';
 import { optionsIn } from '../text-form/options.js';
 import { type Language, languageIn } from '../util/language.js';
@@ -105,7 +105,7 @@ function optionsOf(attributes: Attributes): FigureOptions {
 
 function needsOf(runs: RecordedRun[], attributes: Attributes, prose: string[], language: Language): Outcome {
   const figure = optionsOf(attributes);
-  if (!runs.every((run) => serves(run, figure)))
+  if (!runs.every((run) => canServeFigure(run, figure)))
     throw new NeedsEngine('its run has no end, or lacks what one of its views shows');
   const highlight = runs.flatMap((run) => [
     ...parseHighlight(attributes.highlight ?? '', displayOf(run).names),

@@ -4,7 +4,7 @@ import { figureOf } from '../element/attributes.js';
 import type { Attributes } from '../markdown/markup.js';
 import type { FigureOptions } from '../model/figure.js';
 import { MIN_FONT } from '../panels/stage/spots.js';
-import { opened } from '../state/recording-in-figure.js';
+import { prepareForFigure } from '../state/recording-in-figure.js';
 import { runAhead } from '../state/story/story.js';
 import { COLOURS } from '../ui/figure/palette.js';
 import { HAS_CJK } from '../ui/figure/text.js';
@@ -47,7 +47,9 @@ export interface PictureOptions {
 
 /** The numbers of the captions between the figure's start and its end. */
 export function captionNumbers({ attributes, recording }: RecordedFigure): number[] {
-  return runAhead(opened(runsIn(recording)[0]), optionsOf(attributes))?.stops.map(({ number }) => number) ?? [];
+  return (
+    runAhead(prepareForFigure(runsIn(recording)[0]), optionsOf(attributes))?.stops.map(({ number }) => number) ?? []
+  );
 }
 
 /** Lays a picture out for a width, or for its natural one. The result is wider if the content does not fit. */

@@ -7,7 +7,7 @@ import { minimumSize } from '../panels/stage/geometry.js';
 import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
-import { opened } from '../state/recording-in-figure.js';
+import { prepareForFigure } from '../state/recording-in-figure.js';
 import { runAhead } from '../state/story/story.js';
 import { type ButtonLine, changeMembership } from '../text-form/button-line.js';
 import { widthOf } from '../ui/figure/letters.js';
@@ -100,7 +100,7 @@ function* serverStates(runs: RecordedRun[]) {
 
 function captionsOf(run: RecordedRun, figure: FigureOptions, language: Language): string[] {
   const { title } = run.experiment;
-  const texts = (runAhead(opened(run), figure)?.moments ?? []).map(({ text }) => text);
+  const texts = (runAhead(prepareForFigure(run), figure)?.moments ?? []).map(({ text }) => text);
   return [...texts, ...(isDefaultTitle(title) ? [] : [title])].map((text) => text[language] ?? text.en);
 }
 

@@ -3,7 +3,7 @@
 import type { RunWith } from '../engine/run.js';
 import { Cluster } from '../engine.js';
 import type { Condition, EventView, Scenario } from '../model/index.js';
-import { part } from '../state/failure.js';
+import { loadModule } from '../state/failure.js';
 
 /** An event of Raft or of a baseline design. */
 export interface RunEvent {
@@ -47,7 +47,7 @@ export const isBaseline = ({ cluster }: Scenario): boolean => {
 
 /** `checkers` selects the larger engine, which can evaluate `history` conditions. */
 export async function openSimulation(scenario: Scenario, checkers = false): Promise<Simulation> {
-  if (isBaseline(scenario)) return (await part(import('./baseline.js'))).openBaseline(scenario);
+  if (isBaseline(scenario)) return (await loadModule(import('./baseline.js'))).openBaseline(scenario);
   const run = await Cluster.fromScenario(scenario, { checkers });
   return {
     run,

@@ -5,7 +5,7 @@ import { Cluster } from '../engine.js';
 import type { Scenario } from '../model/index.js';
 import { type Anchor, runKey } from '../model/lesson.js';
 import { pageError } from '../model/reasons.js';
-import { part } from '../state/failure.js';
+import { loadModule } from '../state/failure.js';
 import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../state/scenarios.js';
 import { reach, scriptedRun } from '../state/story/lesson-story.js';
 import { isBaseline, openSimulation, type Simulation } from './simulation.js';
@@ -76,7 +76,7 @@ async function lessonOpening({ lesson: id, run: key = 'main', step, cluster = {}
 }
 
 async function scenarioOfRun(json: string, key: string): Promise<Scenario | undefined> {
-  if (isBaseline(JSON.parse(json))) return (await part(import('./baseline.js'))).variantOf(json, key);
+  if (isBaseline(JSON.parse(json))) return (await loadModule(import('./baseline.js'))).variantOf(json, key);
   const base = await Cluster.fromScenario(json);
   const found = base.runs().find(({ name }) => runKey(name) === key);
   base.dispose();

@@ -9,7 +9,7 @@ import { recentOperations } from '../model/requests.js';
 import { Connectivity, isUp } from './connectivity.js';
 
 /** One or more actions of the same type that the user has made at once. */
-export interface Move {
+export interface UserMove {
   /** The step before the first action. */
   step: number;
   actions: readonly Action[];
@@ -21,14 +21,19 @@ export interface Move {
   button?: { label: string; pressedAt: number };
 }
 
-const NO_EFFECT: readonly Move['refused'][] = ['nothingToChange', 'notAMember', 'alreadyLeader', 'alreadyCompacted'];
+const NO_EFFECT: readonly UserMove['refused'][] = [
+  'nothingToChange',
+  'notAMember',
+  'alreadyLeader',
+  'alreadyCompacted',
+];
 
 /** Whether the move had no effect, because the cluster was already in the requested state. */
-export const changesNothing = ({ actions, refused }: Move): boolean =>
+export const changesNothing = ({ actions, refused }: UserMove): boolean =>
   refused ? NO_EFFECT.includes(refused) : actions.length === 0;
 
 /** The cluster just before a move. */
-export interface Before {
+export interface StateBeforeMove {
   events: number;
   violations: number;
   configuration: Configuration;
@@ -48,7 +53,7 @@ export const clientTimeoutMs = ({ experiment }: RunState): number =>
 export const recentEntries = (run: RunState): LogEntryView[][] =>
   run.frame().servers.map(({ id, lastIndex }) => run.log(id, Math.max(1, lastIndex - RECENT_ENTRIES)).entries);
 
-export function stateOf(run: RunState): Before {
+export function captureState(run: RunState): StateBeforeMove {
   const { header, servers } = run.frame();
   const copies = servers.map((server) => ({ ...server }));
   const { configuration, leader } = new Connectivity(run);
@@ -70,10 +75,10 @@ const isSameEntry = (a: LogEntryView, b: LogEntryView): boolean => a.index === b
 export class Changes {
   readonly #operations: OperationView[];
   readonly #run: Run;
-  readonly #before: Before;
+  readonly #before: StateBeforeMove;
   readonly #logs: LogEntryView[][];
 
-  constructor(run: Run, before: Before) {
+  constructor(run: Run, before: StateBeforeMove) {
     this.#run = run;
     this.#before = before;
     this.#logs = recentEntries(run);

@@ -11,7 +11,7 @@ import { RecordedRun } from '../recorded/recorded-run.js';
 import type { Source } from '../state/source.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
-import { describeCluster, type Move, narrate } from './narrate.js';
+import { describeCluster, narrate, type UserMove } from './narrate.js';
 import { type BuiltInRequest, type ButtonMove, moveOn, whyUnavailable } from './offer.js';
 import { makeMove } from './play.js';
 import { takeOver } from './take-over.js';
@@ -32,7 +32,7 @@ function requestOf(cluster: Cluster, word: string): BuiltInRequest {
   return { kind: word === 'partition' && cluster.frame().hasBadLink ? 'heal' : (word as ButtonMove) };
 }
 
-function captionOf(cluster: Cluster, move: Move, t = en): string {
+function captionOf(cluster: Cluster, move: UserMove, t = en): string {
   const narration = narrate(cluster, move, t);
   return `${narration?.move} ${narration?.result}`;
 }
@@ -66,7 +66,7 @@ test.each([
 ])('with %j, the caption after "%s" says what happened', async (settings, words, expected) => {
   const cluster = await played({ text: `${settings}\n${STORY}` });
   const moves = words.split(' ').map((word) => makeMove(cluster, requestOf(cluster, word)));
-  expect(captionOf(cluster, moves.at(-1) as Move)).toMatch(expected);
+  expect(captionOf(cluster, moves.at(-1) as UserMove)).toMatch(expected);
 });
 
 test('a write that no future leader can have is not said to be possible', async () => {

@@ -2,27 +2,27 @@
 
 import type { Run } from '../engine/run.js';
 import type { Action } from '../model/index.js';
-import { type Before, changesNothing, type Move, stateOf } from './changes.js';
+import { captureState, changesNothing, type StateBeforeMove, type UserMove } from './changes.js';
 import { describeProgress, describeState, describeStepDown } from './cluster-news.js';
 import { isCandidate } from './connectivity.js';
 import { describeRequests } from './request-news.js';
 import { type Names, type Narration, Situation } from './situation.js';
 import { GUARANTEES } from './words.js';
 
-export type { Move, Narration };
+export type { Narration, UserMove };
 
 /** For each move: the cluster before it, and the number of operations before its own actions. */
-const earlierStates = new WeakMap<Move, { before: Before; operations: number }>();
+const earlierStates = new WeakMap<UserMove, { before: StateBeforeMove; operations: number }>();
 
 /**
  * Describes the result of a move at the current step. The run must be on the move's branch. Returns `null` if that step
  * is before the move, or if there is no sentence for the action. `offersHeal` is true if the reader has a button that
  * heals the network.
  */
-export function narrate(run: Run, move: Move, t: Names, offersHeal = true): Narration | null {
+export function narrate(run: Run, move: UserMove, t: Names, offersHeal = true): Narration | null {
   if (run.frame().header.step <= move.step) return null;
   const earlier = earlierStates.get(move) ?? {
-    before: stateOf(run.at(move.button?.pressedAt ?? move.step)),
+    before: captureState(run.at(move.button?.pressedAt ?? move.step)),
     operations: run.at(move.step).frame().header.clients,
   };
   earlierStates.set(move, earlier);
@@ -34,7 +34,7 @@ export function narrate(run: Run, move: Move, t: Names, offersHeal = true): Narr
 
 /** Describes the cluster when there is no move to report on. */
 export function describeCluster(run: Run, t: Names, offersHeal = true): Narration {
-  return describeState(new Situation(run, { step: 0, actions: [] }, stateOf(run), t, offersHeal), '');
+  return describeState(new Situation(run, { step: 0, actions: [] }, captureState(run), t, offersHeal), '');
 }
 
 function describeMove(now: Situation): Narration | null {

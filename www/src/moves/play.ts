@@ -6,7 +6,7 @@ import { MESSAGE_KIND } from '../engine/frame.js';
 import { isMember, isVoter } from '../model/configurations.js';
 import type { Action, FrameServer, Scenario } from '../model/index.js';
 import { recentOperations } from '../model/requests.js';
-import { clientTimeoutMs, type Move, recentEntries } from './changes.js';
+import { clientTimeoutMs, recentEntries, type UserMove } from './changes.js';
 import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from './connectivity.js';
 import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
 
@@ -16,7 +16,7 @@ const DEFAULT_LONGEST_TIMEOUT_MS = 300;
 const MAX_STEPS = 10_000;
 
 /** The last key that the script writes or reads, or else `x`. A write without a value is a label and does not count. */
-export function keyOf({ script = [] }: Scenario): string {
+export function findScriptKey({ script = [] }: Scenario): string {
   const keys = script.map(({ do: action }) => {
     if (action?.type === 'propose') return /^(\w+)=./.exec(action.command)?.[1];
     return action && 'key' in action && !('value' in action && action.value === '') ? action.key : undefined;
@@ -25,7 +25,7 @@ export function keyOf({ script = [] }: Scenario): string {
 }
 
 /** Makes a move at the current step, and runs the cluster until it settles. Check `whyUnavailable` first. */
-export function makeMove(cluster: Cluster, request: BuiltInRequest, key = keyOf(cluster.experiment)): Move {
+export function makeMove(cluster: Cluster, request: BuiltInRequest, key = findScriptKey(cluster.experiment)): UserMove {
   const { step } = cluster.frame().header;
   const actions = actionsFor(cluster, request, key);
   for (const action of actions) attempt(cluster, action);
@@ -33,7 +33,7 @@ export function makeMove(cluster: Cluster, request: BuiltInRequest, key = keyOf(
 }
 
 /** Carries out an action, and returns the reason if it is refused. */
-export function attempt(cluster: Cluster, action: Action): Move['refused'] {
+export function attempt(cluster: Cluster, action: Action): UserMove['refused'] {
   try {
     return cluster.act(action).refused?.reason.type;
   } catch (error) {

@@ -8,10 +8,10 @@ import { zh } from '../i18n/zh/index.js';
 import { isSpare } from '../model/index.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
-import { type Move, narrate } from './narrate.js';
+import { narrate, type UserMove } from './narrate.js';
 import { moveOn } from './offer.js';
 import { makeMove } from './play.js';
-import { pressesOf } from './press.js';
+import { compileButtons } from './press.js';
 import { takeOver } from './take-over.js';
 
 async function figure(text: string, buttons: string[]) {
@@ -20,13 +20,13 @@ async function figure(text: string, buttons: string[]) {
   authored.runScript();
   const cluster = await takeOver(authored);
   onTestFinished(() => cluster.dispose());
-  const presses = pressesOf(script);
+  const presses = compileButtons(script);
   return { cluster, press: (index: number) => presses[index]?.(cluster) ?? [] };
 }
 
-function captionOf(cluster: Cluster, moves: Move[], t = en): string {
+function captionOf(cluster: Cluster, moves: UserMove[], t = en): string {
   const { step } = cluster.frame().header;
-  const narration = narrate(cluster, moves.findLast((move) => move.step < step) as Move, t);
+  const narration = narrate(cluster, moves.findLast((move) => move.step < step) as UserMove, t);
   return `${narration?.move} ${narration?.result}`.replace('You pressed “B”. ', '');
 }
 
@@ -79,7 +79,7 @@ test.each<[string, string[], RegExp]>([
   ],
 ])('in %j, the caption after %j says what happened', async (text, buttons, expected) => {
   const { cluster, press } = await figure(text, buttons);
-  const moves = buttons.map((_, index) => press(index)).at(-1) as Move[];
+  const moves = buttons.map((_, index) => press(index)).at(-1) as UserMove[];
   expect(captionOf(cluster, moves)).toMatch(expected);
 });
 
@@ -208,7 +208,7 @@ testSample([1, 2, 3, 4].flatMap((seed) => [1, 2, 3, 4, 5].map((servers): [number
       if (moves.at(-1)?.unsettledAt !== undefined)
         expect(caption).toMatch(/no leader|majority|cannot|yet|asks? for votes/);
       else expect(cluster.history().filter(({ outcome }) => outcome === null)).toEqual([]);
-      cluster.seek(random.between(Math.min(end, (moves[0] as Move).step + 3), end));
+      cluster.seek(random.between(Math.min(end, (moves[0] as UserMove).step + 3), end));
       expectTrue(cluster, captionOf(cluster, moves));
       cluster.seek(end);
     }

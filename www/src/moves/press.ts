@@ -8,7 +8,7 @@ import type { Action, FrameServer } from '../model/index.js';
 import type { Server } from '../text-form/line.js';
 import { parse } from '../text-form/parse.js';
 import type { Button, ButtonCommand } from '../text-form/script.js';
-import { changesNothing, type Move } from './changes.js';
+import { changesNothing, type UserMove } from './changes.js';
 import { Connectivity, isUp } from './connectivity.js';
 import { canCompact } from './offer.js';
 import { attempt, settle } from './play.js';
@@ -30,24 +30,24 @@ const APPLIES_TO: Record<
 };
 
 /** Parses a text-form script, and returns a function for each of its buttons that presses that button. */
-export const pressesOf = (text: string): ((cluster: Cluster) => Move[])[] =>
+export const compileButtons = (text: string): ((cluster: Cluster) => UserMove[])[] =>
   (parse(text).buttons ?? []).map((button) => (cluster) => press(cluster, button));
 
 /**
  * Runs a button's commands until one is refused, and lets the cluster settle. Returns one move for each stage of each
  * command.
  */
-function press(cluster: Cluster, { label, commands }: Button): Move[] {
+function press(cluster: Cluster, { label, commands }: Button): UserMove[] {
   const pressedAt = cluster.frame().header.step;
-  const moves: Move[] = [];
-  const settleAfter = (move: Move) => {
+  const moves: UserMove[] = [];
+  const settleAfter = (move: UserMove) => {
     if (!settle(cluster)) move.unsettledAt = cluster.frame().header.step;
   };
   let skipsSettling = false;
   for (const command of commands) {
     const stages = planStages(cluster, command);
     for (const actions of stages ?? [[]]) {
-      const move: Move = { step: cluster.frame().header.step, actions, button: { label, pressedAt } };
+      const move: UserMove = { step: cluster.frame().header.step, actions, button: { label, pressedAt } };
       const refused = stages ? carryOut(cluster, actions) : 'noLeader';
       if (refused) move.refused = refused;
       // Skip a command that has no effect. "Nothing changed" is shown only if no command of the button has one.
@@ -68,7 +68,7 @@ function press(cluster: Cluster, { label, commands }: Button): Move[] {
     return moves;
   }
   if (cluster.frame().header.step === pressedAt) cluster.act({ type: 'note', text: label });
-  const idle: Move = { step: pressedAt, actions: [], button: { label, pressedAt } };
+  const idle: UserMove = { step: pressedAt, actions: [], button: { label, pressedAt } };
   settleAfter(idle);
   return [idle];
 }
@@ -77,7 +77,7 @@ function press(cluster: Cluster, { label, commands }: Button): Move[] {
  * Carries out the actions, and returns the first refusal if all of them were refused. A client request never counts as
  * refused here, because its answer is in the history.
  */
-function carryOut(cluster: Cluster, actions: readonly Action[]): Move['refused'] {
+function carryOut(cluster: Cluster, actions: readonly Action[]): UserMove['refused'] {
   const refusals = actions.map((action) => {
     const refused = attempt(cluster, action);
     return 'client' in action ? undefined : refused;

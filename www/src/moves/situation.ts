@@ -5,7 +5,7 @@ import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
 import { type FrameServer, isSpare, type OperationView } from '../model/index.js';
 import { languageIn } from '../util/language.js';
-import { type Before, Changes, type Move } from './changes.js';
+import { Changes, type StateBeforeMove, type UserMove } from './changes.js';
 import { Connectivity } from './connectivity.js';
 import { en, zh } from './words.js';
 
@@ -21,9 +21,9 @@ export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'>;
 
 export class Situation {
   readonly run: Run;
-  readonly move: Move;
+  readonly move: UserMove;
   /** The cluster before the move. For a button, that is before its first line. */
-  readonly before: Before;
+  readonly before: StateBeforeMove;
   /** The reader has a button that heals the network. */
   readonly offersHeal: boolean;
   readonly words: typeof en;
@@ -31,7 +31,7 @@ export class Situation {
   readonly changes: Changes;
   readonly #t: Names;
 
-  constructor(run: Run, move: Move, before: Before, t: Names, offersHeal: boolean) {
+  constructor(run: Run, move: UserMove, before: StateBeforeMove, t: Names, offersHeal: boolean) {
     this.run = run;
     this.move = move;
     this.before = before;

@@ -1,6 +1,6 @@
 // The sentences about a move. They are for newcomers, so they never say term, commit or no-op.
 
-import type { Move } from './changes.js';
+import type { UserMove } from './changes.js';
 import type { Tally } from './connectivity.js';
 
 export type Answer = 'waiting' | 'confirmed' | 'refused' | 'overwritten' | 'unanswered';
@@ -37,7 +37,7 @@ const ANSWERS: Record<Answer, string> = {
 };
 
 /** Maps the engine's reason for a refusal to the key of the sentence that explains it. */
-function refusalKey(refusal: Move['refused']): keyof typeof REFUSALS {
+function refusalKey(refusal: UserMove['refused']): keyof typeof REFUSALS {
   if (refusal === 'notLeader' || refusal === 'knowsNoLeader') return 'noLeader';
   if (refusal === 'transferUnderway') return 'transferInProgress';
   return refusal && Object.hasOwn(REFUSALS, refusal) ? (refusal as keyof typeof REFUSALS) : 'other';
@@ -85,7 +85,7 @@ export const en = {
   readFromBoth: (key: string) => `Read ${key} from both leaders.`,
   unset: 'no value',
   nothingChanged: 'Nothing changed.',
-  refusal: (reason: Move['refused']): string => REFUSALS[refusalKey(reason)],
+  refusal: (reason: UserMove['refused']): string => REFUSALS[refusalKey(reason)],
 
   tooFewUp: (tally: Tally) =>
     tally.have === 0

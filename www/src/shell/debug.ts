@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
-import { part } from '../state/failure.js';
+import { loadModule } from '../state/failure.js';
 import { needing, paused } from '../state/playback-commands.js';
 import type { Store } from '../state/store.js';
 import { moveTo, positionOf } from '../state/story/pacing.js';
@@ -17,12 +17,12 @@ export const debug = paused(
 
 async function repeatStep(store: Store, run: Cluster, { event, place }: Commands['debug']): Promise<string> {
   const [{ confirmDebugger, isFirefox }, t] = await Promise.all([
-    part(import('../devtools/probe.js')),
+    loadModule(import('../devtools/probe.js')),
     withPanelWords(store.t),
   ]);
   if (!confirmDebugger()) return t.debugNeedsTools;
   store.say(t.debugLoading);
-  const [{ stepInto }, { debugModules }, { eventOf }] = await part(
+  const [{ stepInto }, { debugModules }, { eventOf }] = await loadModule(
     Promise.all([
       import('../devtools/step-into.js'),
       import('../devtools/debug-module.js'),

@@ -2,7 +2,7 @@ import { computed, untracked } from '@preact/signals-core';
 import { render } from 'lit';
 import { ABILITIES, can, type Run } from '../engine/run.js';
 import type { Command } from '../model/commands.js';
-import { errorText, part } from '../state/failure.js';
+import { errorText, loadModule } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';
 import type { RunPanel } from '../ui/panel.js';
@@ -125,7 +125,7 @@ export class PanelViews {
       const root = this.slot(name);
       const id = `${this.#id}-${name}`;
       const mounted = look.mount(name, { root, id, store, invalidate, isCompact, isInteractive });
-      panel = mounted instanceof Promise ? await part(mounted) : mounted;
+      panel = mounted instanceof Promise ? await loadModule(mounted) : mounted;
     } catch (error) {
       this.#loading.delete(name);
       this.#failed.add(name);

@@ -5,7 +5,7 @@ import { checkViews, type FigureOptions, showsText } from '../model/figure.js';
 import { captionHighlights, type Highlight, NO_HIGHLIGHT, parseHighlight, reveals } from '../model/highlight.js';
 import { momentAt } from '../model/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
-import { part, whileAlive } from '../state/failure.js';
+import { loadModule, whileAlive } from '../state/failure.js';
 import { findHome } from '../state/home.js';
 import type { Notify } from '../state/run-monitor.js';
 import type { Source } from '../state/source.js';
@@ -158,7 +158,7 @@ export class Playground {
 
   /** The figure as an SVG document. */
   async poster(): Promise<string> {
-    const { posterOf } = await part(import('./figure-export.js'));
+    const { posterOf } = await loadModule(import('./figure-export.js'));
     return posterOf(this.views);
   }
 

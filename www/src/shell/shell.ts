@@ -1,7 +1,7 @@
 import { withPanelWords } from '../i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../model/commands.js';
 import type { FigureCommand } from '../model/figure-command.js';
-import { errorText, isMissing, part } from '../state/failure.js';
+import { errorText, isLoadFailure, loadModule } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';
 import type { RunPanel } from '../ui/panel.js';
@@ -27,7 +27,7 @@ export class Shell extends PanelViews {
       const { fatal } = store.state;
       if (!fatal) return;
       const { error, text = errorText(error, store.t) } = fatal;
-      fatalView.update({ ...fatal, message: text, canRetry: isMissing(error) });
+      fatalView.update({ ...fatal, message: text, canRetry: isLoadFailure(error) });
     }, true);
     this.addTask(() => store.run && store.reportPosition());
     container.addEventListener(COMMAND_EVENT, (event) => this.dispatch((event as CustomEvent<Command>).detail));
@@ -95,7 +95,7 @@ export class Shell extends PanelViews {
 
   async #saveFigure(command: FigureCommand): Promise<string> {
     const { store, root, scheduler } = this;
-    const [{ saveFigure }, t] = await Promise.all([part(import('./figure-export.js')), withPanelWords(store.t)]);
+    const [{ saveFigure }, t] = await Promise.all([loadModule(import('./figure-export.js')), withPanelWords(store.t)]);
     return saveFigure({ root, store, scheduler, mount: (name: PanelName) => this.mount(name) }, command, t);
   }
 }

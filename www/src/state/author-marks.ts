@@ -2,7 +2,7 @@ import { MAX_LINES } from '../engine/shapes.js';
 import type { Packed, RecordedAction } from '../engine/transcript.js';
 import type { Cluster } from '../engine.js';
 import type { Condition, Scenario, Words } from '../model/index.js';
-import type { Moment } from './undo-stack.js';
+import type { BranchStep } from './undo-stack.js';
 
 interface Fork {
   parent: number | null;
@@ -10,7 +10,7 @@ interface Fork {
 }
 
 /** The parts of a run that the author needs. */
-export interface Saved {
+export interface SavedRun {
   scenario: Scenario;
   branches: (Fork & { actions: RecordedAction[] })[];
   current: number;
@@ -34,7 +34,7 @@ export interface Take {
   saved: Packed;
   marks: readonly Mark[];
   /** Everything after this moment has been undone by the user. */
-  end?: Moment | null;
+  end?: BranchStep | null;
 }
 
 /** Whether the current branch or an ancestor has more actions than a script can hold. */
@@ -47,7 +47,7 @@ export function isTooLong(cluster: Cluster): boolean {
 }
 
 /** Reads a run's branches and their actions, at most as many as a script can hold. Actions in `known` are reused. */
-export function read(cluster: Cluster, known?: Saved): Saved {
+export function readSavedRun(cluster: Cluster, known?: SavedRun): SavedRun {
   const branches = cluster.branches().map(({ id, parent, forkStep }) => {
     const before = known?.branches[id]?.actions ?? [];
     const fresh = cluster.actions(id, before.length, MAX_LINES - before.length);
@@ -57,14 +57,14 @@ export function read(cluster: Cluster, known?: Saved): Saved {
 }
 
 /** The user's actions on the current branch and its ancestors, in order. */
-export function actionsOf({ branches, current }: Saved): RecordedAction[] {
+export function actionsOf({ branches, current }: SavedRun): RecordedAction[] {
   return ancestry(branches, current).flatMap(({ branch, upTo }) =>
     (branches[branch]?.actions ?? []).filter(({ step }) => step < upTo),
   );
 }
 
 /** The marks on the current branch and its ancestors, up to each fork. */
-export function marksOf({ branches, current }: Saved, marks: readonly Mark[]): Mark[] {
+export function marksOf({ branches, current }: SavedRun, marks: readonly Mark[]): Mark[] {
   const way = ancestry(branches, current);
   return marks.filter((mark) => way.some(({ branch, upTo }) => branch === mark.branch && mark.step <= upTo));
 }

@@ -2,7 +2,7 @@ import type { Run } from '../engine/run.js';
 import type { Packed } from '../engine/transcript.js';
 import type { BranchView, Cluster } from '../engine.js';
 import { pageError } from '../model/reasons.js';
-import { part } from './failure.js';
+import { loadModule } from './failure.js';
 
 /** Longest name of a branch. */
 export const MAX_NAME = 60;
@@ -106,7 +106,7 @@ export class BranchBook {
   /** The run as the hash of a URL, like `Cluster.link`; `recordingIn` reads it. */
   async link(cluster: Cluster): Promise<string> {
     const recording = this.save(cluster);
-    const { linkToRun } = await part(import('./link-text.js'));
+    const { linkToRun } = await loadModule(import('./link-text.js'));
     return linkToRun(recording);
   }
 

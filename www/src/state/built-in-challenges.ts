@@ -1,4 +1,4 @@
-import { part } from './failure.js';
+import { loadModule } from './failure.js';
 
 /** Each built-in challenge is fetched on first use. */
 const FILES = import.meta.glob<unknown>('../../../content/challenges/**/*.yaml', { import: 'default' });
@@ -13,5 +13,5 @@ export const challengeIds = (): string[] => [...loaders.keys()].sort();
 /** The parsed file of a built-in challenge, or `null` if there is none with this id. */
 export async function challengeData(id: string): Promise<unknown> {
   const load = loaders.get(id);
-  return load ? part(load()) : null;
+  return load ? loadModule(load()) : null;
 }

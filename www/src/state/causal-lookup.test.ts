@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { eventBehind } from './causal-lookup.js';
+import { findCausingEvent } from './causal-lookup.js';
 
 test('the last change of each server is found, however much has happened since', async () => {
   const cluster = await Cluster.create({ servers: 5, seed: 3 });
@@ -14,7 +14,7 @@ test('the last change of each server is found, however much has happened since',
   cluster.advance(100);
   const turns = () =>
     cluster.frame().servers.map(({ id }) => {
-      const event = eventBehind(cluster, { kind: 'server', id }, cluster.markers({ commits: false }));
+      const event = findCausingEvent(cluster, { kind: 'server', id }, cluster.markers({ commits: false }));
       return event === null ? null : cluster.events({ since: event, limit: 1 })[0];
     });
   const early = turns();
@@ -32,7 +32,7 @@ test('the last change of a paused server is its pause', async () => {
   cluster.advance(500);
   cluster.pause(2);
   cluster.advance(500);
-  const asked = () => eventBehind(cluster, { kind: 'server', id: 2 }, cluster.markers({ commits: false })) ?? -1;
+  const asked = () => findCausingEvent(cluster, { kind: 'server', id: 2 }, cluster.markers({ commits: false })) ?? -1;
   expect(cluster.events({ since: asked(), limit: 1 })[0]?.data).toMatchObject({ type: 'pause', server: 2 });
   cluster.resume(2);
   expect(cluster.events({ since: asked(), limit: 1 })[0]?.kind).toMatch(/^become/);

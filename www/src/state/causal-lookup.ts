@@ -20,7 +20,7 @@ const SERVER_CHANGES: readonly EventView['kind'][] = [
 ];
 
 /** The event that explains the selection: the last change of a server, or the sending of a message. */
-export function eventBehind(run: Run, selection: Selection, markers: readonly Marker[]): number | null {
+export function findCausingEvent(run: Run, selection: Selection, markers: readonly Marker[]): number | null {
   switch (selection.kind) {
     case 'server':
       return findPause(run, selection.id, markers) ?? findLastChange(run, selection.id, markers);
@@ -28,7 +28,7 @@ export function eventBehind(run: Run, selection: Selection, markers: readonly Ma
       return (
         run.messages({ payloads: false }).find(({ id }) => id === selection.id)?.sentEvent ??
         // The message is no longer in flight, so its last event is more useful than its sending.
-        run.lastEvents({ since: recently(run), message: selection.id })[0]?.id ??
+        run.lastEvents({ since: firstRecentEvent(run), message: selection.id })[0]?.id ??
         null
       );
     case 'link':
@@ -81,4 +81,4 @@ function mayChangeServers(marker: Marker): boolean {
 }
 
 /** The id of the first of the most recent events. */
-export const recently = (run: Run, events = RECENT): number => Math.max(0, run.frame().header.events - events);
+export const firstRecentEvent = (run: Run, events = RECENT): number => Math.max(0, run.frame().header.events - events);

@@ -5,8 +5,8 @@ import type { Commands } from '../model/commands.js';
 import { type Action, isSpare } from '../model/index.js';
 import { differences, SPARES } from '../model/presets.js';
 import type { MembershipGoal } from '../model/sandbox.js';
-import { eventBehind } from './causal-lookup.js';
-import { part } from './failure.js';
+import { findCausingEvent } from './causal-lookup.js';
+import { loadModule } from './failure.js';
 import { noteMove } from './last-move.js';
 import { type Context, explain, type Handler, needing, onRun, PLAYBACK_COMMANDS, paused } from './playback-commands.js';
 import type { Store } from './store.js';
@@ -69,7 +69,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
 
   pick: needing('act', ({ store }, servers) => store.set({ picked: servers && new Set(servers), sheet: null })),
   why: needing('events', (context, subject) => {
-    explain(context, subject && eventBehind(context.run, subject, context.store.summary.markers), subject);
+    explain(context, subject && findCausingEvent(context.run, subject, context.store.summary.markers), subject);
   }),
 
   showLayout: (store, layout) => store.showTab(store.state.lastTabs[layout]),
@@ -202,6 +202,9 @@ function runToBreakpoint({ store, run, player }: Context, id: number | null): vo
 }
 
 async function copyLink(store: Store, run: Cluster): Promise<string> {
-  const [{ addressOf, copyAddress }, t] = await Promise.all([part(import('./addresses.js')), withPanelWords(store.t)]);
+  const [{ addressOf, copyAddress }, t] = await Promise.all([
+    loadModule(import('./addresses.js')),
+    withPanelWords(store.t),
+  ]);
   return copyAddress(await addressOf(run, store), t);
 }

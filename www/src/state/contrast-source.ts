@@ -8,7 +8,7 @@ import { baselineJson, lessonOf } from './scenarios.js';
 import type { Source } from './source.js';
 import { lessonStory, scriptedRun, withScriptCut } from './story/lesson-story.js';
 import { positionOf } from './story/pacing.js';
-import { pacedRun, storyOf } from './story/story.js';
+import { buildStory, pacedRun } from './story/story.js';
 
 /** A script without a lesson is run ahead for at most this many steps. */
 const MAX_STEPS = 100_000;
@@ -44,5 +44,5 @@ function playScriptAsStory(run: BaselineRun): Story {
   const paced = pacedRun(run);
   const lines = run.experiment.script?.length ?? 0;
   while (run.linesCarriedOut() < lines && paced.step < MAX_STEPS && run.step());
-  return storyOf(paced, 0, [], { step: 0, timeMs: 0 }, positionOf(paced));
+  return buildStory(paced, 0, [], { step: 0, timeMs: 0 }, positionOf(paced));
 }

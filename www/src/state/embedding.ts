@@ -1,5 +1,5 @@
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
-export function embedOf(src: string, controls: 'full' | 'mini', home: URL | null): string {
+export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
   const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
   return `<script type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
@@ -16,7 +16,7 @@ function scriptUrl(home: URL | null): string {
 }
 
 /** The Embed page of the site at `home`, with the run of a link (`#v1:…`). */
-export function builderOf(link: string, home: URL): string {
+export function embedPageUrl(link: string, home: URL): string {
   return new URL(`embed-builder.html${link}`, home).href;
 }
 

@@ -9,8 +9,8 @@ export function errorText(error: unknown, t: CoreStrings): string {
   return t.error(failureOf(error));
 }
 
-/** Turns a failed download of code or data into a `loadFailed` error. */
-export async function part<T>(promise: Promise<T>): Promise<T> {
+/** Awaits the import of a code or data module, and turns its failure into a `loadFailed` error. */
+export async function loadModule<T>(promise: Promise<T>): Promise<T> {
   try {
     return await promise;
   } catch (cause) {
@@ -20,7 +20,7 @@ export async function part<T>(promise: Promise<T>): Promise<T> {
 }
 
 /** Whether the error is a failed download, so that trying again may work. */
-export const isMissing = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
+export const isLoadFailure = (error: unknown): boolean => error instanceof RaftError && error.code === 'loadFailed';
 
 /**
  * Runs a call on a cluster, and returns `null` if the cluster was disposed of or has panicked. The store reports a

@@ -3,7 +3,7 @@ import type { Run } from '../engine/run.js';
 import type { PanelStrings } from '../i18n/index.js';
 import type { HistoryFile } from '../model/history-file.js';
 import { readText } from '../util/decode.js';
-import { errorText, part } from './failure.js';
+import { errorText, loadModule } from './failure.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
@@ -52,7 +52,7 @@ async function openHistory(text: string, name: string, t: PanelStrings): Promise
 }
 
 async function loadWorkshop() {
-  return (await part(import('../workshop.js'))).Workshop.shared();
+  return (await loadModule(import('../workshop.js'))).Workshop.shared();
 }
 
 /** Replays a trace and reports where it diverges. */

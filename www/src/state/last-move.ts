@@ -4,10 +4,10 @@ import { signal } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
 import type { Marker, Scenario } from '../model/index.js';
-import type { Move, Narration, narrate } from '../moves/narrate.js';
+import type { Narration, narrate, UserMove } from '../moves/narrate.js';
 import type { Store } from './store.js';
 
-const lastMoves = new WeakMap<Run, { move: Move; branch: number; endStep: number }>();
+const lastMoves = new WeakMap<Run, { move: UserMove; branch: number; endStep: number }>();
 
 /** The sentences are downloaded when a panel first asks for one, so that a figure without `allow` does not load them. */
 const narrator = signal<typeof narrate | undefined>(undefined);
@@ -20,7 +20,7 @@ async function loadNarrator(): Promise<void> {
 }
 
 /** Call this right after the move was made. */
-export function noteMove(run: Run, move: Move): void {
+export function noteMove(run: Run, move: UserMove): void {
   const { branch, step } = run.frame().header;
   lastMoves.set(run, { move, branch, endStep: step });
 }
@@ -46,7 +46,7 @@ export const hasCaptions = ({ question, script = [] }: Scenario): boolean =>
  * The last move, if it still explains the current state. Returns `null` on another branch, or once a script or the
  * console has injected a later fault.
  */
-function findMoveToNarrate(run: Run, markers: readonly Marker[]): Move | null {
+function findMoveToNarrate(run: Run, markers: readonly Marker[]): UserMove | null {
   const last = lastMoves.get(run);
   const { branch, step } = run.frame().header;
   if (last?.branch !== branch) return null;

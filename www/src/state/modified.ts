@@ -25,14 +25,16 @@ export function rulesEverOffOnBranch(run: Run, facts?: RuleFacts): RuleView[] {
 
 function rulesOffBefore(events: number, facts: RuleFacts): RuleView[] {
   const atStart = facts.scenario.cluster.rules;
-  const switched = new Set(facts.markers.filter((marker) => marker.id < events && ruleOff(marker)).map(ruleOff));
+  const switched = new Set(
+    facts.markers.filter((marker) => marker.id < events && ruleSwitchedOff(marker)).map(ruleSwitchedOff),
+  );
   return facts.rules.filter(
     ({ name, on }) => isSafetyRule(name) && (!on || atStart?.[name] === false || switched.has(name)),
   );
 }
 
 /** The rule that a marker's action switched off, if any. */
-export function ruleOff({ event, data }: Marker): string | null {
+export function ruleSwitchedOff({ event, data }: Marker): string | null {
   return event === 'acted' && data.type === 'setRule' && !data.on ? data.rule : null;
 }
 

@@ -11,7 +11,7 @@ import { checkPlayable } from '../moves/check.js';
 import type { Narration } from '../moves/narrate.js';
 import { type MoveRequest, moveOn, whyUnavailable } from '../moves/offer.js';
 import { type ButtonLine, buttonsIn, changeMembership } from '../text-form/button-line.js';
-import { failureOf, isMissing, part } from './failure.js';
+import { failureOf, isLoadFailure, loadModule } from './failure.js';
 import type { MovePlayback, Original } from './playback/moves.js';
 import type { Playback } from './playback/playback.js';
 import type { Store } from './store.js';
@@ -24,9 +24,9 @@ const MAX_BRANCHES = 50;
 /** Downloads everything that a move needs. */
 export async function loadEngine(hasButtons: boolean) {
   const buttons = hasButtons ? import('../moves/press.js') : undefined;
-  const code = part(Promise.all([import('./playback/moves.js'), import('./workbench.js'), buttons]));
+  const code = loadModule(Promise.all([import('./playback/moves.js'), import('./workbench.js'), buttons]));
   const [[moves, { Workbench }, press]] = await Promise.all([code, completeEngine()]);
-  return { ...moves, Workbench, pressesOf: press?.pressesOf };
+  return { ...moves, Workbench, compileButtons: press?.compileButtons };
 }
 
 export class ReaderMoves {
@@ -162,9 +162,9 @@ export class ReaderMoves {
     store.player?.pause();
     this.hasFailed.value = false;
     try {
-      const { MovePlayback, takeOver, Workbench, pressesOf } = await loadEngine(this.buttons.length > 0);
+      const { MovePlayback, takeOver, Workbench, compileButtons } = await loadEngine(this.buttons.length > 0);
       if (generation !== this.#generation || !store.run) return;
-      const presses = pressesOf?.(this.#script()) ?? [];
+      const presses = compileButtons?.(this.#script()) ?? [];
       const cluster = await takeOver(store.run);
       const { run, playback } = store;
       if (generation !== this.#generation || !run) return cluster.dispose();
@@ -181,7 +181,7 @@ export class ReaderMoves {
     } catch (error) {
       if (generation !== this.#generation) return;
       this.discard();
-      if (!isMissing(error)) return store.fail(error);
+      if (!isLoadFailure(error)) return store.fail(error);
       this.hasFailed.value = true;
       store.host.notify('error', { code: 'loadFailed', message: failureOf(error).message });
       if (wasPlaying) store.play();

@@ -10,9 +10,9 @@ import { RecordedRun } from '../recorded/recorded-run.js';
 import { readText } from '../util/decode.js';
 import { packedRun, textOf } from './built-in-runs.js';
 import { download } from './download.js';
-import { isMissing, part } from './failure.js';
+import { isLoadFailure, loadModule } from './failure.js';
 import { hasEngine } from './has-engine.js';
-import { opened, serves } from './recording-in-figure.js';
+import { canServeFigure, prepareForFigure } from './recording-in-figure.js';
 import type { Source } from './source.js';
 
 /** Opens the recorded run if it is up to date and has all that the figure needs. Otherwise calls `openLive`. */
@@ -27,12 +27,12 @@ export async function openRecordedFigure(
   if (!url || [script, src, scenario, servers, preset].some((given) => given !== undefined)) {
     const loading = isWanted && (url ? loadMatchingRun(source, url) : loadBuiltInRun(source));
     const run = loading && (await loading.catch((error) => fallBackToEngine(error, url || scenario)));
-    return run && serves(run, figure) ? opened(run) : openLive(source);
+    return run && canServeFigure(run, figure) ? prepareForFigure(run) : openLive(source);
   }
   // The recording is the only source, so there is no fallback and its errors are reported.
   const runs = await loadRuns(url);
   const run = runs.find((one) => hasRuleState(one, source.rule) && (seed === undefined || seed === one.seed));
-  if (run && isWanted && serves(run, figure)) return opened(run);
+  if (run && isWanted && canServeFigure(run, figure)) return prepareForFigure(run);
   const nearest = run ?? runs[0];
   const text = (seed === undefined && nearest.saved()) || JSON.stringify(nearest.experiment);
   return withDisplay(await openLive({ ...source, text, variant: undefined }), displayOf(nearest));
@@ -45,7 +45,7 @@ export async function openRecordedFigure(
 function fallBackToEngine(error: unknown, name = ''): undefined {
   if (hasEngine()) return;
   // A parse error also counts as a failed download, because some hosts answer with an HTML page for a missing file.
-  const failure = isMissing(error) ? error : engineError('notLoaded', { name, cause: String(error) });
+  const failure = isLoadFailure(error) ? error : engineError('notLoaded', { name, cause: String(error) });
   console.warn(failure);
   throw failure;
 }
@@ -73,7 +73,7 @@ async function loadRuns(url: string): Promise<[RecordedRun, ...RecordedRun[]]> {
   // and parse again so that the facts in that sentence are validated too.
   const last = run.at(run.frame().header.headStep);
   if (last.violations().some((violation) => !violation.text)) {
-    await part(import('../engine/wording/catalog.js'));
+    await loadModule(import('../engine/wording/catalog.js'));
     run = RecordedRun.parse(text);
   }
   const other = run.figure?.withoutRule;

@@ -7,7 +7,7 @@ import type { RecordedRun } from '../recorded/recorded-run.js';
 import { withRecordedStory } from './story/recorded-story.js';
 
 /** Whether the run has what the figure's views need, and lasts as long as the figure. */
-export function serves(run: RecordedRun, { show, start, end, rest = null, loop }: FigureOptions): boolean {
+export function canServeFigure(run: RecordedRun, { show, start, end, rest = null, loop }: FigureOptions): boolean {
   const { headStep, endTimeMs } = run.frame().header;
   const views = viewsIn(show);
   const hasScript = run.moments.length > 0 || Boolean(run.experiment.script?.length);
@@ -22,7 +22,7 @@ export function serves(run: RecordedRun, { show, start, end, rest = null, loop }
 }
 
 /** Gives a recorded run its story. If it was recorded from a link, also seeks to the step that the link names. */
-export function opened(run: RecordedRun): RecordedRun {
+export function prepareForFigure(run: RecordedRun): RecordedRun {
   const { step } = run.figure?.recording ?? {};
   withRecordedStory(run);
   if (Number.isInteger(step)) run.seek(Math.max(0, Math.min(Number(step), run.frame().header.headStep)));

@@ -2,7 +2,7 @@ import { can, type Run } from '../engine/run.js';
 import { pageError } from '../model/reasons.js';
 import { selectionIn } from '../model/selection.js';
 import { timeIn } from '../model/story.js';
-import { part } from './failure.js';
+import { loadModule } from './failure.js';
 import { hasEngine } from './has-engine.js';
 import { Loading } from './loading.js';
 import { PLAYBACK_COMMANDS } from './playback-commands.js';
@@ -70,7 +70,7 @@ export class RunLoader {
     if (!this.#isRecordedOnly) return;
     if (!can(store.run, 'events')) void this.live();
     else
-      part(import('./quorum-finder.js')).then(
+      loadModule(import('./quorum-finder.js')).then(
         ({ QuorumFinder }) => {
           this.#QuorumFinder = QuorumFinder;
           store.changed();
@@ -129,12 +129,12 @@ export class RunLoader {
       return (await this.#loadWorkbench()).openSource(given);
     };
     if (source.recorded === undefined || source.text !== undefined || source.file) return openLive(source);
-    const { openRecordedFigure } = await part(import('./recorded-figure.js'));
+    const { openRecordedFigure } = await loadModule(import('./recorded-figure.js'));
     return openRecordedFigure(this.isLive ? { ...source, live: true } : source, markup.figure(), openLive);
   }
 
   async #loadWorkbench(): Promise<Workbench> {
-    return this.workbench ?? this.createWorkbench((await part(import('./workbench.js'))).Workbench);
+    return this.workbench ?? this.createWorkbench((await loadModule(import('./workbench.js'))).Workbench);
   }
 
   /**

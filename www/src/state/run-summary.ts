@@ -4,7 +4,7 @@ import { type RingFacts, usualQuality } from '../model/stage-facts.js';
 import { Cache } from '../util/cache.js';
 import { LinkHistory } from './link-history.js';
 import { markersOf } from './marker-feed.js';
-import { ruleOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
+import { ruleSwitchedOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 import type { QuorumFinder } from './quorum-finder.js';
 
 /** What several panels show about a run, read once for all of them. */
@@ -54,7 +54,7 @@ export class RunSummary {
       violations > 0 ? run.violations() : [],
     );
     const markers = markersOf(run);
-    if (markers !== this.markers) this.#ruleOffMarkers = markers.filter((marker) => ruleOff(marker) !== null);
+    if (markers !== this.markers) this.#ruleOffMarkers = markers.filter((marker) => ruleSwitchedOff(marker) !== null);
     this.markers = markers;
     const known = { scenario: this.scenario, rules: this.rules, markers: this.#ruleOffMarkers };
     this.rulesOff = rulesEverOff(run, known);

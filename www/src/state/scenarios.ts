@@ -1,7 +1,7 @@
 import { closestName } from '../engine/spelling.js';
 import type { Lesson } from '../model/lesson.js';
 import { pageError } from '../model/reasons.js';
-import { part } from './failure.js';
+import { loadModule } from './failure.js';
 
 /** The built-in scenarios. Each is fetched on first use. */
 const FILES = import.meta.glob<string>(['../../../scenarios/*.json', '!../../../scenarios/expected-hashes.json'], {
@@ -38,12 +38,12 @@ export async function baselineJson(name: string): Promise<string> {
 /** The lesson of a built-in scenario. */
 export async function lessonOf(name: string): Promise<Lesson | null> {
   const loader = LESSONS[`../../../content/lessons/${name}.yaml`];
-  return loader ? part(loader()) : null;
+  return loader ? loadModule(loader()) : null;
 }
 
 function load(name: string): Promise<string> {
   const loader = loaders.get(name);
-  if (loader) return part(loader());
+  if (loader) return loadModule(loader());
   throw pageError('noSuchScenario', { name, suggestion: nearestName(name) });
 }
 

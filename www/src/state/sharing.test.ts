@@ -4,7 +4,7 @@ import type { Selection } from '../model/index.js';
 import { selectionIn, selectionText } from '../model/selection.js';
 import { fileName } from '../util/file-name.js';
 import { detectKind, kindOf } from './file-kind.js';
-import { originOf } from './session/session.js';
+import { originKey } from './session/session.js';
 import { openSource } from './source.js';
 
 test('a selection survives a round trip through a link', () => {
@@ -59,7 +59,7 @@ test('a file name marks modified Raft, and is valid on every system', () => {
 });
 
 test('equal sources have the same session origin', () => {
-  expect(originOf({ servers: 5, seed: undefined })).toBe(originOf({ servers: 5 }));
-  expect(originOf({ servers: 5 })).not.toBe(originOf({ servers: 3 }));
-  expect(originOf({ src: '#v1:a' })).not.toBe(originOf({ src: '#v1:b' }));
+  expect(originKey({ servers: 5, seed: undefined })).toBe(originKey({ servers: 5 }));
+  expect(originKey({ servers: 5 })).not.toBe(originKey({ servers: 3 }));
+  expect(originKey({ src: '#v1:a' })).not.toBe(originKey({ src: '#v1:b' }));
 });

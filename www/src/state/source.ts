@@ -10,7 +10,7 @@ import { DEFAULT_VERSION } from '../text-form/versions.js';
 import { readText } from '../util/decode.js';
 import { parseJsonc } from '../util/json.js';
 import { download } from './download.js';
-import { part } from './failure.js';
+import { loadModule } from './failure.js';
 import { isRecordedRun } from './file-kind.js';
 import { rememberLesson } from './lessons.js';
 
@@ -87,7 +87,7 @@ export async function openSource(source: Source): Promise<Run> {
   }
   if (source.end === undefined) return cluster;
   try {
-    const { withScriptCut } = await part(import('./story/lesson-story.js'));
+    const { withScriptCut } = await loadModule(import('./story/lesson-story.js'));
     return await withScriptCut(cluster, source.end, (cut) => Cluster.fromScenario(JSON.stringify(cut)));
   } finally {
     cluster.dispose();
@@ -98,7 +98,7 @@ export async function openSource(source: Source): Promise<Run> {
 export async function findLesson(cluster: Cluster): Promise<void> {
   const { script = [] } = cluster.experiment;
   if (script.length === 0 || script.some(({ caption }) => caption)) return;
-  const { builtInLesson } = await part(import('./story/lesson-story.js'));
+  const { builtInLesson } = await loadModule(import('./story/lesson-story.js'));
   const lesson = await builtInLesson(cluster.experiment);
   if (lesson) rememberLesson(cluster, lesson);
 }
@@ -125,12 +125,12 @@ function presetConfig(preset: string | undefined, servers: number | string): Par
 }
 
 async function openBuiltIn(name: string, source: Source): Promise<Cluster> {
-  const { scenarioJson } = await part(import('./scenarios.js'));
+  const { scenarioJson } = await loadModule(import('./scenarios.js'));
   return openScenario(await scenarioJson(name), source);
 }
 
 async function openLink(link: string, source: Source): Promise<Cluster> {
-  const { recordingIn } = await part(import('./link-text.js'));
+  const { recordingIn } = await loadModule(import('./link-text.js'));
   return withDisplay(await openRecording(await recordingIn(link), source), displayIn(link));
 }
 
@@ -150,7 +150,7 @@ async function openText(text: string, source: Source): Promise<Run> {
 }
 
 async function openRecorded(text: string, { rule }: Source): Promise<Run> {
-  const { openRecordedRun } = await part(import('./recorded-source.js'));
+  const { openRecordedRun } = await loadModule(import('./recorded-source.js'));
   return openRecordedRun(text, parseRuleSwitch(rule));
 }
 
@@ -187,7 +187,7 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
     withoutButtons,
     refuseButtons,
     ignoredAllow,
-  } = await part(import('../text-form/index.js'));
+  } = await loadModule(import('../text-form/index.js'));
   const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
   const parsed = parseText(read.text);
   const { settings, statements } = parsed;

@@ -3,14 +3,14 @@ import type { Cluster } from '../engine.js';
 import type { MembershipGoal } from '../model/sandbox.js';
 
 /** A moment of a run. */
-export interface Moment {
+export interface BranchStep {
   branch: number;
   step: number;
 }
 
 /** An action: the moment before it, and the branch that it is on. */
 export interface Done {
-  before: Moment;
+  before: BranchStep;
   branch: number;
   /** The membership change that was in progress before it. */
   goal?: MembershipGoal | null;
@@ -20,7 +20,7 @@ export interface Done {
 
 /** An undone action, and where the run was when it was undone. */
 export interface Undone extends Done {
-  after: Moment;
+  after: BranchStep;
   goalAfter?: MembershipGoal | null;
 }
 
@@ -80,7 +80,7 @@ export class UndoStack {
    * The moment before the last undone action, if playing on from the current position would repeat that action. `null`
    * otherwise, such as when the action opened a branch of its own.
    */
-  undoneIn(cluster: Cluster): Moment | null {
+  undoneIn(cluster: Cluster): BranchStep | null {
     this.follow(cluster);
     const { before, branch } = this.#undone.at(-1) ?? {};
     const now = momentOf(cluster);
@@ -112,7 +112,7 @@ export class UndoStack {
 
 const asDone = ({ after: _after, goalAfter: _goalAfter, ...done }: Undone): Done => done;
 
-function momentOf(run: Run): Moment {
+function momentOf(run: Run): BranchStep {
   const { branch, step } = run.frame().header;
   return { branch, step };
 }

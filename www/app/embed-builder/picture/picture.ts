@@ -1,7 +1,7 @@
 // A figure's picture, as the command `picture` draws it.
 
 import { recordFigure } from '../../../src/record-figure.js';
-import { part } from '../../../src/state/failure.js';
+import { loadModule } from '../../../src/state/failure.js';
 import { isTextForm } from '../../../src/state/source.js';
 import { optionsIn } from '../../../src/text-form/options.js';
 import type { Language } from '../../../src/util/language.js';
@@ -22,7 +22,7 @@ const recordings = new WeakMap<Figure, string>();
 
 /** Warnings and errors are in `pageLanguage`. So is the picture, by default, unless it has a text. */
 export async function drawPicture(figure: Figure, choices: PictureChoices, pageLanguage: Language): Promise<Picture> {
-  const { drawPictures, describeProblem, pictureAttributes, PictureError } = await part(
+  const { drawPictures, describeProblem, pictureAttributes, PictureError } = await loadModule(
     import('../../../src/bake/picture-renderer.js'),
   );
   const { caption, width } = choices;

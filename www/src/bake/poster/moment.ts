@@ -10,7 +10,7 @@ import { limitAt, momentAt, placeOf } from '../../model/story.js';
 import { isDefaultTitle } from '../../model/title.js';
 import type { RecordedRun } from '../../recorded/recorded-run.js';
 import { matchingPlace } from '../../shell/comparison.js';
-import { opened } from '../../state/recording-in-figure.js';
+import { prepareForFigure } from '../../state/recording-in-figure.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun, runAhead } from '../../state/story/story.js';
 import type { Language } from '../../util/language.js';
@@ -26,8 +26,8 @@ export interface Still {
 /** The moment at which the figure opens. It moves the runs, of which a figure that compares has two. */
 export function stillOf(runs: RecordedRun[], figure: FigureOptions, highlight: string, language: Language): Still {
   const [run, other] = runs as [RecordedRun, RecordedRun?];
-  const story = runAhead(opened(run), figure);
-  const otherStory = other && runAhead(opened(other), { ...figure, rest: null });
+  const story = runAhead(prepareForFigure(run), figure);
+  const otherStory = other && runAhead(prepareForFigure(other), { ...figure, rest: null });
   if (other && story && otherStory) {
     const place = matchingPlace(story, otherStory, placeOf(story, run.frame().header));
     moveTo(pacedRun(other), limitAt(otherStory, place));

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../engine.js';
 import { ALGORITHM_RULES, type RuleId } from '../../model/algorithm/rules.js';
 import { endOf } from '../../model/story.js';
-import { part } from '../../state/failure.js';
+import { loadModule } from '../../state/failure.js';
 import type { Mount } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 import type { Subject } from './moment.js';
@@ -72,10 +72,10 @@ export const mount: Mount = async (context) => {
 
   /** Resolves to a notice for the user. */
   async function debugRun(on: boolean): Promise<string> {
-    const { confirmDebugger } = await part(import('../../devtools/probe.js'));
+    const { confirmDebugger } = await loadModule(import('../../devtools/probe.js'));
     if (on && !confirmDebugger()) return t.debugRunNeedsTools;
     if (on) store.say(t.debugLoading);
-    const { setDebugRun } = await part(import('../../devtools/debug-run.js'));
+    const { setDebugRun } = await loadModule(import('../../devtools/debug-run.js'));
     await setDebugRun(store.workbench.breakpoints, on, store);
     return '';
   }

@@ -7,10 +7,10 @@ import { staysSpare, withoutSpares } from '../../model/spares.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
 import { isTooLong } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';
-import { embedOf } from '../../state/embedding.js';
+import { embedHtml } from '../../state/embedding.js';
 import { errorText } from '../../state/failure.js';
 import { beginsModified } from '../../state/modified.js';
-import type { Moment } from '../../state/undo-stack.js';
+import type { BranchStep } from '../../state/undo-stack.js';
 import { hooksOf, type Mount, type PaneHooks, type PanelContext } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 import { download } from '../../util/download.js';
@@ -78,7 +78,7 @@ class AuthorPanel {
   /** Creating a draft is asynchronous. Commands that arrive meanwhile wait for it. */
   #writing: Promise<void> | null = null;
   #isPlaying = false;
-  #undone: Moment | null = null;
+  #undone: BranchStep | null = null;
   /** The field that changed last. Consecutive edits of one field are one undo step. */
   #lastChange = '';
 
@@ -100,7 +100,7 @@ class AuthorPanel {
   }
 
   /** Everything after `undone` has been undone by the user. */
-  update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean, undone: Moment | null): void {
+  update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean, undone: BranchStep | null): void {
     this.#cluster = cluster;
     this.#undone = undone;
     this.#rules = rules;
@@ -355,7 +355,7 @@ class AuthorPanel {
       link: link && addressWith(link, false, this.#host.store.state.home),
       longLink: LONG_LINK,
       maxLink: MAX_LINK,
-      embed: link && src && embedOf(src, embedding.controls, this.#host.store.state.home),
+      embed: link && src && embedHtml(src, embedding.controls, this.#host.store.state.home),
       embedding,
       file,
     };

@@ -6,30 +6,30 @@ import {
   type Mark,
   marksOf,
   type RecordedAction,
-  read,
-  type Saved,
+  readSavedRun,
+  type SavedRun,
   type Take,
 } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';
-import type { Moment } from '../../state/undo-stack.js';
+import type { BranchStep } from '../../state/undo-stack.js';
 import type { Annotation } from './draft.js';
 import { lastRows, type Row } from './steps.js';
 
 /** The steps of a recording. They are read from the run itself, so no action can be missed. */
 export class Recorder {
   readonly #author: AuthorState;
-  #last: { of: Cluster; saved: Saved } | null = null;
+  #last: { of: Cluster; saved: SavedRun } | null = null;
 
   constructor(author: AuthorState) {
     this.#author = author;
   }
 
   /** Everything after `end` has been undone by the user. */
-  take(cluster: Cluster, end: Moment | null = null): Take {
+  take(cluster: Cluster, end: BranchStep | null = null): Take {
     return { saved: cluster.pack(), marks: this.#author.marksOf(cluster), end };
   }
 
-  look(cluster: Cluster, end: Moment | null = null): { rows: Row[]; scriptLines: number } {
+  look(cluster: Cluster, end: BranchStep | null = null): { rows: Row[]; scriptLines: number } {
     const isLeft = (one: RecordedAction | Mark) =>
       end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
     const happened = this.#happened(cluster).filter((one) => !isLeft(one));
@@ -67,12 +67,12 @@ export class Recorder {
   }
 
   #happened(cluster: Cluster): (RecordedAction | Mark)[] {
-    const saved = read(cluster, this.#known(cluster));
+    const saved = readSavedRun(cluster, this.#known(cluster));
     this.#last = { of: cluster, saved };
     return inOrder(actionsOf(saved), marksOf(saved, this.#author.marksOf(cluster)));
   }
 
-  #known(cluster: Cluster): Saved | undefined {
+  #known(cluster: Cluster): SavedRun | undefined {
     return this.#last?.of === cluster ? this.#last.saved : undefined;
   }
 }

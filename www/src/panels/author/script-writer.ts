@@ -7,7 +7,7 @@ import {
   type Mark,
   marksOf,
   type RecordedAction,
-  read,
+  readSavedRun,
   type Take,
   timeOf,
 } from '../../state/author-marks.js';
@@ -38,7 +38,7 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
       cluster.switchBranch(end.branch, end.step);
       cluster.fork();
     }
-    const run = read(cluster);
+    const run = readSavedRun(cluster);
     const { headStep, endTimeMs } = cluster.frame().header;
     cluster.seek(headStep);
     const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };

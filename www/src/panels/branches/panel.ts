@@ -1,7 +1,7 @@
 import type { BranchView, Cluster } from '../../engine.js';
 import type { BranchBook } from '../../state/branches.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
-import { count, having } from '../../state/session/stored-shapes.js';
+import { count, objectWith } from '../../state/session/stored-shapes.js';
 import type { Mount } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';
 import { BranchesView, type Comparison } from './branches.js';
@@ -67,7 +67,7 @@ class BranchesPanel implements Resumable {
 
   resume({ ofRun }: Notes, cluster: Cluster): void {
     if (ofRun === undefined) return;
-    this.#pair = having<[number, number]>({ 0: count, 1: count })(ofRun, 'notes');
+    this.#pair = objectWith<[number, number]>({ 0: count, 1: count })(ofRun, 'notes');
     this.#cluster = cluster;
   }
 

@@ -15,7 +15,7 @@ import { hasReached, type Position, placeOf } from '../../model/story.js';
 import type { Source } from '../../state/source.js';
 import type { Store } from '../../state/store.js';
 import { moveTo } from '../../state/story/pacing.js';
-import { pacedRun, storyOf } from '../../state/story/story.js';
+import { buildStory, pacedRun } from '../../state/story/story.js';
 import { boundedRun } from './bounded-run.js';
 import { invitationTo, linkedMoves, linkedScore, linkName, linkTo, loadChallenge } from './source.js';
 import { moveText } from './text.js';
@@ -304,7 +304,7 @@ export class ChallengeSession {
       const text = { en: moveText(played, 'en', run, t), zh: moveText(played, 'zh', run, t) };
       return { step: played.step, timeMs: played.timeMs, number: i + 1, text };
     });
-    const story = storyOf(pacedRun(run), run.frame().header.branch, moments, attempt.start, attempt.position);
+    const story = buildStory(pacedRun(run), run.frame().header.branch, moments, attempt.start, attempt.position);
     if (this.#store.playback) this.#store.playback.known = story;
     this.lookAt(attempt.position);
   }

@@ -2,7 +2,7 @@ import { type Challenge, checkedChallenge } from '../../challenge/index.js';
 import { closestName } from '../../engine/spelling.js';
 import { pageError } from '../../model/reasons.js';
 import { download } from '../../state/download.js';
-import { part } from '../../state/failure.js';
+import { loadModule } from '../../state/failure.js';
 import { readText } from '../../util/decode.js';
 
 const isText = (name: string): boolean => /\n|^\s*\{/.test(name);
@@ -11,12 +11,12 @@ const isText = (name: string): boolean => /\n|^\s*\{/.test(name);
 export async function loadChallenge(name: string): Promise<Challenge> {
   if (isText(name) || /[./:]/.test(name)) {
     const [{ readChallenge }, text] = await Promise.all([
-      part(import('../../challenge/read.js')),
+      loadModule(import('../../challenge/read.js')),
       isText(name) ? name : download(name, readText),
     ]);
     return readChallenge(text);
   }
-  const { challengeData, challengeIds } = await part(import('../../state/built-in-challenges.js'));
+  const { challengeData, challengeIds } = await loadModule(import('../../state/built-in-challenges.js'));
   const data = await challengeData(name);
   if (data) return checkedChallenge(data);
   const suggestion = closestName(name, challengeIds());

@@ -2,7 +2,7 @@ import * as is from '../../engine/arguments.js';
 import type { ChaosForm, Trial } from '../../model/chaos.js';
 import { RESULTS } from '../../model/diagnosis.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
-import { amount, count, having, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
+import { amount, count, objectWith, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
 import type { Sweep } from './chaos.js';
 import { FAULT_KINDS } from './fault-rates.js';
 
@@ -20,15 +20,15 @@ export interface ChaosNotes {
 }
 
 const dials = is.record(is.oneOf(...FAULT_KINDS), count);
-const symptom = having({ property: is.text, atMs: amount, facts: is.list(having({ type: is.text }), 2) });
-const unreachable = having({ server: count, how: is.oneOf('cutOff', 'cannotReceive', 'cannotSend', 'paused') });
-const diagnosis = having(
+const symptom = objectWith({ property: is.text, atMs: amount, facts: is.list(objectWith({ type: is.text }), 2) });
+const unreachable = objectWith({ server: count, how: is.oneOf('cutOff', 'cannotReceive', 'cannotSend', 'paused') });
+const diagnosis = objectWith(
   {
     severity: is.oneOf('harm', 'violation', 'progress'),
     symptom,
     firstViolation: symptom,
     allowedBy: rules,
-    recovery: having({
+    recovery: objectWith({
       atMs: amount,
       blackout: is.boolean,
       unreachable: is.list(unreachable),
@@ -39,7 +39,7 @@ const diagnosis = having(
 );
 const trial = { style: is.text, seed: count };
 const numbers = { servers: count, actions: count, steps: count };
-const failure = having<SweepResult>({ ...trial, ...numbers, property: text, problem: text, diagnosis }, [
+const failure = objectWith<SweepResult>({ ...trial, ...numbers, property: text, problem: text, diagnosis }, [
   ...Object.keys(trial),
   ...Object.keys(numbers),
 ]);
@@ -55,7 +55,7 @@ const sweepFields = {
   dials,
   guided: is.boolean,
 };
-const sweep = having<Sweep>(
+const sweep = objectWith<Sweep>(
   { ...sweepFields, results: is.record(is.oneOf(...RESULTS), count) },
   Object.keys(sweepFields),
 );
@@ -67,12 +67,12 @@ const leftFields = {
   actionsBefore: count,
   scenario,
 };
-const left = having<ShrunkFailure>({ ...leftFields, diagnosis }, Object.keys(leftFields));
+const left = objectWith<ShrunkFailure>({ ...leftFields, diagnosis }, Object.keys(leftFields));
 
-export const chaosNotes = having<ChaosNotes>({
-  form: having({ style: is.text, first: is.text, count: is.text, dials, guided: is.boolean }),
+export const chaosNotes = objectWith<ChaosNotes>({
+  form: objectWith({ style: is.text, first: is.text, count: is.text, dials, guided: is.boolean }),
   without: orNull(rules),
   sweep: orNull(sweep),
-  chosen: orNull(having(trial)),
-  shrunk: is.list(having({ 0: is.text, 1: left }), MAX_FAILURES),
+  chosen: orNull(objectWith(trial)),
+  shrunk: is.list(objectWith({ 0: is.text, 1: left }), MAX_FAILURES),
 });

@@ -3,14 +3,14 @@ import { atHead, type Run, type RunState } from '../../engine/run.js';
 import { type CoreStrings, languageIn } from '../../i18n/index.js';
 import { isSpare } from '../../model/index.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
-import { amount, having } from '../../state/session/stored-shapes.js';
+import { amount, objectWith } from '../../state/session/stored-shapes.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { EventFeed, KEPT_EVENTS } from './feed.js';
 import { type DiagramStrings, SpaceTimeView, type ViewState } from './space-time.js';
 import { historyAfter } from './story.js';
 
-const viewState = having<ViewState>({
+const viewState = objectWith<ViewState>({
   chosen: is.integer(-1),
   fromMs: amount,
   // Negative if the viewport starts before the run.

@@ -2,7 +2,7 @@ import { html, nothing, render } from 'lit';
 import type { Run } from '../../engine/run.js';
 import { type CoreStrings, languageIn } from '../../i18n/index.js';
 import { type DrawingName, type Pointer, targetsOf } from '../../model/highlight.js';
-import { errorText, part } from '../../state/failure.js';
+import { errorText, loadModule } from '../../state/failure.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';
@@ -35,7 +35,7 @@ export function mount({ store, t, root, invalidate, isCompact }: PanelContext<Co
   async function download(name: DrawingName): Promise<void> {
     drawings.set(name, null);
     try {
-      const { drawing } = await part(DRAWINGS[name]());
+      const { drawing } = await loadModule(DRAWINGS[name]());
       drawings.set(name, drawing);
       invalidate();
     } catch (error) {

@@ -1,7 +1,7 @@
 import * as is from '../../engine/arguments.js';
 import { COUNTS, type ExplorerForm, SIZES } from '../../model/explorer.js';
 import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../model/index.js';
-import { amount, count, having, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
+import { amount, count, objectWith, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
 import type { Search } from './explorer.js';
 
 /** The explorer state that is stored in the session. */
@@ -21,20 +21,20 @@ const progress = {
   verdict: is.oneOf('exhausted', 'violated', 'depthReached', 'statesReached'),
 };
 const always = Object.keys(progress).filter((name) => name !== 'verdict');
-const counterexample = having<Counterexample>({
-  invariants: is.list(having({ id: is.text, name: is.text, statement: text })),
+const counterexample = objectWith<Counterexample>({
+  invariants: is.list(objectWith({ id: is.text, name: is.text, statement: text })),
   steps: count,
   scenario,
 });
-const search = having<Search>({
+const search = objectWith<Search>({
   status: is.oneOf('running', 'ended', 'cancelled'),
   perSecond: orNull(amount),
-  progress: having<ExplorerProgress>(progress, always),
-  result: orNull(having<Exploration>({ ...progress, counterexample: orNull(counterexample) }, always)),
+  progress: objectWith<ExplorerProgress>(progress, always),
+  result: orNull(objectWith<Exploration>({ ...progress, counterexample: orNull(counterexample) }, always)),
 });
 
-export const explorerNotes = having<ExplorerNotes>({
-  form: having({
+export const explorerNotes = objectWith<ExplorerNotes>({
+  form: objectWith({
     servers: is.text,
     spares: is.text,
     begin: is.oneOf('start', 'led'),
@@ -42,7 +42,7 @@ export const explorerNotes = having<ExplorerNotes>({
     slowDisks: is.boolean,
     symmetry: is.boolean,
     dropStale: is.boolean,
-    bounds: having(Object.fromEntries([...COUNTS, ...SIZES].map((name) => [name, is.text]))),
+    bounds: objectWith(Object.fromEntries([...COUNTS, ...SIZES].map((name) => [name, is.text]))),
   }),
   without: orNull(rules),
   search: orNull(search),

@@ -7,7 +7,7 @@ import { endOf, type Story, startOf } from '../../model/story.js';
 import { checkRecording, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
-import { having, orNull, span } from '../../state/session/stored-shapes.js';
+import { objectWith, orNull, span } from '../../state/session/stored-shapes.js';
 import { pictured } from '../../ui/figure/portrait.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
@@ -25,8 +25,8 @@ interface HistoryNotes {
   isJudged: boolean;
 }
 
-const historyNotes = having<HistoryNotes>({
-  outlook: having({ span: orNull(span), follows: is.boolean }),
+const historyNotes = objectWith<HistoryNotes>({
+  outlook: objectWith({ span: orNull(span), follows: is.boolean }),
   isJudged: is.boolean,
 });
 

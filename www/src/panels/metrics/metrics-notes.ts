@@ -1,6 +1,6 @@
 import * as is from '../../engine/arguments.js';
 import type { MetricsReport } from '../../model/index.js';
-import { amount, count, having } from '../../state/session/stored-shapes.js';
+import { amount, count, objectWith } from '../../state/session/stored-shapes.js';
 
 /** Metrics of a run that were kept to be compared with. */
 export interface Pin {
@@ -23,17 +23,17 @@ export interface MetricsNotes {
 
 /** More windows and series than any report has. */
 const MAX_POINTS = 10_000;
-const points = is.list(having({ 0: amount, 1: amount }), MAX_POINTS);
-const series = having({ name: is.text, unit: is.text, server: count, points }, ['name', 'unit', 'points']);
-const total = having({ name: is.text, unit: is.text, server: count, value: amount }, ['name', 'unit', 'value']);
-const report = having<MetricsReport>({
+const points = is.list(objectWith({ 0: amount, 1: amount }), MAX_POINTS);
+const series = objectWith({ name: is.text, unit: is.text, server: count, points }, ['name', 'unit', 'points']);
+const total = objectWith({ name: is.text, unit: is.text, server: count, value: amount }, ['name', 'unit', 'value']);
+const report = objectWith<MetricsReport>({
   windowMs: amount,
   spanMs: amount,
   series: is.list(series, MAX_POINTS),
   totals: is.list(total, MAX_POINTS),
 });
-const pin = having<Pin>({ id: is.text, name: is.text, json: is.longText(is.MAX_JSON) });
-const notes = having<MetricsNotes>({ windowMs: amount, pinned: count, pins: is.list(pin), overlay: is.text });
+const pin = objectWith<Pin>({ id: is.text, name: is.text, json: is.longText(is.MAX_JSON) });
+const notes = objectWith<MetricsNotes>({ windowMs: amount, pinned: count, pins: is.list(pin), overlay: is.text });
 
 export function metricsNotes(value: unknown): Omit<MetricsNotes, 'pins'> & { pins: Pin[] } {
   const its = notes(value, 'notes');

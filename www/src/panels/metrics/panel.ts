@@ -3,7 +3,7 @@ import type { BranchView, Cluster } from '../../engine.js';
 import { type ChartId, targetsOf } from '../../model/highlight.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { RunSummary } from '../../state/run-summary.js';
-import { having } from '../../state/session/stored-shapes.js';
+import { objectWith } from '../../state/session/stored-shapes.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import type { Mount } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';
@@ -11,7 +11,7 @@ import { fileName } from '../../util/file-name.js';
 import { Measurer } from './measurer.js';
 import { MetricsView } from './metrics.js';
 
-const own = having<{ measured: unknown; asTable: boolean }>({ measured: (value) => value, asTable: is.boolean });
+const own = objectWith<{ measured: unknown; asTable: boolean }>({ measured: (value) => value, asTable: is.boolean });
 
 export const mount: Mount = (context) => {
   const { store, t, isCompact } = context;

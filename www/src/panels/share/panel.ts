@@ -1,8 +1,8 @@
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { ShareCommand } from '../../model/share-command.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
-import { builderOf, embedOf } from '../../state/embedding.js';
-import { errorText, part } from '../../state/failure.js';
+import { embedHtml, embedPageUrl } from '../../state/embedding.js';
+import { errorText, loadModule } from '../../state/failure.js';
 import { rulesEverOffOnBranch } from '../../state/modified.js';
 import type { Mount } from '../../ui/panel.js';
 import { download, dragOut } from '../../util/download.js';
@@ -68,7 +68,7 @@ export const mount: Mount = (context) => {
     store.say(t.share.making(format));
     try {
       const packed = cluster.pack();
-      const { Workshop } = await part(import('../../workshop.js'));
+      const { Workshop } = await loadModule(import('../../workshop.js'));
       return save(await Workshop.shared().exportFile(packed, format), name);
     } finally {
       exporting = null;
@@ -82,7 +82,7 @@ export const mount: Mount = (context) => {
       case 'link':
         return copyAddress(await address(cluster), t);
       case 'embed':
-        await copy(embedOf(hashOf(await address(cluster)), 'full', store.state.home), t);
+        await copy(embedHtml(hashOf(await address(cluster)), 'full', store.state.home), t);
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));
@@ -103,8 +103,8 @@ export const mount: Mount = (context) => {
         link,
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
-        embed: link === null ? null : embedOf(hashOf(link), 'full', store.state.home),
-        builder: link !== null && store.state.home ? builderOf(hashOf(link), store.state.home) : null,
+        embed: link === null ? null : embedHtml(hashOf(link), 'full', store.state.home),
+        builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home) : null,
         formats: EXPORT_FORMATS,
         making: exporting,
         modified: rulesOff.length > 0 ? t.modified(rulesOff.length) : '',

@@ -6,7 +6,7 @@ import { leaderOf } from '../../model/index.js';
 import { differences, type Preset } from '../../model/presets.js';
 import type { Sheet } from '../../model/sandbox.js';
 import { partitionOf, whyUnavailable } from '../../moves/offer.js';
-import { part } from '../../state/failure.js';
+import { loadModule } from '../../state/failure.js';
 import type { Panel, PanelContext } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 import { ClientView } from './client.js';
@@ -130,7 +130,7 @@ export function mount(context: PanelContext<Strings>): Panel {
 
   async function loadGivenLogs(): Promise<GivenLogsView | undefined> {
     try {
-      const [{ GivenLogsView }, all] = await part(Promise.all([import('./given-logs.js'), withPanelWords(t)]));
+      const [{ GivenLogsView }, all] = await loadModule(Promise.all([import('./given-logs.js'), withPanelWords(t)]));
       const view = new GivenLogsView({ ...hostOf('logs'), t: all });
       view.draw();
       return view;

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
-import { recently } from '../../state/causal-lookup.js';
+import { firstRecentEvent } from '../../state/causal-lookup.js';
 
 type Link = Extract<Selection, { kind: 'link' }>;
 type Acted = Marker & { event: 'acted' };
@@ -25,7 +25,7 @@ export function actionBehind(run: Run, link: Link, markers: readonly Marker[]): 
   const action = decisive(run.frame(), link, markers);
   if (action?.data.type !== 'flap') return action?.id ?? null;
   // A flapping link keeps changing after the action.
-  const since = Math.max(action.id, recently(run));
+  const since = Math.max(action.id, firstRecentEvent(run));
   for (let until = run.frame().header.events; until > since; until -= STRETCH) {
     const flaps = run.lastEvents({
       since: Math.max(since, until - STRETCH),
@@ -42,7 +42,7 @@ export function actionBehind(run: Run, link: Link, markers: readonly Marker[]): 
 /** The latest event of each of the last messages over a link, the newest first. */
 export function lastMessages(run: Run, { a, b }: Link): EventView[] {
   const found = new Map<number | null, EventView>();
-  for (const event of run.lastEvents({ since: recently(run, SEARCHED), a, b, limit: MAX_EVENTS }))
+  for (const event of run.lastEvents({ since: firstRecentEvent(run, SEARCHED), a, b, limit: MAX_EVENTS }))
     if (!found.has(event.message)) found.set(event.message, event);
   return [...found.values()].slice(0, MAX_MESSAGES);
 }

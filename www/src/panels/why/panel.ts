@@ -2,7 +2,7 @@ import type { Run } from '../../engine/run.js';
 import { COMMAND_EVENT, type Command } from '../../model/commands.js';
 import { currentExtraTimeout } from '../../model/extra-timeouts.js';
 import type { EventView, Frame, LogWindow, Marker, Selection } from '../../model/index.js';
-import { eventBehind } from '../../state/causal-lookup.js';
+import { findCausingEvent } from '../../state/causal-lookup.js';
 import type { RunMount } from '../../ui/panel.js';
 import { chainOf } from './chain.js';
 import { ExplainView } from './explain.js';
@@ -47,7 +47,7 @@ export const mount: RunMount = (context) => {
     const latest = markers.findLast((marker) => marker.server === subject.id && marker.step <= header.step)?.id;
     const key = `${header.branch} ${role} ${term} ${status} ${latest}`;
     if (server?.subject !== subject || server.key !== key)
-      server = { subject, key, event: eventBehind(run, subject, markers) };
+      server = { subject, key, event: findCausingEvent(run, subject, markers) };
     return server.event;
   }
 

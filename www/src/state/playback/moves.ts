@@ -6,9 +6,9 @@ import type { Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import type { FrameMessage, Words } from '../../model/index.js';
 import type { Story } from '../../model/story.js';
-import { describeCluster, type Move, type Narration, narrate } from '../../moves/narrate.js';
+import { describeCluster, type Narration, narrate, type UserMove } from '../../moves/narrate.js';
 import type { MoveRequest } from '../../moves/offer.js';
-import { keyOf, makeMove } from '../../moves/play.js';
+import { findScriptKey, makeMove } from '../../moves/play.js';
 import { MAX_SPEED } from '../../player.js';
 import type { Store } from '../store.js';
 import { moveTo, planPace, positionOf } from '../story/pacing.js';
@@ -31,7 +31,7 @@ export interface Original {
 /** The optional moves that a figure offers. */
 export interface Offer {
   /** What each of the author's buttons does. */
-  presses: readonly ((cluster: Cluster) => Move[])[];
+  presses: readonly ((cluster: Cluster) => UserMove[])[];
   offersHeal: boolean;
 }
 
@@ -43,7 +43,7 @@ export class MovePlayback extends Playback {
   readonly #cluster: Cluster;
   readonly #offer: Offer;
   readonly #latest = signal<Story | null>(null);
-  #moves: Move[] = [];
+  #moves: UserMove[] = [];
 
   constructor(store: Store, cluster: Cluster, original: Original, offer: Offer) {
     super(store, cluster, original.playback.known);
@@ -96,7 +96,7 @@ export class MovePlayback extends Playback {
     const moves =
       request.kind === 'button'
         ? (this.#offer.presses[request.index]?.(cluster) ?? [])
-        : [makeMove(cluster, request, keyOf(this.original.run.experiment))];
+        : [makeMove(cluster, request, findScriptKey(this.original.run.experiment))];
     const [move, lastMove] = [moves[0], moves.at(-1)];
     if (!move || !lastMove) return;
     const hasSnapshot = cluster.lastEvents({ since: events, kinds: ['snapshotInstalled'] }).length > 0;

@@ -1,12 +1,12 @@
 import type { Run } from '../../engine/run.js';
 import { withPanelWords } from '../../i18n/index.js';
 import type { AuthorNotes } from '../author-state.js';
-import { isMissing, part } from '../failure.js';
+import { isLoadFailure, loadModule } from '../failure.js';
 import type { RequestToken } from '../requests.js';
 import type { Source } from '../source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
-import { originOf, type Session, sessionOf } from './session.js';
+import { buildSession, originKey, type Session } from './session.js';
 import type { SessionStore } from './session-store.js';
 import { readTab } from './tab.js';
 
@@ -85,7 +85,7 @@ export class SessionLoader {
     // A tab that has stored nothing yet need not wait.
     if (readTab() === null || isFollowedLink(source)) return null;
     const session = await (await this.#openingStorage)?.take();
-    return session?.origin === originOf(source) ? session : null;
+    return session?.origin === originKey(source) ? session : null;
   }
 
   /** The author's draft that this tab stored with another run. Call it before the first write. */
@@ -100,7 +100,7 @@ export class SessionLoader {
     const { run } = store;
     // Writing would overwrite the session that is waiting to be restored.
     if (!run || this.unrestored) return null;
-    const { session, tooLong } = sessionOf(store, this.#runs.origin(), this.#runs.stacked(run));
+    const { session, tooLong } = buildSession(store, this.#runs.origin(), this.#runs.stacked(run));
     const fresh = tooLong.filter((one) => !this.#warned.has(one));
     for (const one of fresh) this.#warned.add(one);
     const { draft, text, isRecording } = session.author ?? {};
@@ -119,7 +119,7 @@ export class SessionLoader {
     this.#openStorage(name);
     const session = await this.#readStoredSession(source);
     if (!session) return false;
-    const runs = await part(import('./session-restore.js'))
+    const runs = await loadModule(import('./session-restore.js'))
       .then(async ({ restore }) => {
         const restored = await restore(session, store);
         if (restored) await store.playbacks.prepare(restored.shown.run);
@@ -127,7 +127,7 @@ export class SessionLoader {
         return restored;
       })
       .catch((error: unknown) => {
-        if (isMissing(error)) throw error;
+        if (isLoadFailure(error)) throw error;
         // A damaged session must not keep the page from opening.
         return null;
       });

@@ -9,44 +9,44 @@ import type { Mark } from '../author-marks.js';
 import type { AuthorNotes, AuthorState } from '../author-state.js';
 import type { BranchNotes } from '../branches.js';
 import { MAX_BREAKPOINTS } from '../breakpoints.js';
-import { isMissing } from '../failure.js';
+import { isLoadFailure } from '../failure.js';
 import { findLesson, openSource, type Source } from '../source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
-import { type Done, MAX_UNDO, type Moment, type UndoNotes, type Undone, UndoStack } from '../undo-stack.js';
-import { type KeptRun, type Session, unplayable } from './session.js';
-import { amount, count, having, orNull, scenario, selection, words } from './stored-shapes.js';
+import { type BranchStep, type Done, MAX_UNDO, type UndoNotes, type Undone, UndoStack } from '../undo-stack.js';
+import { type Session, type StoredRun, unplayable } from './session.js';
+import { amount, count, objectWith, orNull, scenario, selection, words } from './stored-shapes.js';
 
 /** The maximum number of branches in a run. */
 const MAX_BRANCHES = 1_000;
 const MAX_MARKS = 10_000;
 
 const longText = is.longText(is.MAX_JSON);
-const source = having<Source>({ text: longText, src: longText, breaks: longText }, []);
-const branchNotes = having<BranchNotes>({
-  names: is.list(having({ 0: count, 1: is.text }), MAX_BRANCHES),
+const source = objectWith<Source>({ text: longText, src: longText, breaks: longText }, []);
+const branchNotes = objectWith<BranchNotes>({
+  names: is.list(objectWith({ 0: count, 1: is.text }), MAX_BRANCHES),
   deletions: is.list(is.list(count, MAX_BRANCHES), MAX_BRANCHES),
 });
-const mark = having<Mark>(
+const mark = objectWith<Mark>(
   { branch: count, step: count, timeMs: amount, caption: words, expect: condition, expectOff: condition },
   ['branch', 'step', 'timeMs'],
 );
 const marks = is.list(mark, MAX_MARKS);
-const author = having<AuthorNotes>({ draft: orNull(scenario), text: orNull(longText), isRecording: is.boolean });
-const moment = having<Moment>({ branch: count, step: count }, ['branch', 'step']);
-const goal = orNull(having<MembershipGoal>({ voters: is.list(count, MAX_SERVERS), joint: is.boolean }));
+const author = objectWith<AuthorNotes>({ draft: orNull(scenario), text: orNull(longText), isRecording: is.boolean });
+const moment = objectWith<BranchStep>({ branch: count, step: count }, ['branch', 'step']);
+const goal = orNull(objectWith<MembershipGoal>({ voters: is.list(count, MAX_SERVERS), joint: is.boolean }));
 const done = { before: moment, branch: count, goal, setsGoal: is.boolean };
-const undoNotes = having<UndoNotes>(
+const undoNotes = objectWith<UndoNotes>(
   {
-    done: is.list(having<Done>(done, ['before', 'branch']), MAX_UNDO),
+    done: is.list(objectWith<Done>(done, ['before', 'branch']), MAX_UNDO),
     undone: is.list(
-      having<Undone>({ ...done, after: moment, goalAfter: goal }, ['before', 'branch', 'after']),
+      objectWith<Undone>({ ...done, after: moment, goalAfter: goal }, ['before', 'branch', 'after']),
       MAX_UNDO,
     ),
   },
   ['done', 'undone'],
 );
-const event = orNull(having<readonly [branch: number, event: number]>({ 0: count, 1: count }));
+const event = orNull(objectWith<readonly [branch: number, event: number]>({ 0: count, 1: count }));
 const reason = is.oneOf('found', 'file', 'preview', 'anew', 'other');
 
 /** The runs of a stored session, opened. */
@@ -99,7 +99,11 @@ export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
 function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
   const { draft, text, isRecording } = validOr(author, session.author, store.workbench.author.notes());
   Object.assign(store.workbench.author, { draft, text, isRecording });
-  for (const breakpoint of validOr(is.list(having<StoredBreakpoint>({}), MAX_BREAKPOINTS), session.breakpoints, [])) {
+  for (const breakpoint of validOr(
+    is.list(objectWith<StoredBreakpoint>({}), MAX_BREAKPOINTS),
+    session.breakpoints,
+    [],
+  )) {
     try {
       const id = store.workbench.breakpoints.add(breakpoint.when, withHits ? validOr(count, breakpoint.hits, 0) : 0);
       store.workbench.breakpoints.enable(id, breakpoint.enabled === true);
@@ -112,7 +116,7 @@ function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boo
 type StoredBreakpoint = Session['breakpoints'][number];
 
 /** Opens a stored run in the state in which it was left. Returns `null` if it is damaged. */
-async function openStoredRun(kept: KeptRun, store: Store): Promise<StackedRun | null> {
+async function openStoredRun(kept: StoredRun, store: Store): Promise<StackedRun | null> {
   try {
     const from = source(kept.source, 'source');
     const loaded =
@@ -135,7 +139,7 @@ async function openStoredRun(kept: KeptRun, store: Store): Promise<StackedRun | 
     return { run, source: from, view, replacedBy: leftFor === 'anew' ? 'restart' : leftFor };
   } catch (error) {
     // A failed download does not mean that the run is damaged, so let the caller retry.
-    if (isMissing(error)) throw error;
+    if (isLoadFailure(error)) throw error;
     return null;
   }
 }

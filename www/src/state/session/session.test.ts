@@ -8,7 +8,7 @@ import { NO_MARKUP } from '../host.js';
 import { Store } from '../store.js';
 import { newRunView } from '../ui-state.js';
 import { Workbench } from '../workbench.js';
-import { MAX_SESSION, type Session, sessionOf } from './session.js';
+import { buildSession, MAX_SESSION, type Session } from './session.js';
 import { restore } from './session-restore.js';
 import { scenario } from './stored-shapes.js';
 
@@ -40,7 +40,7 @@ test('when the runs do not all fit, the current one is stored first, then the ol
     stacked(part + 1),
     stacked(part),
   ]);
-  const { session, tooLong } = sessionOf(newStore([first, second, third]), {}, shown);
+  const { session, tooLong } = buildSession(newStore([first, second, third]), {}, shown);
   expect(tooLong).toEqual([second.run]);
   expect(session.runs.map(({ source }) => source.seed)).toEqual([2 * part, part, part]);
 });
@@ -48,7 +48,7 @@ test('when the runs do not all fit, the current one is stored first, then the ol
 test('a current run that is too long to store restarts without its notes, and the others are restored', async () => {
   const [shown, left] = await Promise.all([stacked(MAX_SESSION + 1), stacked(7)]);
   left.run.save = Cluster.prototype.save;
-  const { session, tooLong } = sessionOf(newStore([left]), {}, shown);
+  const { session, tooLong } = buildSession(newStore([left]), {}, shown);
   expect(tooLong).toEqual([shown.run]);
   const again = await restore(structuredClone(session), newStore());
   expect(again?.isRestarted).toBe(true);
@@ -58,14 +58,14 @@ test('a current run that is too long to store restarts without its notes, and th
 
 test('if the source text is also too long to store, the page opens its original source', async () => {
   const shown = { ...(await stacked(MAX_SESSION + 1)), source: { text: ' '.repeat(MAX_SESSION + 1) } };
-  const { session } = sessionOf(newStore([]), { servers: 5 }, shown);
+  const { session } = buildSession(newStore([]), { servers: 5 }, shown);
   expect(session.runs).toMatchObject([{ recording: null, source: { servers: 5 } }]);
 });
 
 test('only the damaged fields of a stored run are dropped', async () => {
   const shown = await stacked(3);
   shown.run.save = Cluster.prototype.save;
-  const { session } = sessionOf(newStore([]), {}, shown);
+  const { session } = buildSession(newStore([]), {}, shown);
   const [kept] = session.runs;
   const damage = {
     selection: { kind: 'server', id: 9 },

@@ -13,7 +13,7 @@ import type { StackedRun } from '../ui-state.js';
 import type { UndoNotes } from '../undo-stack.js';
 
 /** A run in its stored form. The recording has the actions, the branches and the current moment. */
-export interface KeptRun {
+export interface StoredRun {
   /** `null`: it is opened from its source again, because it is too long or has no engine. */
   recording: Packed | null;
   source: Source;
@@ -35,7 +35,7 @@ export interface Session {
   /** The source that the page asked for, as a key. The session is restored only if the page asks for the same again. */
   origin: string;
   /** The runs that were left, oldest first, and at the end the one that is shown. */
-  runs: KeptRun[];
+  runs: StoredRun[];
   /** The open tab. A name that is not a tab opens the default one. */
   panel: string;
   speed: number;
@@ -48,7 +48,7 @@ export interface Session {
 }
 
 /** With `npm run dev`: stored runs that the edited engine cannot replay. They stay stored for the next engine. */
-export const unplayable: KeptRun[] = [];
+export const unplayable: StoredRun[] = [];
 
 /** The most that the stored recordings may take together, in characters or bytes. */
 export const MAX_SESSION = 16_000_000;
@@ -57,12 +57,12 @@ export const MAX_SESSION = 16_000_000;
  * Builds the session to store, and lists the runs that are too long for it. Space goes to the current run first, and
  * then to the others, oldest first.
  */
-export function sessionOf(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
+export function buildSession(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
   const { state, panels } = store;
   const { breakpoints, author } = store.workbench;
   const tooLong: Run[] = [];
   let room = MAX_SESSION;
-  const storeIfItFits = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): KeptRun[] => {
+  const storeIfItFits = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): StoredRun[] => {
     const stored = toStoredRun(stacked, replacedBy, store);
     const size = sizeOf(stored.recording ?? stored.source.file ?? stored.source.text ?? '');
     if (size > room) {
@@ -74,7 +74,7 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
   };
   const [last = toRestartedRun(shown.source, origin)] = storeIfItFits(shown, null);
   const session = {
-    origin: originOf(origin),
+    origin: originKey(origin),
     runs: [
       ...(import.meta.hot ? unplayable : []),
       ...state.stack.flatMap((run) => storeIfItFits(run, run.replacedBy)),
@@ -98,7 +98,7 @@ export function sessionOf(store: Store, origin: Source, shown: StackedRun): { se
  * A key for comparing two sources. It leaves out the preset, because sessions of older versions have none and must
  * still open.
  */
-export function originOf(source: Source): string {
+export function originKey(source: Source): string {
   return JSON.stringify(Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset'));
 }
 
@@ -106,7 +106,7 @@ export function originOf(source: Source): string {
  * The stored form of a run that is too long to store, and will start over. If its source text is too long as well, the
  * page's own source is stored instead.
  */
-function toRestartedRun(source: Source, origin: Source): KeptRun {
+function toRestartedRun(source: Source, origin: Source): StoredRun {
   const isShort = (source.text?.length ?? 0) <= MAX_SESSION;
   const notes = { names: [], deletions: [] };
   const nothing = { selection: null, explained: null, subject: null, leftFor: null };
@@ -117,7 +117,7 @@ function toStoredRun(
   { run, source, view }: StackedRun,
   replacedBy: StackedRun['replacedBy'] | null,
   { workbench: { branches, author } }: Store,
-): KeptRun {
+): StoredRun {
   const { selection, explained, subject, undo } = view;
   return {
     recording: can(run, 'cluster') ? run.pack() : null,

@@ -20,7 +20,7 @@ export function orNull<T>(check: is.Check<T>): is.Check<T | null> {
  * Accepts an object with these fields. Those not listed in `required` may be absent. Unknown fields are not checked,
  * because nothing reads them.
  */
-export function having<T>(shape: Record<string, is.Check<unknown>>, required = Object.keys(shape)): is.Check<T> {
+export function objectWith<T>(shape: Record<string, is.Check<unknown>>, required = Object.keys(shape)): is.Check<T> {
   const fields = is.record(is.text, (value) => value);
   return (value, path) => {
     // A pair is an object with the fields 0 and 1.
@@ -33,13 +33,13 @@ export function having<T>(shape: Record<string, is.Check<unknown>>, required = O
 
 /** Accepts a time range that is not empty, so that it can be drawn. */
 export const span: is.Check<{ fromMs: number; toMs: number }> = (value, path) => {
-  const range = having<{ fromMs: number; toMs: number }>({ fromMs: amount, toMs: amount })(value, path);
+  const range = objectWith<{ fromMs: number; toMs: number }>({ fromMs: amount, toMs: amount })(value, path);
   if (range.toMs <= range.fromMs) throw new RangeError(`${path} is empty`);
   return range;
 };
 
-export const words = having<Words>({ en: text, zh: text }, ['en']);
-const line = having(
+export const words = objectWith<Words>({ en: text, zh: text }, ['en']);
+const line = objectWith(
   {
     atMs: amount,
     afterMs: amount,
@@ -51,8 +51,8 @@ const line = having(
   },
   [],
 );
-const cluster = having({ servers: is.integer(1, is.MAX_SERVERS), seed: count }, ['servers']);
-const document = having<Scenario>(
+const cluster = objectWith({ servers: is.integer(1, is.MAX_SERVERS), seed: count }, ['servers']);
+const document = objectWith<Scenario>(
   { id: is.text, title: words, question: words, cluster, script: is.list(line, MAX_LINES) },
   ['id', 'title', 'cluster', 'script'],
 );
@@ -69,8 +69,8 @@ export const scenario: is.Check<Scenario> = (value, path) => {
 export function selection(servers: number): is.Check<Selection> {
   const server = is.integer(1, servers);
   return (value, path) => {
-    const { kind } = having<Selection>({ kind: is.oneOf('server', 'message', 'link') })(value, path);
+    const { kind } = objectWith<Selection>({ kind: is.oneOf('server', 'message', 'link') })(value, path);
     const shape = { server: { id: server }, message: { id: count }, link: { a: server, b: server } }[kind];
-    return having<Selection>(shape)(value, path);
+    return objectWith<Selection>(shape)(value, path);
   };
 }

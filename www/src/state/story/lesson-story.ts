@@ -9,7 +9,7 @@ import { hasReached, type Moment, type Story } from '../../model/story.js';
 import { lessonFor, type RunLesson, rememberLesson } from '../lessons.js';
 import { lessonOf, scenarioJson, scenarioNames } from '../scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
-import { captionMoments, pacedRun, resolveMoment, storyOf } from './story.js';
+import { buildStory, captionMoments, pacedRun, resolveMoment } from './story.js';
 
 /**
  * The limit on the search for a lesson's steps. The longest lesson needs 26,000. It is lower with `npm run dev`, where
@@ -55,7 +55,7 @@ export function lessonStory(scripted: ScriptedRun, { steps }: LessonRun, onStep?
     onStep?.(moment);
     return moment;
   });
-  return storyOf(scripted.run, 0, moments, { step: 0, timeMs: 0 }, positionOf(scripted.run));
+  return buildStory(scripted.run, 0, moments, { step: 0, timeMs: 0 }, positionOf(scripted.run));
 }
 
 /** Plays on to an anchor, and returns whether the run gets there. */
@@ -105,7 +105,7 @@ export async function withScriptCut<R extends Run>(
   const cut = { ...scenario, script: script.slice(0, whole.linesCarriedOut()) };
   const run = withDisplay(await open(cut), displayOf(whole));
   const reached = moments.filter((moment) => hasReached(last, moment));
-  if (lesson) rememberLesson(run, { ...lesson, story: storyOf(paced, 0, reached, { step: 0, timeMs: 0 }, last) });
+  if (lesson) rememberLesson(run, { ...lesson, story: buildStory(paced, 0, reached, { step: 0, timeMs: 0 }, last) });
   return run;
 }
 

@@ -21,7 +21,7 @@ function pictureOf(run: RunState): { servers: string[]; cuts: string[]; violatio
 export const pictureKey = (run: RunState): string => JSON.stringify(pictureOf(run));
 
 /** Sets `outdatedAt` on each moment: the first step at which the picture differs from its caption's. Moves the run. */
-export function withOutdating(run: Run, moments: readonly Moment[]): Moment[] {
+export function markOutdatedSteps(run: Run, moments: readonly Moment[]): Moment[] {
   const { headStep } = run.frame().header;
   return moments.map((moment, i) => {
     const last = Math.min(moments[i + 1]?.step ?? headStep, headStep);
@@ -37,7 +37,7 @@ export function withOutdating(run: Run, moments: readonly Moment[]): Moment[] {
  * The moment with the most to see: the first one with a safety violation, or else the one at which the servers differ most. A
  * partition counts as one more difference, and of equal moments the latest wins. Moves the run.
  */
-export function tellingMoment(run: Run, moments: readonly Moment[]): Moment | undefined {
+export function pickPreviewMoment(run: Run, moments: readonly Moment[]): Moment | undefined {
   let best: { moment: Moment; differences: number } | undefined;
   for (const moment of moments) {
     run.seek(moment.step);

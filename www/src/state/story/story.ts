@@ -18,7 +18,7 @@ import {
 } from '../../model/story.js';
 import { lessonFor } from '../lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
-import { tellingMoment, withOutdating } from './story-pictures.js';
+import { markOutdatedSteps, pickPreviewMoment } from './story-pictures.js';
 
 /** A figure runs its script ahead for at most this many steps. */
 const MAX_STEPS = 100_000;
@@ -37,7 +37,7 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
   const shown = positionOf(paced);
   const isUntouched = run.frame().header.branch === 0 && !(can(run, 'cluster') && run.actions(0, 0, 1).length > 0);
   const known = isUntouched ? lessonFor(run)?.story : null;
-  const moments = withOutdating(run, known ? playThrough(paced, known) : captionMoments(run));
+  const moments = markOutdatedSteps(run, known ? playThrough(paced, known) : captionMoments(run));
   const isOpenEnded = end === null && moments.length === 0 && !run.experiment.script?.length;
   // A run without a script or an end is played up to `rest`, which then becomes its end.
   if (isOpenEnded && rest) resolveMoment(run, rest, moments);
@@ -58,7 +58,7 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
     if (end === null) throw unknownMoment(String(start), `${Math.floor(last.timeMs)}ms`);
     throw pageError('endBeforeStart', { end: String(end), start: String(start) });
   }
-  const story = storyOf(paced, run.frame().header.branch, moments, first, last);
+  const story = buildStory(paced, run.frame().header.branch, moments, first, last);
   // A sequence diagram grows with the run, so it has the most to show at the end.
   if (viewsIn(show).includes('sequence') && !rest?.trim())
     story.rest = positionOf(story.stops.findLast(({ step }) => step > first.step) ?? last);
@@ -76,7 +76,9 @@ function resolveRest(run: Run, story: Story, rest: string, shown: Position): Pos
   const last = endOf(story);
   const isInside = (position: Position) => hasReached(position, first) && hasReached(last, position);
   if (rest.trim() === '')
-    return positionOf(tellingMoment(run, story.stops) ?? (shown.step > first.step && isInside(shown) ? shown : last));
+    return positionOf(
+      pickPreviewMoment(run, story.stops) ?? (shown.step > first.step && isInside(shown) ? shown : last),
+    );
   const named = resolveMoment(run, rest, story.moments);
   if (isInside(named)) return positionOf(named);
   const isLate = hasReached(named, last);
@@ -85,7 +87,7 @@ function resolveRest(run: Run, story: Story, rest: string, shown: Position): Pos
 }
 
 /** The story between two recorded positions. Moves the run. */
-export function storyOf(paced: PacedRun, branch: number, moments: Moment[], first: Position, last: Position): Story {
+export function buildStory(paced: PacedRun, branch: number, moments: Moment[], first: Position, last: Position): Story {
   const inside = moments.filter((moment) => hasReached(moment, first) && hasReached(last, moment));
   const knots = planPace(paced, [first, ...inside, last]);
   const stops = inside.map((moment) => ({

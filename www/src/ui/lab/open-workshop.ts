@@ -1,4 +1,4 @@
-import { part } from '../../state/failure.js';
+import { loadModule } from '../../state/failure.js';
 import type { Workshop } from '../../workshop.js';
 
 /** Loads the worker client, unless `signal` aborts first. */
@@ -6,6 +6,6 @@ export async function openWorkshop(signal: AbortSignal): Promise<Workshop> {
   const cancelled = new Promise<never>((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
   });
-  const { Workshop } = await Promise.race([part(import('../../workshop.js')), cancelled]);
+  const { Workshop } = await Promise.race([loadModule(import('../../workshop.js')), cancelled]);
   return Workshop.shared();
 }

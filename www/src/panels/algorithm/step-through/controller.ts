@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../engine.js';
 import type { Applied, Explanation } from '../../../model/algorithm/types.js';
-import { part } from '../../../state/failure.js';
+import { loadModule } from '../../../state/failure.js';
 import { childHost, type PanelContext } from '../../../ui/panel.js';
 import type { Wording } from '../wording.js';
 
@@ -23,7 +23,7 @@ export class StepThrough {
     this.close();
     const request = this.#requests;
     store.say(t.debugLoading);
-    const { traceLines, stepWords, StepThroughView } = await part(import('./index.js'));
+    const { traceLines, stepWords, StepThroughView } = await loadModule(import('./index.js'));
     const trace = request === this.#requests ? await traceLines(cluster, event, { server: explanation.server }) : null;
     if (store.state.notice.text === t.debugLoading) store.say('');
     if (!trace || request !== this.#requests) return '';

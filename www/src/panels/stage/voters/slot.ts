@@ -2,7 +2,7 @@ import type { Run } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { reveals } from '../../../model/highlight.js';
 import type { ClusterMembership } from '../../../model/membership.js';
-import { errorText, part } from '../../../state/failure.js';
+import { errorText, loadModule } from '../../../state/failure.js';
 import type { PanelContext } from '../../../ui/panel.js';
 import type { Measure } from '../spots.js';
 import { asksForVoters, mostRows, rowsIn, tableHeight, USUAL_ROWS, voterGroups } from './room.js';
@@ -73,7 +73,7 @@ export class VoterSlot {
     const { store, t, invalidate } = this.#context;
     this.#code = 'loading';
     try {
-      this.#code = await part(import('./view.js'));
+      this.#code = await loadModule(import('./view.js'));
     } catch (error) {
       this.#code = 'failed';
       store.say(errorText(error, t), true);
