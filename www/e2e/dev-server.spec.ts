@@ -146,14 +146,15 @@ test('a run that departs from its lesson gets one notice and continues, and no f
   expect([isLive, problems, lesson.problems]).toEqual([true, [], []]);
 });
 
-test('a run that the new engine cannot replay returns with the next one', async () => {
+test('a run that the new engine cannot replay returns with the next one, and debugRun stays on', async () => {
   const { page } = await open('#servers=3&seed=4');
-  await page.evaluate(() => raft.crash(2));
+  await page.evaluate(() => raft.crash(2) && raft.debugRun());
   await page.route('**/engine/cluster.ts', async (route) => {
     const body = `${await (await route.fetch()).text()}\nCluster.load = () => Promise.reject(new Error('panic'));`;
     await route.fulfill({ body, contentType: 'text/javascript' });
   });
   await saveAndReload(page, `${SOURCE}\n\n`);
+  await page.getByRole('button', { name: 'Turn off' }).click();
   await page.unrouteAll();
   await saveAndReload(page, SOURCE);
   await page.getByRole('button', { name: 'Back to my run' }).click();
