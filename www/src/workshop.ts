@@ -10,7 +10,6 @@ import type {
   FaultKind,
   HistoryReport,
   Level,
-  LogsAnalysis,
   ParsedHistory,
   ParseProblem,
   PlayedScenario,
@@ -23,6 +22,7 @@ import type {
   Style,
 } from './generated/workshop-glue.js';
 import { type Connection, connect } from './worker/connection.js';
+import { type LogsAnalysis, withMixedTerms } from './worker/mixed-terms.js';
 import type {
   CheckProgress,
   Exploration,
@@ -54,10 +54,7 @@ export type {
   Level,
   LineKind,
   LineReading,
-  LogsAnalysis,
   LogsHistory,
-  LogsWarning,
-  LogsWarningReason,
   OperationLocation,
   Overwrite,
   ParsedHistory,
@@ -80,6 +77,7 @@ export type {
   UndecidedReason,
   VoteReason,
 } from './generated/workshop-glue.js';
+export type { LogsAnalysis, LogsWarning, LogsWarningReason } from './worker/mixed-terms.js';
 export type {
   CheckProgress,
   CheckProgress as JudgeProgress,
@@ -332,7 +330,7 @@ export class Workshop {
   async analyzeLogs(text: string, options: LogsOptions & Hooks = {}): Promise<LogsAnalysis> {
     const [rest, hooks] = split(options);
     const { budget } = shapes.analyzing(rest, 'options');
-    return this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks);
+    return withMixedTerms(await this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks), text);
   }
 
   /** Stops the worker. Pending and later calls reject with code `disposed`. */

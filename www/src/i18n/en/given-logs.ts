@@ -61,6 +61,8 @@ const WARNINGS: Record<LogsWarningReason, string> = {
   commentInWord:
     'was read as ending in a comment, which begins inside a word. Put a space before a comment, or remove the # or //.',
   cutAtCommas: 'was cut into logs at its commas, but could be cut at its spaces. Put ; between the logs.',
+  mixedTerms:
+    'mixes terms such as T3 with plain numbers, and each was read as an entry. Remove a current term, or write all entries alike.',
   joinedTerms: 'was read as a log with one entry. Terms need spaces between them, as in “1 1 2”.',
 };
 

@@ -48,6 +48,7 @@ const WARNINGS: Record<LogsWarningReason, string> = {
   commentInWord:
     '中的 # 或 // 紧跟在文字之后，其后的内容已按注释忽略。如果是注释，请在它前面加空格；否则请删掉这个符号。',
   cutAtCommas: '已按逗号分成多份日志，但也可以按空格来分。请用分号分隔各节点的日志。',
+  mixedTerms: '混用了 T3 这种写法和纯数字，每一项都已按日志条目处理。如果它是当前任期，请删掉；否则请统一写法。',
   joinedTerms: '已按只有一个条目的日志处理。任期之间要加空格，例如“1 1 2”。',
 };
 
