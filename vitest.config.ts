@@ -53,7 +53,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           root: 'www',
-          include: ['src/**/*.test.ts', 'app/**/*.test.ts'],
+          include: ['src/**/*.test.ts', 'app/**/*.test.ts', '../tools/scripts/**/*.test.ts'],
           // Other style sheets are empty in tests. Posters take their colours from these.
           css: { include: [/\.css\?raw$/] },
           // To read the same modules for each file again would take as long as the tests.

@@ -138,18 +138,21 @@ const TITLE = /(?:(?<![.\w])(?:test|describe)(?:\.\w+)*|\))\(\s*(['"`])((?:\\.|(
 
 const titlesIn = (source: string): string[] => [...source.matchAll(TITLE)].map(([, , title = '']) => title);
 
-test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/'])('test titles in %s: no invented words', (folder) => {
-  const paths = readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(test|spec)\.ts$/.test(name))
-    .map((name) => folder + name);
-  expect(paths).not.toEqual([]);
-  const found = paths.flatMap((path) =>
-    titlesIn(readFileSync(new URL(path, root), 'utf8')).flatMap((title) =>
-      findings(title).map((finding) => `${path}: "${title}": ${finding}`),
-    ),
-  );
-  expect(found).toEqual([]);
-});
+test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/', 'tools/scripts/'])(
+  'test titles in %s: no invented words',
+  (folder) => {
+    const paths = readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.(test|spec)\.ts$/.test(name))
+      .map((name) => folder + name);
+    expect(paths).not.toEqual([]);
+    const found = paths.flatMap((path) =>
+      titlesIn(readFileSync(new URL(path, root), 'utf8')).flatMap((title) =>
+        findings(title).map((finding) => `${path}: "${title}": ${finding}`),
+      ),
+    );
+    expect(found).toEqual([]);
+  },
+);
 
 test('titles are found after modifiers and line breaks', () => {
   const source = 'describe("a", () => test.each([f(1)])(\n`b %s`, () => /x/.test("c", 1)))';

@@ -9,14 +9,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
-import { DwarfEngine } from '../../tools/scripts/build/dwarf-engine.mjs';
-import { LateDebugEngine } from '../../tools/scripts/build/late-debug-engine.mjs';
-import { bundleTool } from '../../tools/scripts/build/node-tool.mjs';
-import { at } from '../../tools/scripts/build/paths.mjs';
-import { recordingPrints } from '../../tools/scripts/build/recorded-runs.mjs';
-import { SUPPORTED_BROWSERS } from '../../tools/scripts/build/supported-browsers.mjs';
-import { NIGHTLY_GROUPS } from '../../tools/scripts/checks/nightly-groups.mjs';
-import { errorsOutside } from '../../tools/scripts/checks/script-types.mjs';
+import { DwarfEngine } from './build/dwarf-engine.mjs';
+import { LateDebugEngine } from './build/late-debug-engine.mjs';
+import { bundleTool } from './build/node-tool.mjs';
+import { at } from './build/paths.mjs';
+import { recordingPrints } from './build/recorded-runs.mjs';
+import { SUPPORTED_BROWSERS } from './build/supported-browsers.mjs';
+import { NIGHTLY_GROUPS } from './checks/nightly-groups.mjs';
+import { errorsOutside } from './checks/script-types.mjs';
 
 const read = (path: string) => readFileSync(at(path), 'utf8');
 

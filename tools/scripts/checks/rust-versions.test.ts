@@ -1,10 +1,10 @@
 // What the npm scripts do with a Rust that is newer than that of Cargo.toml.
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { debugEngineFailure, RUST_VERSION } from '../../tools/scripts/build/prerequisites.mjs';
-import { CommandFailed } from '../../tools/scripts/build/run.mjs';
-import { explanation } from '../../tools/scripts/build/step.mjs';
-import { lint } from '../../tools/scripts/checks/rust-lints.mjs';
+import { debugEngineFailure, RUST_VERSION } from '../build/prerequisites.mjs';
+import { CommandFailed } from '../build/run.mjs';
+import { explanation } from '../build/step.mjs';
+import { lint } from './rust-lints.mjs';
 
 const OURS = `rustc ${RUST_VERSION}.1 (59807616e 2026-04-14)`;
 const NEWER = 'rustc 1.200.0-nightly (e50aa6fba 2038-05-19)';

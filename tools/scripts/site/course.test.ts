@@ -1,9 +1,9 @@
 // The curriculum, the glossary and the links to its terms.
 
 import { expect, test } from 'vitest';
-import { readCurriculum, readGlossary } from '../../tools/scripts/site/course.mjs';
-import { readPath } from '../../tools/scripts/site/path.mjs';
-import { linkTerms } from '../../tools/scripts/site/term-links.mjs';
+import { readCurriculum, readGlossary } from './course.mjs';
+import { readPath } from './path.mjs';
+import { linkTerms } from './term-links.mjs';
 
 const { core, chapters, deeper } = readCurriculum();
 const lessons = chapters.flatMap((chapter) => chapter.lessons);

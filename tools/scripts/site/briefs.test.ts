@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { Text } from './grader/types.js';
-import { ALGORITHM_RULES } from './model/algorithm/rules.js';
+import type { Text } from '../../../www/src/grader/types.js';
+import { ALGORITHM_RULES } from '../../../www/src/model/algorithm/rules.js';
 
 interface Brief {
   name: Text;
@@ -16,7 +16,7 @@ interface Brief {
   hints: Text[];
 }
 
-const root = new URL('../../', import.meta.url);
+const root = new URL('../../../', import.meta.url);
 const read = (stage: number): Brief => parse(readFileSync(new URL(`content/briefs/stage-${stage}.yaml`, root), 'utf8'));
 const textsOf = ({ name, title, summary, brief, hints }: Brief) => [name, title, summary, brief, ...hints];
 const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, group = '']) => group);

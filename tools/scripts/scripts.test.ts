@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { satisfies } from '../../tools/scripts/build/prerequisites.mjs';
+import { satisfies } from './build/prerequisites.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 

@@ -4,16 +4,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseAst } from 'vite';
 import { describe, expect, test } from 'vitest';
-import { at } from '../../tools/scripts/build/paths.mjs';
-import { manualPages } from '../../tools/scripts/docs/pages.mjs';
-import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from '../../tools/scripts/docs/source.mjs';
-import { figureWarnings } from './markdown/warnings.js';
-import type { Source } from './state/source.js';
-import { fixture, RELEASES, runProgram } from './testing/examples.js';
-import { openCluster } from './testing/open-cluster.js';
-import { optionsIn } from './text-form/options.js';
-import { parseJsonc } from './util/json.js';
-import { Workshop } from './workshop.js';
+import { figureWarnings } from '../../../www/src/markdown/warnings.js';
+import type { Source } from '../../../www/src/state/source.js';
+import { fixture, RELEASES, runProgram } from '../../../www/src/testing/examples.js';
+import { openCluster } from '../../../www/src/testing/open-cluster.js';
+import { optionsIn } from '../../../www/src/text-form/options.js';
+import { parseJsonc } from '../../../www/src/util/json.js';
+import { Workshop } from '../../../www/src/workshop.js';
+import { at } from '../build/paths.mjs';
+import { manualPages } from './pages.mjs';
+import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
 
 const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
 

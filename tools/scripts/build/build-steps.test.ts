@@ -6,9 +6,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { LateManual } from '../../tools/scripts/build/late-manual.mjs';
-import { at } from '../../tools/scripts/build/paths.mjs';
-import { forget, isCurrent, rebuild } from '../../tools/scripts/build/stamp.mjs';
+import { LateManual } from './late-manual.mjs';
+import { at } from './paths.mjs';
+import { forget, isCurrent, rebuild } from './stamp.mjs';
 
 async function serve(manual: LateManual) {
   const server = createServer((request, response) => manual.middleware(request, response, () => response.end('file')));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { tryEngine } from '../../tools/scripts/build/engine-trial.mjs';
-import { run } from '../../tools/scripts/build/run.mjs';
+import { tryEngine } from './engine-trial.mjs';
+import { run } from './run.mjs';
 
 const glueThatRuns = (code: string) => `data:text/javascript,export function createGlue() { ${code} }`;
 
