@@ -2,6 +2,7 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
 import { at, root } from './paths.mjs';
 
 /** A program that ended badly; `output` is everything it said. */
@@ -19,13 +20,13 @@ export class CommandFailed extends Error {
  * @param {string} program
  * @param {string[]} args
  * @param {{
- *   env?: Record<string, string>, cwd?: string, timeoutMs?: number, inherit?: boolean, title?: string,
+ *   env?: Record<string, string>, cwd?: string, timeoutMs?: number, inherit?: boolean, title?: string, echo?: RegExp,
  * }} options
  *   `env` is added to this process's; `inherit` shows the output at once instead of keeping it;
- *   `title` is what a failure calls the command.
+ *   `title` is what a failure calls the command; the lines that match `echo` are printed at once too.
  * @returns {Promise<string>}
  */
-export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inherit = false, title } = {}) {
+export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inherit = false, title, echo } = {}) {
   const command = title ?? [program, ...args].join(' ');
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
@@ -37,6 +38,8 @@ export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inher
     const chunks = [];
     child.stdout?.on('data', (chunk) => chunks.push(chunk));
     child.stderr?.on('data', (chunk) => chunks.push(chunk));
+    for (const input of echo && child.stdout && child.stderr ? [child.stdout, child.stderr] : [])
+      createInterface({ input }).on('line', (line) => echo?.test(line) && console.log(`✗ ${line.trim()}`));
     child.on('error', (error) => reject(new CommandFailed(command, error.message, '')));
     child.on('close', (code, signal) => {
       const output = Buffer.concat(chunks).toString();

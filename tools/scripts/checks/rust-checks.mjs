@@ -65,6 +65,9 @@ const hasNextest = () => ask('cargo', ['nextest', '--version']) !== undefined;
 /** Transcripts that differ fail; they are accepted by `cargo insta review`, never by a test run. */
 const REVIEWED = { env: { INSTA_UPDATE: 'no' } };
 
+/** The line with which nextest, or Cargo's own runner, reports a failure when it happens. */
+const FAILED_TEST = /^ *(FAIL|TIMEOUT|SIG[A-Z]+) \[|^test .* FAILED$/;
+
 /**
  * Slow tests are marked `#[ignore = "full tier"]`. Those of the nightly tier are left to `sweeps`. The tests inside
  * raft-sim/src are in the full tier too, because they compile that crate a second time.
@@ -76,7 +79,8 @@ export async function tests(full) {
     ? { command: ['nextest', 'run', '--status-level=fail'], slow: ['--run-ignored=all', '-E', 'not test(nightly_)'] }
     : { command: ['test'], slow: ['--', '--include-ignored', '--skip', 'nightly_'] };
   /** @type {(...args: string[]) => Promise<string>} */
-  const test = (...args) => run('cargo', [...runner.command, '--no-fail-fast', ...args], REVIEWED);
+  const test = (...args) =>
+    run('cargo', [...runner.command, '--no-fail-fast', ...args], { ...REVIEWED, echo: FAILED_TEST });
   // A test runs this example, and Cargo builds no example once targets are selected.
   await run('cargo', ['build', ...tested(full), '--example', 'kv_cluster']);
   if (full) return test(...tested(full), '--lib', '--bins', '--tests', ...runner.slow);

@@ -1,15 +1,23 @@
 // Checks of the JavaScript and TypeScript code.
 
+import { at } from '../build/paths.mjs';
 import { runTool } from '../build/run.mjs';
 import { ensureBrowser, findBrowser } from './browsers.mjs';
+
+const QUICK_UNIT_TESTS = 'not full and not nightly';
 
 /** What a compiler or linter prints does not count as tests. */
 const silent = () => undefined;
 
 export const types = () => runTool('tsc', ['--noEmit'], { from: 'typescript' }).then(silent);
 
-export const lint = () =>
-  runTool('biome', ['ci', '--colors=off', '--error-on-warnings', '.'], { from: '@biomejs/biome' }).then(silent);
+export const lint = () => lintFiles(['.']);
+
+/** @param {string[]} paths */
+export const lintFiles = (paths) =>
+  runTool('biome', ['ci', '--colors=off', '--error-on-warnings', '--no-errors-on-unmatched', ...paths], {
+    from: '@biomejs/biome',
+  }).then(silent);
 
 /**
  * Runs the tests of one project of vitest.config.ts.
@@ -20,10 +28,22 @@ export const lint = () =>
  * @param {Record<string, string>} [env]
  */
 export const vitest = (project, tags, args = [], env = {}) =>
-  runTool('vitest', ['run', '--project', project, '--tags-filter', tags, ...args], { env });
+  runVitest(['run', '--project', project, '--tags-filter', tags, ...args], env);
+
+/** @type {(args: string[], env?: Record<string, string>) => Promise<string>} */
+const runVitest = (args, env = {}) =>
+  runTool('vitest', [...args, '--reporter=default', `--reporter=${at('tools/scripts/checks/failure-reporter.mjs')}`], {
+    env,
+    echo: /^failed: /,
+    title: ['vitest', ...args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg))].join(' '),
+  });
+
+/** The quick unit tests that import one of these files, or are among them. @param {string[]} files */
+export const relatedUnitTests = (files) =>
+  runVitest(['related', ...files, '--run', '--project', 'unit', '--tags-filter', QUICK_UNIT_TESTS]);
 
 /** @param {boolean} full */
-export const unitTests = (full) => vitest('unit', full ? 'not nightly' : 'not full and not nightly');
+export const unitTests = (full) => vitest('unit', full ? 'not nightly' : QUICK_UNIT_TESTS);
 
 /** One path through each feature, in the whole Chromium: the tests with the tag `quick`. */
 export const inChromium = () => vitest('e2e', 'quick');

@@ -1,0 +1,59 @@
+// npm run check: checks what has changed since the last commit, or since the one that is named. `npm test` stays the gate.
+
+import { existsSync } from 'node:fs';
+import { at } from './build/paths.mjs';
+import { ensureRustComponents } from './build/prerequisites.mjs';
+import { CommandFailed } from './build/run.mjs';
+import { setUp } from './build/setup.mjs';
+import { main, together } from './build/step.mjs';
+import { changedFiles, planChecks } from './checks/changes.mjs';
+import * as rust from './checks/rust-checks.mjs';
+import { scriptTypes } from './checks/script-types.mjs';
+import { Tally } from './checks/tally.mjs';
+import * as web from './checks/web-checks.mjs';
+
+const tally = new Tally();
+
+/**
+ * @param {string} name
+ * @param {() => Promise<string | void>} work
+ */
+async function check(name, work) {
+  let command = '';
+  const hasPassed = await tally.check(name, () =>
+    work().catch((error) => {
+      if (error instanceof CommandFailed) command = error.command;
+      throw error;
+    }),
+  );
+  if (!hasPassed && command) console.log(`To repeat it: ${command.startsWith('cargo') ? '' : 'npx '}${command}`);
+}
+
+main(async () => {
+  const [commit = 'HEAD'] = process.argv.slice(2);
+  const files = changedFiles(commit);
+  if (files.length === 0) return console.log(`Nothing has changed since ${commit}, so there is nothing to check.`);
+  const plan = planChecks(files);
+  /** @type {(paths: string[]) => string[]} */
+  const existing = (paths) => paths.filter((path) => existsSync(at(path)));
+  const [present, tested] = [existing(files), existing(plan.tested)];
+  await setUp({ quick: true });
+  if (plan.rust) await ensureRustComponents();
+  await together(
+    async () => {
+      if (present.length > 0) await check('biome', () => web.lintFiles(present));
+      if (plan.types) await check('TypeScript types', web.types);
+      if (plan.scriptTypes) await check('types in tools/scripts/ and bin/', scriptTypes);
+      if (!plan.rust) return;
+      await check('cargo fmt', rust.format);
+      await check('clippy', () => rust.clippyHost(false));
+      await check('Rust tests', () => rust.tests(false));
+      if (plan.xtask) await check('clippy for xtask', rust.clippyXtask);
+      if (plan.xtask) await check('tests of xtask', rust.xtaskTests);
+    },
+    async () => tested.length > 0 && check('unit tests', () => web.relatedUnitTests(tested)),
+  );
+  console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
+  console.log(`Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` runs them.`);
+  process.exitCode = tally.failed > 0 ? 1 : 0;
+});
