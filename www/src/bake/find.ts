@@ -3,14 +3,14 @@
 import { type AnyNode, type Document, type Element, hasChildren, isTag, isText, type Text } from 'domhandler';
 import type { Token } from 'parse5';
 import {
-  anchorOf,
-  boxOf,
+  findBox,
+  findCodeElement,
+  findInsertionPoint,
   isAccessory,
   LINE_NUMBERS,
-  linesOf,
   MARKED,
   PRE,
-  sourceOf,
+  readLines,
   type Tree,
   textOf,
 } from '../element/fence-markup.js';
@@ -80,7 +80,7 @@ export const isOptedOut = (node: Element): boolean =>
 export const isMarked = (pre: Element): boolean => Boolean(closest(pre, MARKED) ?? first(pre, MARKED));
 
 export function textOfBlock(pre: Element): Located {
-  const lines = linesOf<AnyNode>(TREE, pre);
+  const lines = readLines<AnyNode>(TREE, pre);
   return {
     text: textOf(lines).trimEnd(),
     lines: lines.map(([piece]) => piece && linesIn(textIn(piece[1]), locationOf(piece[1]))[piece[2]]),
@@ -89,8 +89,12 @@ export function textOfBlock(pre: Element): Located {
 
 function blockOf(pre: Element): Found {
   const script = textOfBlock(pre);
-  const node = boxOf<AnyNode>(TREE, pre) as Element;
-  const block = { pre, source: sourceOf(TREE, pre) as Element, anchor: anchorOf(TREE, node) as Element };
+  const node = findBox<AnyNode>(TREE, pre) as Element;
+  const block = {
+    pre,
+    source: findCodeElement(TREE, pre) as Element,
+    anchor: findInsertionPoint(TREE, node) as Element,
+  };
   // Links to the block then lead to the figure.
   const around = lineage(pre);
   const id = around.slice(0, Math.max(around.indexOf(node), 0) + 1).findLast(({ attribs }) => attribs.id)?.attribs.id;

@@ -39,13 +39,13 @@ const TEXT_NODE = 3;
 const COMMENT_NODE = 8;
 
 /** The element that holds all lines of a block. Whatever is beside a single `code` is not part of the text. */
-export function sourceOf<Node>(tree: Tree<Node>, pre: Node): Node {
+export function findCodeElement<Node>(tree: Tree<Node>, pre: Node): Node {
   const codes = tree.all(pre, 'code:not(code code)');
   return codes.length === 1 ? (codes[0] as Node) : pre;
 }
 
 /** The lines of a block, without their numbers. */
-export function linesOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Piece<Node>[][] {
+export function readLines<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Piece<Node>[][] {
   const lines: Piece<Node>[][] = [[]];
   /** True right after an element has ended a line. A newline that follows it must not end a second line. */
   let isEnded = false;
@@ -67,7 +67,7 @@ export function linesOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node
       isEnded = true;
     }
   };
-  for (const child of sourceOf(tree, pre).childNodes ?? []) read(child);
+  for (const child of findCodeElement(tree, pre).childNodes ?? []) read(child);
 
   // Strip line numbers. No scenario begins with a number, so a leading number on the first line is a line number,
   // whatever its markup. Later lines must continue the sequence.
@@ -92,8 +92,8 @@ export const textOf = (lines: Piece<unknown>[][]): string =>
  * The element that the figure replaces: the outermost generated element that contains only the block and its
  * accessories. If the `pre` also contains a title, the result is an element inside the `pre`.
  */
-export function boxOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Node {
-  let box = sourceOf(tree, pre);
+export function findBox<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node): Node {
+  let box = findCodeElement(tree, pre);
   let hasAccessories = false;
   for (let inner = box, outer = box.parentNode; outer; inner = outer, outer = outer.parentNode) {
     const others = [...(outer.childNodes ?? [])].filter((node) => node !== inner);
@@ -110,7 +110,7 @@ export function boxOf<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node):
  * The element after which the figure is inserted. Expressive Code resets all styles inside its box, so the figure goes
  * outside it.
  */
-export function anchorOf<Node>(tree: Tree<Node>, box: Node): Node {
+export function findInsertionPoint<Node>(tree: Tree<Node>, box: Node): Node {
   const frame = tree.closest(box, 'div.expressive-code');
   return frame && tree.all(frame, PRE).length === 1 ? frame : (tree.closest(box, PRE) ?? box);
 }

@@ -1,7 +1,17 @@
 // Shows fenced `raft` code blocks as figures. A framework may own the blocks, so they are hidden, and never moved or removed.
 
 import { optionsIn } from '../text-form/options.js';
-import { anchorOf, boxOf, isAccessory, LINE_NUMBERS, linesOf, MARKED, PRE, type Tree, textOf } from './fence-markup.js';
+import {
+  findBox,
+  findInsertionPoint,
+  isAccessory,
+  LINE_NUMBERS,
+  MARKED,
+  PRE,
+  readLines,
+  type Tree,
+  textOf,
+} from './fence-markup.js';
 import { isUnclosed } from './unclosed.js';
 
 /** A block that is shown as a figure. */
@@ -65,7 +75,7 @@ function syncFigure(fence: Fence): void {
   const isCurrent =
     (pre.getRootNode() === figure.getRootNode() || (isTaken && (pre.isConnected || !figure.isConnected))) &&
     isBlock(pre) &&
-    (pre.textContent === fence.content || textOf(linesOf(DOM, pre)) === figure.getAttribute('source'));
+    (pre.textContent === fence.content || textOf(readLines(DOM, pre)) === figure.getAttribute('source'));
   if (!isCurrent) {
     figure.remove();
     box.style.removeProperty('display');
@@ -76,9 +86,9 @@ function syncFigure(fence: Fence): void {
 }
 
 function showAsFigure(pre: HTMLElement): Fence {
-  const source = textOf(linesOf(DOM, pre));
-  const box = boxOf(DOM, pre) as HTMLElement;
-  const anchor = anchorOf(DOM, box) as HTMLElement;
+  const source = textOf(readLines(DOM, pre));
+  const box = findBox(DOM, pre) as HTMLElement;
+  const anchor = findInsertionPoint(DOM, box) as HTMLElement;
   const next = anchor.nextElementSibling;
   // A router may restore a copy of the page, which has its figures already.
   const figure = box.style.display === 'none' && next?.getAttribute('source') === source ? next : createFigure(source);

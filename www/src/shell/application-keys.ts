@@ -1,8 +1,8 @@
 import type { Command } from '../model/commands.js';
-import { command, type Press, playbackCommands, type Situation } from './keyboard.js';
+import { command, type KeyContext, type Press, playbackCommands } from './keyboard.js';
 
 /** Like `playbackCommands`, but also handles the keys that change the run. */
-export function commandsFor(press: Press, situation: Situation): Command[] | null {
+export function commandsFor(press: Press, situation: KeyContext): Command[] | null {
   if (press.isCommand) return modifierCommands(press.key, press.isShifted);
   return playbackCommands(press, situation) ?? actionCommands(press.key, situation, press.focused);
 }
@@ -13,7 +13,7 @@ function modifierCommands(key: string, isShifted: boolean): Command[] | null {
   return key === 'z' ? [command('undo', undefined)] : null;
 }
 
-function actionCommands(key: string, { frame, selection, picked }: Situation, focused: number): Command[] | null {
+function actionCommands(key: string, { frame, selection, picked }: KeyContext, focused: number): Command[] | null {
   const server = selection?.kind === 'server' ? frame.servers[selection.id - 1] : undefined;
   switch (key) {
     case 'c':

@@ -34,7 +34,7 @@ import { frame } from './frame.js';
 import { PANELS } from './lazy-panels.js';
 import { lessonLook } from './lesson-look.js';
 import type { Kit, Look, Panels } from './look.js';
-import { type PanelName, type PanelSet, panelsOf } from './registry.js';
+import { createPanels, type PanelName, type PanelSet } from './registry.js';
 import { styles } from './styles.js';
 
 export { createPlayground } from './playground.js';
@@ -76,7 +76,7 @@ export async function loadKit(language: string): Promise<Kit> {
 }
 
 /** All panels. A panel in `own` replaces the shared one of the same name, and is assumed to support every run. */
-export const allPanels = <T extends Strings>(t: T, own?: PanelSet<T>): Panels => panelsOf(t, ALL_PANELS, own);
+export const allPanels = <T extends Strings>(t: T, own?: PanelSet<T>): Panels => createPanels(t, ALL_PANELS, own);
 
 export const allStyles = (): CSSStyleSheet =>
   styles({

@@ -54,13 +54,13 @@ export class Comparison {
     const position = `${header.step} ${header.timeMs} ${otherStory ? other.run?.frame().header.endTimeMs : ''}`;
     if (!story || !otherStory || position === this.#matched) return;
     this.#matched = position;
-    other.storyPlayer?.show(matchingPlace(story, otherStory, placeOf(story, header)));
+    other.storyPlayer?.show(matchPosition(story, otherStory, placeOf(story, header)));
     other.changed();
   }
 }
 
 /** The two runs can take different times to reach a caption, so they are matched caption by caption. */
-export function matchingPlace(story: Story, other: Story, at: number): number {
+export function matchPosition(story: Story, other: Story, at: number): number {
   const shared = Math.min(story.stops.length, other.stops.length);
   const bounds = (one: Story) => [0, ...one.stops.slice(0, shared).map((stop) => stop.at), endOf(one).at];
   const here = bounds(story);

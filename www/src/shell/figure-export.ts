@@ -59,14 +59,14 @@ export async function saveFigure(views: Views, { of, format }: FigureCommand, t:
 export type FigureViews = Omit<Views, 'mount'> & { shells: Pick<Views, 'mount'>[] };
 
 /** A figure's views and caption as an SVG document. */
-export async function posterOf(views: FigureViews): Promise<string> {
+export async function renderPoster(views: FigureViews): Promise<string> {
   const { store, scheduler } = views;
   const title = store.t.words(store.playback?.caption ?? store.run?.experiment.title ?? { en: '' });
-  return toSvg(await drawingOf(views, (panel) => waitForFigure(panel, scheduler, () => true)), title);
+  return toSvg(await captureDrawing(views, (panel) => waitForFigure(panel, scheduler, () => true)), title);
 }
 
 /** A figure's views and caption, laid out as they are on the screen. */
-export async function drawingOf(
+export async function captureDrawing(
   { root, store, scheduler, shells }: FigureViews,
   pictureOf: (panel: RunPanel) => PanelImage | Promise<PanelImage>,
 ): Promise<Drawing> {
@@ -82,7 +82,7 @@ export async function drawingOf(
   for (const [i, run] of [...figure.querySelectorAll('.run:not([hidden])')].entries()) {
     // A drawing that is still downloading will shrink another view, so wait for it.
     if (run.querySelector('.drawing-slot:not([hidden], :has(.drawing))')) {
-      if (await (await shells[i]?.mount('drawing'))?.figure?.()) await layoutSettled(scheduler);
+      if (await (await shells[i]?.mount('drawing'))?.figure?.()) await waitForLayout(scheduler);
     }
     for (const slot of run.querySelectorAll<HTMLElement>('.view > [data-slot]:not([hidden])')) {
       const panel = await shells[i]?.mount(slot.dataset.slot as PanelName);
@@ -96,7 +96,7 @@ export async function drawingOf(
 }
 
 /** Waits until the views are drawn at their current size. A view learns its size only at the end of the next frame. */
-export async function layoutSettled(scheduler: RenderScheduler): Promise<void> {
+export async function waitForLayout(scheduler: RenderScheduler): Promise<void> {
   scheduler.flush();
   for (let i = 0; i < 2; i++) await new Promise<void>((resolve) => scheduler.request(resolve));
   scheduler.flush();
@@ -106,7 +106,7 @@ export async function layoutSettled(scheduler: RenderScheduler): Promise<void> {
 async function waitForFigure(panel: RunPanel, scheduler: RenderScheduler, isShown: () => boolean): Promise<PanelImage> {
   const deadline = scheduler.now() + TIMEOUT_MS;
   while (isShown() && scheduler.now() < deadline) {
-    await layoutSettled(scheduler);
+    await waitForLayout(scheduler);
     const figure = await panel.figure?.();
     if (figure !== null) return figure;
   }

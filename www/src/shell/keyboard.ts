@@ -2,7 +2,7 @@ import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
 
 /** The state that determines what a key does. */
-export interface Situation {
+export interface KeyContext {
   frame: Frame;
   selection: Selection | null;
   /** The servers picked for one side of a partition; `null` unless the user is picking. */
@@ -23,7 +23,7 @@ export interface Press {
 }
 
 /** Returns `null` if the key belongs to the browser or to the focused control. */
-export function pressOf(event: KeyboardEvent): Press | null {
+export function readKeyPress(event: KeyboardEvent): Press | null {
   if (event.defaultPrevented || event.altKey) return null;
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
@@ -33,7 +33,7 @@ export function pressOf(event: KeyboardEvent): Press | null {
 }
 
 /** Stops a key that the playground or one of its controls has handled from reaching the page, where it might change slides. */
-export function keepHandledKey(event: KeyboardEvent): void {
+export function stopHandledKey(event: KeyboardEvent): void {
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
   const isForPage = key === 'tab' || key === 'escape' || event.ctrlKey || event.metaKey;
@@ -47,7 +47,7 @@ export function keepHandledKey(event: KeyboardEvent): void {
  *
  * An empty list means that the key belongs to the playground, but does nothing at the moment.
  */
-export function playbackCommands({ key, isShifted, isCommand }: Press, situation: Situation): Command[] | null {
+export function playbackCommands({ key, isShifted, isCommand }: Press, situation: KeyContext): Command[] | null {
   return isCommand ? null : plainKeyCommands(key, isShifted ? 10 : 1, situation);
 }
 
@@ -74,7 +74,7 @@ function transportCommands(key: string, steps: number): Command[] | null {
   }
 }
 
-function plainKeyCommands(key: string, steps: number, { frame, quorums }: Situation): Command[] | null {
+function plainKeyCommands(key: string, steps: number, { frame, quorums }: KeyContext): Command[] | null {
   switch (key) {
     case '.':
     case ',':

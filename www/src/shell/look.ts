@@ -6,7 +6,7 @@ import type { Store } from '../state/store.js';
 import type { UiState } from '../state/ui-state.js';
 import type { Workbench } from '../state/workbench.js';
 import type { PanelContext, RunPanel } from '../ui/panel.js';
-import type { Press, Situation } from './keyboard.js';
+import type { KeyContext, Press } from './keyboard.js';
 import type { PanelName } from './registry.js';
 import type { Shell } from './shell.js';
 
@@ -18,7 +18,7 @@ export interface Look extends Panels, Pick<PanelContext, 'isCompact' | 'isIntera
   /** The panels that are visible now. It is called again whenever a signal that it read changes. */
   visible(): (PanelName | false)[];
   /** The commands for a key press. `null` leaves the key to the browser. */
-  keys(press: Press, situation: Situation): Command[] | null;
+  keys(press: Press, situation: KeyContext): Command[] | null;
   /** Called after the shell has first drawn the frame into `container`. */
   onMount?(shell: Shell, container: HTMLElement): void;
 }

@@ -14,7 +14,7 @@ import { offerTour } from '../state/tour.js';
 import { Comparison } from './comparison.js';
 import type { FigureViews } from './figure-export.js';
 import { secondRunLook } from './figure-look.js';
-import { keepHandledKey } from './keyboard.js';
+import { stopHandledKey } from './keyboard.js';
 import type { Kit, Look } from './look.js';
 import { followPageScheme } from './page-scheme.js';
 import { PanelViews } from './panel-views.js';
@@ -84,7 +84,7 @@ export class Playground {
       { speed, still: motion.matches },
     );
     followPageScheme(root, signal);
-    (root.host as HTMLElement).addEventListener('keydown', keepHandledKey, { signal });
+    (root.host as HTMLElement).addEventListener('keydown', stopHandledKey, { signal });
     this.#shell = this.#mount(this.#createLook());
     signal.addEventListener('abort', this.#reportViews());
     signal.addEventListener('abort', this.#followMoments());
@@ -158,8 +158,8 @@ export class Playground {
 
   /** The figure as an SVG document. */
   async poster(): Promise<string> {
-    const { posterOf } = await loadModule(import('./figure-export.js'));
-    return posterOf(this.views);
+    const { renderPoster } = await loadModule(import('./figure-export.js'));
+    return renderPoster(this.views);
   }
 
   /** Aborts when the playground is disposed of. */

@@ -6,7 +6,7 @@ import { type CoreStrings, languageIn, loadStrings } from '../i18n/index.js';
 import type { FigureOptions } from '../model/figure.js';
 import { figureLook } from './figure-look.js';
 import type { Kit } from './look.js';
-import { FIGURE_PANELS, panelsOf } from './registry.js';
+import { createPanels, FIGURE_PANELS } from './registry.js';
 import { styles } from './styles.js';
 
 export { createPlayground } from './playground.js';
@@ -30,7 +30,7 @@ export async function loadKit(language: string): Promise<Kit> {
     t: strings,
     look(store, figure) {
       const t = store.named(strings);
-      return figureLook(store, figure ?? FALLBACK_FIGURE, t, panelsOf(t, FIGURE_PANELS), styles());
+      return figureLook(store, figure ?? FALLBACK_FIGURE, t, createPanels(t, FIGURE_PANELS), styles());
     },
   };
 }

@@ -48,10 +48,12 @@ export type PanelName = keyof typeof PANELS | 'scenario' | 'toolbar' | 'transpor
 /** A set of panels that use the strings `T`. The run type is `never` because each panel needs a different kind of run. */
 export type PanelSet<T extends CoreStrings> = Partial<Record<PanelName, Mount<T, never>>>;
 
-type Need<M> = M extends Mount<CoreStrings, Run> ? Ability | null : never;
+type RequiredAbility<M> = M extends Mount<CoreStrings, Run> ? Ability | null : never;
 
 /** The ability that each panel needs from a run; `null` if it can show any run. Panels that are not listed need a `Cluster`. */
-const NEEDS: { [K in PanelName]?: K extends keyof typeof PANELS ? Need<(typeof PANELS)[K]> : null } = {
+const REQUIRED_ABILITIES: {
+  [K in PanelName]?: K extends keyof typeof PANELS ? RequiredAbility<(typeof PANELS)[K]> : null;
+} = {
   scenario: null,
   stage: null,
   transport: null,
@@ -70,9 +72,9 @@ const NEEDS: { [K in PanelName]?: K extends keyof typeof PANELS ? Need<(typeof P
 };
 
 /** The panels of a look. A panel in `own` replaces the shared one of the same name, and is assumed to support every run. */
-export const panelsOf = <T extends CoreStrings>(t: T, shared: PanelSet<T>, own: PanelSet<T> = {}): Panels => ({
+export const createPanels = <T extends CoreStrings>(t: T, shared: PanelSet<T>, own: PanelSet<T> = {}): Panels => ({
   serves(run, name) {
-    const { [name]: ability = 'cluster' } = NEEDS;
+    const { [name]: ability = 'cluster' } = REQUIRED_ABILITIES;
     return name in own || ability === null || run.abilities.has(ability);
   },
   // The cast is safe, because a panel only gets runs for which `serves` is true.

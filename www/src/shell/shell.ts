@@ -8,7 +8,7 @@ import type { RunPanel } from '../ui/panel.js';
 import { Announcer } from './announcer.js';
 import { debug } from './debug.js';
 import { FatalView } from './fatal.js';
-import { pressOf } from './keyboard.js';
+import { readKeyPress } from './keyboard.js';
 import type { Look } from './look.js';
 import { PanelViews } from './panel-views.js';
 import { COMMAND_OWNERS, type PanelName } from './registry.js';
@@ -49,7 +49,7 @@ export class Shell extends PanelViews {
   /** Handles a key that was pressed in the playground, or on the page while nothing had the focus. */
   press(event: KeyboardEvent): void {
     const { run, state } = this.store;
-    const press = pressOf(event);
+    const press = readKeyPress(event);
     if (event.key === 'Escape' && state.sharing && !state.help) this.dispatch({ name: 'sharing', detail: false });
     else if (press && run && !this.container.querySelector('dialog:popover-open')) {
       const commands = this.look.keys(press, { ...state, frame: run.frame() });

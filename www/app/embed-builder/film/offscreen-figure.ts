@@ -2,7 +2,7 @@
 
 import type { Story } from '../../../src/model/story.js';
 import type { RaftPlayground } from '../../../src/raft-playground.js';
-import { drawingOf, type FigureViews, layoutSettled } from '../../../src/shell/figure-export.js';
+import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/shell/figure-export.js';
 import { errorText } from '../../../src/state/failure.js';
 import type { Store } from '../../../src/state/store.js';
 import type { Drawing } from '../../../src/ui/figure/marks.js';
@@ -56,7 +56,7 @@ export class OffscreenFigure {
     if (!story) throw new FilmError('noStory');
     while (this.store.state.compared?.run === null) {
       signal.throwIfAborted();
-      await layoutSettled(scheduler);
+      await waitForLayout(scheduler);
     }
     root.adoptedStyleSheets.push(sheetOf(AS_PLAYING));
     // A poster waits for every view.
@@ -74,9 +74,9 @@ export class OffscreenFigure {
     // A view learns of a new size only in the next animation frame.
     const views = [...this.#views.root.querySelectorAll('.view > [data-slot]')];
     const layout = views.map(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]).join();
-    if (layout !== this.#layout) await layoutSettled(this.#views.scheduler);
+    if (layout !== this.#layout) await waitForLayout(this.#views.scheduler);
     this.#layout = layout;
-    return drawingOf(this.#views, (panel) => panel.figure?.());
+    return captureDrawing(this.#views, (panel) => panel.figure?.());
   }
 
   dispose(): void {

@@ -6,7 +6,7 @@ import { appearance, isSpare } from '../../model/index.js';
 import type { Overwritten } from '../../model/log-cells.js';
 import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
 import type { Arrow } from '../../panels/diagram/history.js';
-import { groupsOf } from '../../panels/stage/facts.js';
+import { findPartitionGroups } from '../../panels/stage/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { languageIn } from '../../util/language.js';
 import type { Scene } from './view.js';
@@ -64,7 +64,7 @@ export function describeRing(
       const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
       return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
     });
-  const groups = groupsOf(frame).map((ids) => ids.map((id) => `S${id}`).join(' '));
+  const groups = findPartitionGroups(frame).map((ids) => ids.map((id) => `S${id}`).join(' '));
   return words.sentences([...servers, ...(groups.length > 1 ? [words.partition(namesIn(groups.join(' | '), t))] : [])]);
 }
 

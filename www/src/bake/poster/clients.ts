@@ -6,7 +6,7 @@ import { recentOperations } from '../../model/requests.js';
 import type { ClientFact } from '../../model/stage-facts.js';
 import { isStale } from '../../model/stale-reads.js';
 import { clientSpots } from '../../panels/stage/client-mark.js';
-import { type Data, readData } from '../../panels/stage/facts.js';
+import { readData, type StageData } from '../../panels/stage/facts.js';
 import { type Geometry, lineHeight } from '../../panels/stage/geometry.js';
 import { type Box, distanceTo, IMPORTANCE, type Spot } from '../../panels/stage/placement.js';
 import { MIN_FONT, outsideRing } from '../../panels/stage/spots.js';
@@ -24,7 +24,7 @@ const MAX_REQUESTS = 5;
 /** Longer keys and values lose their middle. */
 const MAX_LENGTH = 32;
 
-export function dataOf({ run, highlight, story }: Scene): Data {
+export function dataOf({ run, highlight, story }: Scene): StageData {
   const named = targetsOf(highlight, 'client').map(({ name }) => name);
   return readData(run, run.violations(), named, story?.given);
 }

@@ -9,7 +9,7 @@ import { captionHighlights, parseHighlight } from '../../model/highlight.js';
 import { limitAt, momentAt, placeOf } from '../../model/story.js';
 import { isDefaultTitle } from '../../model/title.js';
 import type { RecordedRun } from '../../recorded/recorded-run.js';
-import { matchingPlace } from '../../shell/comparison.js';
+import { matchPosition } from '../../shell/comparison.js';
 import { prepareForFigure } from '../../state/recording-in-figure.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun, runAhead } from '../../state/story/story.js';
@@ -29,7 +29,7 @@ export function stillOf(runs: RecordedRun[], figure: FigureOptions, highlight: s
   const story = runAhead(prepareForFigure(run), figure);
   const otherStory = other && runAhead(prepareForFigure(other), { ...figure, rest: null });
   if (other && story && otherStory) {
-    const place = matchingPlace(story, otherStory, placeOf(story, run.frame().header));
+    const place = matchPosition(story, otherStory, placeOf(story, run.frame().header));
     moveTo(pacedRun(other), limitAt(otherStory, place));
   }
   const moments = [story, otherStory].map((one, at) => one && momentAt(one, (runs[at] ?? run).frame().header));

@@ -3,7 +3,7 @@
 import { reveals } from '../../model/highlight.js';
 import type { Geometry } from '../../panels/stage/geometry.js';
 import { type Box, IMPORTANCE } from '../../panels/stage/placement.js';
-import { marked, sharedLines, stateSpots } from '../../panels/stage/states.js';
+import { sharedLines, stateSpots, valueTexts } from '../../panels/stage/states.js';
 import { measure } from '../../ui/figure/text.js';
 import { entryText } from '../../ui/request-text.js';
 import { dataOf, requestsOf } from './clients.js';
@@ -19,11 +19,11 @@ export interface States {
   notes: { text: string; fill: string }[];
 }
 
-/** `captionOf` gives the boxes of a server's role and details. */
+/** `layOutCaption` gives the boxes of a server's role and details. */
 export function statesOf(scene: Scene, geometry: Geometry, captionOf: (id: number) => Box[]): States {
   const { t, highlight } = scene;
   const states = [...dataOf(scene).states].filter(([id, { size }]) => size > 0 && geometry.places.has(id));
-  const texts = new Map(states.map(([id, state]) => [id, marked(state, state.size, true)]));
+  const texts = new Map(states.map(([id, state]) => [id, valueTexts(state, state.size, true)]));
   const fill = reveals(highlight, 'state') ? LIGHT.accent : LIGHT.muted;
   const staleReads = requestsOf(scene).flatMap(({ stale, operation }) => (stale ? operation : []));
   // The margin keeps the values of two neighbours apart.

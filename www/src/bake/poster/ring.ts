@@ -4,14 +4,14 @@ import { serverNames } from '../../i18n/named.js';
 import { hasServer, targetsOf } from '../../model/highlight.js';
 import { appearance, type FrameServer } from '../../model/index.js';
 import { type MemberStatus, readMembership } from '../../model/membership.js';
-import { captionOf } from '../../panels/stage/caption.js';
-import { groupsOf } from '../../panels/stage/facts.js';
-import { type Geometry, layOut, minimumSize, placeOf } from '../../panels/stage/geometry.js';
-import { hasLongName, type Inscriptions, inscriptionsOf } from '../../panels/stage/names.js';
-import { type Box, IMPORTANCE, place } from '../../panels/stage/placement.js';
+import { layOutCaption } from '../../panels/stage/caption.js';
+import { findPartitionGroups } from '../../panels/stage/facts.js';
+import { type Geometry, layOut, minimumSize, serverPosition } from '../../panels/stage/geometry.js';
+import { fitInscriptions, hasLongName, type Inscriptions } from '../../panels/stage/names.js';
+import { type Box, IMPORTANCE, placeLabels } from '../../panels/stage/placement.js';
 import { circle, shapeOf, signOf } from '../../panels/stage/server-shapes.js';
 import { alongWalls, corners, MIN_FONT, outsideRing, sizeOf } from '../../panels/stage/spots.js';
-import { between, partitionOf } from '../../panels/stage/walls.js';
+import { between, layOutPartition } from '../../panels/stage/walls.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../ui/figure/marks.js';
 import { measure } from '../../ui/figure/text.js';
@@ -33,12 +33,12 @@ const MARGIN = 56;
 export function drawRing(scene: Scene, width: number): Block {
   const { run, t, stageHeight } = scene;
   const frame = run.frame();
-  const groups = groupsOf(frame);
+  const groups = findPartitionGroups(frame);
   const fullNames = serverNames(frame.header.servers, t);
   const geometry = stageHeight
     ? layOut({ width, height: stageHeight, groups, hasFooter: false })
     : geometryOf(groups, width, hasLongName(fullNames), scene.isPoster);
-  const names = inscriptionsOf(fullNames, geometry, measure);
+  const names = fitInscriptions(fullNames, geometry, measure);
   const membership = readMembership(run);
   const details = detailsOf(scene, membership);
   const network = links(scene, geometry, groups);
@@ -126,12 +126,12 @@ function geometryOf(groups: number[][], width: number, hasLongNames: boolean, is
   const height = Math.min(isPoster ? width : Number.POSITIVE_INFINITY, minimumSize(groups.flat().length, width).height);
   const ring = layOut({ width, height, groups, hasFooter: false, hasLongNames });
   const places = new Map([...ring.places].map(([id, one]) => [id, { ...one, y: one.y + MARGIN }]));
-  return { ...ring, height: ring.height + 2 * MARGIN, places, ...partitionOf(places, groups) };
+  return { ...ring, height: ring.height + 2 * MARGIN, places, ...layOutPartition(places, groups) };
 }
 
 /** Draws the labels that find room. `notes` stand in for the others. */
 function placed(labels: RingLabel[], geometry: Geometry, taken: Box[]) {
-  const placement = place(
+  const placement = placeLabels(
     labels.toSorted((a, b) => b.importance - a.importance),
     geometry,
     taken,
@@ -162,7 +162,7 @@ function links({ run, t, highlight }: Scene, geometry: Geometry, groups: number[
   }
   const meant = targetsOf(highlight, 'link')
     .filter(({ a, b }) => places.has(a) && places.has(b))
-    .map(({ a, b }) => line(placeOf(geometry, a), placeOf(geometry, b)));
+    .map(({ a, b }) => line(serverPosition(geometry, a), serverPosition(geometry, b)));
   const marks = [
     path(meant.join(''), { stroke: LIGHT.accent, strokeWidth: 7, strokeOpacity: 0.35 }),
     path(whole.join(''), { stroke: LIGHT.line, strokeWidth: 1.5 }),
@@ -185,7 +185,7 @@ function serverPart(
   details: ServerDetail[],
 ): Part {
   const { radius, font, lines } = geometry;
-  const center = placeOf(geometry, server.id);
+  const center = serverPosition(geometry, server.id);
   const name = names.texts[server.id - 1] ?? '';
   const look = appearance(server);
   const { role, notes, outline, ...description } = describeServer(server, status, t);
@@ -236,7 +236,7 @@ function serverPart(
     texts: [text],
     importance: isNeeded || text === fullName ? IMPORTANCE.client : IMPORTANCE.detail,
   }));
-  const caption = captionOf(server.id, role, parts, geometry, measure).map((one, i): RingLabel => {
+  const caption = layOutCaption(server.id, role, parts, geometry, measure).map((one, i): RingLabel => {
     const detail = all[i - 1];
     const style = detail ? { fill: detail.fill } : { fill: colour, weight: '600' };
     return {

@@ -5,7 +5,7 @@ import { reveals } from '../../model/highlight.js';
 import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
 import { NO_FACTS } from '../../model/stage-facts.js';
 import { NO_STATE, snapshotProgress } from '../../panels/stage/facts.js';
-import { activity, revealed, type ServerNotes } from '../../panels/stage/server-mark.js';
+import { activityDetails, highlightedDetails, type ServerNotes } from '../../panels/stage/server-mark.js';
 import { markersOf } from '../../state/marker-feed.js';
 import { QuorumFinder } from '../../state/quorum-finder.js';
 import { dataOf } from './clients.js';
@@ -42,10 +42,10 @@ export function detailsOf(scene: Scene, membership: ClusterMembership): ServerDe
       hasMenu: false,
       design: null,
     };
-    const asked = revealed(server, notes, t);
+    const asked = highlightedDetails(server, notes, t);
     if (election?.servers.includes(id)) asked.push(t.cluster.quorumKey.elected(election.leader));
     if (commit?.servers.includes(id)) asked.push(t.cluster.quorumKey.commits(commit.index));
-    return [...new Set([...asked, ...activity(server, notes, t)])].map((text) => {
+    return [...new Set([...asked, ...activityDetails(server, notes, t)])].map((text) => {
       const isNeeded = asked.includes(text);
       return { text, fill: isNeeded ? LIGHT.accent : LIGHT.muted, isNeeded };
     });

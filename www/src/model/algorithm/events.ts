@@ -5,7 +5,7 @@ import { causeOfExtraTimeout, isExtraTimeout } from '../extra-timeouts.js';
 import { isSpareIn } from '../spares.js';
 import type { Place } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
-import { placeOfIgnored, placeOfRefusal } from './refusals.js';
+import { findIgnoreLine, findRefusalLine } from './refusals.js';
 import { type Row, row } from './rows.js';
 import type { RuleValues } from './rules.js';
 
@@ -31,7 +31,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
     case 'becomePreCandidate':
       return [row('preVote', 'done', 'preVote', data, event)];
     case 'becomeCandidate':
-      return [...becomeCandidateRows(handling, event), ...unpersistedVote(handling)];
+      return [...becomeCandidateRows(handling, event), ...unpersistedVoteRows(handling)];
     case 'becomeLeader':
       return [
         row('winElection', 'done', 'votesGranted', data, event),
@@ -62,7 +62,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
     }
     case 'commitAdvanced':
       return [
-        commitMajority(handling, 'passed', data.to),
+        commitMajorityRow(handling, 'passed', data.to),
         commitOwnTermRow(handling, 'passed', data.to),
         row('advanceCommit', 'done', 'advanceCommit', data, event),
       ];
@@ -70,8 +70,8 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       const { type, index } = data.reason;
       const checks =
         type === 'noQuorum'
-          ? [commitMajority(handling, 'failed', index, event)]
-          : [commitMajority(handling, 'passed', index), commitOwnTermRow(handling, 'failed', index, event)];
+          ? [commitMajorityRow(handling, 'failed', index, event)]
+          : [commitMajorityRow(handling, 'passed', index), commitOwnTermRow(handling, 'failed', index, event)];
       // A leader whose commits have stalled reports why before it steps down.
       return input.type === 'timer' ? checks.map((check) => ({ ...check, place: 'noCommits' })) : checks;
     }
@@ -95,7 +95,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       if (message?.kind === 'ReadIndexReply') return [row('readIndex', 'done', 'readReply', data, event)];
       return [row('readIndex', step.isOff('readIndex') ? 'off' : 'done', 'confirmReads', data, event)];
     case 'messageIgnored': {
-      const place = placeOfIgnored(handling, event);
+      const place = findIgnoreLine(handling, event);
       // A granted pre-vote is stale if it is not for the next term, so there are no two terms to compare.
       if (data.reason !== 'staleTerm' || (data.kind === 'PreVoteReply' && message?.success))
         return [row('ignoreMessage', 'failed', place, data, event)];
@@ -103,7 +103,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
       return [row('staleTerm', 'failed', place, values, event)];
     }
     case 'refused': {
-      const place = placeOfRefusal(handling, data.reason);
+      const place = findRefusalLine(handling, data.reason);
       return place ? [row('refuseRequest', 'failed', place, data, event)] : [];
     }
     case 'applied': {
@@ -121,7 +121,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
 }
 
 /** The row for a message whose term is higher than the node's. `event` is absent if the node did not step down. */
-export function higherTerm(handling: Handling, event?: EventView): Row {
+export function higherTermRow(handling: Handling, event?: EventView): Row {
   const { kind, from = 0, term = 0 } = handling.message ?? {};
   const values = () => ({ from, term, currentTerm: handling.before.currentTerm });
   if (!event) return row('higherTerm', 'off', 'stepDown', values);
@@ -144,7 +144,7 @@ function becomeFollowerRow(handling: Handling, event: EventOf<'becomeFollower'>)
   const { term, leader, reason } = event.data;
   switch (reason.type) {
     case 'higherTerm':
-      return higherTerm(handling, event);
+      return higherTermRow(handling, event);
     case 'leaderHeard': {
       const rule = handling.before.role === 'candidate' ? 'yieldToLeader' : 'followLeader';
       return row(rule, 'done', 'leaderHeard', { leader: leader ?? 0, term }, event);
@@ -174,7 +174,7 @@ function becomeCandidateRows(handling: Handling, event: EventOf<'becomeCandidate
 }
 
 /** A row for the safeguard that is switched off, if that keeps the vote from being persisted. */
-export function unpersistedVote({ step }: Handling): Row[] {
+export function unpersistedVoteRows({ step }: Handling): Row[] {
   const rule = (['persistTerm', 'persistVote'] as const).find((name) => step.isOff(name));
   return rule ? [row(rule, 'off', rule, null)] : [];
 }
@@ -193,7 +193,7 @@ function leaderAppendRow(handling: Handling, event: EventOf<'entriesAppended'>):
   return row('configuration', 'done', isProposed ? 'proposeConfiguration' : 'leaveJoint', values, event, changed);
 }
 
-export function commitMajority(
+export function commitMajorityRow(
   handling: Handling,
   outcome: 'passed' | 'failed',
   index: number,

@@ -2,7 +2,7 @@
 
 import type { Cluster, EventView } from '../../engine.js';
 import { rowsOfEvent } from './events.js';
-import { type Handling, Step } from './handling.js';
+import { type Handling, RecordedStep } from './handling.js';
 import { rowsOfMessage } from './messages.js';
 import { type Row, row } from './rows.js';
 import { type RuleId, switchThatChanges } from './rules.js';
@@ -42,7 +42,7 @@ const WAITING_FOR_DISK: ReadonlySet<RuleId> = new Set(['countVote', 'commitMajor
 
 /** Explains a recorded step. If its nodes handled several inputs, it explains the one with the step's deciding rule. */
 export function explainStep(cluster: Cluster, step = cluster.frame().header.step): Explanation {
-  const recorded = new Step(cluster, step);
+  const recorded = new RecordedStep(cluster, step);
   const all = recorded.handlings.map((handling) => ({ handling, rows: collectRows(handling) }));
   const decided = findDecidingRule(all.flatMap(({ rows }) => rows));
   const found =
@@ -54,7 +54,7 @@ export function explainStep(cluster: Cluster, step = cluster.frame().header.step
 
 /** Explains the input that caused an event. The deciding rule is the event's own rule, if it has one. */
 export function explainEvent(cluster: Cluster, event: Pick<EventView, 'id' | 'step'>): Explanation {
-  const { handlings, events } = new Step(cluster, event.step);
+  const { handlings, events } = new RecordedStep(cluster, event.step);
   const isIt = (it?: EventView) => it?.id === event.id;
   const handling = handlings.find((it) => it.events.some(isIt)) ?? handlings.find((it) => isIt(it.trigger));
   const rows = handling ? collectRows(handling) : [];
@@ -70,7 +70,7 @@ export function explainRule(
   { id, server }: { id: RuleId; server?: number },
   counts: (row: Row) => boolean,
 ): Explanation | undefined {
-  for (const handling of new Step(cluster, step).handlings.toReversed()) {
+  for (const handling of new RecordedStep(cluster, step).handlings.toReversed()) {
     if (server !== undefined && handling.server !== server) continue;
     const rows = collectRows(handling);
     if (rows.some((it) => it.rule === id && counts(it)))
@@ -81,7 +81,7 @@ export function explainRule(
 
 /** Whether a rule acted or refused something in a step. It is cheaper than `explainStep`. */
 export function ruleDecides(cluster: Cluster, rule: RuleId, step = cluster.frame().header.step): boolean {
-  return new Step(cluster, step).handlings.some((handling) =>
+  return new RecordedStep(cluster, step).handlings.some((handling) =>
     collectRows(handling).some((it) => it.rule === rule && (it.outcome === 'done' || it.outcome === 'failed')),
   );
 }
@@ -91,7 +91,7 @@ export function decisionOf(
   cluster: Cluster,
   event: Pick<EventView, 'id' | 'step'>,
 ): Pick<Row, 'rule' | 'place'> | null {
-  for (const handling of new Step(cluster, event.step).handlings) {
+  for (const handling of new RecordedStep(cluster, event.step).handlings) {
     if (handling.message && handling.trigger?.id === event.id) return findDecidingRule(collectRows(handling)) ?? null;
     if (!handling.events.some(({ id }) => id === event.id)) continue;
     return collectRows(handling).find(({ events }) => events.some(({ id }) => id === event.id)) ?? null;
@@ -156,7 +156,7 @@ function buildExplanation({ step, server, input, trigger, events }: Handling, ro
  * Converts a row to its public form. Every row passes through here, so a rule that a switch has changed is always
  * reported as `off` instead of `passed` or `done`.
  */
-function toApplied(step: Step, { rule, outcome, place, values }: Row): Applied {
+function toApplied(step: RecordedStep, { rule, outcome, place, values }: Row): Applied {
   const changedBy = switchThatChanges(rule, (name) => step.isOff(name));
   const isOff = changedBy !== null && (outcome === 'passed' || outcome === 'done');
   return {

@@ -47,7 +47,7 @@ const INPUTS: ReadonlySet<EventKind> = new Set(['delivered', 'writeDurable', 'el
 const TIMER_ACTIONS: ReadonlySet<string> = new Set(['heartbeat', 'jumpClock', 'setClockRate']);
 
 /** One recorded step. */
-export class Step {
+export class RecordedStep {
   readonly number: number;
   readonly events: EventView[];
   readonly handlings: Handling[] = [];
@@ -107,7 +107,7 @@ export class Step {
 
 /** One input of one node, and the output that it caused. */
 export class Handling {
-  readonly step: Step;
+  readonly step: RecordedStep;
   readonly server: number;
   readonly events: EventView[] = [];
   /** The event that reports the input, if it is in this step. A leader's timers have no such event. */
@@ -116,7 +116,7 @@ export class Handling {
   #before: ServerView | undefined;
   #after: ServerView | undefined;
 
-  constructor(step: Step, server: number, trigger: number | null) {
+  constructor(step: RecordedStep, server: number, trigger: number | null) {
     this.step = step;
     this.server = server;
     this.trigger = step.events.find(({ id }) => id === trigger);

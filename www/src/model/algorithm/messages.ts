@@ -2,7 +2,7 @@
 
 import type { EventView } from '../../engine.js';
 import type { Place } from './anchors.js';
-import { commitMajority, higherTerm, rowsOfEvent, unpersistedVote } from './events.js';
+import { commitMajorityRow, higherTermRow, rowsOfEvent, unpersistedVoteRows } from './events.js';
 import type { EventOf, Handling } from './handling.js';
 import { notReached, type Row, row } from './rows.js';
 
@@ -23,7 +23,7 @@ export function rowsOfMessage(handling: Handling, message: Message): Row[] {
   const terms = () => ({ term: message.term, currentTerm: hasAdopted ? message.term : handling.before.currentTerm });
   const first = handling.events.filter(({ id }) => steppedDown && id <= steppedDown.id);
   const rows = [
-    ...(keptRole ? [higherTerm(handling)] : first.flatMap((event) => rowsOfEvent(handling, event))),
+    ...(keptRole ? [higherTermRow(handling)] : first.flatMap((event) => rowsOfEvent(handling, event))),
     ...checkRows({ handling, message, hasAdopted, terms }),
   ];
   const explained = new Set(rows.flatMap(({ events }) => events));
@@ -94,7 +94,7 @@ function requestVoteRows({ handling, message, hasAdopted, terms }: Received): Ro
         voteCheck,
         logCheck,
         row('grantVote', 'done', 'grantVote', { candidate, term: message.term, preVote }, verdict),
-        ...(preVote ? [] : unpersistedVote(handling)),
+        ...(preVote ? [] : unpersistedVoteRows(handling)),
       ];
     }
   }
@@ -188,5 +188,9 @@ function acknowledgementRows({ handling, message: { from: follower, index, succe
   const hasCounted = handling.find('commitAdvanced') ?? handling.find('commitBlocked');
   const block = hasCounted ? null : handling.after.commitBlock;
   if (block?.type !== 'noQuorum' || index < block.index) return [recorded];
-  return [recorded, commitMajority(handling, 'failed', block.index), ...notReached('commitOwnTerm', 'advanceCommit')];
+  return [
+    recorded,
+    commitMajorityRow(handling, 'failed', block.index),
+    ...notReached('commitOwnTerm', 'advanceCommit'),
+  ];
 }

@@ -4,7 +4,7 @@ import type { Refusal } from '../../catalog/types.js';
 import type { Place } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
 
-export function placeOfIgnored(handling: Handling, { data: { kind, reason } }: EventOf<'messageIgnored'>): Place {
+export function findIgnoreLine(handling: Handling, { data: { kind, reason } }: EventOf<'messageIgnored'>): Place {
   const { success, index = 0, entries = 0 } = handling.message ?? {};
   const byKind = (places: Partial<Record<typeof kind, Place>>, otherwise: Place) => places[kind] ?? otherwise;
   switch (reason) {
@@ -88,7 +88,7 @@ const REFUSALS: Record<Refusal['type'], Place | null> = {
   readExpired: 'readExpired',
 };
 
-export function placeOfRefusal({ action }: Handling, { type }: Refusal): Place | null {
+export function findRefusalLine({ action }: Handling, { type }: Refusal): Place | null {
   if (action === 'changeMembership' && type === 'notLeader') return 'changeNotLeader';
   if (action === 'changeMembership' && type === 'transferUnderway') return 'changeInTransfer';
   if (action === 'transferLeadership' && type === 'notLeader') return 'transferNotLeader';

@@ -1,6 +1,6 @@
 // The possible positions of a server's caption. The role goes next to the server, and each detail next to the role.
 
-import { type Geometry, lineHeight, placeOf } from './geometry.js';
+import { type Geometry, lineHeight, serverPosition } from './geometry.js';
 import { type Box, IMPORTANCE, type Label, type Placement, type Spot } from './placement.js';
 import { besideServer, type Measure, onStage, sizeOf } from './spots.js';
 import { distance } from './walls.js';
@@ -13,7 +13,7 @@ export interface CaptionPart {
 }
 
 /** Returns one label for the role and one for each part. Their boxes carry the chosen text in `lines`. */
-export function captionOf(
+export function layOutCaption(
   id: number,
   role: string,
   parts: readonly CaptionPart[],
@@ -21,7 +21,7 @@ export function captionOf(
   measure: Measure,
 ): [role: Label, ...parts: Label[]] {
   const { font, lines } = geometry;
-  const place = placeOf(geometry, id);
+  const place = serverPosition(geometry, id);
   const roleKey = `role ${id}`;
   const keys = parts.map((_, i) => `detail ${id} ${i}`);
   const boxOf = (text: string, isBold?: boolean) => ({ ...sizeOf(measure, text, font, isBold), lines: [text] });

@@ -21,7 +21,7 @@ export interface LabelContext {
   isClearOfMessages(box: Box): boolean;
 }
 
-export function drawn(label: DrawnLabel, placement: Placement): SVGTemplateResult | typeof nothing {
+export function drawLabel(label: DrawnLabel, placement: Placement): SVGTemplateResult | typeof nothing {
   const spot = placement.get(label.key)?.spot;
   return spot ? label.draw(spot) : nothing;
 }

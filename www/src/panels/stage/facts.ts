@@ -12,7 +12,7 @@ const MAX_WHOLE = 48;
 const SENDING_SNAPSHOT = 3;
 
 /** A server's state machine. */
-export interface State {
+export interface MachineState {
   /** Up to `MAX_VALUES` texts of the form `key = value`. The key that clients used most recently is first. */
   values: readonly string[];
   /** The same, with long keys and values written out. */
@@ -21,12 +21,12 @@ export interface State {
   size: number;
 }
 
-export const NO_STATE: State = { values: [], whole: [], size: 0 };
+export const NO_STATE: MachineState = { values: [], whole: [], size: 0 };
 
 /** The state machines and the clients at one step. */
-export interface Data {
+export interface StageData {
   /** By server id. */
-  states: ReadonlyMap<number, State>;
+  states: ReadonlyMap<number, MachineState>;
   /** The client with the latest request first. */
   clients: readonly ClientFact[];
   /** By server id: the fraction of its snapshot that it has written. */
@@ -39,7 +39,7 @@ export function readData(
   violations: readonly ViolationView[],
   named: readonly string[],
   given?: GivenLogs,
-): Data {
+): StageData {
   const operations = recentOperations(run);
   const keys = operations.map(({ key }) => key);
   const { labels } = displayOf(run);
@@ -47,7 +47,7 @@ export function readData(
   // wrote are shown.
   const isAuthored = ([key, value]: [string, string]) =>
     !given || operations.some((one) => one.key === key && one.value === value);
-  const states = new Map<number, State>();
+  const states = new Map<number, MachineState>();
   for (const { id } of run.frame().servers.filter(({ lastApplied }) => lastApplied > 0)) {
     const entries = Object.entries(run.inspect(id).state).filter(isAuthored).reverse();
     entries.sort(([a], [b]) => keys.lastIndexOf(b) - keys.lastIndexOf(a));
@@ -72,7 +72,7 @@ export function snapshotsWritten(run: Run): Map<number, number> {
 }
 
 /** The sides of a partition: the groups of servers between which every link is cut both ways. Spares are left out. */
-export function groupsOf(frame: Frame): number[][] {
+export function findPartitionGroups(frame: Frame): number[][] {
   const isCut = (from: number, to: number) => frame.cut(from, to) && !frame.link(from, to)?.flapping;
   const left = new Set(frame.servers.filter((server) => !isSpare(server)).map(({ id }) => id));
   const groups: number[][] = [];

@@ -64,7 +64,7 @@ export interface FlightsState {
   design: DesignLabels | null;
 }
 
-export function flightsOf(state: FlightsState, geometry: Geometry, measure: Measure): Flight[] {
+export function layOutFlights(state: FlightsState, geometry: Geometry, measure: Measure): Flight[] {
   const { frame, highlight, still, design, atRest, isOffered } = state;
   const messages = frame.messages
     .slice(0, Math.min(frame.header.messages, MAX_DRAWN))

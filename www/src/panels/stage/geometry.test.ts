@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { lane, layOut, MIN_DISTANCE, minimumSize, type Point, placeOf, spanOf } from './geometry.js';
-import { partedBy, serverAt } from './pointing.js';
+import { lane, layOut, MIN_DISTANCE, minimumSize, type Point, polygonPath, serverPosition } from './geometry.js';
+import { findSeparatedServers, serverAt } from './pointing.js';
 import { between, distance, firstWall } from './walls.js';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -14,7 +14,7 @@ const SIZES = [
 
 const five = stage([ids(5)], 600, 450);
 const { places } = five;
-const at = (id: number): Point => placeOf(five, id);
+const at = (id: number): Point => serverPosition(five, id);
 const line = (from: Point, to: Point): Point[] =>
   Array.from({ length: 20 }, (_, i) => ({
     x: from.x + ((to.x - from.x) * i) / 19,
@@ -23,7 +23,7 @@ const line = (from: Point, to: Point): Point[] =>
 
 test('a line across parts those on one side from those on the other', () => {
   const y = (at(2).y + at(3).y) / 2;
-  const group = partedBy(line({ x: 0, y }, { x: 600, y }), places);
+  const group = findSeparatedServers(line({ x: 0, y }, { x: 600, y }), places);
   expect([group, [1, 2, 3, 4, 5].filter((id) => !group?.includes(id))]).toContainEqual([3, 4]);
 });
 
@@ -33,13 +33,13 @@ test('a loop around a server parts that one', () => {
     x: x + 60 * Math.cos((i / 23) * 6.2),
     y: y + 60 * Math.sin((i / 23) * 6.2),
   }));
-  expect(partedBy(loop, places)).toEqual([2]);
+  expect(findSeparatedServers(loop, places)).toEqual([2]);
 });
 
 test('a stroke that parts nothing, or is hardly one, is none', () => {
-  expect(partedBy(line({ x: 0, y: 0 }, { x: 600, y: 0 }), places)).toBeNull();
-  expect(partedBy(line({ x: 300, y: 200 }, { x: 310, y: 205 }), places)).toBeNull();
-  expect(partedBy([{ x: 1, y: 1 }], places)).toBeNull();
+  expect(findSeparatedServers(line({ x: 0, y: 0 }, { x: 600, y: 0 }), places)).toBeNull();
+  expect(findSeparatedServers(line({ x: 300, y: 200 }, { x: 310, y: 205 }), places)).toBeNull();
+  expect(findSeparatedServers([{ x: 1, y: 1 }], places)).toBeNull();
 });
 
 test('up to 25 servers stay inside any stage and apart from each other, if necessary scaled down', () => {
@@ -93,8 +93,8 @@ test('a partition moves no server, and its walls stop the messages between its s
               .map((b) => [a, b] as const),
           ),
         )) {
-          const from = placeOf(geometry, a);
-          const to = placeOf(geometry, b);
+          const from = serverPosition(geometry, a);
+          const to = serverPosition(geometry, b);
           const wall = firstWall(geometry.walls, from, to);
           expect(wall, `${a} to ${b} of ${JSON.stringify(groups)}`).toBeLessThan(1);
           expect(distance(from, lane(geometry, a, b).end)).toBeLessThan(wall * distance(from, to) + 1);
@@ -139,13 +139,13 @@ test('a server that joins later takes a place that was kept free', () => {
 
 test('a quorum spans a polygon that holds no other server', () => {
   const geometry = stage([ids(9)], 583, 410);
-  expect(spanOf(geometry, [1])).toBe('');
-  expect(spanOf(geometry, [1, 4])).toMatch(/^M[\d.]+ [\d.]+L[\d.]+ [\d.]+$/);
-  const span = spanOf(geometry, [1, 3, 6]);
+  expect(polygonPath(geometry, [1])).toBe('');
+  expect(polygonPath(geometry, [1, 4])).toMatch(/^M[\d.]+ [\d.]+L[\d.]+ [\d.]+$/);
+  const span = polygonPath(geometry, [1, 3, 6]);
   const corners = [...span.matchAll(/([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
   expect(span.endsWith('Z')).toBe(true);
   // The corners themselves may count as inside or outside.
-  const inside = partedBy([...corners, corners[0] as Point], geometry.places) ?? [];
+  const inside = findSeparatedServers([...corners, corners[0] as Point], geometry.places) ?? [];
   expect(inside.filter((id) => ![1, 3, 6].includes(id))).toEqual([]);
 });
 
@@ -160,6 +160,8 @@ test('a partition of five servers is not named among the labels above the upper 
     for (const groups of arcsOf(5)) {
       const geometry = stage(groups, width, height);
       if (geometry.label)
-        expect(geometry.label.y, JSON.stringify(groups)).toBeGreaterThan(placeOf(geometry, 2).y - geometry.radius);
+        expect(geometry.label.y, JSON.stringify(groups)).toBeGreaterThan(
+          serverPosition(geometry, 2).y - geometry.radius,
+        );
     }
 });

@@ -1,4 +1,4 @@
-import { between, distance, firstWall, middleOf, type Partition, partitionOf } from './walls.js';
+import { between, distance, firstWall, layOutPartition, middleOf, type Partition } from './walls.js';
 
 /** Positions on the stage, in CSS pixels unless the cluster is scaled down. */
 export interface Point {
@@ -7,7 +7,7 @@ export interface Point {
 }
 
 /** The center of a server. */
-export interface Place extends Point {
+export interface ServerPosition extends Point {
   /** True if the server's label goes above it, to stay outside the ring. */
   above: boolean;
 }
@@ -30,10 +30,10 @@ export interface Geometry extends Partition {
   /** True if there is room for clients on both sides of the ring. */
   isWide: boolean;
   /** By server id. */
-  places: ReadonlyMap<number, Place>;
+  places: ReadonlyMap<number, ServerPosition>;
 }
 
-export interface Plan {
+export interface LayoutPlan {
   width: number;
   height: number;
   /** The servers on each side of a partition; one group if there is none. */
@@ -68,10 +68,10 @@ const SIZES: readonly (readonly [servers: number, ...sizes: (readonly [width: nu
 ];
 /** The number of segments used to approximate an ellipse's length. */
 const SAMPLES = 720;
-const NOWHERE: Place = { x: 0, y: 0, above: false };
+const NOWHERE: ServerPosition = { x: 0, y: 0, above: false };
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
-export const placeOf = ({ places }: Geometry, id: number): Place => places.get(id) ?? NOWHERE;
+export const serverPosition = ({ places }: Geometry, id: number): ServerPosition => places.get(id) ?? NOWHERE;
 export const lineHeight = (font: number): number => font + 2;
 
 const sizesFor = (servers: number) => {
@@ -95,7 +95,7 @@ export function minimumSize(servers: number, stageWidth = 0): { width: number; h
 }
 
 /** Puts the servers on a ring, in the order of their ids. A partition moves none of them. A stage that is too small is scaled. */
-export function layOut(plan: Plan): Geometry {
+export function layOut(plan: LayoutPlan): Geometry {
   const { width, height, groups, reserved = [] } = plan;
   const shown = groups.flat();
   const all = [...new Set([...shown, ...reserved])].sort((a, b) => a - b);
@@ -108,20 +108,20 @@ export function layOut(plan: Plan): Geometry {
     const places = [...geometry.places.values()];
     if (places.some((a, i) => places.slice(i + 1).some((b) => distance(a, b) < MIN_DISTANCE + 0.5))) continue;
     const taken = new Map([...geometry.places].filter(([id]) => shown.includes(id)));
-    return { ...geometry, scale, places: taken, ...partitionOf(taken, groups) };
+    return { ...geometry, scale, places: taken, ...layOutPartition(taken, groups) };
   }
 }
 
 /** The height that stays free for the buttons in the bottom corners. On a wide stage, the ring and the table fit between them. */
-export const footerOf = (width: number, hasFooter: boolean, hasTable: boolean): number =>
+export const footerHeight = (width: number, hasFooter: boolean, hasTable: boolean): number =>
   hasFooter && width < (hasTable ? WIDE_WITH_TABLE : WIDE) ? FOOTER : 0;
 
-function arrange(ids: readonly number[], { width, height, hasFooter, hasLongNames, below = 0 }: Plan) {
+function arrange(ids: readonly number[], { width, height, hasFooter, hasLongNames, below = 0 }: LayoutPlan) {
   const count = ids.length;
   const isWide = width >= WIDE;
   const gutter = isWide ? clamp((width - (count < CROWD ? 420 : CROWD_WIDTH)) / 2, 0, Math.min(width * 0.185, 250)) : 0;
   const areaWidth = width - 2 * gutter;
-  const areaHeight = height - below - footerOf(width, hasFooter, below > 0);
+  const areaHeight = height - below - footerHeight(width, hasFooter, below > 0);
 
   const share = count <= 5 ? 1 : count <= 7 ? 0.88 : 0.8;
   // A name of three Chinese characters needs a radius of 19, but a flat ring with many servers has no room for that.
@@ -137,7 +137,7 @@ function arrange(ids: readonly number[], { width, height, hasFooter, hasLongName
   // The margin leaves room for the term labels of the leftmost and rightmost servers.
   const margin = lines === 0 ? reach + 4 : radius * 0.62 + 38;
   const rx = Math.max(0, Math.min(areaWidth / 2 - margin, (spread + below) * (0.6 + 0.2 * count)));
-  const places = new Map<number, Place>(
+  const places = new Map<number, ServerPosition>(
     ringPoints(count, rx, spread).map(({ x, y, above }, i) => [
       ids[i] as number,
       { x: width / 2 + x, y: areaHeight / 2 + y, above },
@@ -195,7 +195,7 @@ export function blend(from: Geometry, to: Geometry, fraction: number): Geometry 
 }
 
 /** The path of the polygon that has these servers as corners. */
-export function spanOf({ places }: Geometry, ids: readonly number[]): string {
+export function polygonPath({ places }: Geometry, ids: readonly number[]): string {
   const corners = ids.flatMap((id) => places.get(id) ?? []);
   if (corners.length < 2) return '';
   const middle = middleOf(corners);
@@ -206,8 +206,8 @@ export function spanOf({ places }: Geometry, ids: readonly number[]): string {
 
 /** The path of a message: a little to the right of the link, and no further than the first wall. */
 export function lane(geometry: Geometry, from: number, to: number): { start: Point; end: Point } {
-  const a = placeOf(geometry, from);
-  const b = placeOf(geometry, to);
+  const a = serverPosition(geometry, from);
+  const b = serverPosition(geometry, to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   const gap = geometry.radius * 1.08 + 11;

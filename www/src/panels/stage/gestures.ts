@@ -1,9 +1,9 @@
 import { preventFling } from '../../ui/fling.js';
 import type { Geometry, Point } from './geometry.js';
-import { partedBy, serverAt } from './pointing.js';
+import { findSeparatedServers, serverAt } from './pointing.js';
 import { svg } from './svg.js';
 
-export interface Drawing {
+export interface GestureHost {
   geometry(): Geometry;
   /** Whether gestures are enabled now. */
   isOffered(): boolean;
@@ -22,13 +22,13 @@ const DRAG_THRESHOLD = 8;
 export class Gestures {
   readonly element = svg('path', { class: 'stroke' });
   readonly #root: HTMLElement;
-  readonly #host: Drawing;
+  readonly #host: GestureHost;
   /** The pointer that is drawing. */
   #pointer: number | null = null;
   #from: number | null = null;
   #points: Point[] = [];
 
-  constructor(root: HTMLElement, drawing: Drawing) {
+  constructor(root: HTMLElement, drawing: GestureHost) {
     this.#root = root;
     this.#host = drawing;
     root.addEventListener('pointerdown', this.#onDown);
@@ -100,7 +100,7 @@ export class Gestures {
     if (event.type !== 'pointerup') return;
     const geometry = this.#host.geometry();
     if (from === null) {
-      const group = partedBy(points, geometry.places);
+      const group = findSeparatedServers(points, geometry.places);
       if (group) this.#host.parted(group);
     } else if (points.length > 1) {
       const to = serverAt(geometry, this.#point(event));

@@ -1,6 +1,6 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
-import { type DrawnLabel, drawn, type LabelContext } from './drawn-label.js';
+import { type DrawnLabel, drawLabel, type LabelContext } from './drawn-label.js';
 import { type Geometry, lane, type Point } from './geometry.js';
 import { bodyPath, cross, lookOf } from './message-mark.js';
 import { type Box, IMPORTANCE, type Placement } from './placement.js';
@@ -53,6 +53,6 @@ export function drawLoss(
   return svg`<g class="loss ${look.family} ${loss.why}" transform=${translate(at)} opacity=${(1 - 0.65 * age).toFixed(2)}>
     <path class="shape" d=${bodyPath(look.shape, size)}></path>
     <path class="cross" d=${cross(size * 0.6)}></path>
-    ${why ? drawn(why, placement) : nothing}
+    ${why ? drawLabel(why, placement) : nothing}
   </g>`;
 }

@@ -6,7 +6,7 @@ import { type Action, type Frame, type FrameServer, KIND_NAMES, leaderOf, type S
 import { recentOperations } from '../../model/requests.js';
 import type { DesignLabels } from '../../model/stage-facts.js';
 import type { MenuContent, MenuItem } from '../../ui/menu.js';
-import { groupsOf } from './facts.js';
+import { findPartitionGroups } from './facts.js';
 
 const DELAY_MS = 50;
 /**
@@ -35,7 +35,7 @@ export interface MenuContext {
  * The menu of a server, a message or a link; `null` if that no longer exists. Items that do not apply are disabled and
  * not removed, so that the others keep their positions.
  */
-export function menuOf(selection: Selection, context: MenuContext): MenuContent | null {
+export function buildMenu(selection: Selection, context: MenuContext): MenuContent | null {
   const { run, t, dispatch, hasPanels, design } = context;
   const frame = run.frame();
   const words = t.cluster.menu;
@@ -56,7 +56,7 @@ export function menuOf(selection: Selection, context: MenuContext): MenuContent 
     const down = { disabled: status !== 0 };
     const leader = leaderOf(frame);
     const others = frame.servers.map(({ id }) => id).filter((id) => id !== server);
-    const groups = groupsOf(frame);
+    const groups = findPartitionGroups(frame);
     const isIsolated = groups.length > 1 && groups.some((group) => group.length === 1 && group[0] === server);
     const rejoin = () => {
       for (const b of others) send({ type: 'mend', a: server, b });

@@ -18,7 +18,7 @@ export const hasLongName = (names: readonly string[]): boolean =>
   names.some((name) => nameWidth(name, MIN_FONT) > MAX_NAME_WIDTH * SMALL_RADIUS);
 
 /** Fits the names into the shapes. It reduces the font size first, and abbreviates only if that is not enough. */
-export function inscriptionsOf(names: readonly string[], { radius }: Geometry, measure: Measure): Inscriptions {
+export function fitInscriptions(names: readonly string[], { radius }: Geometry, measure: Measure): Inscriptions {
   const usual = Math.max(radius * 0.6, MIN_FONT);
   if (names.every((name) => /^S\d\d?$/.test(name))) return { texts: names, size: usual };
   const widthOf = (text: string, size: number) => measure(text, size, true);

@@ -9,7 +9,7 @@ import { dispatch } from '../../ui/view.js';
 import { withCommonQuality } from './facts.js';
 import { Gestures } from './gestures.js';
 import { LegendView } from './legend.js';
-import { menuOf } from './menus.js';
+import { buildMenu } from './menus.js';
 import { mountRing, showsQuorums } from './ring-panel.js';
 
 export type { Actor };
@@ -24,7 +24,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
   let subject: { run: Run; selection: Selection } | undefined;
 
   const engineMenu = (run: Run, selection: Selection) =>
-    menuOf(selection, {
+    buildMenu(selection, {
       run,
       t,
       showMore,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { layOut, placeOf } from './geometry.js';
-import { type Box, IMPORTANCE, type Label, type Placement, place, type Spot } from './placement.js';
+import { layOut, serverPosition } from './geometry.js';
+import { type Box, IMPORTANCE, type Label, type Placement, placeLabels, type Spot } from './placement.js';
 
 const geometry = layOut({ width: 600, height: 400, groups: [[1]], hasFooter: false });
 const box = (x: number, y = 20): Box => ({ x, y, width: 40, height: 14 });
@@ -11,7 +11,7 @@ const label = (key: string, importance: number, ...xs: number[]): Label => ({
 });
 const xsOf = (placement: Placement) =>
   Object.fromEntries([...placement].map(([key, choice]) => [key, choice?.spot[0].x]));
-const placed = (...labels: Label[]) => xsOf(place(labels, geometry, []));
+const placed = (...labels: Label[]) => xsOf(placeLabels(labels, geometry, []));
 const { extra, detail, highlighted } = IMPORTANCE;
 
 test('where two labels collide, the important one stays, and the other moves or is left out', () => {
@@ -27,15 +27,15 @@ test('a label takes a free spot before another label’s, and then that of the l
 });
 
 test('no label leaves the stage or covers a server or a button', () => {
-  const { x, y } = placeOf(geometry, 1);
+  const { x, y } = serverPosition(geometry, 1);
   const spots = () => [box(5), box(x + 30, y), box(100), box(200)].map((one): Spot => [one]);
-  expect(xsOf(place([{ key: 'a', importance: highlighted, spots }], geometry, [box(110)]))).toEqual({ a: 200 });
+  expect(xsOf(placeLabels([{ key: 'a', importance: highlighted, spots }], geometry, [box(110)]))).toEqual({ a: 200 });
 });
 
 test('during playback a label keeps its spot, and a moving one that was left out stays out', () => {
   const a = label('a', detail, 50, 150);
   const b = { ...label('b', extra, 50), staysOut: true };
-  const before = place([label('c', highlighted, 50), a, b], geometry, []);
-  expect(xsOf(place([a, b], geometry, [], before))).toEqual({ a: 150, b: undefined });
+  const before = placeLabels([label('c', highlighted, 50), a, b], geometry, []);
+  expect(xsOf(placeLabels([a, b], geometry, [], before))).toEqual({ a: 150, b: undefined });
   expect(placed(a)).toEqual({ a: 50 });
 });

@@ -55,7 +55,7 @@ export const distanceTo = (box: Box, { x, y }: Point): number =>
  * Places the labels in their order. `controls` are buttons that lie over the stage. During playback, `before` is the placement
  * of the last frame, and a label keeps its spot while that is free. Without it the result depends only on the labels.
  */
-export function place(
+export function placeLabels(
   labels: readonly Label[],
   geometry: Geometry,
   controls: readonly Box[],

@@ -8,7 +8,7 @@ export function serverAt({ places, radius }: Geometry, point: Point): number | n
 }
 
 /** The servers inside a closed loop, or on one side of a line. `null` if the stroke separates nothing. */
-export function partedBy(stroke: Point[], places: ReadonlyMap<number, Point>): number[] | null {
+export function findSeparatedServers(stroke: Point[], places: ReadonlyMap<number, Point>): number[] | null {
   const first = stroke[0];
   const last = stroke.at(-1);
   if (!first || !last || stroke.length < 3) return null;

@@ -6,16 +6,16 @@ import type { Selection } from '../../model/index.js';
 import type { Quorums } from '../../model/stage-facts.js';
 import type { Actor } from '../../ui/actor.js';
 import { View, type ViewHost } from '../../ui/view.js';
-import { type DrawnLabel, drawn } from './drawn-label.js';
-import { groupsOf } from './facts.js';
-import { blend, CROWD, footerOf, type Geometry, layOut, spanOf } from './geometry.js';
+import { type DrawnLabel, drawLabel } from './drawn-label.js';
+import { findPartitionGroups } from './facts.js';
+import { blend, CROWD, footerHeight, type Geometry, layOut, polygonPath } from './geometry.js';
 import type { Gestures } from './gestures.js';
 import { linkMark } from './link-mark.js';
 import { drawLoss } from './loss-mark.js';
 import { measureIn } from './measure.js';
 import { hasLongName } from './names.js';
 import type { Box } from './placement.js';
-import { type Scene, type SceneState, sceneOf } from './scene.js';
+import { buildScene, type SceneState, type StageScene } from './scene.js';
 import { serverText, stateNote } from './server-labels.js';
 import { serverMark } from './server-mark.js';
 import type { Measure } from './spots.js';
@@ -75,7 +75,7 @@ export class RingView extends View<CoreStrings> {
   #state: RingState | undefined;
   #size = { width: 0, height: 0 };
   #measureText: Measure | undefined;
-  #scene: Scene | undefined;
+  #scene: StageScene | undefined;
   /** The elements that lie over the stage, and their boxes as fractions of it. */
   readonly #controls = new Set<Element>();
   #controlBoxes: Box[] = [];
@@ -182,7 +182,7 @@ export class RingView extends View<CoreStrings> {
     const { frame, reserved, jumps, voters } = state;
     const plan = {
       ...this.#size,
-      groups: groupsOf(frame),
+      groups: findPartitionGroups(frame),
       reserved,
       hasFooter: hasFooter(state),
       below: voters.room,
@@ -230,7 +230,7 @@ export class RingView extends View<CoreStrings> {
   }
 
   /** Places the labels, and the Heal button among them. */
-  #compose(state: RingState, geometry: Geometry): Scene {
+  #compose(state: RingState, geometry: Geometry): StageScene {
     const { t } = this;
     const { width, height, scale, label } = geometry;
     this.#measureText ??= measureIn(this.root);
@@ -245,7 +245,7 @@ export class RingView extends View<CoreStrings> {
     const hasHeal = label !== null && state.hasGestures && !state.compact;
     // The button keeps its size when the cluster is scaled down.
     const heal = hasHeal ? { width: (measure(t.heal, 13, true) + 22) / scale, height: 30 / scale } : null;
-    const scene = sceneOf(state, { geometry, t, measure, controls, heal }, this.#scene);
+    const scene = buildScene(state, { geometry, t, measure, controls, heal }, this.#scene);
     this.#scene = scene;
     this.#heal.hidden = !hasHeal;
     const at = scene.placement.get('wall')?.spot[1] ?? label;
@@ -261,21 +261,21 @@ export class RingView extends View<CoreStrings> {
       return [];
     }
     const size = { width: table.width / scale, height: table.height / scale };
-    const top = height - footerOf(width, hasFooter(state), true) - size.height - 1;
+    const top = height - footerHeight(width, hasFooter(state), true) - size.height - 1;
     this.#voters.setAttribute('transform', `translate(${(width - size.width) / 2} ${top}) scale(${1 / scale})`);
     render(table.content, this.#voters);
     return [{ ...size, x: width / 2, y: top + size.height / 2 }];
   }
 
-  #draw({ frame, quorums }: RingState, scene: Scene): void {
+  #draw({ frame, quorums }: RingState, scene: StageScene): void {
     const { context, servers, clients, placement } = scene;
     const { geometry, t } = context;
-    const all = (labels: readonly DrawnLabel[]) => labels.map((label) => drawn(label, placement));
+    const all = (labels: readonly DrawnLabel[]) => labels.map((label) => drawLabel(label, placement));
     const quorum = (name: keyof Quorums) => {
       const ids = quorums?.[name]?.servers ?? [];
-      return template`<path class="quorum ${name} ${ids.length === 2 ? 'pair' : ''}" d=${spanOf(geometry, ids)}></path>`;
+      return template`<path class="quorum ${name} ${ids.length === 2 ? 'pair' : ''}" d=${polygonPath(geometry, ids)}></path>`;
     };
-    const lines = clients.map((client) => drawn({ ...client, draw: client.line }, placement));
+    const lines = clients.map((client) => drawLabel({ ...client, draw: client.line }, placement));
     const walls = geometry.walls.map(([from, to]) => `M${from.x} ${from.y}L${to.x} ${to.y}`).join('');
     render(template`${quorum('commit')}${quorum('election')}${lines}`, this.#back);
     render(

@@ -21,12 +21,12 @@ import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
 import { nameWidth } from '../../ui/figure/names.js';
 import { stageLabels } from '../baseline/labels.js';
-import { groupsOf, readData, withCommonQuality } from './facts.js';
-import { layOut, minimumSize, placeOf } from './geometry.js';
+import { findPartitionGroups, readData, withCommonQuality } from './facts.js';
+import { layOut, minimumSize, serverPosition } from './geometry.js';
 import { Losses } from './losses.js';
 import { hasLongName } from './names.js';
-import { distanceTo, IMPORTANCE, overlap, place, type Size } from './placement.js';
-import { type Scene, type SceneState, sceneOf } from './scene.js';
+import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './placement.js';
+import { buildScene, type SceneState, type StageScene } from './scene.js';
 import type { Measure } from './spots.js';
 import { NOTE } from './states.js';
 import { between, distance } from './walls.js';
@@ -71,18 +71,18 @@ function sceneIn(
   [width, height]: readonly number[],
   t = en,
   reserved: number[] = [],
-  before?: Scene,
+  before?: StageScene,
 ) {
   const hasLongNames = hasLongName(serverNames(state.frame.header.servers, t));
   const size = { width: width as number, height: height as number };
   const geometry =
     before?.context.geometry ??
-    layOut({ ...size, groups: groupsOf(state.frame), reserved, hasFooter: true, hasLongNames });
-  return sceneOf(state, { geometry, t, measure, controls: [legendIn(geometry)], heal: null }, before);
+    layOut({ ...size, groups: findPartitionGroups(state.frame), reserved, hasFooter: true, hasLongNames });
+  return buildScene(state, { geometry, t, measure, controls: [legendIn(geometry)], heal: null }, before);
 }
 
 /** Labels of at least this importance must be there. */
-function problemsOf({ labels, placement, context, clients }: Scene, state: SceneState, needed: number): string[] {
+function problemsOf({ labels, placement, context, clients }: StageScene, state: SceneState, needed: number): string[] {
   const { geometry } = context;
   const problems = geometry.scale < 1 ? ['it is scaled down'] : [];
   for (const { key, importance } of labels)
@@ -103,7 +103,7 @@ function problemsOf({ labels, placement, context, clients }: Scene, state: Scene
   for (const { operation, server } of state.clients) {
     const [box] = placement.get(`client ${operation.client} ${server}`)?.spot ?? [];
     if (!box || server === null || !geometry.places.has(server)) continue;
-    const own = placeOf(geometry, server);
+    const own = serverPosition(geometry, server);
     const line = [0, 0.25, 0.5, 0.75].map((part) => between(box, own, part));
     for (const [id, other] of geometry.places)
       if (line.some((point) => distance(point, other) < distance(point, own)))
@@ -114,13 +114,13 @@ function problemsOf({ labels, placement, context, clients }: Scene, state: Scene
   return problems;
 }
 
-const linesOf = ({ placement }: Scene, labels: readonly { key: string }[]) =>
+const linesOf = ({ placement }: StageScene, labels: readonly { key: string }[]) =>
   labels.flatMap(({ key }) => placement.get(key)?.spot.flatMap(({ lines }) => lines ?? []) ?? []);
 
 /** Evening out the states must remove no value, mark the keys that are left out, and show equal states alike. */
-function stateProblems(scene: Scene): string[] {
+function stateProblems(scene: StageScene): string[] {
   const { geometry } = scene.context;
-  const first = { ...scene, placement: place(scene.labels, geometry, [legendIn(geometry)]) };
+  const first = { ...scene, placement: placeLabels(scene.labels, geometry, [legendIn(geometry)]) };
   const note = linesOf(scene, [{ key: NOTE }]).join(' ');
   const looks = new Map<string, string>();
   return scene.servers.flatMap(({ server, notes: { state }, values }) => {
@@ -237,7 +237,7 @@ test('during playback, messages move no other label', async () => {
   cluster.runUntil({ type: 'leader' });
   cluster.act({ type: 'clientWrite', client: 'a', key: 'x', value: 'new' });
   cluster.advance(400);
-  let before: Scene | undefined;
+  let before: StageScene | undefined;
   const layouts = new Set<string>();
   const named = new Set<string>();
   for (let ms = 0; ms < 200; ms += 4) {

@@ -8,23 +8,23 @@ import type { Loss, Quorums } from '../../model/stage-facts.js';
 import { entryText } from '../../ui/request-text.js';
 import { type ClientLabel, clientLabels } from './client-mark.js';
 import type { DrawnLabel, LabelContext } from './drawn-label.js';
-import { type Data, NO_STATE, snapshotProgress } from './facts.js';
-import { countLabels, type Flight, type FlightsState, flightsOf, nameLabel } from './flights.js';
+import { NO_STATE, type StageData, snapshotProgress } from './facts.js';
+import { countLabels, type Flight, type FlightsState, layOutFlights, nameLabel } from './flights.js';
 import type { Geometry } from './geometry.js';
 import { quorumKey, wallLabel } from './keys.js';
 import { type LinksState, linkLabels } from './link-mark.js';
 import { type LossMark, lossBox, lossMarks } from './loss-mark.js';
-import { type Inscriptions, inscriptionsOf } from './names.js';
-import { type Box, IMPORTANCE, type Label, overlap, type Placement, place, type Size } from './placement.js';
+import { fitInscriptions, type Inscriptions } from './names.js';
+import { type Box, IMPORTANCE, type Label, overlap, type Placement, placeLabels, type Size } from './placement.js';
 import { type ServerLabels, serverLabels } from './server-labels.js';
 import type { ServerNotes } from './server-mark.js';
 import { type Measure, outsideRing } from './spots.js';
-import { USUAL_KEYS, withEqualStates } from './states.js';
+import { equalizeStates, USUAL_KEYS } from './states.js';
 
 /** On a narrower stage, the legend's notes on the quorums would cover servers. */
 const NARROW = 480;
 
-export interface SceneState extends Data, FlightsState, LinksState {
+export interface SceneState extends StageData, FlightsState, LinksState {
   playing: boolean;
   /** The servers picked for one side of a partition; `null` unless the user is picking. */
   picked: ReadonlySet<number> | null;
@@ -47,7 +47,7 @@ export interface Surroundings {
   heal: Size | null;
 }
 
-export interface Scene {
+export interface StageScene {
   context: LabelContext;
   inscriptions: Inscriptions;
   servers: ServerLabels[];
@@ -66,10 +66,10 @@ export interface Scene {
 }
 
 /** `before` is the previous frame's scene. It is used only during playback. */
-export function sceneOf(state: SceneState, surroundings: Surroundings, before?: Scene): Scene {
+export function buildScene(state: SceneState, surroundings: Surroundings, before?: StageScene): StageScene {
   const { frame, quorums, playing } = state;
   const { geometry, t, measure, controls, heal } = surroundings;
-  const flights = flightsOf(state, geometry, measure);
+  const flights = layOutFlights(state, geometry, measure);
   const shapes = [...flights, ...state.losses.map((loss) => lossBox(loss, geometry))];
   const context: LabelContext = {
     geometry,
@@ -78,7 +78,7 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
     isOutsideRing: outsideRing(geometry),
     isClearOfMessages: (box) => playing || !shapes.some((shape) => overlap(box, shape)),
   };
-  const inscriptions = inscriptionsOf(serverNames(frame.header.servers, t), geometry, measure);
+  const inscriptions = fitInscriptions(serverNames(frame.header.servers, t), geometry, measure);
   const servers = frame.servers
     .filter(({ id }) => geometry.places.has(id))
     .map((server) => serverLabels(server, collectNotes(server.id, state), inscriptions, context));
@@ -116,8 +116,8 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
     }));
   const showsState = reveals(state.highlight, 'state');
   const equalize = (placed: Placement) =>
-    withEqualStates(placed, states, { isHighlighted: showsState, isStory: state.compact }, controls, context);
-  if (!playing) return { ...scene, placement: equalize(place(labels, geometry, controls)) };
+    equalizeStates(placed, states, { isHighlighted: showsState, isStory: state.compact }, controls, context);
+  if (!playing) return { ...scene, placement: equalize(placeLabels(labels, geometry, controls)) };
 
   // During playback, the stationary labels are placed again only when one of them changes. The moving ones use the remaining space.
   const inputs = JSON.stringify([
@@ -130,10 +130,10 @@ export function sceneOf(state: SceneState, surroundings: Surroundings, before?: 
     before?.fixed?.inputs === inputs && before.context.geometry === geometry && before.context.measure === measure;
   const fixed = (isSame && before.fixed) || {
     inputs,
-    placement: equalize(place(standing, geometry, controls, before?.placement)),
+    placement: equalize(placeLabels(standing, geometry, controls, before?.placement)),
   };
   const taken = [...controls, ...[...fixed.placement.values()].flatMap((choice) => choice?.spot ?? [])];
-  const placement = new Map([...fixed.placement, ...place(moving, geometry, taken, before?.placement)]);
+  const placement = new Map([...fixed.placement, ...placeLabels(moving, geometry, taken, before?.placement)]);
   return { ...scene, placement, fixed };
 }
 

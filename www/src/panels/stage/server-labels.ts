@@ -2,12 +2,12 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { type FrameServer, termTint } from '../../model/index.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { fittedNames, withEllipsis } from '../../ui/figure/names.js';
-import { type CaptionPart, captionOf } from './caption.js';
-import { type DrawnLabel, drawn, type LabelContext } from './drawn-label.js';
-import { type Geometry, lineHeight, type Point, placeOf } from './geometry.js';
+import { type CaptionPart, layOutCaption } from './caption.js';
+import { type DrawnLabel, drawLabel, type LabelContext } from './drawn-label.js';
+import { type Geometry, lineHeight, type Point, serverPosition } from './geometry.js';
 import type { Inscriptions } from './names.js';
 import { type Box, IMPORTANCE, type Placement, type Size } from './placement.js';
-import { activity, BADGES, classOf, revealed, type ServerNotes } from './server-mark.js';
+import { activityDetails, BADGES, classOf, highlightedDetails, type ServerNotes } from './server-mark.js';
 import { baseline, corners, MIN_FONT } from './spots.js';
 import { NOTE, USUAL_KEYS } from './states.js';
 import { translate } from './svg.js';
@@ -55,10 +55,10 @@ export function serverText(
 ): SVGTemplateResult {
   const { radius: r, lines } = geometry;
   const { receiving } = notes;
-  return svg`<g class="${classOf(server, notes)} labels" data-outline=${describeServer(server, notes, t).outline} transform=${translate(placeOf(geometry, server.id))}>
+  return svg`<g class="${classOf(server, notes)} labels" data-outline=${describeServer(server, notes, t).outline} transform=${translate(serverPosition(geometry, server.id))}>
     <text class="name" y=${lines ? Math.min(r * 0.21, size * 0.35) : 0} font-size=${size}>${texts[server.id - 1]}</text>
     ${lines ? nothing : svg`<text class="letter" y=${r * 0.58} font-size=${Math.max(MIN_FONT, r * 0.5)}>${notes.design?.tag ?? t.termShort(server.term)}</text>`}
-    ${[...tags, ...role, ...details].map((label) => drawn(label, placement))}
+    ${[...tags, ...role, ...details].map((label) => drawLabel(label, placement))}
     ${
       lines && (receiving !== null || server.takingSnapshot)
         ? svg`<path class="progress-track ${receiving === null ? 'writing' : ''}" d="M${-r / 2} ${r * 0.5}h${r}"></path>
@@ -81,7 +81,7 @@ export function stateNote(placement: Placement): SVGTemplateResult | typeof noth
 }
 
 function relativeTo(geometry: Geometry, id: number, { x, y }: Point): Point {
-  const center = placeOf(geometry, id);
+  const center = serverPosition(geometry, id);
   return { x: x - center.x, y: y - center.y };
 }
 
@@ -99,7 +99,7 @@ function tagLabels({ id, term }: FrameServer, notes: ServerNotes, context: Label
     content: String(size.width),
     server: id,
     prefers: context.isOutsideRing,
-    spots: () => corners(placeOf(geometry, id), size, first, geometry),
+    spots: () => corners(serverPosition(geometry, id), size, first, geometry),
     draw: ([box]) => svg`<g class=${name} transform=${translate(relativeTo(geometry, id, box))}>${content}</g>`,
   });
   const pill = (name: string, text: string, first: number) => {
@@ -144,11 +144,11 @@ function captionLabels(
     parts.push({ texts, kind: 'title', importance: IMPORTANCE.term, isBold: true });
   }
   parts.push(...description.notes.map((text) => ({ texts: [text], kind: 'detail', importance: IMPORTANCE.term })));
-  const asked = revealed(server, notes, t);
+  const asked = highlightedDetails(server, notes, t);
   parts.push(
     ...asked.map((text) => ({ texts: [brief(text)], kind: 'detail revealed', importance: IMPORTANCE.highlighted })),
   );
-  const others = activity(server, notes, t)
+  const others = activityDetails(server, notes, t)
     .filter((text) => !asked.includes(text))
     .map((text) => ({ texts: [brief(text)], kind: 'detail', importance: IMPORTANCE.detail }));
   const { showsState, stale } = notes;
@@ -169,7 +169,7 @@ function captionLabels(
     const { x, y } = relativeTo(geometry, id, box);
     return svg`<text class="line-of-label" x=${x.toFixed(1)} y=${baseline(y, font)} font-size=${font}><tspan class=${kind}>${box.lines?.[0]}</tspan></text>`;
   };
-  return captionOf(id, role, parts, geometry, measure).map((label, i) => ({
+  return layOutCaption(id, role, parts, geometry, measure).map((label, i) => ({
     ...label,
     content: parts[i - 1]?.texts[0] ?? role,
     prefers: isClearOfMessages,

@@ -6,11 +6,11 @@ import { appearance, type FrameServer } from '../../model/index.js';
 import type { MemberStatus } from '../../model/membership.js';
 import type { DesignLabels } from '../../model/stage-facts.js';
 import { describeServer } from '../../ui/describe-server.js';
-import type { State } from './facts.js';
-import { type Geometry, placeOf } from './geometry.js';
+import type { MachineState } from './facts.js';
+import { type Geometry, serverPosition } from './geometry.js';
 import { tick } from './message-mark.js';
-import { circle, n, shapeOf, signOf } from './server-shapes.js';
-import { marked, USUAL_KEYS } from './states.js';
+import { circle, formatCoordinate, shapeOf, signOf } from './server-shapes.js';
+import { USUAL_KEYS, valueTexts } from './states.js';
 import { translate } from './svg.js';
 
 /** What is shown about a server besides its frame. */
@@ -21,7 +21,7 @@ export interface ServerNotes extends MemberStatus {
   /** Whether the server is in the quorum of the last election, and in that of the last commit. */
   elected: boolean;
   commits: boolean;
-  state: State;
+  state: MachineState;
   /** True if it has answered a stale read with the first value of its state. */
   stale: boolean;
   /** The fraction of a snapshot that the leader has sent it. */
@@ -68,11 +68,11 @@ export function serverMark(
     ...(notes.design ? [t.serverName(server.id), notes.design.role, notes.design.tag] : [t.serverLabel(server, look)]),
     ...t.cluster.serverNotes(notes),
     ...description.notes,
-    ...revealed(server, notes, t),
-    ...activity(server, notes, t),
-    ...marked(notes.state, notes.showsState ? notes.state.size : USUAL_KEYS, notes.showsState),
+    ...highlightedDetails(server, notes, t),
+    ...activityDetails(server, notes, t),
+    ...valueTexts(notes.state, notes.showsState ? notes.state.size : USUAL_KEYS, notes.showsState),
   ];
-  return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} data-outline=${description.outline} transform=${translate(placeOf(geometry, server.id))}
+  return svg`<g part="node" role="button" tabindex="-1" data-server=${server.id} data-outline=${description.outline} transform=${translate(serverPosition(geometry, server.id))}
       class="${classOf(server, notes)}${notes.selected ? ' selected' : ''}${notes.picked ? ' picked' : ''}${notes.highlighted ? ' highlighted' : ''}"
       aria-label=${[...new Set(name)].filter(Boolean).join(', ')} aria-pressed=${notes.selected} aria-haspopup=${notes.hasMenu ? 'menu' : nothing}>
     ${t.serverName(server.id) === `S${server.id}` ? nothing : svg`<title>${t.serverName(server.id)}</title>`}
@@ -85,7 +85,7 @@ export function serverMark(
 }
 
 /** The details that a highlight asks for, except the state machine. */
-export function revealed(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
+export function highlightedDetails(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
   const { status, timerKind, timerTotalMs, votedFor } = server;
   const hasTimeout = status === STATUS.up && timerKind === TIMER.election;
   return [
@@ -110,7 +110,7 @@ function voteCountTexts({ votesGranted }: FrameServer, { configuration }: Server
 }
 
 /** The texts about a server's snapshot progress and votes. */
-export function activity(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
+export function activityDetails(server: FrameServer, notes: ServerNotes, t: CoreStrings): string[] {
   const { id, status, votedFor } = server;
   const { receiving, written, showsVote } = notes;
   if (status === 1) return [];
@@ -126,7 +126,7 @@ function star(r: number): string {
   const points = Array.from({ length: 10 }, (_, i) => {
     const angle = (i * Math.PI) / 5 - Math.PI / 2;
     const out = i % 2 === 0 ? r : r * 0.45;
-    return `${n(out * Math.cos(angle))} ${n(out * Math.sin(angle))}`;
+    return `${formatCoordinate(out * Math.cos(angle))} ${formatCoordinate(out * Math.sin(angle))}`;
   });
   return `M${points.join('L')}Z`;
 }

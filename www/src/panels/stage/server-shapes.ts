@@ -46,11 +46,11 @@ function polygon(corners: number, r: number, turn: number): string {
     const soft = 0.16;
     const from = { x: corner.x + (before.x - corner.x) * soft, y: corner.y + (before.y - corner.y) * soft };
     const to = { x: corner.x + (after.x - corner.x) * soft, y: corner.y + (after.y - corner.y) * soft };
-    path += `${i === 0 ? 'M' : 'L'}${n(from.x)} ${n(from.y)}Q${n(corner.x)} ${n(corner.y)} ${n(to.x)} ${n(to.y)}`;
+    path += `${i === 0 ? 'M' : 'L'}${formatCoordinate(from.x)} ${formatCoordinate(from.y)}Q${formatCoordinate(corner.x)} ${formatCoordinate(corner.y)} ${formatCoordinate(to.x)} ${formatCoordinate(to.y)}`;
   }
   return `${path}Z`;
 }
 
-export function n(value: number): string {
+export function formatCoordinate(value: number): string {
   return value.toFixed(2);
 }

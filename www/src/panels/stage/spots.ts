@@ -1,6 +1,6 @@
 // Generates the candidate positions of labels.
 
-import { type Geometry, lineHeight, type Place, type Point } from './geometry.js';
+import { type Geometry, lineHeight, type Point, type ServerPosition } from './geometry.js';
 import type { Box, Size, Spot } from './placement.js';
 import { between, distance } from './walls.js';
 
@@ -59,7 +59,7 @@ export function* corners(place: Point, size: Size, first: number, geometry: Geom
 }
 
 /** Spots around a server, starting on the outside of the ring. */
-export function besideServer(place: Place, size: Omit<Box, 'x' | 'y'>, geometry: Geometry): Generator<Spot> {
+export function besideServer(place: ServerPosition, size: Omit<Box, 'x' | 'y'>, geometry: Geometry): Generator<Spot> {
   const reach = geometry.radius + geometry.timer + 3;
   return around(place, [reach, reach + 14], size, place.above ? -1 : 1, geometry);
 }

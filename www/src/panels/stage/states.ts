@@ -1,10 +1,10 @@
 // Shows the same number of state machine keys for every server, and marks omitted keys. This runs after all labels are placed.
 
 import type { CoreStrings } from '../../i18n/index.js';
-import type { State } from './facts.js';
-import { type Geometry, lineHeight, placeOf } from './geometry.js';
+import type { MachineState } from './facts.js';
+import { type Geometry, lineHeight, serverPosition } from './geometry.js';
 import { serverList, wrap } from './labels.js';
-import { type Box, IMPORTANCE, type Label, overlap, type Placement, place, type Spot } from './placement.js';
+import { type Box, IMPORTANCE, type Label, overlap, type Placement, placeLabels, type Spot } from './placement.js';
 import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './spots.js';
 import { distance } from './walls.js';
 
@@ -18,7 +18,7 @@ const NOTE_STEP = 14;
 
 export interface ServerState {
   id: number;
-  state: State;
+  state: MachineState;
   /** The label keys of its role, and of the details that are not values. */
   caption: readonly string[];
   /** One label for each of its first values. */
@@ -37,7 +37,7 @@ type Filter = (box: Box) => boolean;
 const anywhere: Filter = () => true;
 
 /** The first `count` values. The last one ends with an ellipsis if there are further keys. */
-export function marked({ values, whole, size }: State, count: number, isWhole = false): string[] {
+export function valueTexts({ values, whole, size }: MachineState, count: number, isWhole = false): string[] {
   const texts = (isWhole ? whole : values).slice(0, count);
   return texts.length < size ? [...texts.slice(0, -1), `${texts.at(-1) ?? ''} …`.trim()] : texts;
 }
@@ -58,7 +58,7 @@ export function* stateSpots(
   { geometry, measure }: Stage,
   perLine = texts.length,
 ): Generator<Spot> {
-  const center = placeOf(geometry, id);
+  const center = serverPosition(geometry, id);
   const [head, last] = [caption[0], caption.at(-1)];
   if (!head || !last) return;
   const step = lineHeight(geometry.font);
@@ -96,7 +96,7 @@ export function* stateSpots(
  * Gives every server the same number of keys, and no fewer than any of them has in `placement`. If there is no room for that, the
  * values that not all of them can show move to one note. Without room for the note, each server keeps its own. No other label moves.
  */
-export function withEqualStates(
+export function equalizeStates(
   placement: Placement,
   servers: readonly ServerState[],
   { isHighlighted, isStory }: { isHighlighted: boolean; isStory: boolean },
@@ -115,7 +115,7 @@ export function withEqualStates(
 
   /** Puts a label in a free spot. `null` if there is none. */
   function placeLabel(placed: Placement, label: Label, spots: Label['spots']): Placement | null {
-    const spot = place([{ ...label, importance: IMPORTANCE.extra, spots }], geometry, [
+    const spot = placeLabels([{ ...label, importance: IMPORTANCE.extra, spots }], geometry, [
       ...controls,
       ...boxesIn(placed, placed.keys()),
     ]).get(label.key)?.spot;
@@ -136,7 +136,7 @@ export function withEqualStates(
     isWhole = false,
   ): Placement | null {
     const { id, state, labels, caption, isStale } = server;
-    const texts = marked(state, count, isWhole);
+    const texts = valueTexts(state, count, isWhole);
     return placeLabel(without(placed, labels), labels[0] as Label, function* () {
       for (const spot of stateSpots(id, texts, boxesIn(placed, caption), stage, isStale ? 1 : texts.length))
         if (spot.every(allows)) yield spot;
@@ -165,7 +165,7 @@ export function withEqualStates(
   /** `count` values stay beside each server, and the note has the others up to `last`. */
   function tryNoteWith(count: number, last: number, allows: Filter): Placement | null {
     // Without a value beside the servers, the note ends with the ellipsis.
-    const textOf = ({ state }: ServerState) => (count ? state.values.slice(count, last) : marked(state, last));
+    const textOf = ({ state }: ServerState) => (count ? state.values.slice(count, last) : valueTexts(state, last));
     const texts = servers.map((server) => [server.id, textOf(server).join(' · ')] as const);
     const lines = sharedLines(texts, geometry.places.size, t);
     // With no value beside the servers, the note must be one line, so servers whose states differ keep a value beside them.

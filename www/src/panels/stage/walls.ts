@@ -25,7 +25,7 @@ export const middleOf = (points: readonly Point[]): Point =>
  * Walls between the sides of a partition. They meet inside the ring and end at its edge, because the labels are outside.
  * `places` are in the order of the ring.
  */
-export function partitionOf(places: ReadonlyMap<number, Point>, groups: readonly (readonly number[])[]): Partition {
+export function layOutPartition(places: ReadonlyMap<number, Point>, groups: readonly (readonly number[])[]): Partition {
   if (groups.length < 2) return { walls: [], label: null };
   const ids = [...places.keys()];
   const points = [...places.values()];
