@@ -43,8 +43,6 @@ const SAME = new Set([
   ...['ms', 'delay'],
   'termShort',
   'cluster.learner',
-  'cluster.learnerNote',
-  'logs.change.learner',
   'proposal',
   'legend.requestVote',
   'legend.preVote',
@@ -63,8 +61,8 @@ const SAME = new Set([
   'author.at',
   'contrast.act',
 ]);
-/** Keys of the keyboard, and the tag of the language. */
-const SIGNS = /^(tag|shortcuts\.groups\.\d+\.keys\.\d+\.0)$/;
+/** Keys of the keyboard, the tag of the language, and the name of a role that English writes in lower case. */
+const SIGNS = /^(tag|logs\.change\.learner|shortcuts\.groups\.\d+\.keys\.\d+\.0)$/;
 /** Functions that look their words up elsewhere in the module; the tests below call them. */
 const LOOKUPS = new Set([
   ...['words', 'ruleName', 'ruleProtects', 'invariantName'],

@@ -21,7 +21,7 @@ export const cluster: typeof english = {
   healHint: '恢复所有链路（H）',
 
   learner: 'Learner',
-  learnerNote: 'Learner',
+  learnerNote: '无投票权',
   outsider: '非成员',
   leaving: '正在移除',
   removed: '已移除',
