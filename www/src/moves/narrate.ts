@@ -11,7 +11,7 @@ import { GUARANTEES } from './words.js';
 
 export type { Narration, UserMove };
 
-/** For each move: the cluster before it, and the number of operations before its own actions. */
+/** Caches, for each move, the state of the cluster before it and the number of client operations before its actions. */
 const earlierStates = new WeakMap<UserMove, { before: StateBeforeMove; operations: number }>();
 
 /**

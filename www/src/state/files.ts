@@ -11,7 +11,7 @@ import { openSource, type Source } from './source.js';
 export const MAX_FILE = MAX_JSON;
 /** The largest scenario or recording that the engine accepts, in bytes. */
 const MAX_RUN = 16 << 20;
-/** A longer source is kept as a Blob, which the session stores without copying it. */
+/** The longest file that is kept as a string. A longer one is kept as a Blob, which the session stores without a copy. */
 const MAX_TEXT = 256 << 10;
 
 /** A run that was read from a file. */
@@ -23,7 +23,10 @@ interface OpenedRun {
   isProblem: boolean;
 }
 
-/** Opens a recording, a recorded run, a scenario (JSON or text form), a trace or a history. Errors have a message for the user. */
+/**
+ * Opens a scenario (JSON or the text form), a recording (which the engine replays), a recorded run (which plays without the
+ * engine), a trace or a client history. Its errors have a message for the user.
+ */
 export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun | HistoryFile> {
   const words = t.share;
   const { name, size } = file;

@@ -107,7 +107,7 @@ class QuorumReader {
     return { leader: server, index, servers: sorted(servers) };
   }
 
-  /** All events up to those of a step, the last one first. */
+  /** The events up to a step, the latest first, and at most `MAX_BATCHES` batches of them. */
   *#eventsBackFrom(step: number): Generator<EventView> {
     let end = this.#firstEventAfter(step);
     for (let batch = 0; batch < MAX_BATCHES && end > 0; batch++) {

@@ -46,7 +46,7 @@ export class ReaderMoves {
   /** Incremented when the moves are discarded, so that a download that finishes later has no effect. */
   #generation = 0;
 
-  /** `script` returns the text written inside the element. */
+  /** `script` returns the figure's text, from the attribute `source` or a child script. The author's buttons are in it. */
   constructor(store: Store, attribute: (name: string) => string | null, script: () => string) {
     this.#script = script;
     this.#store = store;
@@ -74,7 +74,7 @@ export class ReaderMoves {
     return this.#store.playback === this.#playback ? this.#playback : undefined;
   }
 
-  /** Throws if `allow` cannot work with the element's attributes or with this run. */
+  /** Throws if the attribute `allow` conflicts with another attribute, or if a reader cannot make moves in this run. */
   check(run: Run | null): void {
     checkAllow(this.#attribute);
     if (run && this.#attribute('allow') !== null) checkPlayable(run);
@@ -154,7 +154,7 @@ export class ReaderMoves {
       this.#store.attempt(() => this.#current?.make(request, skipsAnimation || state.still));
   }
 
-  /** Replaces the run by the reader's own cluster, and makes the queued moves. */
+  /** Loads the engine, replaces the shown run by a copy that the reader can change, and makes the queued moves. */
   async #takeOver(): Promise<void> {
     const store = this.#store;
     const generation = this.#generation;

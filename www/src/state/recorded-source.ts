@@ -3,7 +3,10 @@ import { pageError } from '../model/reasons.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import { withRecordedStory } from './story/recorded-story.js';
 
-/** Opens a recorded run at its first step. `isRuleOn` is the state that the page wants for the scenario's rule. */
+/**
+ * Opens a recorded run at its first step. Throws if `isRuleOn`, the page's setting of the rule that the scenario is about,
+ * differs from the setting with which the run was recorded.
+ */
 export function openRecordedRun(text: string, isRuleOn?: boolean): RecordedRun {
   const run = RecordedRun.parse(text);
   const rule = run.rules().find(({ name }) => name === run.experiment.rule);

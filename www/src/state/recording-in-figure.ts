@@ -21,7 +21,10 @@ export function canServeFigure(run: RecordedRun, { show, start, end, rest = null
   );
 }
 
-/** Gives a recorded run its story. If it was recorded from a link, also seeks to the step that the link names. */
+/**
+ * Attaches the captions and the pace (`story`) to a recorded run. If the run was recorded from a shared address, also seeks
+ * to the step in that address.
+ */
 export function prepareForFigure(run: RecordedRun): RecordedRun {
   const { step } = run.figure?.recording ?? {};
   withRecordedStory(run);

@@ -14,13 +14,16 @@ import type { Store } from './store.js';
 import { newRunView, type RunView } from './ui-state.js';
 import type { Workbench } from './workbench.js';
 
-/** Opens runs, and decides when a recorded figure needs the engine. */
+/**
+ * Opens runs, and decides when a recorded figure needs the engine. Switching to the engine is called going live. The workbench holds
+ * what only a live run has: the stack of replaced runs, and the session that stores them in the browser.
+ */
 export class RunLoader {
   /** `undefined` in a recorded figure, until that needs the engine. */
   workbench: Workbench | undefined;
   readonly #store: Store;
   readonly #loading = new Loading();
-  /** Set once the engine has been requested. From then on, no recorded run is opened in its place. */
+  /** Set once the engine has been requested. Unless that fails, no recorded run is opened in its place afterwards. */
   isLive = false;
   #QuorumFinder: typeof QuorumFinder | undefined;
   #goingLive: { request: RequestToken; isLive: Promise<boolean> } | null = null;
@@ -64,7 +67,7 @@ export class RunLoader {
     if (this.#isRecordedOnly) await this.live();
   }
 
-  /** Loads the code that finds the quorums of a recorded run, or the engine if the run lacks their events. */
+  /** Loads `QuorumFinder` for a recorded run. If the run has no events to search, switches to the engine instead. */
   prepareQuorums(): void {
     const store = this.#store;
     if (!this.#isRecordedOnly) return;
@@ -121,6 +124,7 @@ export class RunLoader {
     return store.cluster !== null;
   }
 
+  /** Turns a source into a run, recorded or live, without showing it. */
   async #openSource(source: Source): Promise<Run> {
     const { open, markup } = this.#store.host;
     if (open) return open(source);

@@ -67,7 +67,7 @@ export class Gestures {
       return;
     }
     const here = this.#point(event);
-    // Capturing earlier would retarget a click.
+    // The pointer is captured only once it has moved far enough for a drag. Otherwise a click would miss its server.
     const isAway = Math.hypot(here.x - first.x, here.y - first.y) > DRAG_THRESHOLD;
     if (isAway) this.#root.setPointerCapture(event.pointerId);
     if (this.#from === null) this.#points.push(here);

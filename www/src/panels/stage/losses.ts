@@ -56,7 +56,7 @@ export class Losses {
     this.#recent = [...this.#recent, loss];
   }
 
-  /** How far along its path the message was lost. Links and receivers lose a message on arrival; the user may drop it in flight. */
+  /** How far along its path the message was lost: at the start in a full queue, in flight if dropped, else on arrival. */
   #progress(why: Loss['why'], message: number, timeMs: number): number {
     if (why === 'full') return 0;
     if (why !== 'dropped') return 1;

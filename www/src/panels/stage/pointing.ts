@@ -1,4 +1,4 @@
-// What a point or a stroke on the stage refers to.
+// Hit testing for the stage: finds the server at a point, and the servers that a drawn loop or line separates.
 
 import type { Geometry, Point } from './geometry.js';
 
