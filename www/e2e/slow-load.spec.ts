@@ -108,9 +108,7 @@ const captionOf = (page: Page) => page.locator('[part="caption"]').textContent()
 const signOf = (page: Page) =>
   page.locator('.raft-poster:visible').evaluate((poster) => getComputedStyle(poster, '::before').content);
 
-/** A finger's tap in Chromium. Firefox makes no click of a touch that a test sends. */
-const press = (page: Page, id: number) =>
-  browserName === 'firefox' ? target(page, id).click() : tap(target(page, id));
+const press = (page: Page, id: number) => tap(target(page, id));
 
 /** Opens the first page or a baked post on a phone, while the files that match `pattern` are held back. */
 async function openPoster(name: string, pattern = SCRIPTS) {
