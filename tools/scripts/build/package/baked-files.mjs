@@ -11,6 +11,7 @@ export const LIGHT_PARTS = {
   'words:en': ['i18n/en/core'],
   'words:zh': ['i18n/zh/core'],
   quorums: ['state/quorum-finder'],
+  ring: ['panels/stage/ring-panel'],
   voters: ['panels/stage/voters/view'],
   diagram: ['panels/diagram/panel', 'i18n/en/diagram', 'i18n/zh/diagram'],
   sequence: ['panels/sequence/panel'],
