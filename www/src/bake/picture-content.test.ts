@@ -47,7 +47,7 @@ describe.each([
     [
       'a joint entry',
       'servers A B C\nelect A\nchange C D E nowait\nwait for replication',
-      /old \+ new.*(joint|C_old,new)/,
+      /a majority of old and of new.*(joint|C_old,new)/,
     ],
     [
       'a refused vote',

@@ -84,7 +84,7 @@ test.each([
 
 test("a name is cut without an ellipsis only in its server's shape", async () => {
   const { texts } = await draw(
-    'servers Alexander Bob; show ring logs; elect Alexander; highlight configuration; > End',
+    'servers Alexander Barbara Charlotte Dominique; show ring logs; elect Alexander; highlight configuration; > End',
   );
   const names = texts.flatMap((text) => text.match(/Ale[\w…]*/g) ?? []);
   expect(names.filter((name) => name !== 'Alexander' && !name.includes('…'))).toHaveLength(1);

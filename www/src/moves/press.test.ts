@@ -83,7 +83,7 @@ test.each<[string, string[], RegExp]>([
   expect(captionOf(cluster, moves)).toMatch(expected);
 });
 
-test('while a snapshot is on its way, the caption says why', async () => {
+test('while a snapshot is in flight, the caption says why', async () => {
   const { cluster, press } = await figure(`${THREE} / crash S3 / write x = 1 / snapshot S1`, ['restart S3']);
   const moves = press(0);
   const [installed] = cluster.lastEvents({ kinds: ['snapshotInstalled'] });
