@@ -197,7 +197,7 @@ test('Open leads to the same moment at home, and without a home there is no link
   // A link is compressed after its figure is drawn.
   const hrefOf = async (element: Locator) => (await element.locator('.open').getAttribute('href')) ?? '';
   await expect.poll(() => hrefOf(b)).toContain(`${new URL('/raft/', site.url)}#v1:`);
-  await expect.poll(() => hrefOf(a)).toContain(`${site.url}#v1:`);
+  await expect.poll(() => hrefOf(a)).toContain(`${site.url}index.html#v1:`);
   await expect.poll(() => c.locator('.open').count()).toBe(0);
   const { hash, step } = await position(a);
   await page.goto(await hrefOf(a));

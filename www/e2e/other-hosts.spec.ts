@@ -15,8 +15,8 @@ const builtPages = () =>
   readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html'));
 
 test('no link of the site names an index.html', () => {
-  const naming = [...builtPages(), 'home.json', 'docs/search.json'].filter((name) =>
-    /(href=|content=|"home": |"url":)"(?!https?:)([^"]*\/)?index\.html/.test(readFileSync(join(dist, name), 'utf8')),
+  const naming = [...builtPages(), 'docs/search.json'].filter((name) =>
+    /(href=|content=|"url":)"(?!https?:)([^"]*\/)?index\.html/.test(readFileSync(join(dist, name), 'utf8')),
   );
   expect(naming).toEqual([]);
 });

@@ -18,7 +18,8 @@ let reported = 0;
 /** A folder that holds only the files for figures has no Sandbox to link to, and says so in this file. */
 const home: Promise<string> = fetch('home.json')
   .then((response) => response.json())
-  .then(({ home }) => home ?? '')
+  // As in the site's other links, the folder stands for its index.html.
+  .then(({ home }) => (home === 'index.html' ? './' : (home ?? '')))
   .catch(() => '');
 
 function show(): void {
