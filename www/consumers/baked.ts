@@ -56,5 +56,6 @@ export async function expectBakedPostToWork(url: string): Promise<void> {
   await expect
     .poll(() => page.evaluate('performance.getEntries().some(({ name }) => /\\.wasm$/.test(name))'))
     .toBe(false);
-  expect([...still.problems, ...problems]).toEqual([]);
+  // Without JavaScript, Chromium reports the hint for a script as a blocked request.
+  expect([...still.problems.filter((problem) => !problem.endsWith('.js csp')), ...problems]).toEqual([]);
 }
