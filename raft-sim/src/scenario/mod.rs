@@ -33,7 +33,7 @@ pub(crate) const VERSION: u32 = 5;
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Scenario {
-    /// 4, or 1 to 3 for the behaviour of the servers that runs of those versions were recorded with.
+    /// 5, or 1 to 4 for the behaviour of the servers that runs of those versions were recorded with.
     pub version: u32,
     /// The name of the scenario in links.
     pub id: String,
