@@ -48,6 +48,7 @@ main(async () => {
       await check('cargo fmt', rust.format);
       await check('clippy', () => rust.clippyHost(false));
       await check('Rust tests', () => rust.tests(false));
+      if (plan.sim) await check('tests inside raft-sim/src', rust.simUnitTests);
       if (plan.xtask) await check('clippy for xtask', rust.clippyXtask);
       if (plan.xtask) await check('tests of xtask', rust.xtaskTests);
     },
@@ -55,5 +56,6 @@ main(async () => {
   );
   console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
   console.log(`Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` runs them.`);
+  console.log('The slow tests run only in `npm run test:full`.');
   process.exitCode = tally.failed > 0 ? 1 : 0;
 });

@@ -26,7 +26,7 @@ export function changedFiles(commit) {
 
 /**
  * @param {string[]} files
- * @returns {{ rust: boolean, xtask: boolean, types: boolean, scriptTypes: boolean, tested: string[], leftOut: string[] }}
+ * @returns {Record<'rust' | 'sim' | 'xtask' | 'types' | 'scriptTypes', boolean> & { tested: string[], leftOut: string[] }}
  *   `tested` are the files whose unit tests run.
  */
 export function planChecks(files) {
@@ -50,5 +50,13 @@ export function planChecks(files) {
     ...(has(/\.go$/) ? ['the Go checks'] : []),
     'the browser and package tests',
   ];
-  return { rust, xtask: has(/^tools\/xtask\//), types, scriptTypes, tested, leftOut };
+  return {
+    rust,
+    sim: has(/^raft-sim\/src\/.*\.rs$/),
+    xtask: has(/^tools\/xtask\//),
+    types,
+    scriptTypes,
+    tested,
+    leftOut,
+  };
 }

@@ -32,3 +32,8 @@ test('the line of a failed test is printed while its runner is still running', a
   await expect(ended).resolves.toContain('ended by SIGTERM');
   vi.restoreAllMocks();
 });
+
+test('a change inside raft-sim/src runs the tests in that folder, which the quick tier leaves out', () => {
+  expect(planChecks(['raft-sim/src/parts/disk.rs']).sim).toBe(true);
+  expect(planChecks(['raft-sim/tests/main.rs']).sim).toBe(false);
+});

@@ -88,6 +88,10 @@ export async function tests(full) {
   return integration + (await test('-p', 'raft-core', '--lib'));
 }
 
+/** The tests inside raft-sim/src, which the quick tier leaves out. The same packages are named, so that features match. */
+export const simUnitTests = () =>
+  run('cargo', ['test', '--no-fail-fast', ...LIBRARIES, '--lib'], { ...REVIEWED, echo: FAILED_TEST });
+
 /**
  * The program `raft-sim` with the features that the tests give it: after them there is nothing left to build.
  *
