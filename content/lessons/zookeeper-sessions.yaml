@@ -50,8 +50,8 @@ runs:
         en: The partition heals, S3 applies zxid 3, and both reads return 5. Neither client ever saw x go backwards.
         zh: 分区恢复，S3 应用了 zxid 3，两个读请求都返回 5。没有哪个客户端看到 x 倒退。
     takeaway:
-      en: ZooKeeper promises linearizable writes and FIFO client order, not linearizable reads. A replica answers once it has reached the client's last zxid. Raft can do the same with log indexes (dissertation §6.4.1). GFS and HDFS do not use Raft, but leave leader election and configuration to a separate replicated state machine, such as Chubby or ZooKeeper ([the Raft paper](https://raft.github.io/raft.pdf), §2).
-      zh: ZooKeeper 保证写入线性一致和客户端 FIFO 顺序，但不保证读线性一致。副本追上客户端见过的 zxid 后才回答。Raft 用日志索引也能做到（博士论文 §6.4.1）。GFS 和 HDFS 没有用 Raft，但它们把选主和配置信息交给独立的复制状态机，比如 Chubby 或 ZooKeeper（见 [Raft 论文](https://raft.github.io/raft.pdf) §2）。
+      en: ZooKeeper promises linearizable writes and FIFO client order, not linearizable reads. A replica answers once it has reached the client's last zxid. Raft can do the same with log indexes (dissertation §6.4.1).
+      zh: ZooKeeper 保证写入线性一致和客户端 FIFO 顺序，但不保证读线性一致。副本追上客户端见过的 zxid 后才回答。Raft 用日志索引也能做到（博士论文 §6.4.1）。
 
   main/off:
     view: history
@@ -72,5 +72,5 @@ runs:
         en: Client two calls `sync` and reads again, and still gets 4. No client has a way to be sure that S3 shows a completed write.
         zh: 客户端 two 调用 `sync` 后再读，得到的仍是 4。客户端再也没有办法确保从 S3 读到已完成的写入。
     takeaway:
-      en: Without the zxid check, a client that changes replicas can go back in time and miss even its own writes (dissertation §6.4.1).
-      zh: 不检查 zxid，客户端换一个副本就可能读到更早的状态，甚至看不到自己的写入（博士论文 §6.4.1）。
+      en: "Without the zxid check, a client that changes replicas can go back in time and miss even its own writes (dissertation §6.4.1). Other systems depend on such a service: GFS and HDFS leave leader election to Chubby or ZooKeeper (Raft paper, §2)."
+      zh: 不检查 zxid，客户端换一个副本就可能读到更早的状态，甚至看不到自己的写入（博士论文 §6.4.1）。别的系统也依赖这类服务：GFS 和 HDFS 把选主交给 Chubby 或 ZooKeeper（Raft 论文 §2）。
