@@ -72,6 +72,8 @@ pub struct Branch<W: Simulation = World> {
     landmarks: Landmarks,
     checkpoints: Checkpoints<W>,
     head_step: u32,
+    /// The time of the last step, which may have no event.
+    head_time: Time,
     end_time: Time,
 }
 
@@ -112,6 +114,7 @@ impl<W: Simulation> Timeline<W> {
             landmarks: Landmarks::default(),
             checkpoints: Checkpoints::new(world.clone()),
             head_step: 0,
+            head_time: Time(0),
             end_time: Time(0),
         };
         let branches = vec![trunk];
@@ -322,10 +325,10 @@ impl<W: Simulation> Timeline<W> {
         Ok(())
     }
 
-    /// The last recorded step of the current branch at or before a time.
+    /// The last recorded step of the current branch at or before a time. Before the head, steps without events do not count.
     pub fn step_at(&self, time: Time) -> u32 {
         let branch = self.branch();
-        branch.events.last_step_at(time).unwrap_or(branch.head_step)
+        if time >= branch.head_time { branch.head_step } else { branch.events.last_step_at(time) }
     }
 
     /// Applies an action now. At a past step, this starts a new branch.
@@ -444,6 +447,7 @@ impl<W: Simulation> Branch<W> {
             self.events.push(event);
         }
         self.head_step = world.steps();
+        self.head_time = world.now();
         self.end_time = self.end_time.max(world.now());
         self.checkpoints.note(world, events.iter().map(W::entries_in).sum());
     }
@@ -465,6 +469,7 @@ impl<W: Simulation> Branch<W> {
             landmarks: self.landmarks.before(EventId(world.events())),
             checkpoints: self.checkpoints.up_to(step),
             head_step: step,
+            head_time: world.now(),
             end_time: shown,
         }
     }

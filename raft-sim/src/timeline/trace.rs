@@ -114,10 +114,10 @@ impl<K: Packed> Trace<K> {
         })
     }
 
-    /// The step of the last event at or before a time: 0 if all are later, `None` if none is.
-    pub(super) fn last_step_at(&self, time: Time) -> Option<u32> {
+    /// The step of the last event at or before a time, or 0 if there is none.
+    pub(super) fn last_step_at(&self, time: Time) -> u32 {
         if self.last.time <= time {
-            return None;
+            return self.last.step;
         }
         let block = if self.open.start.time <= time {
             self.full.len()
@@ -127,7 +127,7 @@ impl<K: Packed> Trace<K> {
         };
         let start = self.block(block).map_or(0, |block| block.start.step);
         let events = self.reader(block).take_while(|(_, event)| event.time <= time);
-        Some(events.last().map_or(start, |(_, event)| event.step))
+        events.last().map_or(start, |(_, event)| event.step)
     }
 
     /// Keeps the first `len` events.
@@ -250,7 +250,7 @@ mod tests {
             let trace = packed(&events[..len]);
             for time in (0..40).map(|i| Time(i * 500)) {
                 let after = events[..len].partition_point(|event| event.time <= time);
-                let expected = (after < len).then(|| after.checked_sub(1).map_or(0, |at| events[at].step));
+                let expected = after.checked_sub(1).map_or(0, |at| events[at].step);
                 assert_eq!(trace.last_step_at(time), expected, "{time} of {len}");
             }
         }

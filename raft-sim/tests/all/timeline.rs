@@ -73,6 +73,24 @@ fn any_moment_can_be_visited_again() {
     }
 }
 
+/// Goal: going to a time shows that time and the steps that are due, also if the script ends by waiting, which has no events.
+#[test]
+fn going_to_a_time_does_not_pass_it() {
+    let mut timeline = scenario(
+        r#"{"version": 5, "id": "quiet", "title": "Quiet", "cluster": {"servers": 3, "seed": 1}, "script": [
+            {"afterMs": 1}, {"afterMs": 1, "do": {"type": "crash", "server": 1}}, {"afterMs": 1}, {"afterMs": 1}]}"#,
+    );
+    let mut times = Vec::new();
+    timeline.for_each_step(|world, events| times.push((world.now(), events.is_empty())));
+    assert!(times.last().unwrap().1, "the last step has events");
+    for time in times.iter().flat_map(|&(time, _)| [Time(time.0.saturating_sub(1)), time]) {
+        let due = times.partition_point(|&(other, _)| other <= time) as u32;
+        assert!(timeline.step_at(time) <= due, "{time}");
+        timeline.seek_time(time).unwrap();
+        assert_eq!((timeline.world().steps(), timeline.shown()), (due, time));
+    }
+}
+
 /// Goal: acting in the past opens a branch; the old one keeps its events, its hashes and its head; the new one can be
 /// sought like any other.
 #[test]
