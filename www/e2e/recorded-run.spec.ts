@@ -85,7 +85,7 @@ test.each([
     node.cluster?.advance(400);
   }, lang);
   const before = await position(element);
-  await element.locator(`[lang^="${lang}"]`).first().waitFor();
+  await element.locator(`[part="playground"][lang^="${lang}"]`).waitFor();
   await drop(element, text.slice(0, -100));
   await expect.poll(() => notice(element)).toContain(cutShort);
   const later = text.replace('"version":1', '"version":9');
