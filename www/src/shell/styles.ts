@@ -2,6 +2,8 @@ import figure from '../panels/figure/figure.css?inline';
 import logs from '../panels/logs/logs.css?inline';
 import ring from '../panels/stage/ring.css?inline';
 import base from '../ui/base.css?inline';
+import buttons from '../ui/buttons.css?inline';
+import scale from '../ui/scale.css?inline';
 import { sheetOf } from '../ui/sheet.js';
 import tokens from '../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
@@ -9,4 +11,8 @@ import shared from './layout.css?inline';
 
 /** The style sheet of a figure. The application passes its extra styles as arguments. Lazy panels bring their own. */
 export const styles = ({ controls = '', panels = [''], layout = '', lessonLayout = '' } = {}): CSSStyleSheet =>
-  sheetOf([tokens, base, controls, ring, logs, ...panels, fatal, shared, layout, figure, lessonLayout].join('\n'));
+  sheetOf(
+    [tokens, scale, buttons, base, controls, ring, logs, ...panels, fatal, shared, layout, figure, lessonLayout].join(
+      '\n',
+    ),
+  );
