@@ -82,7 +82,7 @@ async function save(): Promise<{ name: string; text: string }> {
 async function type(text: string): Promise<void> {
   await el('.cm-content').waitFor();
   await el('.cm-content').focus();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
 }
 
@@ -249,7 +249,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await expect
     .poll(() => el('[data-step="1"] [data-do="remove"]').evaluate((node) => node.matches(':focus')))
     .toBe(true);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => el('.author-step').count()).toBe(4);
 
   const second = () => el('[data-step="1"]').getAttribute('class');
@@ -260,14 +260,14 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await page.keyboard.press('Enter');
   await expect.poll(second).toBe(first);
   await expect.poll(() => el('[data-step="1"] [data-do="down"]').evaluate((node) => node.matches(':focus'))).toBe(true);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(second).toBe(before);
 
   await el('[data-do="edit-json"]').focus();
   await page.keyboard.press('Enter');
   // Whoever opens the editor wants to write.
   await expect.poll(() => el('.cm-content:focus').count()).toBe(1);
-  await page.keyboard.press('Control+Home');
+  await page.keyboard.press('ControlOrMeta+Home');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.type('"crash": 1,');
   await expect.poll(mistakes).toEqual(['line 1 · crash: unknown field "crash"']);
@@ -276,7 +276,7 @@ test('everything goes by keyboard: record, caption, claim, stop, remove, undo, t
   await el('.author-problems button').focus();
   await page.keyboard.press('Enter');
   await expect.poll(() => el('.cm-content:focus').count()).toBe(1);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(mistakes).toEqual([]);
   await expect.poll(said).toContain('No errors.');
   await page.keyboard.press('Tab');
@@ -422,7 +422,7 @@ test.runIf(browserName === 'chromium')('after another tab, the editor continues 
   await open();
   await record();
   await el('[data-do="edit-json"]').click();
-  await el('.cm-content:focus').press('Control+End');
+  await el('.cm-content:focus').press('ControlOrMeta+End');
   await page.keyboard.type('one');
   await el('[data-panel="breakpoints"]').press('Enter');
   await el('.cm-content').waitFor({ state: 'hidden' });

@@ -124,7 +124,7 @@ test('the same with the keyboard alone', async () => {
   await expect.poll(names).toEqual(['main', 'branch 1']);
   await expect.poll(branch).toBe(1);
   await expect.poll(focused).toBe('1');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(names).toEqual(['main', 'branch 1', 'late crash']);
   await page.keyboard.press('Home');
   await page.keyboard.press('Delete');

@@ -104,7 +104,7 @@ test('with the keyboard alone: add, run to next, disable, delete, and take that 
   await expect
     .poll(() => element.locator('.panel.breakpoints .deleted').textContent())
     .toContain('Deleted breakpoint 1.');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => element.locator('.breakpoint.off').count()).toBe(1);
   await expect.poll(hits).toEqual(['2 hits']);
   await expect.poll(() => rows().locator('input:focus').count()).toBe(1);

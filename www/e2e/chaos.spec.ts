@@ -179,7 +179,7 @@ test('by keyboard: Enter in a field starts, the button cancels, and what was fou
   await open();
   const said = await listen(element);
   await field('count').focus();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('1000000');
   await page.keyboard.press('Enter');
   await expect.poll(() => element.locator('.panel.chaos tbody tr').count()).toBeGreaterThan(2);

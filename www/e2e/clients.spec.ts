@@ -372,7 +372,7 @@ test('after an undo, another operation with the same number is not shown as the 
   await open('#servers=5&seed=11');
   await advance(1_000);
   await expect(ask('alice', 'put', { key: 'x', value: 'a' })).resolves.toBe('OK');
-  await element.locator('[data-server="1"]').press('Control+z');
+  await element.locator('[data-server="1"]').press('ControlOrMeta+z');
   await expect.poll(history).toEqual([]);
   await element.evaluate(({ cluster }: Element) => {
     cluster?.fork();

@@ -244,7 +244,7 @@ test('another language goes on with the run, and another experiment brings the p
   const { page, element, problems } = await open('read-write-quorums');
   const first = await element.evaluateHandle((node: Contrast) => node.cluster);
   await element.locator('[data-do="variant"]').focus();
-  await page.keyboard.press('ArrowDown');
+  await element.locator('select:focus').selectOption({ index: 1 });
   await page.waitForFunction((old) => {
     const now = document.querySelector('raft-contrast')?.cluster;
     return now && now !== old;

@@ -120,15 +120,15 @@ test('what was done to the run is undone and redone, by button and by key', asyn
   await page.keyboard.press('c');
   await expect.poll(down).toBe(2);
   const { hash } = await position(element);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(down).toBe(1);
   await element.locator('[data-do="undo-deed"]').click();
   await expect.poll(down).toBe(0);
   await element.locator('[data-do="redo-deed"]').click();
-  await page.keyboard.press('Control+Shift+Z');
+  await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect.poll(down).toBe(2);
   await expect.poll(async () => (await position(element)).hash).toBe(hash);
-  await page.keyboard.press('Control+Shift+Z');
+  await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to redo');
   expect(problems).toEqual([]);
 });
@@ -259,7 +259,7 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
   await deeds.selectOption(jump);
   const field = element.locator('.more-deeds input[type="number"]');
   await field.focus();
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('-500');
   await expect.poll(() => field.inputValue()).toBe('-500');
   expect(problems).toEqual([]);

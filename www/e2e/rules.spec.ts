@@ -118,9 +118,9 @@ test('with the keyboard rules are switched off and on again, and Undo turns a sw
   await expect.poll(() => mark().textContent()).toContain(`${first}, ${second} off`);
   await page.keyboard.press('Space');
   await expect.poll(rulesOff).toEqual([first]);
-  await page.keyboard.press('Control+z');
-  await page.keyboard.press('Control+z');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
+  await page.keyboard.press('ControlOrMeta+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(rulesOff).toEqual([]);
   await expect.poll(() => rule(first).isChecked()).toBe(true);
   await expect.poll(() => mark().count()).toBe(0);

@@ -221,9 +221,9 @@ test('what was done can still be taken back after a reload, and done again', asy
   await keeps(page);
   await reload();
   await element.locator('[data-server="2"]').focus();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => position(element)).toMatchObject({ step: before.step });
-  await page.keyboard.press('Control+Shift+z');
+  await page.keyboard.press('ControlOrMeta+Shift+z');
   await expect.poll(() => position(element)).toEqual(after);
   expect(problems).toEqual([]);
 });

@@ -54,7 +54,7 @@ test('a run goes on in the other language: same step, same selection, same panel
   await openPanel(element, 'rules');
   const before = await position(element);
   await page.locator('#language').focus();
-  await page.keyboard.press('ArrowDown');
+  await page.getByRole('combobox', { name: 'Language' }).selectOption('zh');
   await speaks(element, zh.panels.inspect);
   await expect.poll(() => position(element)).toEqual(before);
   await expect.poll(() => element.locator('[data-panel="rules"]').getAttribute('aria-selected')).toBe('true');
