@@ -141,7 +141,7 @@ export class AuthorView extends PanelView {
     };
     return html`
       <details class="author-claim">
-        <summary>+ ${words.claim}</summary>
+        <summary class="button">+ ${words.claim}</summary>
         <div class="author-menu">
           ${
             claims.length === 0
