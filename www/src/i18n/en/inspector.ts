@@ -38,7 +38,6 @@ export const inspector = {
       .filter((part) => part !== '')
       .join(' · '),
   progressCaption: 'Replication progress',
-  peer: 'peer',
   progressState: 'state',
   stateMachine: 'state machine',
   empty: 'empty',

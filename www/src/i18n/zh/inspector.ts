@@ -38,7 +38,6 @@ export const inspector = {
       .filter((part) => part !== '')
       .join(' · '),
   progressCaption: '复制进度',
-  peer: '节点',
   progressState: '状态',
   stateMachine: '状态机',
   empty: '空',
