@@ -378,6 +378,30 @@ describe('the files of a page', () => {
     expect(hintsOf(await bake(HEAD + script + fence(TEXT), options))).toEqual([]);
   });
 
+  const MAP = '<script type="importmap">{}</script>';
+  const ADDS_MAP = `<script>document.write('<script type="importmap">{}<\\/script>')</script>`;
+  test.each([
+    ['before the figure', MAP, '', 'map script figure', 0],
+    ['that a script adds', ADDS_MAP, '', 'map script figure', 0],
+    ['after the figure', '', MAP, 'figure map script', 1],
+    ['on both sides', MAP, '<script type=" ImportMap ">{}</script>', 'map figure map script', 1],
+  ])(
+    'no module loads before an import map %s, also in a page that has hints',
+    async (_, before, after, order, count) => {
+      const options = { scriptImports: ['assets/one.js'] };
+      const page = `${HEAD}<p>before</p>${fence(TEXT)}<p>after</p>`;
+      const withMaps = (html: string) => html.replace('<p>before</p>', before).replace('<p>after</p>', after);
+      const { document, html, notes } = await bake(withMaps(page), options);
+      const tags = all(document, 'script,[baked],[rel=modulepreload]').map(({ name, attribs }) =>
+        'baked' in attribs ? 'figure' : 'data-raft-baked' in attribs ? name : 'map',
+      );
+      expect(tags.join(' ')).toBe(order);
+      expect(notes).toEqual(Array(count).fill(expect.stringMatching(/^warning 4: .*move the map above/)));
+      expect((await bake(html, options)).html).toBe(html);
+      expect((await bake(withMaps((await bake(page, options)).html), options)).html).toBe(html);
+    },
+  );
+
   testSample(['', '\ufeff', '<!doctype html>', '<html lang=en><title>a</title>', '<head>'])(
     'a page that starts with %j gets its tags once, and loses the mark when the engine is added',
     async (start) => {

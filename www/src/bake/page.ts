@@ -18,6 +18,7 @@ import { Addresses, type Note, type Part, type Site } from './site.js';
 
 /** What every page with a block or an element has. */
 const MARK = /<raft-playground|(language|lang|highlight)-raft|(class|lang|language)\s*=\s*("[^"]*|'[^']*)?\braft\b/i;
+const IMPORT_MAP = 'script[type~=importmap i]';
 
 /** It takes the place of a block, or of the start tag of an element. `html` follows the new start tag. */
 export interface BakedFigure extends Edit {
@@ -34,8 +35,10 @@ export interface PagePlan {
   removals: Edit[];
   /** What the baked page must still have. */
   content: Content[];
-  /** Where tags can be added: at the end of the head, and before the first figure. */
-  places: { head: number; figure: number };
+  /** Where tags can be added: at the end of the head, and for the script before the first figure or after the last import map. */
+  places: { head: number; script: number };
+  /** Also one that an inline script may add. Firefox rejects a map once any module has begun to load. */
+  hasImportMap: boolean;
   /** The page has a script tag of its own, for the folder of the figures or for another copy of the package. */
   script: 'folder' | 'other' | undefined;
   leftAlone: number;
@@ -56,8 +59,9 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
     removals: all(document, `[${ADDED}]`).map((tag) => replacing(locationOf(tag), '')),
     places: {
       head: endOfHead(document),
-      figure: locationOf(figures[0]?.block?.anchor ?? figures[0]?.node)?.startOffset ?? 0,
+      script: locationOf(figures[0]?.block?.anchor ?? figures[0]?.node)?.startOffset ?? 0,
     },
+    hasImportMap: first(document, `${IMPORT_MAP},script:contains(importmap)`) !== null,
     script: ownScript(document, addresses, site),
     baked: [],
     content: [],
@@ -83,8 +87,18 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
     }
   }
   // A block's figure may follow what is left of its box. A second run finds it there, and must choose the same place.
-  if (plan.baked[0] && replaced[0] === figures[0]) plan.places.figure = plan.baked[0].start;
+  if (plan.baked[0] && replaced[0] === figures[0]) plan.places.script = plan.baked[0].start;
+  if (!plan.script && plan.baked.length + plan.leftAlone > 0) moveScriptAfterImportMaps(plan, document);
   return figures.length > 0 ? { ...plan, content: contentOf(document, replaced) } : plan;
+}
+
+function moveScriptAfterImportMaps({ places, notes }: PagePlan, document: Document): void {
+  const map = locationOf(all(document, IMPORT_MAP).at(-1));
+  if (!map?.endTag || map.endOffset <= places.script) return;
+  places.script = map.endOffset;
+  const message =
+    "the figures' script must follow this import map, where a client-side router may not run it; move the map above the first figure";
+  notes.push({ kind: 'warning', line: map.startLine, message });
 }
 
 function check({ node, block, attributes, script }: Found, { encoding = 'UTF-8' }: PageSource): void {
