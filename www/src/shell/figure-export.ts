@@ -10,6 +10,7 @@ import { readPalette } from '../ui/figure/palette.js';
 import { pictured } from '../ui/figure/portrait.js';
 import { toFile, toSvg } from '../ui/figure/write.js';
 import type { RunPanel } from '../ui/panel.js';
+import { screenScale } from '../ui/screen-scale.js';
 import { download } from '../util/download.js';
 import { fileName } from '../util/file-name.js';
 import type { PanelName } from './registry.js';
@@ -73,11 +74,12 @@ export async function captureDrawing(
   const figure = root.querySelector<HTMLElement>('.figure');
   if (!figure || !store.run) throw pageError('noPoster', {});
   const origin = figure.getBoundingClientRect();
+  const scale = screenScale(figure);
   const marks: Picture['marks'][number][] = [];
   const add = (drawn: PanelImage, box: Element) => {
     const { x, y } = (drawn instanceof Element ? drawn : box).getBoundingClientRect();
     const picture = drawn instanceof Element ? pictured(drawn) : drawn;
-    marks.push(...(picture?.marks ?? []).map((mark) => lowered(mark, x - origin.x, y - origin.y)));
+    marks.push(...(picture?.marks ?? []).map((mark) => lowered(mark, (x - origin.x) / scale, (y - origin.y) / scale)));
   };
   for (const [i, run] of [...figure.querySelectorAll('.run:not([hidden])')].entries()) {
     // A drawing that is still downloading will shrink another view, so wait for it.
@@ -92,7 +94,7 @@ export async function captureDrawing(
   // The selector leaves out a playable figure's hint, which does not apply to a picture.
   for (const text of figure.querySelectorAll('.run-status, .captions-slot:not(:has(.authored)), .authored'))
     add(text, text);
-  return { width: origin.width, height: origin.height, background: readPalette(figure).surface, marks };
+  return { width: origin.width / scale, height: origin.height / scale, background: readPalette(figure).surface, marks };
 }
 
 /** Waits until the views are drawn at their current size. A view learns its size only at the end of the next frame. */

@@ -1,4 +1,5 @@
 import { preventFling } from '../../ui/fling.js';
+import { pointerIn } from '../../ui/screen-scale.js';
 
 /** Pointer gestures on the diagram, in pixels from its top left corner. */
 export interface GestureHandlers {
@@ -103,7 +104,6 @@ export class Gestures {
   };
 
   #point(event: MouseEvent): { x: number; y: number } {
-    const { left, top } = this.#surface.getBoundingClientRect();
-    return { x: event.clientX - left, y: event.clientY - top };
+    return pointerIn(this.#surface, event);
   }
 }

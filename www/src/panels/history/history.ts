@@ -3,6 +3,7 @@ import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import type { HistoryReport, Level, Marker, OperationView } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import { preventFling } from '../../ui/fling.js';
+import { pointerIn, screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
@@ -389,10 +390,10 @@ export class HistoryView extends WideView {
   }
 
   #timeAt(event: MouseEvent): number | null {
-    const drawn = this.root.querySelector('.lanes-drawn')?.getBoundingClientRect();
+    const drawn = this.root.querySelector('.lanes-drawn');
     if (!drawn || !this.#state) return null;
     const { gutter, width, span } = this.#scene(this.#state);
-    const at = event.clientX - drawn.left - gutter;
+    const at = pointerIn(drawn, event).x - gutter;
     return at < 0 || at > width ? null : scaleLinear([0, width], [span.fromMs, span.toMs])(at);
   }
 
@@ -401,7 +402,7 @@ export class HistoryView extends WideView {
     this.#hovered = op ? Number(op.dataset.op) : null;
     this.#cursor = this.#timeAt(event);
     if (this.#drag) {
-      const moved = event.clientX - this.#drag.x;
+      const moved = (event.clientX - this.#drag.x) / screenScale(event.currentTarget as Element);
       this.#drag.moved ||= Math.abs(moved) > DRAG_PX;
       const { span } = this.#drag;
       const { width } = this.#scene(this.#state as HistoryState);

@@ -4,6 +4,7 @@ import type { ChartId } from '../../model/highlight.js';
 import type { MetricsReport } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
+import { pointerIn } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
@@ -210,9 +211,8 @@ export class MetricsView extends WideView {
     const target = event.target instanceof Element ? event.target.closest('[role="slider"]') : null;
     const report = this.#state?.report;
     if (!target || !report) return null;
-    const { left, width } = target.getBoundingClientRect();
-    const times = scaleLinear([PLOT.left, width - PLOT.right], [0, this.#endMs(report)]).clamp(true);
-    return times(event.clientX - left);
+    const times = scaleLinear([PLOT.left, target.clientWidth - PLOT.right], [0, this.#endMs(report)]).clamp(true);
+    return times(pointerIn(target, event).x);
   }
 
   #onMove(event: PointerEvent): void {

@@ -1,33 +1,49 @@
+import { screenScale } from '../screen-scale.js';
 import type { Picture } from './caption.js';
 import { fromTheRight, RIGHT_TO_LEFT } from './direction.js';
 import { box, type Mark, type Matrix, path, type Rectangle, type TextMark, text } from './marks.js';
 
-/** Where a figure begins in the window. */
-interface Origin {
+interface Place {
+  /** Where the picture begins in the viewport. */
   left: number;
   top: number;
-}
-
-interface Place extends Origin {
+  /** How much the host page scales the picture's root. */
+  scale: number;
+  /** The product of the CSS `zoom` values inside the picture. */
+  zoom: number;
+  /** The part of `zoom` that the browser leaves out of client rectangles, as Safari 18 does. */
+  unreportedZoom: number;
   opacity: number;
   clip: Rectangle | null;
   /** The marks of sticky headers, which cover what has scrolled below them. */
   raised: Mark[];
 }
 
-/** A snapshot of an SVG or HTML element and its descendants, in the theme's colors, relative to a point of the viewport. */
-export function portrait(root: Element, { left, top }: Origin): Mark[] {
+/** A snapshot of an SVG or HTML element and its descendants, in the theme's colors and at its layout size. `null` if it is not displayed. */
+export function pictured(element: Element): Picture | null {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  if (width === 0 || height === 0) return null;
+  const scale = screenScale(element);
   const marks: Mark[] = [];
   const raised: Mark[] = [];
-  visit(root, { left, top, opacity: 1, clip: null, raised }, marks);
-  return marks.concat(raised);
+  visit(element, { left, top, scale, zoom: 1, unreportedZoom: 1, opacity: 1, clip: null, raised }, marks);
+  return { width: width / scale, height: height / scale, marks: marks.concat(raised) };
 }
 
-/** A snapshot with the size of the element. `null` if it is not displayed. */
-export function pictured(element: Element): Picture | null {
-  const bounds = element.getBoundingClientRect();
-  const { width, height } = bounds;
-  return width === 0 || height === 0 ? null : { width, height, marks: portrait(element, bounds) };
+/** A client rectangle in the picture's coordinates. */
+function inPicture({ x, y, width, height }: DOMRect, { left, top, scale, unreportedZoom }: Place): DOMRect {
+  const factor = unreportedZoom / scale;
+  return new DOMRect(x * factor - left / scale, y * factor - top / scale, width * factor, height * factor);
+}
+
+const boundsOf = (element: Element, place: Place): DOMRect => inPicture(element.getBoundingClientRect(), place);
+
+function withZoom(element: Element, style: CSSStyleDeclaration, place: Place): Place {
+  const zoom = place.zoom * (Number(style.zoom) || 1);
+  if (zoom === place.zoom || !(element instanceof HTMLElement)) return place;
+  const { width, height } = element.getBoundingClientRect();
+  const reported = (width + height) / (element.offsetWidth + element.offsetHeight) / place.scale;
+  return { ...place, zoom, unreportedZoom: Math.abs(reported - 1) < Math.abs(reported - zoom) ? zoom : 1 };
 }
 
 function visit(element: Element, place: Place, layer: Mark[]): void {
@@ -38,10 +54,11 @@ function visit(element: Element, place: Place, layer: Mark[]): void {
   if (element instanceof SVGClipPathElement || element instanceof SVGDefsElement) return;
   const opacity = place.opacity * Number(style.opacity);
   if (opacity === 0) return;
-  const here = { ...place, opacity, clip: clipOf(element, style, place) };
+  const zoomed = withZoom(element, style, place);
+  const here = { ...zoomed, opacity, clip: clipOf(element, style, zoomed) };
   if (element instanceof SVGTextElement) return void letters(element, style, here, marks);
   if (element instanceof SVGGeometryElement) return void shape(element, style, here, marks);
-  if (element instanceof HTMLElement) background(element.getBoundingClientRect(), style, here, marks);
+  if (element instanceof HTMLElement) background(boundsOf(element, here), style, here, marks);
   for (const node of element.childNodes) {
     if (node instanceof Element) visit(node, here, marks);
     else if (node instanceof Text && element instanceof HTMLElement) words(node, style, here, marks);
@@ -138,9 +155,11 @@ function letters(element: SVGTextElement, whole: CSSStyleDeclaration, place: Pla
   }
 }
 
-function matrixOf(element: SVGGraphicsElement, { left, top }: Place): Matrix | null {
+function matrixOf(element: SVGGraphicsElement, { left, top, scale }: Place): Matrix | null {
   const matrix = element.getScreenCTM();
-  return matrix && [matrix.a, matrix.b, matrix.c, matrix.d, matrix.e - left, matrix.f - top];
+  if (!matrix) return null;
+  const { a, b, c, d, e, f } = matrix;
+  return [a / scale, b / scale, c / scale, d / scale, (e - left) / scale, (f - top) / scale];
 }
 
 /** Clip paths that are one rectangle, and boxes that let nothing out. */
@@ -156,8 +175,8 @@ function clipOf(element: Element, style: CSSStyleDeclaration, place: Place): Rec
     return common(own as unknown as Rectangle, place.clip);
   }
   if (!(element instanceof HTMLElement) || style.overflowX === 'visible') return place.clip;
-  const { left, top, width, height } = element.getBoundingClientRect();
-  return common([left - place.left, top - place.top, width, height], place.clip);
+  const { x, y, width, height } = boundsOf(element, place);
+  return common([x, y, width, height], place.clip);
 }
 
 function common(a: Rectangle, b: Rectangle | null): Rectangle {
@@ -171,7 +190,7 @@ function common(a: Rectangle, b: Rectangle | null): Rectangle {
 
 /** Background and border of a box. Borders are of one look all around. */
 function background(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
-  const [x, y] = [at.x - place.left, at.y - place.top];
+  const { x, y } = at;
   const fill = colour(style.backgroundColor);
   const width = style.borderTopStyle === 'none' ? 0 : Number.parseFloat(style.borderTopWidth);
   const stroke = width > 0 ? colour(style.borderTopColor) : null;
@@ -189,20 +208,20 @@ function background(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks
 
 /** The "…" of a box that omits its text. On the page it is generated content, which has no node. */
 function ellipsis(element: Element, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
-  const { x, width, bottom } = element.getBoundingClientRect();
+  const { x, width, bottom } = boundsOf(element, place);
   const look = { fill: colour(style.color), opacity: place.opacity, clip: place.clip, ...fontOf(style) };
-  marks.push(text('…', x + width / 2 - place.left, bottom - place.top - 3, { ...look, anchor: 'middle' }));
+  marks.push(text('…', x + width / 2, bottom - 3, { ...look, anchor: 'middle' }));
 }
 
 /** The CSS outline of a box, unless it marks the focus. */
 function highlight(element: HTMLElement, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
   if (style.outlineStyle === 'none' || element.matches(':focus, :focus-within')) return;
-  const { x, y, width, height } = element.getBoundingClientRect();
+  const { x, y, width, height } = boundsOf(element, place);
   const strokeWidth = Number.parseFloat(style.outlineWidth);
   if (strokeWidth === 0) return;
   const out = Number.parseFloat(style.outlineOffset) + strokeWidth / 2;
   const radius = Number.parseFloat(style.borderTopLeftRadius) + out;
-  const d = box(x - place.left - out, y - place.top - out, width + 2 * out, height + 2 * out, radius);
+  const d = box(x - out, y - out, width + 2 * out, height + 2 * out, radius);
   const stroke = colour(style.outlineColor);
   const dash = style.outlineStyle === 'dashed' ? [4, 3] : [];
   marks.push(path(d, { stroke, strokeWidth, dash, opacity: place.opacity, clip: place.clip }));
@@ -212,24 +231,20 @@ function highlight(element: HTMLElement, style: CSSStyleDeclaration, place: Plac
 function words(node: Text, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
   const [left, , width] = place.clip ?? [0, 0, Number.POSITIVE_INFINITY];
   const font = fontOf(style);
-  font.size *= node.parentElement?.currentCSSZoom ?? 1;
+  font.size *= place.zoom;
   const isReversed = style.direction === 'rtl';
-  for (const { content, at } of lines(node)) {
-    if (at.x - place.left >= left + width) continue;
+  for (const { content, at: client } of lines(node)) {
+    const at = inPicture(client, place);
+    if (at.x >= left + width) continue;
     marks.push(
-      text(
-        isReversed ? fromTheRight(content) : content,
-        (isReversed ? at.right : at.x) - place.left,
-        at.y - place.top + at.height / 2,
-        {
-          anchor: isReversed ? 'end' : 'start',
-          fill: colour(style.color),
-          opacity: place.opacity,
-          clip: place.clip,
-          ...font,
-          baseline: 'central',
-        },
-      ),
+      text(isReversed ? fromTheRight(content) : content, isReversed ? at.right : at.x, at.y + at.height / 2, {
+        anchor: isReversed ? 'end' : 'start',
+        fill: colour(style.color),
+        opacity: place.opacity,
+        clip: place.clip,
+        ...font,
+        baseline: 'central',
+      }),
     );
   }
 }
