@@ -23,7 +23,7 @@ export async function withText(file, use, hasButtons = true) {
   try {
     const text = (await readText(file)).trimEnd();
     if (text === '') throw new Error('there is no scenario in it');
-    if (/^\s*(```|~~~)/m.test(text)) throw new Error('this is Markdown; give only the text inside a raft block');
+    if (/^[^\S\r\n]*(```|~~~)/m.test(text)) throw new Error('this is Markdown; give only the text inside a raft block');
     const result = await use(text, recorder);
     for (const warning of await recorder.warningsIn(text, name, hasButtons))
       console.error(`raft-playground: ${warning}`);

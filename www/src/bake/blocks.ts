@@ -3,7 +3,7 @@
 import { isRaft } from '../markdown/block.js';
 import type { Attributes } from '../markdown/markup.js';
 import { inFile } from '../markdown/place.js';
-import { warningsIn } from '../markdown/recorder.js';
+import { refuseLongText, warningsIn } from '../markdown/recorder.js';
 import type { Language } from '../util/language.js';
 import { fencesIn } from './fences.js';
 import { type Appearance, pictureAttributes } from './picture-input.js';
@@ -26,7 +26,7 @@ export interface FileBlocks {
 }
 
 const MARKDOWN_NAME = /\.(md|mdx|markdown|qmd|rmd)$/i;
-const FENCE = /^\s*(```|~~~)/m;
+const FENCE = /^[^\S\n]*(```|~~~)/m;
 
 /** It throws if the file has no figure. */
 export function blocksIn(content: string, file: string): FileBlocks {
@@ -49,13 +49,15 @@ export function blocksIn(content: string, file: string): FileBlocks {
 /** The attributes of a block's figure. */
 export function attributesOf({ text }: FileBlock, appearance: Appearance): Attributes & { lang: Language } {
   if (text === '') throw new Error('this block is empty');
+  refuseLongText(text);
   return pictureAttributes({ source: text }, appearance);
 }
 
 /** An error or a warning in the form `post.md:12: …`, and the line that it is about. */
 export function locate(problem: unknown, { file, fence, text }: FileBlock): string {
   const message = problem instanceof Error ? problem.message : String(problem);
-  const written = text.split('\n')[Number(/^line (\d+): /.exec(message)?.[1]) - 1]?.trim();
+  const line = Number(/^line (\d+): /.exec(message)?.[1] ?? 0);
+  const written = text.split('\n', line)[line - 1]?.trim();
   return inFile({ code: '', message }, file, fence).message + (written ? `\n  ${written.slice(0, 100)}` : '');
 }
 

@@ -13,6 +13,7 @@ import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { canServeFigure } from '../state/recording-in-figure.js';
 import { buttonsIn } from '../text-form/button-line.js';
+import { withLineEndAdvice } from '../text-form/line-ends.js';
 import { optionsIn } from '../text-form/options.js';
 import { type Language, languageIn } from '../util/language.js';
 import { type Found, isOptedOut, OPT_OUT } from './find.js';
@@ -72,7 +73,7 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     return { ...needs, baked: { attributes, recording, poster } };
   } catch (error) {
     if (error instanceof NeedsEngine) return { parts: [], engine: error.message };
-    throw error;
+    throw withLineEndAdvice(error, script?.text ?? '');
   }
 }
 

@@ -2,9 +2,11 @@
 
 import { failureOf } from '../engine/error.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
-import { openSource } from '../state/source.js';
+import { isTextFormInPlace, openSource } from '../state/source.js';
 import { withoutButtons } from '../text-form/buttons.js';
+import { withLineEndAdvice } from '../text-form/line-ends.js';
 import { optionsIn } from '../text-form/options.js';
+import { checkLength } from '../text-form/parse.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';
 import { inFile } from './place.js';
@@ -46,7 +48,13 @@ export function compile(written: string): Promise<object> {
 /** An error's message, after the file and the line. */
 export const messageOf = (error: unknown, file: string): string => inFile(failureOf(error), file).message;
 
+/** Throws what the parser would, before anything reads each line of a huge text. */
+export function refuseLongText(text: string): void {
+  if (isTextFormInPlace(text)) checkLength(text);
+}
+
 async function withOptions<T>(text: string, use: (options: Attributes) => Promise<T>): Promise<T> {
+  refuseLongText(text);
   try {
     const options = optionsIn(text);
     const result = await use(options);
@@ -54,6 +62,6 @@ async function withOptions<T>(text: string, use: (options: Attributes) => Promis
     checkOptions(options);
     return result;
   } catch (error) {
-    throw inOptionLine(error, text);
+    throw withLineEndAdvice(inOptionLine(error, text), text);
   }
 }

@@ -61,6 +61,7 @@ const DEFAULT_SERVERS = 5;
 const RECORDING_START = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 /** Matches a link. A text-form comment also starts with `#`, but has more lines after it. */
 const LINK = /^#(?:v\d+:|.*$)/;
+const ONE_COMMENT = /^(?:#(?!v\d+:)|\/\/).*$/;
 /** How much of a text is read to tell the text form from JSON. */
 const SNIFF_LENGTH = 20_000;
 const SCENARIO_DEFAULTS = { version: DEFAULT_VERSION, id: 'inline', title: 'Raft' };
@@ -166,11 +167,17 @@ export function isTextForm(text: string): boolean {
   return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFF_LENGTH)).trim());
 }
 
-async function openInPlace(script: string, source: Source): Promise<Run> {
+/** Whether a text that is written inside the element goes to the parser of the text form. */
+export function isTextFormInPlace(script: string): boolean {
   const text = script.trim();
   // HTML here means that a Markdown processor has changed the text. The text-form parser has an error for that.
-  if (text === '' || text.startsWith('<') || (isTextForm(text) && !LINK.test(text)))
-    return openTextForm(script, source);
+  return text === '' || text.startsWith('<') || (isTextForm(text) && !LINK.test(text));
+}
+
+async function openInPlace(script: string, source: Source): Promise<Run> {
+  if (isTextFormInPlace(script)) return openTextForm(script, source);
+  const text = script.trim();
+  if (ONE_COMMENT.test(text)) (await loadModule(import('../text-form/index.js'))).refuseJoinedComment(text);
   const parsed = LINK.test(text) ? null : parseJson(text);
   if (!isScenario(parsed)) return openText(text, source);
   return openScenario(JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);

@@ -1,7 +1,25 @@
 // Splits a `button` line. It imports nothing, since a figure shows the labels before it has the parser.
 
-const START = /^[\s\u200b]*button\b/i;
-export const BUTTON = /^[\s\u200b]*button\s*(?:["“”]([^"“”]*)["“”]|['‘’](.*?)['‘’]|「([^」]*)」)\s*[:：](.*)$/is;
+const START = /^[\s\u200b]*[bｂ][uｕ][tｔ]{2}[oｏ][nｎ](?![\wａ-ｚ])/i;
+/** Opening quotes, and those that close them. */
+const QUOTES = [
+  ['"“”＂„', '"“”＂'],
+  ["'‘’＇‚", "'‘’＇"],
+  ['「', '」'],
+  ['『', '』'],
+  ['«»‹›', '«»‹›'],
+];
+const COLON = '[:：](?!=)';
+/** The first match counts. Before a colon, a label may have quotes of its own. */
+const LABELS = [
+  '["“”]([^"“”]*)["“”]\\s*[:：]',
+  "['‘’](.*?)['‘’]\\s*[:：]",
+  ...QUOTES.map(([open, close]) => `[${open}](.*?)[${close}]\\s*${COLON}`),
+  ...QUOTES.map(([open, close]) => `[${open}](.*?)[${close}](?=\\s|$|(?<=[”」』])[a-z])`),
+  `([^\\s:：${QUOTES.flat().join('')}][^:：]*)${COLON}`,
+];
+/** A button line up to its commands. */
+export const BUTTON_HEAD = new RegExp(`${START.source}\\s*(?:${LABELS.join('|')})`, 'is');
 /** A comment, or the text up to the next semicolon that is not in quotes. */
 export const PART =
   /(?:#|\/\/).*|(?:["“”][^"“”]*["“”]|(?<![^\s=])['‘’][^'‘’]*['‘’]|「[^」]*」|(?!\s(?:#|\/\/))[^;；])+/gs;
@@ -14,10 +32,11 @@ export interface ButtonLine {
 
 export const isButtonLine = (line: string): boolean => START.test(line);
 
-/** `undefined` if the line has no label in quotes, or no colon after it. */
+/** `undefined` if the line has no label. */
 export function splitButton(line: string): ButtonLine | undefined {
-  const [, double, single, corner, rest = ''] = BUTTON.exec(line) ?? [];
-  const label = (double ?? single ?? corner)?.trim();
+  const [head = '', ...labels] = BUTTON_HEAD.exec(line) ?? [];
+  const label = labels.join('').trim();
+  const rest = line.slice(head.length);
   const lines = (rest.match(PART) ?? []).map((part) => part.trim()).filter((part) => !/^(#|\/\/|$)/.test(part));
   return label ? { label, lines } : undefined;
 }

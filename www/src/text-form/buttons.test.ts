@@ -15,8 +15,21 @@ test.each([
   ['button "a; b: <i>#1</i>": write x = "a; b";; heal;', 'a; b: <i>#1</i>', ['write x = "a; b"', 'heal']],
   ["  button 'Don't': write x = it's; heal // all; of it", "Don't", ["write x = it's", 'heal']],
   ['button 「写入」: write x = 1', '写入', ['write x = 1']],
+  ['button Crash S2: crash S2', 'Crash S2', ['crash S2']],
+  ['button 宕机：crash S2', '宕机', ['crash S2']],
+  ['button "Go" write "x" := "a: b"; heal', 'Go', ['write "x" := "a: b"', 'heal']],
+  ["button 'Don't' heal", "Don't", ['heal']],
+  ['button「恢复」heal', '恢复', ['heal']],
+  ['button ＂Go＂: heal', 'Go', ['heal']],
+  ['button 『Go』: heal', 'Go', ['heal']],
+  ['button « Go » : heal', 'Go', ['heal']],
+  ['button „Go“: heal', 'Go', ['heal']],
+  ['button "让“S2”宕机": crash S2', '让“S2”宕机', ['crash S2']],
+  ['button "Crash "S2" now": crash S2', 'Crash "S2" now', ['crash S2']],
+  ['Ｂｕｔｔｏｎ "Go": heal', 'Go', ['heal']],
 ])('%s has its label and its commands', (line, label, commands) => {
   expect(buttonsIn(line)).toEqual([{ label, lines: commands }]);
+  expect(optionsIn(line)).toEqual({ allow: 'buttons' });
   expect(parse(line).buttons).toMatchObject([{ label, commands: commands.map(() => ({})) }]);
 });
 
@@ -51,9 +64,9 @@ test.each([
   ['button "A": add S5', 'notInCluster'],
   ['button "A": cut S1 S1', 'namedTwice'],
   ['button "A": partition S1 S2 S3', 'oneGroup'],
-  ['button Add: add S4', 'buttonWithoutLabel'],
+  ['button add S4', 'buttonWithoutLabel'],
   ['button " ": add S4', 'buttonWithoutLabel'],
-  ['button "A" add S4', 'buttonWithoutLabel'],
+  ['button "A: add S4', 'buttonWithoutLabel'],
   ['button "A":', 'incompleteLine'],
   ['button "A": heal / compare pre-vote', 'allowWithCompare'],
   ['button "A": heal / show logs', 'allowNeedsView'],

@@ -18,8 +18,8 @@ const TYPES = [...BUTTON_COMMANDS, 'addLearner', 'healLink', 'healServer'];
 
 type ReadLine = (line: number, written: string) => Command | Settings;
 
-/** `lines` have their numbers. `declare` reads a line only for the names that it adds. */
-export function readButtons(lines: readonly [number, string][], read: ReadLine, declare: ReadLine): Button[] {
+/** `lines` have their numbers. */
+export function readButtons(lines: readonly [number, string][], read: ReadLine): Button[] {
   const [extra] = lines[MAX_BUTTONS] ?? [];
   if (extra) throw inLine(extra, textError('tooManyButtons', { max: MAX_BUTTONS }), 'button');
   const buttons = lines.map(([line, written]) => {
@@ -30,7 +30,7 @@ export function readButtons(lines: readonly [number, string][], read: ReadLine, 
   });
   // A button may use a name that a later one adds.
   for (const { line, lines: own } of buttons)
-    for (const written of own.filter((one) => /^(add|change)\b/i.test(one))) declare(line, written);
+    for (const written of own.filter((one) => /^(add|change)\b/i.test(one))) read(line, written);
   return buttons.map(({ line, label, lines: own }) => ({
     line,
     label,

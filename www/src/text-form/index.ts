@@ -11,6 +11,7 @@ import { FIRST_VERSION, mayHaveFirstVersion } from './versions.js';
 import { joinedTerms } from './warnings.js';
 
 export { refuseButtons, withoutButtons } from './buttons.js';
+export { refuseJoinedComment } from './line-ends.js';
 export { ignoredAllow } from './option-lines.js';
 export { parse } from './parse.js';
 

@@ -4,7 +4,7 @@ const OPTION =
   /^(show|allow|start|end|rest|loop|autoplay|compare|controls|id|scenario|variant|height|speed|theme|lang|loading|recorded|rule)(?:\s*[:=]\s*|\s+|$)(.*)/i;
 /** A line that is no option is an action or a wait, unless it is a setting, a log, a highlight or a caption. */
 const ACTION = /^(?!title|servers|version|seed|timeouts|log|highlight|button)[a-z]/i;
-const BUTTON = /^[\s\u200b]*button\b/im;
+const hasButton = (text: string): boolean => /^[\s\u200b]*button\b/im.test(text.normalize('NFKC'));
 
 /** The option lines of a text in the text form, as attributes of a figure. */
 export function optionsIn(text: string): Record<string, string> {
@@ -33,7 +33,7 @@ export function optionsIn(text: string): Record<string, string> {
     // `rule pre-vote off` belongs to the scenario.
     else if (name && (name !== 'rule' || /^o(n|ff)$/.test(value))) options[name] = value.replace(/ |(?<=\d ?)px$/g, '');
   }
-  if (BUTTON.test(text)) options.allow ??= 'buttons';
+  if (hasButton(text)) options.allow ??= 'buttons';
   // The history that leads to given logs has no captions. Where all actions precede caption 1, a start there has nothing to play.
   if (/^\s*logs?\b/im.test(text) && /^\s*[>＞》]\s*\S/m.test(text))
     options.start ??= /^r*a[ar]*>+$/.test(order) ? 'logs' : '1';
@@ -42,5 +42,5 @@ export function optionsIn(text: string): Record<string, string> {
 
 /** Whether a text has no line besides options and comments, so that the built-in `scenario` plays unchanged. */
 export const hasOnlyOptions = (text: string): boolean =>
-  !BUTTON.test(text) &&
+  !hasButton(text) &&
   text.split(/[\r\n]/).every((line) => /^\s*(#(?!v\d)|\/\/|$)/.test(line) || Object.keys(optionsIn(line)).length > 0);

@@ -6,7 +6,9 @@ import { isButtonLine } from './button-line.js';
 import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
 import { ignoredGroups } from './grouping.js';
+import { keywordsAsNames, withSeparatorAdvice, wrappedButtons } from './joined-commands.js';
 import { CAPTION, inLine, Line, reworded, TITLE } from './line.js';
+import { lineEndWarnings, withLineEndAdvice } from './line-ends.js';
 import { namesByCommas, withNameAdvice } from './name-advice.js';
 import { optionLines } from './option-lines.js';
 import { optionsIn } from './options.js';
@@ -24,14 +26,26 @@ const MARKUP =
 
 type Doubts = Required<Pick<Script, 'warnings' | 'ignoredGroups'>>;
 
-export function parse(text: string): Script {
+export function checkLength(text: string): void {
   if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
+}
+
+export function parse(text: string): Script {
+  checkLength(text);
+  try {
+    return readScript(text);
+  } catch (error) {
+    throw withLineEndAdvice(error, text);
+  }
+}
+
+function readScript(text: string): Script {
   const all = linesOf(text);
   const lines = all.filter(([, written]) => !isButtonLine(written));
   const buttons = all.filter(([, written]) => isButtonLine(written));
   const { names = [] } = declaredIn(text);
   const script: Script = { settings: {}, statements: [] };
-  const doubts: Doubts = { warnings: [], ignoredGroups: [] };
+  const doubts: Doubts = { warnings: lineEndWarnings(text), ignoredGroups: [] };
   for (const [line, written] of lines) {
     const read = readLine(line, written, names, doubts);
     if ('type' in read) script.statements.push({ ...read, line });
@@ -43,13 +57,13 @@ export function parse(text: string): Script {
   }
   // They are read last, so that the servers that the script adds keep their ids.
   if (buttons.length > 0)
-    script.buttons = readButtons(
-      buttons,
-      (line, written) => readLine(line, written, names, doubts),
-      (line, written) => readLine(line, written, names),
-    );
+    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, doubts, true));
   checkAllowLines(text, script.buttons?.[0]?.line);
-  doubts.warnings.push(...optionWarnings(lines), ...wrappedCaptions(script.statements));
+  doubts.warnings.push(
+    ...optionWarnings(lines),
+    ...wrappedCaptions(script.statements),
+    ...wrappedButtons(text, script),
+  );
   const joined = joinedTerms(script.statements);
   if (joined)
     doubts.warnings.push(
@@ -106,7 +120,13 @@ function linesOf(text: string): [number, string][] {
   return lines;
 }
 
-function readLine(number: number, written: string, names: string[], doubts?: Doubts): Command | Settings {
+function readLine(
+  number: number,
+  written: string,
+  names: string[],
+  doubts?: Doubts,
+  isInButton = false,
+): Command | Settings {
   const [, caption] = CAPTION.exec(written) ?? [];
   if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
   const [, title] = TITLE.exec(written) ?? [];
@@ -114,12 +134,13 @@ function readLine(number: number, written: string, names: string[], doubts?: Dou
   const line = new Line(number, written.replaceAll('\u200b', ''), names);
   if (/^(```|~~~)/.test(written)) throw line.error('fenceInSource', {}, written.slice(0, 3));
   if (!line.next) throw line.error('notCommandOrCaption', { word: written });
+  const known = names.length;
   try {
-    const known = names.length;
     const read = readCommand(line);
     const warnings = 'key' in read ? warningsOf(read, line) : [];
     const declared = 'names' in read && read.names;
     warnings.push(...(declared ? rangeWarnings(declared, 0, line) : rangeWarnings(names, known, line)));
+    warnings.push(...keywordsAsNames(names.slice(known), line, isInButton));
     const meant = declared && namesByCommas(line);
     if (meant)
       warnings.push(
@@ -135,7 +156,11 @@ function readLine(number: number, written: string, names: string[], doubts?: Dou
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
     const [word] = MARKUP.exec(written) ?? [];
-    throw word ? line.error('markdownInSource', { word }) : withInvisibleCharacter(withNameAdvice(error, line), line);
+    if (word) throw line.error('markdownInSource', { word });
+    throw (
+      withSeparatorAdvice(error, line, names.slice(0, known), isInButton) ??
+      withInvisibleCharacter(withNameAdvice(error, line), line)
+    );
   }
 }
 

@@ -23,7 +23,13 @@ export const TEXT_FORM = {
   startOfServer: ['invalidScenario', '"start" takes a caption number or a time'],
   badTimeouts: ['invalidScenario', 'timeouts are at least {min}, the shorter one first'],
   builtInExtended: ['invalidScenario', 'a built-in scenario takes no more actions or captions'],
-  buttonWithoutLabel: ['invalidScenario', 'a button needs a label in quotes, and then a colon (example: {example})'],
+  buttonWithoutLabel: ['invalidScenario', 'a button needs a label, and then a colon (example: {example})'],
+  joinedInButton: ['invalidScenario', 'only ; separates the commands of a button; write: {meant}'],
+  joinedInScript: ['invalidScenario', 'a line has one command; start a new line at "{second}"'],
+  lostLineEnds: [
+    'invalidScenario',
+    'this text seems to have lost its line ends; if an HTML minifier removed them, turn it off for this page, or move the text to a fenced raft block',
+  ],
   notInButton: ['invalidScenario', '"{word}" cannot be in a button (a button takes {known})'],
   tooManyButtons: ['invalidScenario', 'a figure has at most {max} buttons'],
   buttonWithScenario: [

@@ -1,6 +1,6 @@
 // The parts of a line with their positions, as the parser finds them. An editor colours and completes by them.
 
-import { BUTTON, PART } from './button-line.js';
+import { BUTTON_HEAD, PART } from './button-line.js';
 import { CAPTION, COMMENT, Line, TITLE } from './line.js';
 
 export interface Token {
@@ -19,13 +19,14 @@ export function tokensOf(line: string): Token[] {
   const [, title] = TITLE.exec(written) ?? [];
   if (title)
     return [...wordsOf(written, start).slice(0, 1), { kind: 'text', word: title, from: line.length - title.length }];
-  const rest = BUTTON.exec(written)?.[4];
-  if (rest === undefined) return wordsOf(written, start);
+  const head = BUTTON_HEAD.exec(written)?.[0];
+  if (head === undefined) return wordsOf(written, start);
+  const rest = written.slice(head.length);
   const restStart = line.length - rest.length;
   const labelStart = start + 'button'.length;
   return [
     { kind: 'command', word: 'button', from: start },
-    { kind: 'text', word: line.slice(labelStart, restStart - 1), from: labelStart },
+    { kind: 'text', word: line.slice(labelStart, restStart).replace(/[:：]$/, ''), from: labelStart },
     ...[...rest.matchAll(PART)].flatMap(({ 0: part, index }) => wordsOf(part, restStart + index)),
   ];
 }
