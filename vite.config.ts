@@ -49,6 +49,7 @@ const STABLE_ASSETS = new Set([
   'raft_debug_bg.wasm',
   'raft_node_bg.wasm',
   'page-styles.css',
+  'inter.woff2',
 ]);
 
 const assetFileNames = ({ names }: { names: string[] }) =>

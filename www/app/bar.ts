@@ -29,25 +29,30 @@ export function startSiteBar(onLanguage?: LanguageListener, { loadsEngine = true
   if (document.querySelector('link[hreflang]')) followTranslations(menu, onChange);
   else followLanguage(menu, onChange, onLanguage ? document.documentElement : bar);
   if (search) startSearchField(search, () => language);
-  foldLinks(bar.querySelector('nav') as HTMLElement, bar.classList.contains('compact'));
-  dismissLikeMenu(bar.querySelector('details') as HTMLDetailsElement);
+  const more = bar.querySelector('details') as HTMLDetailsElement;
+  foldIntoMenu(bar, more);
+  dismissLikeMenu(more);
+  // A link may change only the hash.
+  more.addEventListener('click', ({ target }) => {
+    if (target instanceof HTMLAnchorElement) more.open = false;
+  });
   enableOffline(bar.querySelector('.offline') as HTMLElement, loadsEngine);
   followElements({ hint: true });
 }
 
-/** Where the bar is short of room, its last links move into the menu. bar.css has the same queries. */
-function foldLinks(nav: HTMLElement, isCompact: boolean): void {
-  const narrow = matchMedia('(max-width: 560px), (800px < width <= 1000px)');
-  const phone = matchMedia(isCompact ? '(max-width: 800px)' : 'not all');
-  const links = [...nav.querySelectorAll(':scope > a')];
-  const last = links.filter((link) => link.matches('[data-t="embed"], [data-t="docs"]'));
-  const menu = nav.querySelector('details') as HTMLElement;
+/** A narrow bar keeps two links. The others and the settings move into the menu. bar.css has the same query. */
+function foldIntoMenu(bar: HTMLElement, menu: HTMLDetailsElement): void {
+  const narrow = matchMedia('(max-width: 800px)');
+  const links = [...bar.querySelectorAll('nav > a')].slice(2);
+  const settings = bar.querySelector('.site-settings') as HTMLElement;
+  const list = menu.querySelector('div') as HTMLElement;
   const place = () => {
-    menu.before(...links);
-    menu.querySelector('div')?.prepend(...(phone.matches ? links : narrow.matches ? last : []));
+    if (narrow.matches) list.prepend(...links);
+    else menu.before(...links);
+    (narrow.matches ? list : bar).append(settings);
   };
-  for (const query of [narrow, phone]) query.addEventListener('change', place);
-  if (narrow.matches || phone.matches) place();
+  narrow.addEventListener('change', place);
+  if (narrow.matches) place();
 }
 
 export function dismissLikeMenu(menu: HTMLDetailsElement): void {

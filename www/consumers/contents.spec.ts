@@ -75,7 +75,14 @@ describe('installed', () => {
   test('it has the schemas, and the licences of npm packages, fonts and crates', () => {
     expect(JSON.parse(read('schemas/scenario.schema.json'))).toHaveProperty('$schema');
     const licenses = read('dist/raft-playground-licenses.txt');
-    for (const name of ['lit-html', '@codemirror/view', '@fontsource-variable/source-serif-4', 'serde_json', 'talc']) {
+    for (const name of [
+      'lit-html',
+      '@codemirror/view',
+      '@fontsource-variable/inter',
+      '@fontsource-variable/source-serif-4',
+      'serde_json',
+      'talc',
+    ]) {
       expect(licenses).toContain(`\n${name} `);
     }
     expect(licenses).toContain('SIL OPEN FONT LICENSE');

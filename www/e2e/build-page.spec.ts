@@ -13,6 +13,7 @@ import type { Failure } from '../src/grader/types.js';
 import { faults } from './axe.js';
 import { chooseFile, openBuild, openCode, runTests, shownCode } from './build-page.js';
 import { useSite } from './harness.js';
+import { chooseLanguage } from './site-bar.js';
 
 const site = useSite();
 
@@ -355,7 +356,7 @@ test('a failure file replays after a click, and other files are refused', async 
 test('every brief fits a phone in both languages, and its links lead somewhere', async () => {
   const { page, problems } = await openBuild(site, { viewport: { width: 360, height: 740 } });
   for (const language of ['zh', 'en']) {
-    await page.selectOption('#language', language);
+    await chooseLanguage(page, language);
     for (const stage of [1, 2, 3, 4]) {
       await page.click(`[data-stage="${stage}"]`);
       await expect.poll(() => page.innerText('h1')).toMatch(language === 'zh' ? /\p{Script=Han}/u : /^[ -~]+$/);

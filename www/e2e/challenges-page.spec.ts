@@ -12,6 +12,7 @@ import { checkedChallenge, decodeMoves, encodeMoves } from '../src/challenge/ind
 import { plainText } from '../src/model/lesson.js';
 import { faults } from './axe.js';
 import { useSite } from './harness.js';
+import { chooseLanguage } from './site-bar.js';
 import { startStaticHost } from './static-host.js';
 
 const site = useSite();
@@ -56,7 +57,7 @@ test('the list has every puzzle in both languages, fits a phone, and ignores dam
   await page.evaluate(() => localStorage.setItem('raft-playground:solved-challenges', '{"a'));
   await page.reload();
   for (const language of ['zh', 'en'] as const) {
-    await page.selectOption('#language', language);
+    await chooseLanguage(page, language);
     await expect
       .poll(() => page.locator('.puzzles li b').allInnerTexts())
       .toEqual(puzzles.map(({ title }) => title[language]));
@@ -164,7 +165,7 @@ test('a set prints as one blank page and one page of answers', { tags: 'chromium
   const { page } = await site.visit('challenges.html#exercises=2');
   await page.getByRole('button', { name: 'Yes' }).first().click();
   for (const language of ['zh', 'en']) {
-    await page.selectOption('#language', language);
+    await chooseLanguage(page, language);
     await page.getByRole('heading', { name: language === 'zh' ? '第 2 套' : 'set 2' }).waitFor();
     for (const format of ['A4', 'Letter']) {
       const pdf = await page.pdf({ format });

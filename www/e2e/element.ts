@@ -3,6 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { findTab, type Layout, layoutOf } from '../src/model/tabs.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
+import { followBarLink } from './site-bar.js';
 
 export interface Position {
   step: number;
@@ -45,7 +46,8 @@ export async function openLayout(element: Locator, layout: Layout): Promise<void
   const shown = element.locator(`.playground[data-layout="${layout}"]`);
   if (await shown.isVisible()) return;
   const own = element.locator(`.layout-switch [data-layout="${layout}"]`);
-  await ((await own.isVisible()) ? own : element.page().locator(`.site-bar [data-layout="${layout}"]`)).click();
+  if (await own.isVisible()) await own.click();
+  else await followBarLink(element.page(), layout === 'lab' ? /^(Lab|实验室)$/ : /^(Sandbox|沙盒)$/);
   await shown.waitFor();
 }
 

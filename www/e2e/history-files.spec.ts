@@ -7,6 +7,7 @@ import { faultsIn } from './axe.js';
 import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
+import { chooseLanguage } from './site-bar.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -109,7 +110,7 @@ test('the initial value changes the verdict, and survives a change of language',
   await expect.poll(status).toMatch(/^Linearizable\./);
   const picture = await saved(el('[data-figure="history.svg"]'));
   expect(picture.bytes.toString()).toContain('img src=x');
-  await page.locator('#language').selectOption('zh');
+  await chooseLanguage(page, 'zh');
   await expect.poll(status).toMatch(/^满足线性一致性/);
   await expect.poll(() => el('[name="initial"]').inputValue()).toBe('0');
   expect(problems).toEqual([]);
@@ -121,7 +122,7 @@ test('a violation names the option that explains it, in both languages', async (
   await expect.poll(() => el('.hint').textContent()).toContain('If every key starts as 0');
   await drop('nil.txt', '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil');
   await expect.poll(() => el('.hint').textContent()).toContain('Knossos');
-  await page.locator('#language').selectOption('zh');
+  await chooseLanguage(page, 'zh');
   await expect.poll(() => el('.hint').textContent()).toContain('请勾选');
   await el('[name="nilMatchesAny"]').check();
   await expect.poll(status).toMatch(/^满足线性一致性/);

@@ -7,6 +7,7 @@ import { faults } from './axe.js';
 import { position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { keeps } from './kept.js';
+import { chooseLanguage } from './site-bar.js';
 
 const site = useSite();
 const { core } = readCurriculum();
@@ -33,7 +34,7 @@ test('the landing page shows a cluster and the progress, and the search finds a 
   await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
   await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 / 22 finished');
 
-  const field = page.getByRole('combobox', { name: 'Search the lessons' });
+  const field = page.getByRole('combobox', { name: 'Search the site' });
   await field.fill('split brain');
   await page.locator('#search-lesson-split-brain[aria-selected="true"]').waitFor();
   await expect.poll(() => faults(page)).toEqual([]);
@@ -65,7 +66,7 @@ test('the search says in both languages that only a common word matched', async 
   await page.locator('#search-lesson-byzantine[aria-selected="true"]').waitFor();
   await expect.poll(() => notice.textContent()).toBe('');
 
-  await page.locator('#language').selectOption('zh');
+  await chooseLanguage(page, 'zh');
   await field.fill('节点唱歌怎么办');
   await expect.poll(() => notice.textContent()).toContain('没有找到相关的课程：只匹配到常见词');
   expect(problems).toEqual([]);
@@ -137,7 +138,7 @@ test('on a phone, in Chinese, the search leads to the glossary, whose menu leads
   const viewport = { width: 360, height: 780 };
   const { page, problems } = await site.visit('', { locale: 'zh-CN', viewport, reducedMotion: 'reduce' });
   await expect.poll(() => landing(page).getAttribute('lang')).toBe('zh-Hans');
-  const field = page.getByRole('combobox', { name: '搜索课程' });
+  const field = page.getByRole('combobox', { name: '站内搜索' });
   await field.fill('qqqqzzzz');
   await page.getByText('没有找到').waitFor();
   await field.fill('脑裂');
@@ -148,7 +149,7 @@ test('on a phone, in Chinese, the search leads to the glossary, whose menu leads
   await term.click();
   await page.waitForURL(`${site.url}learn/zh/glossary.html#split-brain`);
   await expect.poll(() => faults(page)).toEqual([]);
-  await page.locator('#language').selectOption('en');
+  await chooseLanguage(page, 'en');
   await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
   expect(problems).toEqual([]);
 });

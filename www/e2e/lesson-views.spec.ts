@@ -116,5 +116,5 @@ test('on a phone the menu of a lesson page has every link of the site bar', asyn
   await page.setViewportSize({ width: 1366, height: 660 });
   await expect
     .poll(() => page.locator('.site-bar nav > a').allTextContents())
-    .toEqual(['Learn', 'Challenges', 'Build', 'Sandbox', 'Lab', 'Embed', 'Docs']);
+    .toEqual(['Sandbox', 'Learn', 'Challenges', 'Embed', 'Docs']);
 });

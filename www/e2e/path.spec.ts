@@ -73,8 +73,7 @@ test('the whole path is played by touch, from the crash on the home page', async
     await solve(page, checkedChallenge(kind === 'lesson' ? readTask(id) : readPuzzle(id)));
     await tap(page.locator('[slot="next"]'));
   }
-  await tap(page.locator('.site-bar nav summary'));
-  await tap(page.locator('.site-bar [data-t="learn"]'));
+  await tap(page.getByRole('banner').getByRole('link', { name: /^(Learn|学习)$/ }));
   await expect
     .poll(() => page.locator('.landing:visible .progress').textContent())
     .toBe(`${path.length} / ${path.length} finished`);

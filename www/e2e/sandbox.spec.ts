@@ -7,6 +7,7 @@ import { faults } from './axe.js';
 import { clickControl, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 import { stored } from './kept.js';
+import { followBarLink } from './site-bar.js';
 
 const site = useSite();
 let page: Page;
@@ -254,7 +255,7 @@ test('the address follows the run, the rule and the layout, and Back returns', {
   await page.locator('#experiments').selectOption('scenario=stale-read');
   await click('[data-do="tryRule"]');
   await expect.poll(hash).toBe('#scenario=stale-read&rule=off');
-  await page.locator('.site-bar [data-layout="lab"]').click();
+  await followBarLink(page, 'Lab');
   await click('[data-panel="metrics"]');
   await expect.poll(hash).toBe('#scenario=stale-read&rule=off&lab/metrics');
   await page.goBack();

@@ -66,3 +66,68 @@ for (const [where, viewport] of [
     expect(shift).toBeLessThan(0.01);
   });
 }
+
+test('a page downloads Inter once, and a frame for a post downloads no font', async () => {
+  const fontsOf = async (path: string) => {
+    const { page } = await site.visit(path, { reducedMotion: 'reduce' });
+    await page.locator('raft-playground .ring').first().waitFor();
+    return page.evaluate(async () => {
+      await document.fonts.ready;
+      return performance.getEntriesByType('resource').flatMap(({ name }) => name.match(/[^/]+\.woff2$/) ?? []);
+    });
+  };
+  for (const path of ['#sandbox', 'learn/zh/split-vote.html']) {
+    const fonts = await fontsOf(path);
+    expect(
+      fonts.filter((name) => name.startsWith('inter')),
+      path,
+    ).toEqual(['inter.woff2']);
+  }
+  await expect(fontsOf('embed.html?scenario=figure-8')).resolves.toEqual([]);
+});
+
+test('the bar is one row at every width, and keeps its links and settings', async () => {
+  const { page } = await site.visit('challenges.html');
+  const bar = page.getByRole('banner');
+  for (const width of [1366, 1001, 801, 800, 390, 320]) {
+    await page.setViewportSize({ width, height: 660 });
+    await expect
+      .poll(() => bar.evaluate((node: HTMLElement) => [node.offsetHeight, node.scrollWidth - node.clientWidth]))
+      .toEqual([48, 0]);
+    await bar.locator('summary').click();
+    for (const name of ['Sandbox', 'Learn', 'Challenges', 'Embed', 'Docs', 'Lab', 'Build'])
+      await bar.getByRole('link', { name, exact: true }).waitFor();
+    for (const name of ['Language', 'Theme']) await bar.getByRole('combobox', { name }).waitFor();
+    await page.keyboard.press('Escape');
+  }
+});
+
+test.each([
+  ['the engine', '#sandbox', /\.wasm$/],
+  ['the application', '#sandbox', /assets\/application-/],
+  ['the element of another design', '#scenario=write-all', /raft-contrast\.js/],
+])('the menu of scenarios can be used if %s does not load', async (_, hash, files) => {
+  const page = await (await site.newContext()).newPage();
+  await page.route(files, (route) => route.abort());
+  await page.goto(site.url + hash);
+  await page.getByRole('alert').first().waitFor();
+  const menu = page.getByRole('combobox', { name: 'Cluster or experiment' });
+  await menu.click({ trial: true });
+  await menu.selectOption('scenario=split-brain');
+  await page.waitForURL(/#scenario=split-brain/);
+});
+
+test('the menu of scenarios is the title of either element, and keeps the focus between them', async () => {
+  const { page } = await site.visit('#sandbox', { reducedMotion: 'reduce' });
+  const menu = page.getByRole('combobox', { name: 'Cluster or experiment' });
+  await ready(page);
+  await menu.focus();
+  for (const [scenario, parent] of [
+    ['write-all', 'raft-contrast'],
+    ['async-primary', 'raft-contrast'],
+    ['split-brain', 'raft-playground'],
+  ]) {
+    await menu.selectOption(`scenario=${scenario}`);
+    await page.locator(`${parent}[scenario="${scenario}"] > select:focus`).waitFor();
+  }
+});

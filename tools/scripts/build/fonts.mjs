@@ -6,6 +6,7 @@ import { at, generated } from './paths.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
 
+const INTER = '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 const SERIF = '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
 const SERIF_ITALIC = '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
 
@@ -19,7 +20,8 @@ const FOR_TEXT = ['kern', 'liga'];
  * letters that it lacks come with the whole one.
  */
 const FONTS = {
-  'serif-titles': { file: SERIF, wght: 600, features: [], only: /[a-z357 ABHLRS]/ },
+  inter: { file: INTER, wght: WEIGHTS, features: ['kern', 'tnum'] },
+  'serif-titles': { file: SERIF, wght: 600, features: [], only: /[a-z0-9 ABCEFHLMRS]/ },
   serif: { file: SERIF, wght: WEIGHTS, features: FOR_TEXT },
   'serif-italic': { file: SERIF_ITALIC, wght: WEIGHTS, features: FOR_TEXT },
 };

@@ -36,7 +36,7 @@ ${pageHead({ root: './', path: fiveMinutesPath(language), language, title, descr
 ${hints.map((name) => `<link rel="modulepreload" href="./${name}" />`).join('\n')}
 </head>
 <body>
-${siteBar({ root: './', language, current: 'fiveMinutes', compact: true })}
+${siteBar({ root: './', language, current: 'fiveMinutes' })}
 <main>
 <article>
 ${new MarkdownIt().render(markdown)}</article>

@@ -78,7 +78,7 @@ ${pageHead(page)}
 </head>
 <body>
 <a class="skip" href="#lesson">${t.skip}</a>
-${siteBar({ root, language, current: 'learn', compact: true })}
+${siteBar({ root, language, current: 'learn' })}
 <main id="lesson" data-lesson="${scenario.id}">
 <div class="reading">
 <header>
