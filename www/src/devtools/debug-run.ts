@@ -18,8 +18,8 @@ const SLOW =
 const LONG = { ms: 1000, steps: 200 };
 
 const IS_ON = {
-  en: '“Stop at Rust breakpoints” is on.',
-  zh: '已开启“在 Rust 断点处暂停”。',
+  en: '“Stop at Rust breakpoints” is on. Set one in a Rust file (Ctrl+P or Cmd+P), then step or deliver a message.',
+  zh: '已开启“在 Rust 断点处暂停”。请在 Rust 文件中设置断点（Ctrl+P 或 Cmd+P），然后单步执行或投递消息。',
 };
 const TURN_OFF = { en: 'Turn off', zh: '关闭' };
 const pausedIn = (step: number) => ({
@@ -41,7 +41,7 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
     if (!isWanted.get(breakpoints)) return;
     breakpoints.repeatSteps(repeatIn(shadow, breakpoints, store));
     console.info('%s', HINT);
-    if (t) store?.say(isFirefox() ? t.debugInFirefox : t.debugRunOn);
+    if (t && isFirefox()) store?.say(t.debugInFirefox);
   }
   showState(breakpoints, store);
   store?.changed();
@@ -67,6 +67,7 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
     try {
       shadow.repeat(cluster, action, () => {
         // A paused page cannot draw, and nothing tells beforehand whether a breakpoint will be hit.
+        store?.say('');
         store?.set({ banner: { text: pausedIn(cluster.frame().header.step) } });
         store?.changed();
         store?.host.scheduler.flush?.();

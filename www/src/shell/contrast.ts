@@ -30,7 +30,7 @@ const PANELS = {
 } satisfies Record<string, Mount<BaselineStrings, BaselineRun>>;
 
 /** The panels besides the tabs. */
-const MAIN: PanelName[] = ['scenario', 'toolbar', 'stage', 'history', 'transport', 'status'];
+const MAIN: PanelName[] = ['title', 'scenario', 'toolbar', 'stage', 'history', 'transport', 'status'];
 
 export async function loadKit(language: string): Promise<Kit> {
   const shared = await loadStrings(language);

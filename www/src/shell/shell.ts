@@ -43,6 +43,7 @@ export class Shell extends PanelViews {
     this.scheduler.flush();
     this.#moveFocus(command);
     restoreFocus();
+    this.look.onCommand?.(command, this.container);
     return isDone;
   }
 

@@ -35,14 +35,18 @@ export function addressWith(link: string, isModified: boolean, home: URL | null)
 }
 
 /** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. */
-export async function copyAddress(address: string, t: PanelStrings): Promise<string> {
+export async function copyAddress(address: string, t: PanelStrings, store: Store): Promise<string> {
   if (address.length > MAX_LINK) throw new Error(t.share.linkTooLong(address.length, MAX_LINK));
-  await copy(address, t);
+  await copy(address, t, store);
   return address.length > LONG_LINK ? t.share.copiedLong(address.length) : t.linkCopied;
 }
 
-/** Pages without a secure connection have no clipboard. */
-export async function copy(text: string, t: PanelStrings): Promise<void> {
-  if (!navigator.clipboard) throw new Error(t.share.noClipboard);
-  await navigator.clipboard.writeText(text);
+/** A page without a secure connection has no clipboard, and a frame may not be allowed to use it. The text is then shown. */
+export async function copy(text: string, t: PanelStrings, store: Store): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    store.set({ uncopied: text });
+    throw new Error(t.share.noClipboard);
+  }
 }

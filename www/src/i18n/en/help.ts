@@ -2,6 +2,8 @@
 export const shortcuts = {
   title: 'Keyboard shortcuts',
   hint: 'Shortcuts work while the playground has the focus. On its own page they also work while nothing has it.',
+  debugging:
+    'To debug a step, pause and open Algorithm. Step through follows its lines of Rust, and Debug this stops at them in the browser’s developer tools.',
   groups: [
     {
       title: 'Playback',
@@ -21,14 +23,14 @@ export const shortcuts = {
       title: 'Cluster',
       keys: [
         ['1–9', 'Select a server'],
-        ['↑ ↓', 'On the stage: next server, message or link'],
+        ['↑ ↓', 'In the cluster view: next server, message or link'],
         ['C', 'Crash or restart the selected server'],
         ['T', 'Fire its election timeout'],
         ['P', 'Partition: pick one side, then press Enter'],
         ['M', 'Put the focused or selected server on that side'],
         ['L', 'Edit a link: cut, latency, loss'],
         ['H', 'Heal all links'],
-        ['W', 'Send the client request'],
+        ['W', 'Send the request of More → Request; at first a write'],
         ['Q', 'Show or hide the quorums'],
         ['Y', 'Explain the selection, and why nothing is happening'],
       ],

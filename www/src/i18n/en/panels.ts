@@ -39,7 +39,6 @@ export const panelWords = {
     'Play runs past breakpoints in Rust, unless you switch on “Stop at Rust breakpoints” in the Algorithm panel.',
   debugRunNeedsTools:
     "Open the browser's developer tools (F12, or Cmd+Option+I on macOS), then use the switch again. Breakpoints must be active.",
-  debugRunOn: 'Set a breakpoint in a Rust file in the developer tools (Ctrl+P or Cmd+P), then press Play.',
   manualDelivery: 'Manual delivery: messages wait for raft.deliver(), until raft.manual(false).',
   whyHint: 'Oldest first. Click a line to go there.',
 

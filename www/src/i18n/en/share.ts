@@ -16,7 +16,8 @@ export const share = {
     `The link would have ${decimal(length)} characters, and the limit is ${decimal(max)}. Save the recording instead.`,
   copiedLong: (length: number): string =>
     `Link copied. Some apps may truncate its ${decimal(length)} characters. You can also save a file under Share.`,
-  noClipboard: 'The clipboard is not available. Select the text and copy it.',
+  noClipboard: 'The clipboard is not available.',
+  copyByHand: 'Copy the selected text',
   files: 'Files',
   recording: 'Recording',
   recordingText: 'The whole run with all branches, to reopen here',

@@ -3,6 +3,8 @@ import type { shortcuts as english } from '../en/help.js';
 export const shortcuts: typeof english = {
   title: '键盘快捷键',
   hint: '焦点在演示区内时快捷键生效；在独立页面上，没有任何元素获得焦点时也生效。',
+  debugging:
+    '调试某一步：暂停后打开“算法”。“逐行执行”可逐行查看 Rust 代码，“调试此事件”则在浏览器开发者工具中停在对应的代码行。',
   groups: [
     {
       title: '播放',
@@ -29,7 +31,7 @@ export const shortcuts: typeof english = {
         ['M', '把当前节点加入分区的一侧'],
         ['L', '编辑链路：切断、延迟、丢包'],
         ['H', '恢复所有链路'],
-        ['W', '发送客户端请求'],
+        ['W', '发送“更多 → 请求”中的请求，默认是写入'],
         ['Q', '显示或隐藏多数派'],
         ['Y', '解释所选对象，以及集群为何没有进展'],
       ],

@@ -38,7 +38,6 @@ export const panelWords: PanelWords = {
   debugRun: '在 Rust 断点处暂停',
   debugRunHint: '只有在“算法”面板中开启“在 Rust 断点处暂停”，播放时才会命中 Rust 断点。',
   debugRunNeedsTools: '请先打开浏览器的开发者工具（F12，macOS 上为 Cmd+Option+I）并保持断点启用，再打开此开关。',
-  debugRunOn: '在开发者工具中打开 Rust 文件（Ctrl+P 或 Cmd+P）并设置断点，然后点击播放。',
   manualDelivery: '手动投递：消息须用 raft.deliver() 投递，raft.manual(false) 恢复自动投递。',
   whyHint: '按时间排序。点击一行可跳到该时刻。',
 

@@ -207,11 +207,13 @@ class AuthorPanel {
       }
       case 'link':
         if (this.#checker.link)
-          remark(await copyAddress(addressWith(this.#checker.link, false, this.#host.store.state.home), t));
+          remark(
+            await copyAddress(addressWith(this.#checker.link, false, this.#host.store.state.home), t, this.#host.store),
+          );
         return;
       case 'embed': {
         const { embed } = this.#exports(draft);
-        if (embed) await copy(embed, t);
+        if (embed) await copy(embed, t, this.#host.store);
         return remark(t.share.embedCopied);
       }
     }

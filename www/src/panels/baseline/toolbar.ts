@@ -10,7 +10,7 @@ export function toolbar({ words, run, dispatch, configure }: BaselineProps): Tem
     dispatch({ name: 'act', detail: requestOf(new FormData(event.target as HTMLFormElement, event.submitter)) });
   };
   return html`
-    <form class="tool-row request" aria-label=${words.request} @submit=${submit}>
+    <form class="request" aria-label=${words.request} @submit=${submit}>
       <button name="kind" value="write" class="primary">${words.write}</button>
       ${(['read', 'append', 'delete'] as const).map((kind) => html`<button name="kind" value=${kind}>${words[kind]}</button>`)}
       <label>${words.key}<input name="key" value="x" required maxlength="20" /></label>

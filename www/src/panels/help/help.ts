@@ -32,6 +32,7 @@ export class HelpView extends PanelView {
                 </div>`,
               )}
             </div>
+            <p class="how-to-debug">${t.shortcuts.debugging}</p>
             <p class="quiet">${t.shortcuts.hint}</p>
             <div class="buttons">
               <button type="button" class="take-tour" data-do="takeTour" @click=${this.#takeTour}>${t.tour.again}</button>

@@ -80,9 +80,9 @@ export const mount: Mount = (context) => {
   async function handle(command: ShareCommand, cluster: Cluster): Promise<string> {
     switch (command.do) {
       case 'link':
-        return copyAddress(await address(cluster), t);
+        return copyAddress(await address(cluster), t, store);
       case 'embed':
-        await copy(embedHtml(hashOf(await address(cluster)), 'full', store.state.home), t);
+        await copy(embedHtml(hashOf(await address(cluster)), 'full', store.state.home), t, store);
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));

@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { type Action, type Frame, isSpare, type OperationView } from '../../model/index.js';
+import type { Write } from '../../model/next-write.js';
 import { View, type ViewHost } from '../../ui/view.js';
 
 const OPERATIONS = ['put', 'get', 'append', 'cas', 'delete', 'sync', 'retry'] as const;
@@ -18,6 +19,8 @@ export interface ClientState {
   known: readonly string[];
   /** What was asked last by hand, with its answer if there is one; null after going back to before. */
   last: OperationView | null;
+  /** The key and value of the form, until the user types others. */
+  next: Write;
 }
 
 /** Everything a client can ask for, under any name. Unless a server is named, the cluster finds the leader. */
@@ -26,8 +29,6 @@ export class ClientView extends View {
   #mode: Mode = 'linearizable';
   #client = DEFAULT_CLIENT;
   #server = 0;
-  /** Counts the writes that were sent while the form had no value field. */
-  #writes = 0;
   #state: ClientState | null = null;
 
   constructor(host: ViewHost) {
@@ -54,15 +55,15 @@ export class ClientView extends View {
           <datalist id="${id}-names">${names.map((name) => html`<option value=${name}></option>`)}</datalist>
           ${this.#select('operation', words.operation, OPERATIONS, operation, words.operations, words.operationHint)}
           ${operation === 'get' ? this.#select('mode', words.mode, MODES, this.#mode, words.modes, words.modeHint[this.#mode]) : nothing}
-          ${operation === 'sync' || operation === 'retry' ? nothing : this.#field('key', t.key, 'x', true)}
+          ${operation === 'sync' || operation === 'retry' ? nothing : this.#field('key', t.key, state.next.key, true)}
           ${operation === 'cas' ? this.#field('expected', words.expected, '', false, words.expectedHint) : nothing}
-          ${operation === 'put' || operation === 'append' || operation === 'cas' ? this.#field('value', t.value, '1', false) : nothing}
+          ${operation === 'put' || operation === 'append' || operation === 'cas' ? this.#field('value', t.value, state.next.value, false) : nothing}
           <label><span>${words.server}</span>
             <select name="server" @change=${this.#onServer}>
               <option value="0" .selected=${this.#server === 0}>${words.anyServer}</option>
               ${state.frame.servers.filter((server) => !isSpare(server)).map((server) => html`<option value=${server.id} .selected=${server.id === this.#server}>${t.serverName(server.id)}</option>`)}
             </select></label>
-          <button type="submit" data-act="write">${words.send} <kbd>W</kbd></button>
+          <button type="submit" class="primary" data-act="write">${words.send} <kbd>W</kbd></button>
         </form>
         <output class="answer">${state.last ? this.#answer(state.last) : nothing}</output>
       `,
@@ -115,13 +116,19 @@ export class ClientView extends View {
     if (this.#state) this.update(this.#state);
   }
 
-  /** Sends the form's request, or the same with another operation. A number is then increased, so that each write differs. */
+  /** Sends a write from the form's client to the form's server. */
+  write(write: Write): void {
+    this.emit('act', { ...this.#action('put'), ...write });
+  }
+
+  /** Sends the form's request, or the same with another operation. A typed number is then increased, so that each write differs. */
   send(operation = this.#operation): void {
     this.emit('act', this.#action(operation));
     if (operation === 'get') return;
     const input = this.root.querySelector<HTMLInputElement>('input[name="value"]');
     const next = Number(input?.value);
-    if (input && input.value.trim() !== '' && Number.isSafeInteger(next)) input.value = String(next + 1);
+    if (input && input.value !== input.defaultValue && input.value.trim() !== '' && Number.isSafeInteger(next))
+      input.value = String(next + 1);
   }
 
   #action(operation: Operation): Action {
@@ -129,7 +136,7 @@ export class ClientView extends View {
       this.root.querySelector<HTMLInputElement>(`input[name="${name}"]`)?.value.trim() ?? '';
     const client = text('client') || DEFAULT_CLIENT;
     const key = text('key') || 'x';
-    const value = this.root.querySelector('input[name="value"]') ? text('value') : String(++this.#writes);
+    const value = text('value');
     const at = this.#server > 0 ? { server: this.#server } : {};
     switch (operation) {
       case 'put':

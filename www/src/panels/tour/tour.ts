@@ -1,4 +1,5 @@
 import { html, nothing, render } from 'lit';
+import { screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import { View } from '../../ui/view.js';
 import { type Box, place, placeClearOf } from './place.js';
@@ -67,7 +68,7 @@ export class TourView extends View {
           <h2 id="${id}-title" tabindex="-1">${title}</h2>
           <p id="${id}-text">${text}</p>
           <div class="buttons">
-            ${last ? nothing : html`<button type="button" class="quiet-button" data-do="skipTour" @click=${go(null)}>${t.tour.skip}</button>`}
+            ${last ? nothing : html`<button type="button" class="ghost" data-do="skipTour" @click=${go(null)}>${t.tour.skip}</button>`}
             <span class="gap"></span>
             ${step === 0 ? nothing : html`<button type="button" data-do="tourBack" @click=${go(step - 1)}>${t.tour.back}</button>`}
             <button type="button" class="primary" data-do="tourNext" @click=${go(last ? null : step + 1)}>${last ? t.tour.done : t.tour.next}</button>
@@ -122,7 +123,13 @@ export class TourView extends View {
     const frame = this.root.querySelector<HTMLElement>('.tour-frame');
     if (!target || !card || !frame) return;
     const room = this.#room().getBoundingClientRect();
-    const here = ({ x, y, width, height }: Box): Box => ({ x: x - room.x, y: y - room.y, width, height });
+    const scale = screenScale(this.#room());
+    const here = ({ x, y, width, height }: Box): Box => ({
+      x: (x - room.x) / scale,
+      y: (y - room.y) / scale,
+      width: width / scale,
+      height: height / scale,
+    });
     const box = here(target);
     const size = { width: card.offsetWidth, height: card.offsetHeight };
     const seen = here(this.#seen());

@@ -69,7 +69,7 @@ async function exportScenario({ as, scenario }: TakeCommand, { store, t }: Panel
   if (as === 'link') {
     const cluster = await Cluster.fromScenario(scenario);
     const link = await cluster.link().finally(() => cluster.dispose());
-    return copyAddress(addressWith(link, isModified, store.state.home), t);
+    return copyAddress(addressWith(link, isModified, store.state.home), t, store);
   }
   const name = fileName(scenario.id, isModified, 'json');
   download(new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }), name);

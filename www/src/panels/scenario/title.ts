@@ -1,0 +1,13 @@
+import { html, render } from 'lit';
+import type { Strings } from '../../i18n/index.js';
+import type { PanelContext, RunPanel } from '../../ui/panel.js';
+
+/** The title of the run. If that is only the size of the cluster, it follows the current number of members. */
+export const mount = ({ store, root, t }: PanelContext<Strings>): RunPanel => ({
+  update(run) {
+    const { id, title, cluster } = store.summary.scenario;
+    const isSize = id === 'free' && title.en === `${cluster.servers} servers`;
+    const members = run.frame().servers.filter(({ member }) => member !== 0).length || cluster.servers;
+    render(html`<h2 part="title">${isSize ? t.toolbar.clusterSize(members) : t.words(title)}</h2>`, root);
+  },
+});

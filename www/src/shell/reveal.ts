@@ -1,0 +1,16 @@
+import type { Command } from '../model/commands.js';
+
+/** So much of a tab's panel counts as in view, in pixels. */
+const ENOUGH = 240;
+
+/** Scrolls the Sandbox to the tab that a command has opened. In one column, the tabs lie below the logs. The page stays where it is. */
+export function revealResult({ name }: Command, container: HTMLElement): void {
+  const workspace = container.querySelector('.workspace');
+  const panels = container.querySelector('.panels');
+  if (!workspace || !panels) return;
+  if (name === 'select' || name === 'showPanel' || name === 'why' || name === 'explain') panels.scrollTop = 0;
+  if (name !== 'showPanel') return;
+  const { top, height } = panels.getBoundingClientRect();
+  const shown = workspace.getBoundingClientRect().bottom - top;
+  if (shown < ENOUGH) workspace.scrollTop += Math.min(height, workspace.clientHeight * 0.7) - shown;
+}
