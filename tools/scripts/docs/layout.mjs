@@ -34,7 +34,7 @@ ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this p
 <dialog id="search-dialog" lang="en" aria-label="Search the manual">
 <div class="search-bar">
 <input type="search" aria-label="Search the manual" placeholder="Search the manual" autocomplete="off" autocapitalize="off" spellcheck="false" />
-<button type="button">Close</button>
+<button type="button" class="ghost">Close</button>
 </div>
 <p role="status"></p>
 <ol></ol>

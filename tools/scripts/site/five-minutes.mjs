@@ -24,6 +24,12 @@ export function readFiveMinutes(language) {
   return { markdown, title: heading.replace('# ', ''), description };
 }
 
+/** The links in the article's only list are buttons. @param {string} html */
+const withButtons = (html) =>
+  html
+    .replace('<li><a href', '<li><a class="button primary large" href')
+    .replaceAll('<li><a href', '<li><a class="button large" href');
+
 /** @type {(language: Language, styles: string, script: string, hints?: string[]) => string} */
 function pageOf(language, styles, script, hints = []) {
   const { markdown, title, description } = readFiveMinutes(language);
@@ -39,7 +45,7 @@ ${hints.map((name) => `<link rel="modulepreload" href="./${name}" />`).join('\n'
 ${siteBar({ root: './', language, current: 'fiveMinutes' })}
 <main>
 <article>
-${new MarkdownIt().render(markdown)}</article>
+${withButtons(new MarkdownIt().render(markdown))}</article>
 </main>
 </body>
 </html>

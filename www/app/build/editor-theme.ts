@@ -41,14 +41,14 @@ const LAYOUT = EditorView.theme({
   '.cm-content ::selection': { backgroundColor: tint(30) },
   '.cm-tooltip': {
     border: '1px solid var(--raft-line-strong)',
-    borderRadius: '6px',
+    borderRadius: 'var(--_radius-s)',
     backgroundColor: 'var(--raft-raised)',
     boxShadow: 'var(--raft-shadow)',
   },
   '.cm-tooltip.cm-tooltip-autocomplete > ul': {
     fontFamily: 'var(--code-font)',
     maxHeight: '20em',
-    borderRadius: '5px',
+    borderRadius: 'var(--_radius-s)',
   },
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--raft-accent)', color: 'var(--raft-on-accent)' },
@@ -58,10 +58,10 @@ const LAYOUT = EditorView.theme({
   '.cm-panels-top': { borderBottom: '1px solid var(--raft-line)' },
   '.cm-textfield, .cm-button, .cm-button:active': {
     border: '1px solid var(--raft-line-strong)',
-    borderRadius: '5px',
+    borderRadius: 'var(--_radius-s)',
     background: 'var(--raft-surface)',
     color: 'var(--raft-ink)',
-    fontSize: '12px',
+    fontSize: 'var(--_text-xs)',
   },
 });
 

@@ -41,12 +41,12 @@ export class ListView implements View {
           <div>
             <h1 tabindex="-1">${t.heading}</h1>
             <p>${t.intro}</p>
-            ${next ? html`<a class="button primary" href=${challengeHash(next.id)}>${results.size === 0 ? t.start : t.resume(next.title)}</a>` : nothing}
+            ${next ? html`<a class="button primary large" href=${challengeHash(next.id)}>${results.size === 0 ? t.start : t.resume(next.title)}</a>` : nothing}
           </div>
           <section class="card">
             <h2>${t.exercises}</h2>
             <p>${t.exercisesNote}</p>
-            <a class="button" href=${exercisesHash(this.#seed)}>${t.openExercises}</a>
+            <a class="button large" href=${exercisesHash(this.#seed)}>${t.openExercises}</a>
           </section>
         </header>
         <section class="puzzles">
@@ -73,7 +73,7 @@ export class ListView implements View {
         <section class="card own">
           <h2>${t.own}</h2>
           <p>${t.ownNote} <a href="docs/challenges.html">${t.howToWrite}</a></p>
-          <label class="button">${t.openFile}<input type="file" accept=".yaml,.yml,.json" @change=${this.#openFile} /></label>
+          <label class="button large">${t.openFile}<input type="file" accept=".yaml,.yml,.json" @change=${this.#openFile} /></label>
           <p class="problem" role="alert">${this.#fileProblem?.(t)}</p>
         </section>
       </div>`;

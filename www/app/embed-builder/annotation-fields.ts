@@ -27,7 +27,7 @@ export function annotationFields({ t, choices: { annotations }, preview, change 
         <span class="quiet">${time}</span>
         <input name="caption-text" type="text" maxlength=${MAX_LENGTH} aria-label=${t.captionAt(time)} .value=${live(text)}
           @input=${(event: Event) => set({ captions: captions.with(at, { timeMs, text: textOf(event) }) })} />
-        <button type="button" data-do="remove-caption" aria-label=${t.removeCaption(time)}
+        <button type="button" class="ghost" data-do="remove-caption" aria-label=${t.removeCaption(time)}
           @click=${() => set({ captions: captions.toSpliced(at, 1) })}>×</button>
       </div>`;
   };

@@ -109,7 +109,7 @@ function text({ t, language, choices, textBox, change, openExample }: FormContex
   const beside = Object.entries(defined(choices.textOptions)).map((option) => option.join(' ').trim());
   return html`
     <div class="examples" role="group" aria-label=${t.examples}>
-      ${examplesIn(language).map(({ name, text }) => html`<button type="button" @click=${() => openExample(text)}>${name}</button>`)}
+      ${examplesIn(language).map(({ name, text }) => html`<button type="button" class="small" @click=${() => openExample(text)}>${name}</button>`)}
     </div>
     ${textBox}
     <p class="quiet beside">${t.script} <a href="./docs/text-form.html" target="_blank">${t.syntax}</a></p>

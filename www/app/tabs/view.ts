@@ -47,7 +47,7 @@ function node(id: number, state: PageState) {
       </div>
       ${report ? details(report) : nothing}
       ${isSilent ? html`<p class="empty">Its tab is open, but may be paused or frozen.</p>` : nothing}
-      ${isRunning ? nothing : html`<a class="open" href="#node=${id}" target="_blank" rel="noopener">Open S${id} in a new tab</a>`}
+      ${isRunning ? nothing : html`<a class="open button primary large" href="#node=${id}" target="_blank" rel="noopener">Open S${id} in a new tab</a>`}
     </section>
   `;
 }
@@ -83,7 +83,7 @@ function values(replica: Replica) {
       <h2>Replicated values</h2>
       <form @submit=${submit}>
         <input name="value" aria-label="Value" placeholder="Any text" required maxlength="200" autocomplete="off" />
-        <button>Propose</button>
+        <button class="primary">Propose</button>
       </form>
       <ul tabindex="0" aria-label="Values, newest first">
         ${pending.map(({ value }) => html`<li class="pending"><span>${value.text}</span><small>waiting for a majority</small></li>`)}

@@ -34,12 +34,12 @@ export function fileBar(page: Page): TemplateResult {
   return html`<div class="file-bar">
     <p><b>${isModule && preview && 'name' in preview ? preview.name : FILE_NAME}</b> <span id="saved">${isModule ? '' : preview ? t.readOnly : ownState}</span></p>
     <input id="file" type="file" accept=".js,.mjs,.json,.txt,.wasm" hidden @change=${open} />
-    <button type="button" @click=${() => picker().click()}>${t.open}</button>
-    <button type="button" id="open-module" title=${t.openModuleHint} @click=${() => openModule(page)}>${t.openModule}</button>
-    <button type="button" ?hidden=${isModule} @click=${() => workspace.download()}>${t.download}</button>
-    <button type="button" ?hidden=${isModule} @click=${() => workspace.share(page.stage)}>${t.share}</button>
+    <button type="button" class="ghost small" @click=${() => picker().click()}>${t.open}</button>
+    <button type="button" class="ghost small" id="open-module" title=${t.openModuleHint} @click=${() => openModule(page)}>${t.openModule}</button>
+    <button type="button" class="ghost small" ?hidden=${isModule} @click=${() => workspace.download()}>${t.download}</button>
+    <button type="button" class="ghost small" ?hidden=${isModule} @click=${() => workspace.share(page.stage)}>${t.share}</button>
     <details id="versions" @toggle=${page.draw}>
-      <summary>${t.versions}</summary>
+      <summary class="button ghost small">${t.versions}</summary>
       ${versionsMenu()?.open ? versions(page) : nothing}
     </details>
   </div>`;
@@ -62,15 +62,15 @@ function versions({ workspace, language, draw }: Page): TemplateResult {
       draw();
     };
     return html`<li>
-      <button type="button" class="version" @click=${choose(() => workspace.show({ kind: 'version', source, time }))}>${name}</button>
-      <button type="button" aria-label="${t.delete}: ${name}" @click=${remove}>${t.delete}</button>
+      <button type="button" class="version ghost small" @click=${choose(() => workspace.show({ kind: 'version', source, time }))}>${name}</button>
+      <button type="button" class="ghost small" aria-label="${t.delete}: ${name}" @click=${remove}>${t.delete}</button>
     </li>`;
   };
   return html`<div class="menu">
     <p>${t.versionsNote}</p>
     <ul>
       ${workspace.store.versions().map(row)}
-      <li><button type="button" @click=${choose(() => workspace.showStarter())}>${t.starter}</button></li>
+      <li><button type="button" class="ghost small" @click=${choose(() => workspace.showStarter())}>${t.starter}</button></li>
     </ul>
   </div>`;
 }
@@ -104,16 +104,16 @@ function banner(page: Page, preview: Preview): TemplateResult {
     <p>${originOf(preview, page.language)} ${t.ownIsKept}</p>
     ${
       preview.kind === 'failure'
-        ? html`<button type="button" class="button primary" id="replay" @click=${() => page.replay(preview.trial, preview.hash)}>${t.replay}</button>`
+        ? html`<button type="button" class="primary" id="replay" @click=${() => page.replay(preview.trial, preview.hash)}>${t.replay}</button>`
         : nothing
     }
     ${
       preview.kind === 'module'
-        ? html`<button type="button" class="button primary" id="reopen" @click=${() => (preview.handle ? workspace.reopen(preview.handle) : openModule(page))}>${preview.handle ? t.reopen : t.chooseAgain}</button>`
+        ? html`<button type="button" class="primary" id="reopen" @click=${() => (preview.handle ? workspace.reopen(preview.handle) : openModule(page))}>${preview.handle ? t.reopen : t.chooseAgain}</button>`
         : nothing
     }
-    <button type="button" class="button" id="adopt" ?hidden=${workspace.isModule} @click=${() => workspace.adopt()}>${t.adopt}</button>
-    <button type="button" class="button" id="back" @click=${back}>${t.back}</button>
+    <button type="button" id="adopt" ?hidden=${workspace.isModule} @click=${() => workspace.adopt()}>${t.adopt}</button>
+    <button type="button" id="back" @click=${back}>${t.back}</button>
   </div>`;
 }
 
@@ -134,8 +134,8 @@ export function banners(page: Page): TemplateResult {
         ? html`<div class="banner message ${notice.isError ? 'error' : ''}">
           <p>${notice.text(t)}</p>
           ${notice.link ? html`<input readonly aria-label=${t.link} .value=${notice.link} @focus=${select} />` : nothing}
-          ${notice.undo ? html`<button type="button" class="button" @click=${notice.undo}>${t.undo}</button>` : nothing}
-          <button type="button" class="button" @click=${dismiss}>${t.dismiss}</button>
+          ${notice.undo ? html`<button type="button" @click=${notice.undo}>${t.undo}</button>` : nothing}
+          <button type="button" @click=${dismiss}>${t.dismiss}</button>
         </div>`
         : nothing
     }

@@ -18,7 +18,7 @@ export function guide(page: Page): TemplateResult {
   const { briefs } = courses[page.language];
   const stageButton = (stage: Stage) => {
     const isPassed = hasPassed(stage);
-    return html`<button type="button" data-stage=${stage} ?data-passed=${isPassed} aria-current=${stage === page.stage ? 'step' : nothing} @click=${() => page.selectStage(stage)}>
+    return html`<button type="button" class="ghost" data-stage=${stage} ?data-passed=${isPassed} aria-current=${stage === page.stage ? 'step' : nothing} @click=${() => page.selectStage(stage)}>
       <span class="number" aria-hidden="true">${isPassed ? SIGNS.passed : stage}</span>${briefs[stage].name}
       ${isPassed ? html`<span class="unseen">${t.statuses.passed}</span>` : nothing}
     </button>`;
@@ -107,7 +107,7 @@ export function runButtons(page: Page): TemplateResult {
     reveal('.side', false);
   };
   return html`<div class="run-buttons">
-    <button type="button" class="button primary" id=${isTesting ? 'stop' : 'test'} title=${isTesting ? nothing : t.testHint} @click=${() => (isTesting ? page.stop() : test())}>${isTesting ? t.stop : t.test}</button>
-    <button type="button" class="button" id="run" title=${t.runHint} @click=${run}>${t.run}</button>
+    <button type="button" class="primary large" id=${isTesting ? 'stop' : 'test'} title=${isTesting ? nothing : t.testHint} @click=${() => (isTesting ? page.stop() : test())}>${isTesting ? t.stop : t.test}</button>
+    <button type="button" class="large" id="run" title=${t.runHint} @click=${run}>${t.run}</button>
   </div>`;
 }

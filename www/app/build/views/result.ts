@@ -112,7 +112,7 @@ function passed(page: Page, { tests, trials }: Report): TemplateResult {
     reveal('h1');
   };
   const onward = next
-    ? html`<button type="button" class="button primary" id="next" @click=${goOn}>${t.nextStage(courses[page.language].briefs[next].name)}</button>`
+    ? html`<button type="button" class="primary" id="next" @click=${goOn}>${t.nextStage(courses[page.language].briefs[next].name)}</button>`
     : html`<p>${t.allStages}</p>`;
   return html`<div class="card passed">
     <h2>${t.stagePassed(page.stage)}</h2>
@@ -189,9 +189,9 @@ function failed(page: Page, result: Result & { kind: 'failed' }): TemplateResult
       </p>
     </div>
     <div class="buttons">
-      ${call === null || typeof result.source !== 'string' ? nothing : html`<button type="button" class="button primary" id="debug" ?disabled=${!isOpen} @click=${inCluster(() => page.debug())}>${t.debug}</button>`}
-      ${call === null && !isOpen ? nothing : html`<button type="button" class="button" id="why" ?disabled=${!isOpen} @click=${inCluster(() => page.why())}>${t.why}</button>`}
-      ${hint ? html`<button type="button" class="button" id="hint" aria-expanded=${showsHint} @click=${toggleHint}>${t.hint}</button>` : nothing}
+      ${call === null || typeof result.source !== 'string' ? nothing : html`<button type="button" class="primary" id="debug" ?disabled=${!isOpen} @click=${inCluster(() => page.debug())}>${t.debug}</button>`}
+      ${call === null && !isOpen ? nothing : html`<button type="button" id="why" ?disabled=${!isOpen} @click=${inCluster(() => page.why())}>${t.why}</button>`}
+      ${hint ? html`<button type="button" id="hint" aria-expanded=${showsHint} @click=${toggleHint}>${t.hint}</button>` : nothing}
     </div>
   </div>`;
 }

@@ -19,7 +19,7 @@ export function side(page: Page): TemplateResult {
     reveal(`#tab-${page.tab}`);
   };
   const tab = (name: Tab) =>
-    html`<button type="button" role="tab" id="tab-${name}" aria-controls=${name} aria-selected=${name === page.tab} tabindex=${name === page.tab ? 0 : -1} @click=${() => page.showTab(name)}>${t[name]}</button>`;
+    html`<button type="button" class="ghost" role="tab" id="tab-${name}" aria-controls=${name} aria-selected=${name === page.tab} tabindex=${name === page.tab ? 0 : -1} @click=${() => page.showTab(name)}>${t[name]}</button>`;
   return html`<div class="side">
     <div role="tablist" aria-label=${t.views} @keydown=${onKey}>${TABS.map(tab)}</div>
     ${keyed(
@@ -66,8 +66,8 @@ function brief(page: Page): TemplateResult {
     <h3>${t.hints}</h3>
     <ol class="hints">${hints.slice(0, shown).map((hint) => html`<li tabindex="-1">${hint}</li>`)}</ol>
     <div class="buttons">
-      ${shown < hints.length ? html`<button type="button" class="button" id="next-hint" @click=${showHint}>${t.showHint(shown + 1, hints.length)}</button>` : nothing}
-      <button type="button" class="button" id="solution" @click=${showSolution}>${t.showSolution}</button>
+      ${shown < hints.length ? html`<button type="button" id="next-hint" @click=${showHint}>${t.showHint(shown + 1, hints.length)}</button>` : nothing}
+      <button type="button" id="solution" @click=${showSolution}>${t.showSolution}</button>
     </div>
     <h3>${t.lessons}</h3>
     <ul>${lessons.map((id) => html`<li><a href=${learnUrl(id, language)} target="_blank">${course.lessons.get(id)}</a></li>`)}</ul>

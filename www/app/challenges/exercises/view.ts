@@ -66,7 +66,7 @@ export class ExercisesView implements View {
           <a class="all" href="#">${page.all}</a>
           <h1 tabindex="-1">${t.heading(name)}</h1>
           <p class="actions">
-            <button type="button" class="button" @click=${() => print()}>${t.print}</button>
+            <button type="button" @click=${() => print()}>${t.print}</button>
             <a class="button" href=${nextSet}>${t.nextSet}</a>
           </p>
           <p class="name">${t.name}</p>
@@ -75,7 +75,7 @@ export class ExercisesView implements View {
         <div class="sheet">${exercises.map((exercise, i) => this.#exercise(t, exercise, i))}</div>
         <footer>
           <b class="score">${t.score(answered.filter(Boolean).length, answered.length, marks.length)}</b>
-          <a class="button primary" href=${nextSet}>${t.nextSet}</a>
+          <a class="button primary large" href=${nextSet}>${t.nextSet}</a>
         </footer>
         ${answerKey(t, name, exercises)}
       </div>`;
@@ -105,7 +105,7 @@ export class ExercisesView implements View {
       this.#redraw();
     };
     const option = (value: boolean) =>
-      html`<button type="button" class="button" aria-pressed=${given === value} aria-disabled=${isAnswered} @click=${() => answer(value)}>${value ? t.yes : t.no}</button>`;
+      html`<button type="button" class="large" aria-pressed=${given === value} aria-disabled=${isAnswered} @click=${() => answer(value)}>${value ? t.yes : t.no}</button>`;
     return html`
       <div class="question" role="group" aria-labelledby="question-${label}" data-mark=${isAnswered ? (isRight ? 'right' : 'wrong') : nothing}>
         <p id="question-${label}"><b>${label}</b> ${questionText(t, question)}</p>
@@ -124,7 +124,7 @@ export class ExercisesView implements View {
     };
     return html`
       <div class="history">
-        <button type="button" class="button" aria-expanded=${isOpen} @click=${toggle}>${isOpen ? t.closeHistory : t.analysis.open}</button>
+        <button type="button" aria-expanded=${isOpen} @click=${toggle}>${isOpen ? t.closeHistory : t.analysis.open}</button>
         ${isOpen ? html`<raft-playground source=${JSON.stringify(reachability.history.scenario)} show="ring logs caption" lang=${document.documentElement.lang} loading="eager" autoplay></raft-playground>` : nothing}
       </div>`;
   }

@@ -83,8 +83,8 @@ export function tools({ session, words, button }: Board): TemplateResult {
   if (scene.kind !== 'own')
     return button('back', scene.kind === 'replay' ? words.backFromReplay : words.back, () => session.back());
   return html`
-    ${button('solution', words.showSolution, () => session.showSolution())}
-    ${button('start-over', words.startOver, () => session.undo(Number.POSITIVE_INFINITY))}
-    ${button('copy-link', words.copyLink, () => session.copyLink())}
+    ${button('solution', words.showSolution, () => session.showSolution(), 'ghost small')}
+    ${button('start-over', words.startOver, () => session.undo(Number.POSITIVE_INFINITY), 'ghost small')}
+    ${button('copy-link', words.copyLink, () => session.copyLink(), 'ghost small')}
   `;
 }
