@@ -19,8 +19,6 @@ export interface Look extends Panels, Pick<PanelContext, 'isCompact' | 'isIntera
   visible(): (PanelName | false)[];
   /** The commands for a key press. `null` leaves the key to the browser. */
   keys(press: Press, situation: KeyContext): Command[] | null;
-  /** Called after the result of a command has been drawn. */
-  onCommand?(command: Command, container: HTMLElement): void;
   /** Called after the shell has first drawn the frame into `container`. */
   onMount?(shell: Shell, container: HTMLElement): void;
 }

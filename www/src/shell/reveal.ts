@@ -1,10 +1,14 @@
-import type { Command } from '../model/commands.js';
+import { COMMAND_EVENT, type Command } from '../model/commands.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;
 
-/** Scrolls the Sandbox to the tab that a command has opened. In one column, the tabs lie below the logs. The page stays where it is. */
-export function revealResult({ name }: Command, container: HTMLElement): void {
+/** Scrolls the Sandbox to each tab that the user opens: in one column, the tabs lie below the logs. The page stays where it is. */
+export function revealOpenedTabs(container: HTMLElement): void {
+  container.addEventListener(COMMAND_EVENT, (event) => reveal((event as CustomEvent<Command>).detail, container));
+}
+
+function reveal({ name }: Command, container: HTMLElement): void {
   const workspace = container.querySelector('.workspace');
   const panels = container.querySelector('.panels');
   if (!workspace || !panels) return;

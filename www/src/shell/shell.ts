@@ -43,7 +43,6 @@ export class Shell extends PanelViews {
     this.scheduler.flush();
     this.#moveFocus(command);
     restoreFocus();
-    this.look.onCommand?.(command, this.container);
     return isDone;
   }
 
