@@ -332,3 +332,62 @@ test('the logs of 25 servers scroll, and all of them are in a figure', async () 
   const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
   expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
 });
+
+/** S1 is the leader and is cut off. It appends one entry, and the next leader appends `writes`. */
+async function openDiverged(writes: number): Promise<void> {
+  await open('#servers=5&seed=42', { viewport: { width: 1366, height: 660 } });
+  await element.getByRole('button', { name: 'Details', exact: true }).click();
+  await element.evaluate((node: Element, count) => {
+    const { cluster } = node;
+    if (!cluster) throw new Error('no cluster');
+    node.pause();
+    cluster.seek(0);
+    cluster.timeout(1);
+    cluster.advance(300);
+    cluster.partition([[1], [2, 3, 4, 5]]);
+    cluster.propose(1, 'x=0');
+    cluster.advance(1_500);
+    const leader = cluster.frame().servers.findLast(({ role }) => role === 3)?.id ?? 1;
+    for (let i = 1; i <= count; i++) cluster.propose(leader, `x=${i}`);
+    cluster.advance(300);
+    node.refresh();
+  }, writes);
+  await expect.poll(indexes).toContain(writes + 2);
+}
+
+test('cells narrow to their terms before any is hidden', async () => {
+  await openDiverged(11);
+  await expect.poll(indexes).toEqual(Array.from({ length: 14 }, (_, i) => i + 1));
+});
+
+test('long logs fold after the last agreed index, and the keys reach what is folded', async () => {
+  await openDiverged(60);
+  await expect.poll(async () => (await indexes()).filter((index) => index < 10)).toEqual([1, 2]);
+  await expect.poll(() => element.locator('.log-note').allTextContents()).toEqual(['← ends at 2']);
+  await expect.poll(() => faultsIn(element.locator('.logs'))).toEqual([]);
+  await element.getByRole('gridcell', { name: /x=0/ }).click();
+  await expect.poll(detail).toMatch(/S1, index 2: term 1, x=0, .*conflict/);
+  await expect.poll(indexes).toContain(62);
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(focused).toBe('1:3:3');
+  await page.keyboard.press('End');
+  await expect.poll(focused).toBe('1:62:62');
+  await expect.poll(indexes).toContain(1);
+  expect(problems).toEqual([]);
+});
+
+test('an overwritten entry leaves no hole in the other logs', async () => {
+  await openDiverged(1);
+  await element.evaluate((node: Element) => {
+    node.cluster?.heal();
+    node.cluster?.advance(500);
+    node.refresh();
+  });
+  await element.locator('[data-at="1:2:2"] .overwritten').waitFor();
+  const gaps = () =>
+    element.locator('[data-at^="2:"] .entry.committed').evaluateAll((entries) => {
+      const boxes = entries.map((entry) => entry.getBoundingClientRect());
+      return boxes.slice(1).map(({ left }, i) => Math.round(left - (boxes[i]?.right ?? 0)));
+    });
+  await expect.poll(gaps).toEqual([4, 4]);
+});

@@ -26,6 +26,8 @@ test('a configuration entry says what it changes, wherever the window starts', a
   for (let first = 1; first <= labels.length; first++)
     expect(from(first).map(({ labels: [label] }) => label)).toEqual(labels.slice(first - 1));
   expect(from(2)[0]?.spoken).toBe('learner S4 (voters S1 S2 S3; learners S4)');
+  expect(from(2)[0]?.labels).toEqual(['learner S4', '+S4']);
+  expect(from(3)[0]?.labels).toEqual(['voter S4', '↑S4']);
   expect(from(4)[0]?.labels).toEqual(['demote S3', '↓S3']);
   expect(from(7)[0]?.spoken).toBe('C_old,new (old voters S1 S2 S4; new voters S1 S4 S5)');
 });

@@ -72,9 +72,12 @@ function describeChange(before: Configuration, next: Configuration, t: CoreStrin
     ] as const
   ).filter(([, ids]) => ids.length > 0);
   if (changes.length === 0) return null;
+  const isPromoted = (id: number) => before.learners.includes(id) && next.voters.includes(id);
   return [
     changes.map(([kind, ids]) => t.logs.change[kind](listOf(ids, t))).join(', '),
-    changes.flatMap(([kind, ids]) => ids.map((id) => SIGNS[kind] + t.serverName(id))).join(' '),
+    changes
+      .flatMap(([kind, ids]) => ids.map((id) => (isPromoted(id) ? '↑' : SIGNS[kind]) + t.serverName(id)))
+      .join(' '),
   ];
 }
 
