@@ -50,7 +50,7 @@ test('the page opens at the finding, and shows only what was observed', { tags: 
 test("the page has the last messages with the lab's fields, and its lesson opens", { tags: 'full' }, async () => {
   const { page, problems } = await openPage(undefined, { width: 390, height: 664 });
   await page.locator('raft-playground[highlight="#14"] [part~="node"]').first().waitFor();
-  await expect.poll(() => page.locator('.playground.full > .main').evaluate((main) => main.scrollTop)).toBe(0);
+  await expect.poll(() => page.locator('.playground.full .workspace').evaluate((main) => main.scrollTop)).toBe(0);
   await page.getByRole('link', { name: 'The last message of S1' }).click();
   await page.locator('.sequence-view').getByText('AppendEntries(Term=1, PrevIdx=13)').waitFor({ state: 'attached' });
 

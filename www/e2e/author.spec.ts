@@ -162,7 +162,7 @@ test('what was recorded is saved, and what is opened from it ends in the same st
 test('R records in the Sandbox, where a bar counts the steps, takes a caption and stops', async () => {
   ({ page, problems } = await site.visit('#servers=5&seed=11', { reducedMotion: 'reduce' }));
   element = await ready(page);
-  const stage = await el('.main > .stage').boundingBox();
+  const stage = await el('.stage').boundingBox();
   await shownPanel(element).press('r');
   await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 0 steps');
   await page.keyboard.press('a');
@@ -171,7 +171,7 @@ test('R records in the Sandbox, where a bar counts the steps, takes a caption an
   await expect.poll(async () => (await position(element)).statuses).not.toContain(1);
   await page.keyboard.press('c');
   await expect.poll(() => el('.recording-bar').textContent()).toContain('Recording 2 steps');
-  await expect.poll(() => el('.main > .stage').boundingBox()).toEqual(stage);
+  await expect.poll(() => el('.stage').boundingBox()).toEqual(stage);
   await expect.poll(() => faultsIn(el('.recording-bar'))).toEqual([]);
   await page.keyboard.press('r');
   await tried();

@@ -67,13 +67,23 @@ export async function openPanel(element: Locator, name: string): Promise<void> {
   if ((await list.getAttribute('open')) === null) await list.locator('summary').click();
 }
 
-/** Clicks a control. If it is under the toolbar's More, that is opened first. */
+/** Clicks a control. If it is in a menu of the action bar or the transport, that is opened first. */
 export async function clickControl(element: Locator, selector: string): Promise<void> {
   const control = element.locator(selector);
-  const isInMenu = await control.evaluate((node) => node.closest('.tool-menu') !== null);
-  if (isInMenu && !(await control.isVisible())) await element.locator('[data-do="moreTools"]').click();
+  const opener = await control.evaluate((node) =>
+    node.closest('.popup')?.previousElementSibling?.getAttribute('data-do'),
+  );
+  if (opener && !(await control.isVisible())) await element.locator(`[data-do="${opener}"]`).click();
   await control.click();
 }
+
+/** Whether its top and bottom edges are on the screen, and uncovered. */
+export const isInView = (part: Locator): Promise<boolean> =>
+  part.evaluate((node) => {
+    const { x, width, top, bottom } = node.getBoundingClientRect();
+    const root = node.getRootNode() as ShadowRoot;
+    return [top + 1, bottom - 1].every((y) => node.contains(root.elementFromPoint(x + width / 2, y)));
+  });
 
 /** The panel that can be seen. */
 export const shownPanel = (element: Locator): Locator => element.locator('.panel:not([hidden])');

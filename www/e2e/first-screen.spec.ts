@@ -4,6 +4,7 @@ import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { ready } from './element.js';
 import { useSite } from './harness.js';
+import { openPlaybackMenu } from './transport.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -39,7 +40,8 @@ test('a free cluster fits the first screen, and the controls keep their height w
     node.cluster?.crash(1);
     node.refresh();
   });
-  await element.locator('[data-do="branch"]').waitFor();
+  await openPlaybackMenu(element);
+  await element.getByRole('combobox', { name: 'Branch' }).waitFor();
   await expect.poll(height).toBe(before);
   expect(problems).toEqual([]);
 });

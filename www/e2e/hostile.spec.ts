@@ -153,7 +153,9 @@ for (const [locale, title] of [
       if ((await show(element, JSON.stringify(saying(payload)))) !== null) {
         refused.push(kind);
       } else {
-        await expect.poll(() => element.locator('.scenario').textContent()).toContain(payload.trim().slice(0, 20));
+        await expect
+          .poll(() => element.getByRole('heading', { level: 2 }).first().textContent())
+          .toContain(payload.trim().slice(0, 20));
         await expect(came(page), kind).resolves.toEqual([]);
         await element.evaluate(async (node: Element) => {
           const opened = new Promise((resolve) => node.addEventListener('ready', resolve, { once: true }));

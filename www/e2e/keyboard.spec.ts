@@ -128,6 +128,8 @@ test('buttons, tabs, sliders and the scrubber can all be reached', async () => {
   // In one pass: after the last control, Firefox moves the focus out of the page.
   for (let i = 0; i < 120 && unreached.length > 0; i++) {
     await page.keyboard.press('Tab');
+    const opener = element.getByRole('button', { name: /^(Speed|Playback menu)/ }).and(element.locator(':focus'));
+    if (await opener.count()) await page.keyboard.press('Enter');
     unreached = await element.evaluate(
       (node, selectors) => selectors.filter((selector) => !node.shadowRoot?.activeElement?.matches(selector)),
       unreached,

@@ -1,26 +1,17 @@
 // On a phone, the result of a tap and the controls that continue from it are on the screen.
 
-import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readPuzzle } from '../../tools/scripts/site/challenge-files.mjs';
 import { challengeHash } from '../app/challenges/address.js';
 import { checkedChallenge, encodeMoves } from '../src/challenge/index.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { ready } from './element.js';
+import { isInView, ready } from './element.js';
 import { useSite } from './harness.js';
 import { barButton } from './stage-moves.js';
 
 const site = useSite();
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: 'reduce' } as const;
 const SANDBOX = '#servers=5&seed=1&preset=paper';
-
-/** Whether its top and bottom edges are on the screen, and uncovered. */
-const isInView = (part: Locator): Promise<boolean> =>
-  part.evaluate((node) => {
-    const { x, width, top, bottom } = node.getBoundingClientRect();
-    const root = node.getRootNode() as ShadowRoot;
-    return [top + 1, bottom - 1].every((y) => node.contains(root.elementFromPoint(x + width / 2, y)));
-  });
 
 test.each([
   ['#scenario=read-write-quorums', 'raft-contrast'],
@@ -32,7 +23,7 @@ test.each([
   const hint = () => element.locator('.paused-hint').allTextContents();
   await expect.poll(() => isInView(play)).toBe(true);
   await expect.poll(hint).toEqual([]);
-  await element.locator('.tool-row .primary').click();
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
   await expect.poll(hint).toEqual(['Paused: press Play']);
   await expect.poll(() => isInView(play)).toBe(true);
   await play.click();
@@ -49,7 +40,7 @@ test.each([
 
 test('an asynchronous primary answers at once, so it does not ask for Play', async () => {
   const element = await ready((await site.visit('#scenario=async-primary', PHONE)).page, 'raft-contrast');
-  await element.locator('.tool-row .primary').click();
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
   await expect.poll(() => element.locator('.ring-view').textContent()).toContain('OK');
   await expect.poll(() => element.locator('.paused-hint').count()).toBe(0);
   await expect.poll(() => isInView(element.locator('[data-do="play"]'))).toBe(true);
@@ -58,7 +49,7 @@ test('an asynchronous primary answers at once, so it does not ask for Play', asy
 test('the answer to "Why is nothing happening?" comes into view each time it is asked', async () => {
   const element = await ready((await site.visit(SANDBOX, PHONE)).page);
   for (let i = 0; i < 2; i++) {
-    await element.locator('.main').evaluate((node) => node.scrollTo(0, 0));
+    await element.locator('.workspace').evaluate((node) => node.scrollTo(0, 0));
     await element.locator('.ask-why').click();
     for (const part of ['.why > header', '.stalls'])
       await expect.poll(() => isInView(element.locator(part))).toBe(true);
@@ -68,6 +59,7 @@ test('the answer to "Why is nothing happening?" comes into view each time it is 
 test('Play and Undo stay in view while servers are added', async () => {
   const element = await ready((await site.visit(SANDBOX, PHONE)).page);
   await element.evaluate((node) => node.setAttribute('speed', '1'));
+  await element.getByRole('button', { name: 'Play', exact: true }).click();
   for (const servers of [6, 7]) {
     await element.locator('[data-do="addServer"]').click();
     await expect.poll(() => element.locator('[data-who]').count()).toBe(servers);

@@ -69,7 +69,7 @@ test('the request form has visible labels and leaves the stage uncovered', async
   const [form, stage] = await Promise.all(
     ['.tool-sheet', '[data-slot="stage"]'].map((part) => element.locator(part).boundingBox()),
   );
-  expect(Number(form?.y) + Number(form?.height)).toBeLessThanOrEqual(Number(stage?.y));
+  expect(Number(stage?.x) + Number(stage?.width)).toBeLessThanOrEqual(Number(form?.x));
 });
 
 test('the address chooses the layout, whichever the restored session had', async () => {
@@ -227,7 +227,7 @@ for (const [viewport, sizes] of [
         });
       }, count);
       await expect.poll(() => element.locator('[data-who]').count()).toBe(count);
-      await expect.poll(() => element.locator('.scenario h2').textContent()).toBe('Fit');
+      await expect.poll(() => element.getByRole('heading', { level: 2 }).first().textContent()).toBe('Fit');
       const stage = await element.locator('.ring-view').boundingBox();
       await element.evaluate(({ cluster }: RaftPlayground) => {
         // Without the majority rule, each side elects a leader in the same term.

@@ -8,6 +8,7 @@ import { drawn, openLayout, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { changeStored, keeps, stored } from './kept.js';
 import { withoutRule } from './labs.js';
+import { openSpeedSlider } from './transport.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -74,7 +75,7 @@ test('a reload changes nothing: run, branches, names, moment, selection, tab, sp
   await element.locator('[data-who="3"]').click();
   await openPanel(element, 'breakpoints');
   const speed = () => element.locator('.transport .speed input').inputValue();
-  await element.locator('.transport .speed input').focus();
+  await (await openSpeedSlider(element)).focus();
   await page.keyboard.press('ArrowRight');
   const before = { ...(await position(element)), speed: await speed() };
   await reload();
@@ -490,7 +491,7 @@ test('a run that is too long to be kept says so once, and all else survives', as
   await expect.poll(notice).toBe('');
   await show('chaos', '[data-do="start-chaos"]');
   await element.locator('.panel.chaos [name="count"]').fill('42');
-  await element.locator('.transport .speed input').focus();
+  await (await openSpeedSlider(element)).focus();
   await page.keyboard.press('ArrowRight');
   const speed = await element.locator('.transport .speed input').inputValue();
   await reload();

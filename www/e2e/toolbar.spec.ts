@@ -161,6 +161,7 @@ test.each([
   await element.evaluate((node: RaftPlayground) => node.cluster?.crash(6));
   await element.evaluate((node) => node.setAttribute('speed', '1'));
   await action();
+  await element.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(members).toBe(6);
   await press('[data-do="undo-deed"]');
   await expect.poll(() => element.locator('.joining').count()).toBe(0);
