@@ -12,6 +12,7 @@ import {
   storedConfigurations,
 } from './configurations.js';
 import { type Frame, isSpare, leaderOf } from './index.js';
+import { isQuorum } from './majority.js';
 import type { Membership } from './stage-facts.js';
 
 /** One server's place in the cluster. */
@@ -63,14 +64,10 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
 
   const logs = frame.servers.map(({ id }) => storedConfigurations(run, id, indexes));
   const all = logs.flat().sort(byPosition);
-  const isStoredBy = (entry: StoredConfiguration, voters: readonly number[]) => {
-    const holders = voters.filter((id) => logs[id - 1]?.some((own) => byPosition(own, entry) === 0));
-    return voters.length === 0 || holders.length > voters.length / 2;
-  };
   // A snapshot holds only what is committed.
   const isAgreed = (entry: StoredConfiguration) =>
     logs.some(([first]) => first === entry) ||
-    (isStoredBy(entry, entry.voters) && isStoredBy(entry, entry.votersOutgoing));
+    isQuorum(entry, (id) => logs[id - 1]?.some((own) => byPosition(own, entry) === 0) === true);
   const agreed = all.findLast(isAgreed) ?? initial;
   const after = (entry: StoredConfiguration) => all.filter((other) => byPosition(other, entry) > 0);
   const progress = views[(leaderOf(frame)?.id ?? 0) - 1]?.progress;

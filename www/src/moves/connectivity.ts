@@ -2,8 +2,9 @@
 
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { RunState } from '../engine/run.js';
-import { type Configuration, isJoint, isMember, isVoter } from '../model/configurations.js';
+import { type Configuration, isMember, isVoter } from '../model/configurations.js';
 import { type Frame, type FrameServer, isSpare } from '../model/index.js';
+import { hasMajorityRule, isRuleOn, weakestCount } from '../model/majority.js';
 import { type ClusterMembership, readMembership } from '../model/membership.js';
 
 export const isUp = ({ status }: FrameServer): boolean => status === STATUS.up;
@@ -17,15 +18,6 @@ export interface Tally {
   /** The noun that a sentence uses for them. It is `servers` if every server on screen is a voter. */
   of: 'servers' | 'voters' | 'old' | 'new';
 }
-
-export const isRuleOn = (run: RunState, rule: string): boolean =>
-  run.frame().header.rulesOff === 0 || !run.rules().some(({ name, on }) => name === rule && !on);
-
-export const hasMajorityRule = (run: RunState): boolean => isRuleOn(run, 'majority');
-
-/** How many of `voters` servers a decision needs. */
-export const quorumSize = (voters: number, needsMajority: boolean): number =>
-  Math.max(1, Math.floor(voters / 2) + Number(needsMajority));
 
 /** Whether the link between two servers carries messages in both directions. */
 export function exchangeMessages(frame: Frame, a: number, b: number): boolean {
@@ -97,20 +89,10 @@ export class Connectivity {
 
   /** Counts the voters in `group`. In a joint configuration, returns the tally of the half that is worse off. */
   tally(group: readonly FrameServer[], configuration = this.configuration): Tally {
-    const count = (voters: readonly number[], of: Tally['of']): Tally => ({
-      of,
-      have: group.filter(({ id }) => voters.includes(id)).length,
-      total: voters.length,
-      need: quorumSize(voters.length, this.#rules.needsMajority),
-    });
-    const { voters, votersOutgoing } = configuration;
-    if (!isJoint(configuration))
-      return count(
-        voters,
-        this.#frame.servers.every((one) => isSpare(one) || voters.includes(one.id)) ? 'servers' : 'voters',
-      );
-    const [old, next] = [count(votersOutgoing, 'old'), count(voters, 'new')];
-    return old.have - old.need < next.have - next.need ? old : next;
+    const isInGroup = (id: number) => group.some((one) => one.id === id);
+    const { of, voters, have, need } = weakestCount(configuration, isInGroup, this.#rules.needsMajority);
+    const noun = this.#frame.servers.every((one) => isSpare(one) || voters.includes(one.id)) ? 'servers' : 'voters';
+    return { of: of === 'all' ? noun : of, have, total: voters.length, need };
   }
 
   /** Counts the voters that a server can reach, according to its own configuration. */

@@ -3,7 +3,8 @@
 import type { Cluster } from '../engine/cluster.js';
 import { MEMBER, STATUS } from '../engine/frame.js';
 import { type Action, type Frame, type FrameServer, isSpare, leaderOf } from '../model/index.js';
-import { hasMajorityRule, isUp } from './connectivity.js';
+import { hasMajorityRule } from '../model/majority.js';
+import { isUp } from './connectivity.js';
 
 export type ServerMove = 'crash' | 'restart' | 'resume';
 export type ButtonMove = 'write' | 'read' | 'partition' | 'heal' | 'snapshot';

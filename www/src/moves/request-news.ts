@@ -2,10 +2,11 @@
 
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { FrameServer, OperationView } from '../model/index.js';
+import { isRuleOn } from '../model/majority.js';
 import { isStale } from '../model/stale-reads.js';
 import { clientTimeoutMs } from './changes.js';
 import { describeLeadership, describeState, describeStepDown, findObstacle } from './cluster-news.js';
-import { isRuleOn, isUp } from './connectivity.js';
+import { isUp } from './connectivity.js';
 import { describeMembership } from './membership-news.js';
 import type { Narration, Situation } from './situation.js';
 import type { Answer } from './words.js';

@@ -1,6 +1,7 @@
 // Compiles the lines that wait for a server, or for an entry to be replicated, committed or applied.
 
 import type { Cluster } from '../engine.js';
+import { quorumSize } from '../model/majority.js';
 import type { Draft } from './draft.js';
 import { textError } from './reasons.js';
 import type { Wait } from './script.js';
@@ -76,7 +77,7 @@ export async function waitForEntry(
     if (servers === 'all')
       return voters.some(has) && voters.every((id) => has(id) || cluster.inspect(id).status !== 'up');
     if (stage !== 'replication') return voters.some(has);
-    return voterSets.every((set) => set.filter(has).length > set.length / 2);
+    return voterSets.every((set) => set.filter(has).length >= quorumSize(set.length));
   };
   if (!(await stopWhen(draft, isDone))) throw draft.error(textError(NEVER[stage], { index }));
 }

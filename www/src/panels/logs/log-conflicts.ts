@@ -1,4 +1,5 @@
 import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine/frame.js';
+import { isQuorum } from '../../model/majority.js';
 
 /**
  * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one
@@ -10,7 +11,10 @@ export function referenceOf(servers: readonly FrameServer[]): FrameServer | unde
   if (leaders.length > 0) return leaders.reduce((best, server) => (server.term > best.term ? server : best));
   const voters = servers.filter(({ member }) => (member & (MEMBER.voter | MEMBER.outgoingVoter)) > 0);
   const voting = voters.filter(({ status }) => status === STATUS.up);
-  const eligible = voting.length > voters.length / 2 ? voting : voters.length > 0 ? voters : servers;
+  const having = (bit: number) => voters.filter(({ member }) => member & bit).map(({ id }) => id);
+  const configuration = { voters: having(MEMBER.voter), votersOutgoing: having(MEMBER.outgoingVoter) };
+  const canElect = isQuorum(configuration, (id) => voting.some((server) => server.id === id));
+  const eligible = canElect ? voting : voters.length > 0 ? voters : servers;
   return [...eligible].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex || a.id - b.id)[0];
 }
 

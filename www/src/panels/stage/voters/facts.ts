@@ -4,8 +4,9 @@ import { ROLE, STATUS } from '../../../engine/frame.js';
 import type { RunState } from '../../../engine/run.js';
 import { hasBit, isJoint, isVoter } from '../../../model/configurations.js';
 import type { Frame, FrameServer } from '../../../model/index.js';
+import { countVoters, hasMajorityRule } from '../../../model/majority.js';
 import type { ClusterMembership } from '../../../model/membership.js';
-import { exchangeMessages, hasMajorityRule, quorumSize } from '../../../moves/connectivity.js';
+import { exchangeMessages } from '../../../moves/connectivity.js';
 import { countsVoters, type VoterGroup } from './room.js';
 
 /** One set of voters. */
@@ -65,16 +66,14 @@ function buildRows(
     counts === 'reach'
       ? frame.servers[id - 1]?.status === STATUS.up && exchangeMessages(frame, owner.id, id)
       : counts === 'votes' && hasBit(owner.votesGranted, id);
-  const row = (of: VoterRow['of'], voters: readonly number[]): VoterRow => ({
+  return countVoters(configuration, isCounted, needsMajority).map(({ of, voters, need }) => ({
     owners: counts ? [owner.id] : servers.map(({ id }) => id).sort((a, b) => a - b),
     counts,
     of,
     voters,
     counted: voters.filter(isCounted),
-    needed: quorumSize(voters.length, needsMajority),
-  });
-  const { voters, votersOutgoing } = configuration;
-  return isJoint(configuration) ? [row('old', votersOutgoing), row('new', voters)] : [row('all', voters)];
+    needed: need,
+  }));
 }
 
 function findHeading(
