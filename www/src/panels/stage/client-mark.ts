@@ -135,9 +135,9 @@ function clientPositions(geometry: Geometry, server: number | null): readonly Po
  * crosses no other server. Positions to the side of the ring are preferred.
  */
 function positionsNearServer(geometry: Geometry, server: number): Point[] {
-  const { places, radius, timer, width, height } = geometry;
+  const { places, radius, timer, width, height, beside = 0 } = geometry;
   const target = places.get(server) as Point;
-  const side = target.x > width / 2 + 1 ? 1 : -1;
+  const side = target.x > (width - beside) / 2 + 1 ? 1 : -1;
   const edge = BOX_SIZE / 2 + MARGIN;
   return DISTANCES.flatMap((gap, rank) =>
     Array.from({ length: 16 }, (_, i) => {

@@ -23,8 +23,8 @@ export class LegendView extends View {
     const term = Math.max(1, ...frame.servers.map(({ lastTerm }) => lastTerm));
     render(
       html`<details class="stage-legend">
-          <summary>${t.legendTitle}</summary>
-          <ul class="legend-list" aria-label=${t.legendTitle}>
+          <summary class="button ghost small">${t.legendTitle}</summary>
+          <ul class="legend-list" tabindex=${isLesson ? nothing : 0} aria-label=${t.legendTitle}>
             ${item('vote', 'diamond', 'M-3.2 -1.8L0 3.4L3.2 -1.8', t.legend.requestVote)}
             ${item('prevote', 'diamond', '', t.legend.preVote)} ${item('append', 'box', '', t.legend.appendEntries)}
             ${item('append', 'heart', '', t.legend.heartbeat)} ${item('append', 'reply', tick(3.4), t.legend.yes)}
@@ -40,13 +40,13 @@ export class LegendView extends View {
         ${
           isLesson
             ? nothing
-            : html`<button type="button" class="small" data-do="quorums" aria-pressed=${quorums !== null} aria-keyshortcuts="Q" title="${t.cluster.quorumsHint} (Q)"
+            : html`<button type="button" class="ghost small" data-do="quorums" aria-pressed=${quorums !== null} aria-keyshortcuts="Q" title="${t.cluster.quorumsHint} (Q)"
           @click=${() => this.emit('quorums', quorums === null)}>${t.cluster.quorums}</button>
         <ul class="decided">
           ${quorums ? this.#quorums(quorums) : nothing}
           ${network ? html`<li class="all-links">${t.cluster.allLinks(t.cluster.linkQuality(network))}</li>` : nothing}
         </ul>
-        <button type="button" class="small ask-why" @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
+        <button type="button" class="ghost small ask-why" @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
         }`,
       this.root,
     );

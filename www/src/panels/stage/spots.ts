@@ -25,8 +25,9 @@ export const onStage = (box: Box, { width }: Geometry): Box => ({
   x: Math.max(box.width / 2, Math.min(box.x, width - box.width / 2)),
 });
 
-/** -1 in the left half of the stage, and otherwise 1. */
-export const outward = ({ x }: Point, { width }: Geometry): number => (x < width / 2 - 1 ? -1 : 1);
+/** -1 in the left half of the ring, and otherwise 1. */
+export const outward = ({ x }: Point, { width, beside = 0 }: Geometry): number =>
+  x < (width - beside) / 2 - 1 ? -1 : 1;
 
 /** Spots at each of `distances` from a point: first below it (`first` = 1) or above it (-1), then opposite, beside and diagonal. */
 export function* around(
