@@ -34,7 +34,9 @@ async function debugging(page: Page): Promise<() => Promise<string>> {
   const { pauseAfter, evaluate } = await attachDebugger(cdp);
   let isConfirmed = false;
   return async () => {
-    let paused = await pauseAfter(() => page.locator('.this-step [data-do="debug"]').click());
+    let paused = await pauseAfter(() =>
+      page.locator('.algorithm-view').getByRole('button', { name: 'Debug this' }).click(),
+    );
     // The first pause only confirms that there is a debugger, by the time that it takes.
     if (!isConfirmed) {
       await evaluate(paused, 'for (const end = performance.now() + 2; performance.now() < end; );');
@@ -291,4 +293,16 @@ test.each([
   await page.goto(manual);
   await expect.poll(() => page.locator('#the-election-timer').count()).toBe(1);
   expect(problems).toEqual([]);
+});
+
+test('in the Sandbox, Step through and Debug this stand above the rules', async () => {
+  const { page } = await site.visit('#scenario=election-restriction&start=3', OPTIONS);
+  const element = await ready(page);
+  await element.getByRole('tab', { name: 'Algorithm' }).click();
+  await decided(element).waitFor();
+  const top = (part: Locator) => part.evaluate((node) => node.getBoundingClientRect().top);
+  for (const name of ['Step through', 'Debug this']) {
+    const button = element.getByRole('button', { name });
+    await expect.poll(() => top(button)).toBeLessThan(await top(element.locator('.this-step')));
+  }
 });

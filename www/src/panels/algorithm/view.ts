@@ -106,8 +106,10 @@ export class AlgorithmView extends PanelView {
     const props = this.#props;
     if (!props) return;
     const debugRun = this.#debugRun(props);
+    const tools =
+      debugRun === nothing ? nothing : html`<div class="debug-tools">${debugRun} ${this.#debugButtons(props)}</div>`;
     render(
-      html`<div class="algorithm-view">${props.foldsSource ? nothing : debugRun} ${this.#step(props)} ${props.foldsSource ? debugRun : nothing} ${RULE_GROUPS.map((group) => this.#group(props, group))}</div>`,
+      html`<div class="algorithm-view">${props.foldsSource ? nothing : tools} ${this.#step(props)} ${props.foldsSource ? debugRun : nothing} ${RULE_GROUPS.map((group) => this.#group(props, group))}</div>`,
       this.root,
     );
   }
@@ -122,23 +124,27 @@ export class AlgorithmView extends PanelView {
     return html`<label class="debug-run"><input type="checkbox" role="switch" class="switch" data-do="debug-run" .checked=${live(stopsInRust)} @change=${onChange} />${this.t.debugRun}</label>`;
   }
 
+  #debugButtons({ subject: { explanation, hasNoRule }, canAct }: AlgorithmProps): TemplateResult | typeof nothing {
+    const { event } = explanation;
+    const chosen = this.#chosen;
+    const place = chosen?.place;
+    if (!event || !place || !canAct || hasNoRule) return nothing;
+    return html`
+      <div class="actions">
+        <button type="button" class="small" data-do="step-through" @click=${() => this.#actions.stepThrough(explanation, event.id, chosen)}>${this.#wording.words.stepThrough}</button>
+        <button type="button" class="small" data-do="debug" @click=${() => this.emit('debug', { event: event.id, place })}>${this.t.debugThis}</button>
+      </div>`;
+  }
+
   #step(props: AlgorithmProps): TemplateResult {
     const { words } = this.#wording;
     const { explanation, hasNoRule } = props.subject;
     if (hasNoRule)
       return html`<div class="this-step"><div class="heading"><h3 tabindex="-1">${words.lessonStepHasNoRule}</h3></div></div>`;
-    const { step, input, applied, event } = explanation;
-    const chosen = this.#chosen;
-    const place = chosen?.place;
+    const { step, input, applied } = explanation;
+    const place = this.#chosen?.place;
     const note = step === 0 ? words.start : input.type === 'simulator' ? words.simulator : words.noRule;
     const goTo = html`<button type="button" class="plain rule-link" data-do="go-to-step" @click=${() => this.emit('seekStep', step)}>${words.goToStep}</button>`;
-    const debug =
-      event && place && props.canAct
-        ? html`<div class="actions">
-            <button type="button" class="small" data-do="step-through" @click=${() => this.#actions.stepThrough(explanation, event.id, chosen)}>${words.stepThrough}</button>
-            <button type="button" class="small" data-do="debug" @click=${() => this.emit('debug', { event: event.id, place })}>${this.t.debugThis}</button>
-          </div>`
-        : nothing;
     const askSource = () => {
       this.#asksSource = !this.#asksSource;
       this.#draw();
@@ -157,7 +163,7 @@ export class AlgorithmView extends PanelView {
             : html`<ol class="rows" aria-label=${words.applied}>${repeat(applied, key, (one) => this.#applied(props, one))}</ol>`
         }
         ${place && props.foldsSource ? sourceButton : nothing}
-        ${place && (this.#asksSource || !props.foldsSource) ? this.#excerpts.view(place, debug) : nothing}
+        ${place && (this.#asksSource || !props.foldsSource) ? this.#excerpts.view(place, props.foldsSource ? this.#debugButtons(props) : nothing) : nothing}
       </div>`;
   }
 
