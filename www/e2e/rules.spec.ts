@@ -126,3 +126,20 @@ test('with the keyboard rules are switched off and on again, and Undo turns a sw
   await expect.poll(() => mark().count()).toBe(0);
   expect(problems).toEqual([]);
 });
+
+test('the card of a violation shows its facts only on request', async () => {
+  await open('#scenario=figure-8');
+  await element.evaluate((node: Element) => {
+    const { cluster } = node;
+    const rule = cluster?.experiment.rule;
+    if (!cluster || !rule) throw new Error('the scenario has no rule');
+    cluster.act({ type: 'setRule', rule, on: false });
+    cluster.runScript();
+    node.refresh();
+  });
+  const card = element.locator('.violation-card');
+  await card.getByRole('heading').waitFor();
+  await expect.poll(() => card.getByRole('listitem').count()).toBe(0);
+  await card.getByText(/invariants? violated/).click();
+  await expect.poll(() => card.locator('.contradiction').isVisible()).toBe(true);
+});

@@ -14,7 +14,7 @@ export interface ViolationsState {
   all: readonly ViolationView[];
 }
 
-/** A card that describes one violation in plain words, with all violated invariants as details. */
+/** A card that describes one violation in plain words, with its facts and all violated invariants as details. */
 export class ViolationsView extends PanelView {
   constructor(host: PanelHost) {
     super(host);
@@ -34,14 +34,13 @@ export class ViolationsView extends PanelView {
     return html`
       <div class="violation-card" role="group" aria-label=${words.label}>
         <h3>${PAPER_PROPERTIES.includes(invariant) ? words.property(t.invariantName(invariant, name), summary) : summary}</h3>
-        ${anomaly ? nothing : facts}
         <div class="buttons">
           <button type="button" class="small" data-do="goToViolation" @click=${() => this.emit('seekStep', step)}>${words.goTo(t.ms(timeMs))}</button>
           <button type="button" class="small" data-do="why" @click=${() => this.emit('explain', event)}>${t.why}</button>
         </div>
         <details>
           <summary>${words.details(all.length)}</summary>
-          ${anomaly ? facts : nothing}
+          ${facts}
           <ul class="rows">${all.map((one) => this.#invariant(one))}</ul>
         </details>
       </div>
