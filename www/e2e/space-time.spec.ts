@@ -361,3 +361,20 @@ test('it has no accessibility fault that axe can find, and fits into 360 px', as
     .evaluateAll((all) => all.filter(({ style }) => style.length === 0).map(({ tagName }) => tagName));
   expect(ignored).toEqual([]);
 });
+
+test('in the Sandbox, the diagram zooms while it follows the run, and a click moves the run', async () => {
+  const { element, problems } = await open('#servers=5&seed=42', 900);
+  await openLayout(element, 'sandbox');
+  await element.getByRole('tab', { name: 'Diagram' }).click();
+  const stage = element.getByRole('tabpanel', { name: 'Diagram' }).getByRole('application');
+  await stage.waitFor();
+  const before = await painted(stage);
+  await stage.press('+');
+  await expect.poll(() => painted(stage)).not.toBe(before);
+  const { step } = await position(element);
+  await stage.press('0');
+  await drawn(stage.page());
+  await stage.click({ position: { x: 70, y: 100 } });
+  await expect.poll(async () => (await position(element)).step).toBeLessThan(step);
+  expect(problems).toEqual([]);
+});

@@ -96,11 +96,13 @@ export class DiagramCanvas {
   #palette: Palette | null = null;
   #paletteKey = '';
   #isDirty = false;
+  /** The user has chosen the scale, which a compact diagram otherwise does. */
+  #isZoomed = false;
   #grip: { move: boolean; anchorU: number; fromU: number } | null = null;
   /** The viewport follows the playhead. */
   follows = true;
   folding = true;
-  /** A figure: there is no overview, and the viewport returns to the playhead whenever that moves. */
+  /** Outside the Lab: there is no overview, and the viewport returns to the playhead whenever that moves. */
   compact = false;
 
   constructor(root: HTMLElement, words: PictureWords, handlers: CanvasHandlers) {
@@ -128,6 +130,7 @@ export class DiagramCanvas {
     this.follows = true;
     this.#open.clear();
     this.#view = BEGINNING;
+    this.#isZoomed = false;
     this.#drawnHistory = null;
     this.#moved();
   }
@@ -201,6 +204,7 @@ export class DiagramCanvas {
       this.follows && x === this.#gutter() + this.#plotWidth / 2 ? picture.presentU : picture.geometry.u(x);
     const inside = Math.min(Math.max(anchor, this.#view.fromU), this.#view.fromU + this.#view.span);
     this.#view = zoomed(this.#view, factor, inside, axis.endU);
+    this.#isZoomed = true;
     this.#invalidate();
   }
 
@@ -219,6 +223,7 @@ export class DiagramCanvas {
   fit(): void {
     if (!this.#axis) return;
     this.follows = false;
+    this.#isZoomed = false;
     this.#view = fitted(this.#axis.endU);
     this.#moved();
   }
@@ -299,7 +304,10 @@ export class DiagramCanvas {
     const presentU = axis.presentU(step, timeMs);
     if (this.follows && story) this.#view = captionViewport(story, this.#state, history, axis, this.#plotWidth);
     else if (this.follows)
-      this.#view = this.compact ? framing(presentU, axis.endU, this.#plotWidth) : following(this.#view, presentU);
+      this.#view =
+        this.compact && !this.#isZoomed
+          ? framing(presentU, axis.endU, this.#plotWidth)
+          : following(this.#view, presentU);
     const height = this.#root.clientHeight - (this.compact ? 0 : OVERVIEW_HEIGHT + 1);
     const geometry = new Geometry(history, axis, this.#view, width, height, this.compact, this.#gutter(width));
     const chosen = this.#chosen < history.events.length ? this.#chosen : -1;
