@@ -76,7 +76,12 @@ test('a branch is named by mouse, and the name is everywhere', async () => {
   await page.keyboard.press('Enter');
   await expect.poll(names).toEqual(['main', 'S1 and S2 alone', 'branch 2']);
   await expect
-    .poll(() => element.locator('.branches [data-do="branch"] option').allTextContents())
+    .poll(() =>
+      element
+        .getByRole('combobox', { name: /^Branch/, includeHidden: true })
+        .locator('option')
+        .allTextContents(),
+    )
     .toContainEqual(expect.stringContaining('S1 and S2 alone'));
   await element.locator('[data-do="rename"]').click();
   await element.locator('input.branch-name').fill('<b>x</b>');
@@ -98,7 +103,7 @@ test('deleted by mouse with its descendants, and restored', async () => {
   await expect.poll(names).toEqual(['main']);
   await expect.poll(() => element.locator('.deleted').textContent()).toContain('Deleted branch 1 and 1 descendant.');
   await expect.poll(branch).toBe(0);
-  await expect.poll(() => element.locator('.branches [data-do="branch"]').count()).toBe(0);
+  await expect.poll(() => element.getByRole('combobox', { name: /^Branch/, includeHidden: true }).count()).toBe(0);
   await element.locator('[data-do="undo"]').click();
   await expect.poll(names).toEqual(['main', 'branch 1', 'branch 2']);
   expect(problems).toEqual([]);

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
 import { openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
+import { fromPlaybackMenu } from './transport.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -201,7 +202,7 @@ test('by hand: ten steps stop at the first hit, one step says that it hits, End 
   await expect.poll(async () => (await position(element)).step).toBe(step + 1);
   await expect.poll(notice).toBe('');
   await page.keyboard.press('Home');
-  await element.locator('.transport [data-do="end"]').click();
+  await fromPlaybackMenu(element, 'To the latest step');
   await expect.poll(async () => (await position(element)).step).toBe(step);
   await expect
     .poll(() => element.evaluate(() => (globalThis as unknown as { steps: number[] }).steps))

@@ -197,7 +197,7 @@ export class ExplorerView extends PanelView {
       </dl>
       <div class="table-bar">
         <h3>${words.perDepth}</h3>
-        <span class="group" role="group" aria-label=${words.perDepth}>
+        <span class="segmented" role="group" aria-label=${words.perDepth}>
           <button type="button" class="small" data-do="depths-chart" aria-pressed=${!this.#asTable} @click=${() => this.#showAs(false)}>${words.asChart}</button>
           <button type="button" class="small" data-do="depths-table" aria-pressed=${this.#asTable} @click=${() => this.#showAs(true)}>${words.asTable}</button>
         </span>

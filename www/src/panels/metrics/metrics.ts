@@ -99,7 +99,7 @@ export class MetricsView extends WideView {
     render(
       html`
         <div class="metrics-bar">
-          <span class="group" role="group">
+          <span class="segmented" role="group">
             <button type="button" class="small" data-do="as-plots" aria-pressed=${!this.asTable} @click=${() => this.#show(false)}>${words.asPlots}</button>
             <button type="button" class="small" data-do="as-table" aria-pressed=${this.asTable} @click=${() => this.#show(true)}>${words.asTable}</button>
           </span>
