@@ -112,6 +112,20 @@ describe.for([
   });
 });
 
+test('a poster keeps its dark colours when Dark Reader overrides each shape', async () => {
+  const page = await open('dark', { javaScriptEnabled: false });
+  for (const paint of ['fill', 'stroke']) {
+    const shapes = page.locator(`.raft-poster [${paint}^="#"]`);
+    const before = await coloursOf(shapes, paint);
+    expect(new Set(before).size).toBeGreaterThan(2);
+    await shapes.evaluateAll((all, name) => {
+      const property = `--darkreader-inline-${name}`;
+      for (const { style } of all) style.cssText = `${property}: #e8e6e3; ${name}: var(${property}) !important`;
+    }, paint);
+    await expect.poll(() => coloursOf(shapes, paint)).toEqual(before);
+  }
+});
+
 test.for([1366, 570, 360])('at %i px one height suits the whole run', async (width) => {
   const viewport = { width, height: 664 };
   const heights = await measure(await open('sizes', { viewport, javaScriptEnabled: false }), 'offsetHeight');

@@ -27,10 +27,10 @@ export interface Launched {
   canShare: boolean;
 }
 
-export function launch(name: BrowserName): Promise<Launched> {
+export function launch(name: BrowserName, chromiumFlags: string[] = []): Promise<Launched> {
   const executablePath = findBrowser(name);
   if (!executablePath) throw new Error(`no ${name}: run \`npm run test:e2e\`, which installs one where it can`);
-  return name === 'firefox' ? launchFirefox(executablePath) : launchChromium(executablePath);
+  return name === 'firefox' ? launchFirefox(executablePath) : launchChromium(executablePath, chromiumFlags);
 }
 
 /**
@@ -45,8 +45,8 @@ async function openContext(browser: Browser, options: BrowserContextOptions): Pr
   return context;
 }
 
-async function launchChromium(executablePath: string): Promise<Launched> {
-  const browser = await chromium.launch({ executablePath, args: CHROMIUM_FLAGS, timeout: TEST_MS });
+async function launchChromium(executablePath: string, flags: string[]): Promise<Launched> {
+  const browser = await chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS, ...flags], timeout: TEST_MS });
   return { browser, canShare: true, newContext: (options) => openContext(browser, options) };
 }
 

@@ -24,7 +24,9 @@ export function styleSheet(figures: { attributes: Attributes; html: string }[]):
     COLOURS.flatMap((colour) => {
       const attribute = `${paint}="${LIGHT[colour]}"`;
       const isUsed = figures.some(({ html }) => html.includes(attribute));
-      return isUsed ? `.raft-poster [${attribute}] { ${paint}: var(--raft-${colour}) }` : [];
+      // Dark Reader sets this property on each shape, and makes small ones as light as the text on them.
+      const darkReader = `--darkreader-inline-${paint}:var(--_${colour})!important`;
+      return isUsed ? `.raft-poster [${attribute}] { ${paint}: var(--raft-${colour}); ${darkReader} }` : [];
     }),
   );
   const prose = page.slice(page.indexOf('/* Prose'));
