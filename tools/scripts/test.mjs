@@ -8,7 +8,7 @@
 import { SUPPORTED, supportedGo } from '../../bin/go-test/toolchain.mjs';
 import { buildPackage } from './build/package.mjs';
 import { installPackages } from './build/packages.mjs';
-import { ensureRustComponents, requireNode, requireRust } from './build/prerequisites.mjs';
+import { ensureRustComponents, requireNode, requireRust, requireUnix } from './build/prerequisites.mjs';
 import { buildSite } from './build/site.mjs';
 import { explanation, together } from './build/step.mjs';
 import { buildWasm, fetchCrates } from './build/wasm.mjs';
@@ -77,6 +77,7 @@ async function browsers() {
 }
 
 async function checks() {
+  requireUnix();
   requireNode();
   requireRust();
   await ensureRustComponents();

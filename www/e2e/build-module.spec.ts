@@ -1,10 +1,10 @@
 // build.html with a WebAssembly module in place of the editor's code.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
+import { target } from '../../tools/scripts/build/paths.mjs';
 import { failureFile } from '../src/grader/failure-file.js';
 import { grade } from '../src/grader/grade.js';
 import { moduleNode } from '../src/grader/testing/modules.js';
@@ -46,7 +46,8 @@ test('a dropped module is tested, its failure is drawn, and the code is kept', {
 });
 
 test('a module that is dropped from the disk is tested on plain HTTP too', { tags: 'chromium' }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-drop-'));
+  // A snap cannot read the system's temporary folder.
+  const folder = mkdtempSync(join(target, 'raft-drop-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'node.wasm');
   writeFileSync(file, PANICS);

@@ -9,6 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { LateManual } from './late-manual.mjs';
 import { at } from './paths.mjs';
 import { forget, isCurrent, rebuild } from './stamp.mjs';
+import { step } from './step.mjs';
 
 async function serve(manual: LateManual) {
   const server = createServer((request, response) => manual.middleware(request, response, () => response.end('file')));
@@ -85,4 +86,16 @@ test.for(['SIGINT', 'SIGTERM'] as const)('%s ends a build, which names the inter
   child.kill(signal);
   expect(await once(child, 'close')).toEqual([null, signal]);
   expect(output.match(/✗.*/g)).toEqual([`✗ site: interrupted by ${signal}; the next command repeats it`]);
+});
+
+test('in a log, only a long step says that it has begun', async () => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  vi.useFakeTimers();
+  onTestFinished(() => {
+    vi.useRealTimers();
+    write.mockRestore();
+  });
+  await step('fonts', () => {});
+  await step('engine', () => vi.advanceTimersByTime(60_000));
+  expect(write.mock.calls.join('')).toMatch(/^✓ fonts: .*\n… engine: started\n✓ engine: .*\n$/);
 });

@@ -72,9 +72,18 @@ export function requireRust() {
       `Rust ${have} is too old: install Rust ${want} or newer, for example by \`rustup update stable\`.`,
     );
   }
-  if (ask('cc', ['--version']) === undefined) {
-    throw new Missing('No C linker was found: install one (on Debian: `apt-get install gcc libc6-dev`).');
+  // On Windows the linker is not on the path. rustc finds it, or says what to install.
+  if (process.platform !== 'win32' && ask('cc', ['--version']) === undefined) {
+    const how =
+      process.platform === 'darwin' ? '`xcode-select --install`' : 'on Debian: `apt-get install gcc libc6-dev`';
+    throw new Missing(`No C linker was found: install one (${how}).`);
   }
+}
+
+/** The tests use shell scripts, signals and symbolic links. */
+export function requireUnix() {
+  if (process.platform !== 'win32') return;
+  throw new Missing('On Windows the tests need WSL: install it with `wsl --install`, and clone the repository there.');
 }
 
 /** What the checks need beyond a compiler: rustup's minimal profile leaves it out. */

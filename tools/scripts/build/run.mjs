@@ -15,6 +15,14 @@ export class CommandFailed extends Error {
 }
 
 /**
+ * On Windows npm is the batch file npm.cmd, which only a shell can start.
+ *
+ * @type {(program: string, args: string[]) => [string, string[]]}
+ */
+const commandLine = (program, args) =>
+  program === 'npm' && process.platform === 'win32' ? ['cmd.exe', ['/d', '/c', 'npm.cmd', ...args]] : [program, args];
+
+/**
  * Runs a program and resolves to what it printed.
  *
  * @param {string} program
@@ -29,7 +37,7 @@ export class CommandFailed extends Error {
 export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inherit = false, title, echo } = {}) {
   const command = title ?? [program, ...args].join(' ');
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, {
+    const child = spawn(...commandLine(program, args), {
       cwd,
       env: { ...process.env, ...env },
       stdio: inherit ? 'inherit' : ['ignore', 'pipe', 'pipe'],
@@ -62,7 +70,7 @@ export function runTool(name, args, { from = name, ...options } = {}) {
 
 /** What a quick program prints on its standard output, or `undefined` when it is missing or fails. */
 export function ask(program, args = [], env = {}) {
-  const result = spawnSync(program, args, {
+  const result = spawnSync(...commandLine(program, args), {
     cwd: root,
     env: { ...process.env, ...env },
     encoding: 'utf8',

@@ -7,6 +7,12 @@ export class Missing extends Error {}
 
 const terminal = process.stdout.isTTY;
 
+/** A log has no status line, so a step that takes longer than this says that it has begun. */
+const LONG_STEP_MS = 3000;
+
+/** Prints a text in place of the status line. @param {string} text */
+export const print = (text) => process.stdout.write(terminal ? `\r\x1b[K${text}` : text);
+
 /** The steps that are being done. */
 const open = new Set();
 
@@ -14,7 +20,7 @@ const open = new Set();
 function show(line) {
   const done = line === undefined ? '' : `${line}\n`;
   const doing = open.size > 0 ? `  ${[...open].join(', ')} …` : '';
-  process.stdout.write(terminal ? `\r\x1b[K${done}${doing}` : done);
+  print(terminal ? done + doing : done);
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -55,7 +61,9 @@ export async function step(name, work) {
   if (open.size === 0) for (const signal of SIGNALS) process.prependListener(signal, reportInterruption);
   open.add(name);
   show();
+  const notice = terminal ? undefined : setTimeout(() => show(`… ${name}: started`), LONG_STEP_MS).unref();
   const close = (mark) => {
+    clearTimeout(notice);
     open.delete(name);
     if (open.size === 0) for (const signal of SIGNALS) process.off(signal, reportInterruption);
     show(`${mark} ${name}: ${text} (${duration(performance.now() - start)})`);

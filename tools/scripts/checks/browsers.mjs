@@ -1,9 +1,10 @@
-// The browsers of the end-to-end tests: found, or installed where that needs no question.
+// The browsers of the end-to-end tests: found, or installed with apt.
 
-import { existsSync } from 'node:fs';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { aptInstall, canInstall } from '../build/apt.mjs';
-import { explanation, Missing, step } from '../build/step.mjs';
+import { ask } from '../build/run.mjs';
+import { Missing, step } from '../build/step.mjs';
 
 /** For each browser its names, the variable that goes before them, Debian's package, and what else would do. */
 const BROWSERS = {
@@ -43,7 +44,7 @@ const BROWSERS = {
 /** @typedef {keyof typeof BROWSERS} BrowserName */
 
 /**
- * Path of an installed browser, or `undefined`.
+ * Path of a browser that starts, or `undefined`. A snap comes last, because it cannot read or write most folders.
  *
  * @param {BrowserName} name
  */
@@ -51,22 +52,35 @@ export function findBrowser(name) {
   const { variable, candidates } = BROWSERS[name];
   if (process.env[variable]) return process.env[variable];
   const dirs = (process.env.PATH ?? '').split(delimiter);
-  return candidates
+  const found = candidates
     .flatMap((name) => (isAbsolute(name) ? [name] : dirs.map((dir) => join(dir, name))))
-    .find(existsSync);
+    .filter(existsSync);
+  return found.sort((a, b) => Number(isSnap(a)) - Number(isSnap(b))).find(starts);
+}
+
+/** Ubuntu's `chromium-browser` is there even if the snap behind it is not. @param {string} path */
+const starts = (path) => ask(path, ['--version']) !== undefined;
+
+const MAX_SCRIPT_BYTES = 20_000;
+
+/** A snap's command is a link to `snap`, or a script that runs such a link. @param {string} path */
+function isSnap(path) {
+  if (basename(realpathSync(path)) === 'snap') return true;
+  const file = statSync(path);
+  return file.isFile() && file.size < MAX_SCRIPT_BYTES && readFileSync(path, 'utf8').includes('/snap/bin/');
 }
 
 /** @param {BrowserName} name */
 export function ensureBrowser(name) {
   const { title, variable, package: debian, orElse } = BROWSERS[name];
   return step(title, async (note) => {
+    const chosen = process.env[variable];
+    if (chosen && !starts(chosen))
+      throw new Missing(`${variable} is ${chosen}, which does not start: set it to the path of ${orElse}.`);
     if (findBrowser(name)) return note('ready');
-    const tried = canInstall() ? await aptInstall([debian]).then(() => '', explanation) : '';
-    if (!findBrowser(name)) {
-      throw new Missing(
-        `${tried}\nNo ${title} was found for the end-to-end tests: install ${orElse}, or set ${variable}.`.trimStart(),
-      );
-    }
+    if (canInstall()) await aptInstall([debian]);
+    if (!findBrowser(name))
+      throw new Missing(`No ${title} was found for the end-to-end tests: install ${orElse}, or set ${variable}.`);
     note('installed');
   });
 }

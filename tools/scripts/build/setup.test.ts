@@ -1,0 +1,119 @@
+// The set-up on other machines. Each test runs it in a process whose path has only stand-ins for the programs.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { at } from './paths.mjs';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'raft-setup-'));
+  return () => rmSync(folder, { recursive: true });
+});
+
+interface Machine {
+  /** Shell scripts, by name. */
+  programs?: Record<string, string>;
+  platform?: string;
+  /** What the user types. Without it there is no terminal. */
+  input?: string;
+  env?: Record<string, string>;
+}
+
+function runOn({ programs = {}, platform = 'linux', input, env }: Machine, code: string) {
+  const log = join(folder, 'calls');
+  writeFileSync(log, '');
+  for (const [name, script] of Object.entries(programs))
+    writeFileSync(join(folder, name), `#!/bin/sh\necho "${name} $*" >> '${log}'\n${script}\n`, { mode: 0o755 });
+  const script = `
+    process.getuid = () => 1000;
+    process.stdin.isTTY = process.stdout.isTTY = ${input !== undefined};
+    const { main } = await import('./build/step.mjs');
+    const { requireNode, requireRust } = await import('./build/prerequisites.mjs');
+    const { ensureBrowser, findBrowser } = await import('./checks/browsers.mjs');
+    Object.defineProperty(process, 'platform', { value: '${platform}' });
+    await main(async () => { ${code} });`;
+  const result = spawnSync(process.execPath, ['--input-type=module', '--eval', script], {
+    cwd: at('tools/scripts'),
+    env: { PATH: folder, ...env },
+    input: input ?? '',
+    encoding: 'utf8',
+  });
+  return { ...result, calls: readFileSync(log, 'utf8') };
+}
+
+const RUST = { cargo: '', rustc: 'echo rustc 1.999.0' };
+const APT = { 'apt-get': '', sudo: '' };
+// Unlike the other browsers, it is looked for only on the path.
+const INSTALL = "await ensureBrowser('shell')";
+const ADVICE = /^No Chromium.* was found.*: install Chromium or Chrome, or set CHROME_PATH\.\n$/;
+
+test.for([
+  ['a stub that does not start', 'exit 1'],
+  ['a script that runs a snap', '# exec /snap/bin/chromium'],
+] as const)('Chrome goes before a snap and %s', ([, script]) => {
+  symlinkSync(join(folder, 'snap'), join(folder, 'chromium'));
+  const programs = { snap: '', 'chromium-browser': script, 'google-chrome': '' };
+  expect(runOn({ programs }, "console.log(findBrowser('chromium'))").stdout).toBe(`${folder}/google-chrome\n`);
+});
+
+test('a snap is used if there is no other browser', () => {
+  const programs = { 'chromium-headless-shell': '# exec /snap/bin/chromium' };
+  expect(runOn({ programs }, INSTALL).stdout).toContain(': ready');
+});
+
+test('a CHROME_PATH that does not start is named', () => {
+  const { stderr } = runOn({ env: { CHROME_PATH: join(folder, 'none') } }, INSTALL);
+  expect(stderr).toMatch(/^CHROME_PATH is .*none, which does not start.*\n$/);
+});
+
+test('without a terminal, the command is printed and runs without a question or a password', () => {
+  const { stdout, calls } = runOn({ programs: APT }, INSTALL);
+  expect(stdout).toContain('sudo -n apt-get install -y --no-install-recommends chromium-headless-shell');
+  expect(stdout).not.toContain('[y/N]');
+  expect(calls).toMatch(/^sudo -n .* apt-get install/m);
+});
+
+test.for([
+  ['y\n', true],
+  ['n\n', false],
+  ['\n', false],
+  ['', false],
+] as const)('in a terminal, the answer %j runs sudo: %s', ([input, runs]) => {
+  const { stdout, stderr, calls } = runOn({ programs: APT, input }, INSTALL);
+  expect(stdout).toMatch(/sudo apt-get install .*\[y\/N\]/s);
+  expect(/^sudo (?!--version)/m.test(calls)).toBe(runs);
+  expect(stderr).toMatch(ADVICE);
+});
+
+test.for(['exit 1', '[ "$2" = true ]'])('if sudo or apt fails (%s), one message says what to install', (sudo) => {
+  expect(runOn({ programs: { ...APT, sudo } }, INSTALL)).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(ADVICE),
+  });
+});
+
+test.for([
+  ['linux', 'apt-get install gcc'],
+  ['darwin', 'xcode-select --install'],
+] as const)('a missing linker on %s names `%s`', ([platform, command]) => {
+  expect(runOn({ platform, programs: RUST }, 'requireRust()').stderr).toMatch(
+    new RegExp(`^No C linker.*${command}.*\n$`),
+  );
+});
+
+test('Windows starts npm through its shell, and needs no cc', () => {
+  const { status, calls } = runOn(
+    { platform: 'win32', programs: { ...RUST, 'cmd.exe': '' } },
+    'requireNode(); requireRust()',
+  );
+  expect(status).toBe(0);
+  expect(calls).toContain('cmd.exe /d /c npm.cmd --version');
+});
+
+test('on Windows, `npm test` asks for WSL before it runs anything', () => {
+  const result = runOn({ platform: 'win32', programs: { ...RUST, 'cmd.exe': '' } }, "await import('./test.mjs')");
+  expect(result).toMatchObject({ status: 1, calls: '', stdout: expect.stringContaining('need WSL') });
+});
