@@ -12,7 +12,7 @@ const MAX_STEPS = 1_000;
 const LIMIT_MS = 10_000;
 
 /**
- * Rejects if a scenario does not end. A panic is left to the page, which has a message for it.
+ * Rejects if a scenario does not end or cannot be played. A panic is left to the page, which has a message for it.
  *
  * @param {{ glue?: string, limitMs?: number }} [options]
  * @returns {Promise<void>}
@@ -34,16 +34,22 @@ export function tryEngine({ glue = pathToFileURL(join(generated, 'glue.js')).hre
 }
 
 if (workerData?.glue) {
+  /** @type {typeof import('../../../www/src/generated/glue.js')} */
   const { createGlue } = await import(workerData.glue);
   const module = await WebAssembly.compile(readFileSync(join(generated, 'raft_wasm_bg.wasm')));
   for (const file of readdirSync(at('scenarios'))) {
+    if (!/^(?!expected-hashes).*\.json$/.test(file)) continue;
+    const text = readFileSync(at('scenarios', file), 'utf8');
+    // Another design than Raft does not run on the core.
+    if (JSON.parse(text).cluster.design) continue;
     parentPort?.postMessage(file);
     try {
       const replaying = createGlue(module).Replaying.create(true);
-      replaying.append(readFileSync(at('scenarios', file), 'utf8'));
+      replaying.append(text);
       replaying.finish().runScript(MAX_STEPS);
-    } catch {
-      // It has panicked, or this is no scenario of Raft.
+    } catch (error) {
+      if (!(error instanceof WebAssembly.RuntimeError))
+        throw new Error(`scenarios/${file}: ${Object(error).message ?? JSON.stringify(error)}`);
     }
   }
 }
