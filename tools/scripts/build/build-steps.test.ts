@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LateManual } from './late-manual.mjs';
-import { at } from './paths.mjs';
+import { at, sourceOf } from './paths.mjs';
 import { forget, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
 
@@ -98,4 +98,9 @@ test('in a log, only a long step says that it has begun', async () => {
   await step('fonts', () => {});
   await step('engine', () => vi.advanceTimersByTime(60_000));
   expect(write.mock.calls.join('')).toMatch(/^✓ fonts: .*\n… engine: started\n✓ engine: .*\n$/);
+});
+
+test('a module that the build names must exist', () => {
+  expect(sourceOf('element/preload')).toBe(at('www/src/element/preload.ts'));
+  expect(() => sourceOf('element/renamed')).toThrow('www/src/element/renamed.ts, which does not exist');
 });

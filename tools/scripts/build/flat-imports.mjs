@@ -1,12 +1,16 @@
 // A browser learns of an import only when the importing file has arrived, so each level of imports costs a round of requests.
 
 import { posix } from 'node:path';
+import { sourceOf } from './paths.mjs';
 
 /** @typedef {Record<string, { fileName: string, imports: string[], moduleIds: string[] }>} Chunks */
 
+/** The functions that www/src/element/preload.ts declares. Each imports what its module needs beyond the earlier ones. */
+const PRELOADS = { importViewChunks: 'shell/recorded-figure', importMoveChunks: 'shell/playable' };
+
 /**
  * Makes each chunk name its indirect imports too. They come last, so the order of evaluation and the source map stay as they are.
- * The chunk of www/src/element/preload.ts also gets the function `importViewChunks`.
+ * The chunk of www/src/element/preload.ts also gets the functions of `PRELOADS`: an application's bundler follows only literal imports.
  *
  * @type {import('vite').Plugin}
  */
@@ -20,14 +24,12 @@ export const flatImports = {
       isEntry || isDynamicEntry ? own.filter((name) => name !== fileName && !imports.includes(name)) : [];
     const lines = indirect.map((name) => `\nimport ${pathOf(name)};`);
     if (chunkOf(chunks, 'element/preload') === fileName) {
-      const view = allImports(chunks, chunkOf(chunks, 'shell/recorded-figure')).filter((name) => !own.includes(name));
-      const moves = allImports(chunks, chunkOf(chunks, 'shell/playable')).filter(
-        (name) => ![...own, ...view].includes(name),
-      );
-      const calls = (/** @type {string[]} */ names) => `[${names.map((name) => `import(${pathOf(name)})`)}]`;
-      lines.push(
-        `\nfunction importViewChunks(isPlayable) { return ${calls(view)}.concat(isPlayable ? ${calls(moves)} : []); }`,
-      );
+      for (const [declared, module] of Object.entries(PRELOADS)) {
+        if (!code.includes(`${declared}(`)) this.error(`www/src/element/preload.ts does not call ${declared}`);
+        const names = allImports(chunks, chunkOf(chunks, module)).filter((name) => !own.includes(name));
+        own.push(...names);
+        lines.push(`\nfunction ${declared}() { return [${names.map((name) => `import(${pathOf(name)})`)}]; }`);
+      }
     }
     return lines.length > 0 ? { code: code + lines.join(''), map: null } : null;
   },
@@ -45,7 +47,13 @@ export function allImports(chunks, fileName) {
   return [...all].filter((name) => name in chunks && name !== fileName);
 }
 
-/** The name of the chunk with this module of www/src, or `''` if the bundle lacks it. @type {(chunks: Chunks, module: string) => string} */
-const chunkOf = (chunks, module) =>
-  Object.values(chunks).find(({ moduleIds }) => moduleIds.some((id) => id.endsWith(`/www/src/${module}.ts`)))
-    ?.fileName ?? '';
+/**
+ * The name of the chunk with this module of www/src, or `''` if the bundle leaves it out, as the light script does with moves.
+ *
+ * @param {Chunks} chunks
+ * @param {string} module
+ */
+function chunkOf(chunks, module) {
+  const id = sourceOf(module);
+  return Object.values(chunks).find(({ moduleIds }) => moduleIds.includes(id))?.fileName ?? '';
+}

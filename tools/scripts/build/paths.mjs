@@ -1,6 +1,7 @@
 // Where things are, relative to the repository's root.
 
-import { join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // `import.meta.dirname` would be shorter, but a Node too old to know it must live to be told so.
@@ -8,6 +9,17 @@ export const root = resolve(fileURLToPath(import.meta.url), '../../../..');
 
 /** Absolute path of something in the repository. */
 export const at = (...parts) => join(root, ...parts);
+
+/**
+ * Vite's id of a module of www/src, which has forward slashes on Windows too. It throws if there is no such module.
+ *
+ * @param {string} module
+ */
+export function sourceOf(module) {
+  const file = at('www/src', `${module}.ts`);
+  if (!existsSync(file)) throw new Error(`the build names www/src/${module}.ts, which does not exist`);
+  return file.replaceAll(sep, '/');
+}
 
 export const generated = at('www/src/generated');
 export const dist = at('dist');

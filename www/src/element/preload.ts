@@ -5,7 +5,9 @@ import { prefetch } from '../util/prefetch.js';
 import { languageOf, needsNoApplication, playsRecorded, scriptIn, sourceOf } from './attributes.js';
 
 /** Imports the chunks that a recorded figure's view needs. It exists only in bundles: see tools/scripts/build/flat-imports.mjs. */
-declare const importViewChunks: ((isPlayable: boolean) => Promise<unknown>[]) | undefined;
+declare const importViewChunks: (() => Promise<unknown>[]) | undefined;
+/** Likewise, the further chunks of a playable figure. */
+declare const importMoveChunks: () => Promise<unknown>[];
 
 /** Starts the downloads for an element's first run. Failures are ignored here; the code that needs a file reports them later. */
 export function preload(element: Element): void {
@@ -17,7 +19,7 @@ function preloadRecorded(element: Element, isChinese: boolean): void {
   const url = element.getAttribute('recorded')?.trim();
   if (url && !url.startsWith('data:') && URL.canParse(url, document.baseURI)) prefetch(new URL(url, document.baseURI));
   if (needsNoApplication(element) && typeof importViewChunks === 'function')
-    void Promise.allSettled(importViewChunks(element.hasAttribute('allow')));
+    void Promise.allSettled(importViewChunks().concat(element.hasAttribute('allow') ? importMoveChunks() : []));
   void Promise.allSettled([
     needsNoApplication(element) && (isChinese ? import('../i18n/zh/core.js') : import('../i18n/en/core.js')),
     import('../state/built-in-runs.js').then(({ packedRun }) => {

@@ -1,6 +1,6 @@
 // The list of the files that each kind of figure loads, from which `raft-playground bake` copies.
 
-import { at } from '../paths.mjs';
+import { sourceOf } from '../paths.mjs';
 
 export const BAKED_FILES = 'baked-files.json';
 
@@ -36,9 +36,6 @@ export const ALL_PARTS = {
   // The first download of a figure that needs the engine, besides the wasm.
   live: ['shell/application', 'i18n/en/index', 'engine/module', 'text-form/index'],
 };
-
-/** @type {(module: string) => string} */
-export const sourceOf = (module) => at('www/src', `${module}.ts`);
 
 /**
  * Writes the list, with a further part for each drawing and each recorded built-in scenario. Only the bundler knows which chunks
