@@ -85,6 +85,8 @@ describe('installed', () => {
     ]) {
       expect(licenses).toContain(`\n${name} `);
     }
+    // Only the service worker has these.
+    expect(licenses).toMatch(/\nworkbox-core .*\nworkbox-routing /s);
     expect(licenses).toContain('SIL OPEN FONT LICENSE');
     expect(licenses).not.toContain('\nclap ');
   });

@@ -55,6 +55,8 @@ export async function writeServiceWorker(folder = dist) {
     build: {
       outDir: folder,
       emptyOutDir: false,
+      // The licences are collected from the source maps.
+      sourcemap: 'hidden',
       rolldownOptions: {
         input: at('www/app/offline/service-worker.ts'),
         output: {
