@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { BakedFiles } from './bake-files.mjs';
 import { DIST, loadBaker } from './baker.mjs';
 import { UsageError } from './input.mjs';
+import { quickBuildNotice } from './quick-build.mjs';
 import { BakeError, SiteFolder } from './site-folder.mjs';
 
 /** @import { Values } from './command.mjs' */
@@ -123,6 +124,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
     ...dataFiles.filter(isFeedWithBlock).map((path) => `${join(dir, path)}: ${FEED_NOTICE}`),
     '',
     "Sizes are gzipped, and count the page and its figures without the site's own styles, scripts and images.",
+    ...(hasEngine || hasMoves ? quickBuildNotice(fileURLToPath(DIST)) : []),
     `${count(figures, 'baked figure')} in ${count(pages.length, 'page')}, ${engineNote}.`,
     changedPages + changed.length === 0
       ? 'Nothing has changed.'

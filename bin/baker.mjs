@@ -9,7 +9,10 @@ export const DIST = new URL('../dist/', import.meta.url);
 /** @returns {Promise<typeof import('../www/src/bake/index.js')>} */
 export async function loadBaker() {
   const built = new URL('baker.js', DIST);
-  if (!existsSync(built)) throw new FigureError('this package has not been built: run `npm run build` in its folder');
+  if (!existsSync(built))
+    throw new FigureError(
+      'this package has not been built: run `npm run build` in its folder, or wait until `npm start` reports it',
+    );
   return import(built.href);
 }
 

@@ -13,6 +13,8 @@ const RECORD = '.raft-playground.json';
 
 export const ENGINE = 'raft_wasm_bg.wasm';
 const DEBUG_ENGINE = 'raft_debug_bg.wasm';
+/** Only `npm start` writes it, when it builds the debug engine after the site. */
+const LATE_DEBUG_GLUE = 'raft_debug.js';
 
 /** @typedef {{ name: string, content: Uint8Array }} File */
 
@@ -43,7 +45,10 @@ export function copy(dist, folder, options = {}) {
  */
 export function copiedNames(dist) {
   const list = join(dist, 'copied-files.json');
-  if (!existsSync(list)) throw new CopyError('this package has not been built: run `npm run build` in its folder');
+  if (!existsSync(list))
+    throw new CopyError(
+      'this package has not been built: run `npm run build` in its folder, or wait until `npm start` reports it',
+    );
   return JSON.parse(readFileSync(list, 'utf8'));
 }
 
@@ -63,6 +68,7 @@ export function planCopy(dist, folder, wanted, options) {
   const debug = options.debug || (DEBUG_ENGINE in record && existsSync(join(folder, DEBUG_ENGINE)));
   if (debug) {
     names.push(DEBUG_ENGINE);
+    if (existsSync(join(dist, LATE_DEBUG_GLUE)) && !names.includes(LATE_DEBUG_GLUE)) names.push(LATE_DEBUG_GLUE);
     names.push(...names.map((name) => `${name}.map`).filter((map) => existsSync(join(dist, map))));
   }
   const read = debug ? readFileSync : withoutMapComment;

@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copy } from './copy-files.mjs';
+import { quickBuildNotice } from './quick-build.mjs';
 import { urlPath } from './url-path.mjs';
 
 /** @import { Values } from './command.mjs' */
@@ -25,7 +26,8 @@ export function run(folder, values) {
   const dist = fileURLToPath(new URL('../dist', import.meta.url));
   const { files, bytes, debug } = copy(dist, resolve(folder), values);
   const path = urlPath(folder);
-  return `Copied ${files} files (${(bytes / 1e6).toFixed(1)} MB) to ${folder}${debug ? ', with the debug engine' : ''}. A page downloads only those that it uses.
+  const copied = `Copied ${files} files (${(bytes / 1e6).toFixed(1)} MB) to ${folder}${debug ? ', with the debug engine' : ''}. A page downloads only those that it uses.`;
+  return `${[copied, ...quickBuildNotice(dist)].join('\n')}
 
 If your site serves that folder at ${path}, paste this into a page:
 

@@ -1,13 +1,14 @@
 // npm start: sets up what is missing, builds what has changed, serves the site, and then builds the manual, the service
-// worker and the debug engine.
+// worker, the package and the debug engine.
 // With `-- --dwarf` the debug engine keeps its DWARF, so that Chrome's DWARF extension can show local variables.
 
 import { DwarfEngine } from './build/dwarf-engine.mjs';
 import { LateDebugEngine } from './build/late-debug-engine.mjs';
 import { LateManual } from './build/late-manual.mjs';
+import { buildPackage } from './build/package.mjs';
 import { setUp } from './build/setup.mjs';
 import { buildPages, completeSite, serveSite } from './build/site.mjs';
-import { Missing, main } from './build/step.mjs';
+import { explanation, Missing, main } from './build/step.mjs';
 import { buildDebugModule, buildDwarfModule, DWARF_FOLDER, isDebugModuleCurrent } from './build/wasm.mjs';
 
 const port = Number(process.env.PORT ?? 4173);
@@ -35,6 +36,8 @@ main(async () => {
     );
   }
   await manual.complete(completeSite);
+  // Only the commands need the package, so the site is served even if this fails.
+  await buildPackage().catch((error) => console.error(explanation(error)));
   await debugEngine?.complete(() => buildDebugModule(toolchain, true));
   await dwarfEngine?.complete(() => buildDwarfModule(toolchain), DWARF_FOLDER);
 });

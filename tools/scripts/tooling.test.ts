@@ -9,10 +9,11 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
+import { quickBuildNotice } from '../../bin/quick-build.mjs';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
 import { LateDebugEngine } from './build/late-debug-engine.mjs';
 import { bundleTool } from './build/node-tool.mjs';
-import { at } from './build/paths.mjs';
+import { at, generated } from './build/paths.mjs';
 import { recordingPrints } from './build/recorded-runs.mjs';
 import { SUPPORTED_BROWSERS } from './build/supported-browsers.mjs';
 import { NIGHTLY_GROUPS } from './checks/nightly-groups.mjs';
@@ -95,6 +96,12 @@ test('until the debug engine is built, its request says why it is missing', asyn
   });
   expect(await ask('raft_debug_bg.wasm')).toBe('OK');
   expect(readdirSync(dist).sort()).toEqual(['raft_debug.js', 'raft_debug_bg.wasm', 'raft_debug_bg.wasm.map']);
+});
+
+test('`bake` and `copy` tell a quick build from an optimised one', () => {
+  // An optimised engine has about 1 MB, and a quick one also contains the workshop.
+  const isQuick = readFileSync(join(generated, 'raft_wasm_bg.wasm')).length > 2_000_000;
+  expect(quickBuildNotice(generated)).toEqual(isQuick ? [expect.stringContaining('run `npm run build`')] : []);
 });
 
 test('--dwarf serves its engine from its own folder, once it is built', async () => {

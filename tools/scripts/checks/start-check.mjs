@@ -1,4 +1,4 @@
-// Runs `npm start` until it serves the site and the debug engine, and then stops it. The nightly workflow uses this.
+// Runs `npm start` until it serves the site, the package and the debug engine, and then stops it. The nightly workflow uses this.
 
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
@@ -13,7 +13,7 @@ const server = spawn('npm', ['start'], { cwd: root, stdio: ['ignore', 'inherit',
 const isRunning = () => server.exitCode === null && server.signalCode === null;
 
 try {
-  for (const path of ['index.html', 'raft_debug_bg.wasm', 'docs/index.html']) await waitFor(path);
+  for (const path of ['index.html', 'raft_debug_bg.wasm', 'docs/index.html', 'copied-files.json']) await waitFor(path);
 } finally {
   if (server.pid !== undefined && isRunning()) process.kill(-server.pid);
 }
