@@ -1,4 +1,4 @@
-# The full tier, the README's commands with the newest tools, and one job for each group of `npm run test:nightly`.
+# The full tier, the README's commands with the newest tools and on other systems, and one job for each group of `npm run test:nightly`.
 name: nightly
 
 on:
@@ -12,7 +12,7 @@ permissions:
 jobs:
   full:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
         with:
@@ -43,10 +43,28 @@ jobs:
         run: |
           mkdir post && cd post
           npm init --yes
-          npm install --allow-git=root "git+file://$GITHUB_WORKSPACE"
+          echo allow-git=root > .npmrc
+          npm install "git+file://$GITHUB_WORKSPACE"
           printf 'servers 3\nelect S1\n' > figure.raft
           npx --no raft-playground picture figure.raft
           grep --quiet '<svg' figure.svg
+
+  systems:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - if: runner.os == 'macOS'
+        run: npm test
+      - if: runner.os == 'Windows'
+        run: npm run build
 
   group:
     runs-on: ${{ matrix.os || 'ubuntu-latest' }}

@@ -1,10 +1,11 @@
 // The package as npm builds it from the last commit. This compiles the Rust code for release, which takes minutes.
 
-import { cp } from 'node:fs/promises';
+import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { root, target } from '../../tools/scripts/build/paths.mjs';
+import { ask } from '../../tools/scripts/build/run.mjs';
 import { expectFiguresToPlay, serve, visit } from './browser.js';
 import { Project } from './project.js';
 
@@ -16,7 +17,10 @@ const CARGO_TARGET_DIR = join(target, 'git-install');
 
 test('`npm install` of a git URL builds a working package', { tags: 'nightly' }, async () => {
   const project = await Project.create('page');
-  await project.run('npm', ['install', '--no-audit', '--allow-git=root', `git+${pathToFileURL(root)}`], {
+  // npm 12 needs this setting, and npm 11.12 fails with it.
+  if (Number.parseInt(ask('npm', ['--version']) ?? '', 10) >= 12)
+    await writeFile(project.at('.npmrc'), 'allow-git=root\n');
+  await project.run('npm', ['install', '--no-audit', `git+${pathToFileURL(root)}`], {
     CARGO_TARGET_DIR,
   });
 
