@@ -1,6 +1,6 @@
 // What the pages of the releases stored opens in today's pages. src/release.test.ts checks what needs no browser.
 
-import { cp, writeFile } from 'node:fs/promises';
+import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../tools/scripts/build/paths.mjs';
@@ -90,6 +90,10 @@ async function visitBaked(file: string, scripts: string, options?: VisitOptions)
   const host = await startStaticHost();
   await cp(scripts, join(host.folder, 'blog/raft'), { recursive: true });
   await cp(at(`www/fixtures/${dirname(file)}`), join(host.folder, 'blog'), { recursive: true });
+  // An update leaves the earlier chunks in the folder. The page only preloads them, so empty files stand for them.
+  const html = await readFile(at('www/fixtures', file), 'utf8');
+  for (const [chunk] of html.matchAll(/(?<="modulepreload" href=")[^"]+/g))
+    await appendFile(join(host.folder, 'blog', chunk), '');
   const visit = await site.visit(`${host.url}blog/${basename(file)}`, options);
   const moments = () =>
     visit.page.evaluate(() =>
@@ -112,14 +116,16 @@ test.for([
     captions: ['Elected.', 'Written.'],
     label: /leaderId=Node\s1/,
   },
-  { file: 'e370c1df/baked/index.html', steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
-  { file: 'e370c1df/baked/logs.html', steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
-  {
-    file: 'e370c1df/baked/sequence.html',
-    steps: [17, 34],
-    captions: ['Chosen.', 'Stored.'],
-    label: /leaderId=Rack\sB/,
-  },
+  ...RELEASES.slice(6).flatMap((release) => [
+    { file: `${release}/baked/index.html`, steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
+    { file: `${release}/baked/logs.html`, steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
+    {
+      file: `${release}/baked/sequence.html`,
+      steps: [17, 34],
+      captions: ['Chosen.', 'Stored.'],
+      label: /leaderId=Rack\sB/,
+    },
+  ]),
 ])("$file plays its stored recording with today's scripts", async ({ file, steps, captions, label }) => {
   const { page, problems, moments, caption } = await visitBaked(file, join(dist, 'light'));
   await expect.poll(moments).toEqual(steps.map((step, i) => [step, captions[i]]));
@@ -129,34 +135,40 @@ test.for([
   expect(problems).toEqual([]);
 });
 
-test('a joint change with a snapshot that e370c1df baked plays without the engine', async () => {
-  const { page, problems, host, moments, caption } = await visitBaked('e370c1df/baked/joint.html', join(dist, 'light'));
-  await expect.poll(moments).toEqual([
-    [99, 'Both majorities count.'],
-    [138, 'C has a snapshot.'],
-    [156, 'D leads C and E.'],
-  ]);
-  const ids = (selector: string, name: string) =>
-    page.locator(selector).evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
-  // A cell's `data-at` has its server, its first index and its last index.
-  const shown = async () => ({
-    servers: await page.locator('[part~="node"]').count(),
-    leaders: await ids('[part~="node"].leader', 'data-server'),
-    snapshots: await ids('.log-cell:has(.compacted)', 'data-at'),
-  });
+test.for(RELEASES.slice(6))(
+  'a joint change with a snapshot that %s baked plays without the engine',
+  async (release) => {
+    const { page, problems, host, moments, caption } = await visitBaked(
+      `${release}/baked/joint.html`,
+      join(dist, 'light'),
+    );
+    await expect.poll(moments).toEqual([
+      [99, 'Both majorities count.'],
+      [138, 'C has a snapshot.'],
+      [156, 'D leads C and E.'],
+    ]);
+    const ids = (selector: string, name: string) =>
+      page.locator(selector).evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
+    // A cell's `data-at` has its server, its first index and its last index.
+    const shown = async () => ({
+      servers: await page.locator('[part~="node"]').count(),
+      leaders: await ids('[part~="node"].leader', 'data-server'),
+      snapshots: await ids('.log-cell:has(.compacted)', 'data-at'),
+    });
 
-  await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
-  await expect.poll(caption).toContain('Both majorities count.');
-  await expect.poll(shown).toEqual({ servers: 5, leaders: ['1'], snapshots: [] });
-  await page.evaluate(() => document.querySelector('raft-playground')?.playTo(3));
-  await expect.poll(caption).toContain('D leads C and E.');
-  await expect.poll(shown).toEqual({ servers: 5, leaders: ['4'], snapshots: ['3:1:7'] });
-  expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
-  expect(problems).toEqual([]);
-});
+    await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
+    await expect.poll(caption).toContain('Both majorities count.');
+    await expect.poll(shown).toEqual({ servers: 5, leaders: ['1'], snapshots: [] });
+    await page.evaluate(() => document.querySelector('raft-playground')?.playTo(3));
+    await expect.poll(caption).toContain('D leads C and E.');
+    await expect.poll(shown).toEqual({ servers: 5, leaders: ['4'], snapshots: ['3:1:7'] });
+    expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
+    expect(problems).toEqual([]);
+  },
+);
 
-test('a playable figure that e370c1df baked takes each of its moves, and Reset discards them', async () => {
-  const { page, problems, moments, caption } = await visitBaked('e370c1df/baked-playable/index.html', dist, {
+test.for(RELEASES.slice(6))('a playable figure that %s baked takes each move, and resets', async (release) => {
+  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/index.html`, dist, {
     reducedMotion: 'reduce',
   });
   await expect.poll(moments).toEqual([[57, 'S2 leads. Try to stop it.']]);
@@ -172,6 +184,40 @@ test('a playable figure that e370c1df baked takes each of its moves, and Reset d
     await page.click(target);
     await expect.poll(caption).toMatch(expected);
   }
+  expect(problems).toEqual([]);
+});
+
+test('the buttons of a figure that a66137fe baked run their actions', async () => {
+  const { page, problems, moments, caption } = await visitBaked('a66137fe/baked-playable/buttons.html', dist, {
+    reducedMotion: 'reduce',
+  });
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const servers = () =>
+    page.evaluate(() =>
+      document
+        .querySelector('raft-playground')
+        ?.cluster?.view()
+        .servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex)),
+    );
+  await expect.poll(moments).toEqual([[33, 'S1 leads. Press a button.']]);
+  await press('Add S4');
+  await expect.poll(caption).toMatch(/S4.* vot/);
+  await press('Reset');
+  await expect.poll(caption).toContain('S1 leads. Press a button.');
+  await press('停电');
+  await expect.poll(caption).toContain('y = 9');
+  await expect.poll(async () => (await servers())?.slice(0, 3)).toEqual([2, 'crashed', 'crashed']);
+  expect(problems).toEqual([]);
+});
+
+test('an address of the Embed page of a66137fe keeps its title, and its captions at their steps', async () => {
+  const { address, moments } = JSON.parse(fixture('a66137fe', 'embed-page.json'));
+  const { page, problems } = await site.visit(address);
+  const shown = () =>
+    page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+  await expect.poll(shown).toEqual(moments);
+  await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('A write & a partition');
+  await expect.poll(() => page.getByRole('textbox', { name: '760 ms' }).inputValue()).toBe('写入 y = 7');
   expect(problems).toEqual([]);
 });
 

@@ -180,3 +180,8 @@ test('the texts of e370c1df keep their `allow`, with and without words', () => {
   const allowed = rows('e370c1df', 'texts.jsonl').map(({ text }) => optionsIn(text).allow);
   expect(allowed).toEqual([undefined, undefined, 'crash write read partition snapshot', '']);
 });
+
+test('the texts of a66137fe keep the `allow` that buttons imply, and that of several lines', () => {
+  const allowed = rows('a66137fe', 'texts.jsonl').map(({ text }) => optionsIn(text).allow);
+  expect(allowed).toEqual([undefined, undefined, 'buttons', 'crash restart [write | read]', 'all']);
+});

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { Cluster } from './engine.js';
-import { example, type Release, runProgram } from './testing/examples.js';
+import { example, RELEASES, type Release, runProgram } from './testing/examples.js';
 import { Workshop } from './workshop.js';
 
 const STALE_READ = `{:process 0, :type :invoke, :f :write, :value 1}
@@ -124,13 +124,13 @@ describe('4b4f5f8', () => {
   });
 });
 
-describe.each<Release>(['e11a81e3', 'd11af528', 'd829e1a7', 'e370c1df'])('%s', (release) => {
+describe.each(RELEASES.slice(3))('%s', (release) => {
   test.for([
     ['docs/engine.md', [1]],
     ['docs/engine.md', [2]],
     ['docs/engine.md', [3]],
     ['docs/engine.md', [4]],
-    ...(release === 'e370c1df' ? ([['docs/engine.md', [5]]] as const) : []),
+    ...(RELEASES.slice(6).includes(release) ? ([['docs/engine.md', [5]]] as const) : []),
     ['docs/formats.md', [1]],
     ['docs/logs.md', [1]],
     ['docs/node.md', [1, 2, 3, 4, 5, 6, 7]],

@@ -60,7 +60,7 @@ test.each([
 const failuresOf = (release: Release) =>
   Object.entries<{ trial: Trial; code: string; hash: string }>(JSON.parse(fixture(release, 'failures.json')));
 
-test.for(['d11af528', 'd829e1a7'] as const)('a failure or note of %s keeps its hash', (release) => {
+test.for(['d11af528', 'd829e1a7', 'a66137fe'] as const)('a failure or note of %s keeps its hash', (release) => {
   for (const [id, { trial, code, hash }] of failuresOf(release))
     expect.soft(replay(plantedBug(id), trial).failure, id).toMatchObject({ code, hash });
 });

@@ -3,7 +3,16 @@
 import { readFileSync } from 'node:fs';
 
 /** The commits of the releases, from 0.1.0 on. */
-export const RELEASES = ['172bb09', '4b4f5f8', '3c1017a', 'e11a81e3', 'd11af528', 'd829e1a7', 'e370c1df'] as const;
+export const RELEASES = [
+  '172bb09',
+  '4b4f5f8',
+  '3c1017a',
+  'e11a81e3',
+  'd11af528',
+  'd829e1a7',
+  'e370c1df',
+  'a66137fe',
+] as const;
 export type Release = (typeof RELEASES)[number];
 
 const ENTRIES = import.meta.glob(['../engine.ts', '../workshop.ts', '../node.ts', '../devtools.ts']);
