@@ -1,10 +1,15 @@
 // The browsers that the tests run in.
 
+import { join } from 'node:path';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, firefox } from 'playwright-core';
+import { target } from '../../tools/scripts/build/paths.mjs';
 import { findBrowser } from '../../tools/scripts/checks/browsers.mjs';
 import { TEST_MS, WAIT_MS } from '../src/testing/time-limits.js';
 
 export type BrowserName = 'chromium' | 'firefox';
+
+/** A snap has a temporary folder of its own, from which Playwright could not read a download. */
+const downloadsPath = join(target, 'downloads');
 
 const CHROMIUM_FLAGS = [
   '--headless',
@@ -46,7 +51,12 @@ async function openContext(browser: Browser, options: BrowserContextOptions): Pr
 }
 
 async function launchChromium(executablePath: string, flags: string[]): Promise<Launched> {
-  const browser = await chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS, ...flags], timeout: TEST_MS });
+  const browser = await chromium.launch({
+    executablePath,
+    downloadsPath,
+    args: [...CHROMIUM_FLAGS, ...flags],
+    timeout: TEST_MS,
+  });
   return { browser, canShare: true, newContext: (options) => openContext(browser, options) };
 }
 
@@ -58,6 +68,7 @@ async function launchFirefox(executablePath: string): Promise<Launched> {
   const browser = await firefox.launch({
     channel: 'moz-firefox',
     executablePath,
+    downloadsPath,
     timeout: TEST_MS,
     // Preferences are changed from the browser's own window.
     args: ['--remote-allow-system-access'],
