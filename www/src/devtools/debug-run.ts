@@ -41,7 +41,7 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
     if (!isWanted.get(breakpoints)) return;
     breakpoints.repeatSteps(repeatIn(shadow, breakpoints, store));
     console.info('%s', HINT);
-    if (t && isFirefox()) store?.say(t.debugInFirefox);
+    if (t) store?.say(isFirefox() ? t.debugInFirefox : '');
   }
   showState(breakpoints, store);
   store?.changed();
