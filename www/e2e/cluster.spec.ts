@@ -252,7 +252,7 @@ for (const width of [1280, 360]) {
       Array.from({ length: 13 }, (_, i) => ({ x: x + radius * Math.cos(i / 2), y: y + radius * Math.sin(i / 2) })),
     );
     await expect.poll(cutPairs).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
-    await element.locator('.heal-wall').click();
+    await element.getByRole('button', { name: 'Heal', exact: true }).click();
 
     // Any other stroke is left to the browser, which scrolls where there is something to scroll.
     const middle = { x: (await centre(1)).x, y: (await centre(2)).y + 20 };
@@ -264,14 +264,12 @@ for (const width of [1280, 360]) {
 
 test('on a stage that is scaled down, a drag still joins and parts the servers that it points at', async () => {
   await open('#servers=5&seed=11', { reducedMotion: 'reduce', viewport: { width: 240, height: 900 } });
-  // Without its minimum width, the stage is scaled down as in a figure.
-  await element.locator('.main > .stage').evaluate(({ style }) => style.setProperty('min-inline-size', '0'));
   const scale = () => element.locator('svg.ring').evaluate((ring: SVGSVGElement) => ring.getScreenCTM()?.a);
   await expect.poll(scale).toBeLessThan(0.8);
   const { x, y } = await centre(3);
   await drag(Array.from({ length: 13 }, (_, i) => ({ x: x + 30 * Math.cos(i / 2), y: y + 30 * Math.sin(i / 2) })));
   await expect.poll(cutPairs).toEqual(['13', '23', '31', '32', '34', '35', '43', '53']);
-  await element.locator('.heal-wall').click();
+  await element.getByRole('button', { name: 'Heal', exact: true }).click();
   await expect.poll(cutPairs).toEqual([]);
   await drag([await centre(1), await centre(4)]);
   await expect.poll(() => element.locator('.link-form').getAttribute('aria-label')).toBe('Link S1 – S4');

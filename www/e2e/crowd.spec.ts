@@ -126,7 +126,7 @@ test('with reduced motion messages stand still', async () => {
   await expect.poll(() => mark.boundingBox()).toEqual(before);
 });
 
-test('servers that are picked in quick succession are all picked, and a button that goes leaves the focus beside it', async () => {
+test('servers that are picked in quick succession are all picked, and Heal keeps the focus as it becomes Partition', async () => {
   await open({ reducedMotion: 'reduce' });
   await expect.poll(() => element.locator('[data-message]').count()).toBeGreaterThan(200);
   await element.locator('[data-server="1"]').press('p');
@@ -136,7 +136,9 @@ test('servers that are picked in quick succession are all picked, and a button t
   });
   await page.keyboard.press('Enter');
   await expect.poll(() => element.locator('.link.cut').count()).toBe(3 * 6);
-  await element.locator('.heal-wall').press('Enter');
+  await element.getByRole('button', { name: 'Heal', exact: true }).press('Enter');
   await expect.poll(() => element.locator('.link.cut').count()).toBe(0);
-  await expect.poll(() => element.locator('.ring-view :focus').count()).toBe(1);
+  await expect
+    .poll(() => element.getByRole('button', { name: 'Partition', exact: true }).and(page.locator(':focus')).count())
+    .toBe(1);
 });

@@ -5,6 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { TEST_MS } from '../src/testing/time-limits.js';
 import { clickControl, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
+import { fromPlaybackMenu, openPlaybackMenu } from './transport.js';
 
 const site = useSite();
 let page: Page;
@@ -102,12 +103,13 @@ test('what is done in the past opens a branch, and the old future can be opened 
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.stepBack(10));
   await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(async () => (await position(element)).branch).not.toBe(future.branch);
-  // The list of branches that appears beside the buttons moves nothing.
+  // The list of branches moves nothing.
+  await openPlaybackMenu(element);
   await expect.poll(() => element.locator('[data-do="branch"]').isVisible()).toBe(true);
   await expect.poll(height).toBe(before);
   await element.locator('[data-do="branch"]').selectOption(String(future.branch));
   await expect.poll(async () => (await position(element)).hash).toBe(future.hash);
-  await element.locator('[data-do="fork"]').click();
+  await fromPlaybackMenu(element, 'Fork');
   await expect.poll(() => element.locator('[data-do="branch"] option').count()).toBe(3);
   expect(problems).toEqual([]);
 });
@@ -124,7 +126,7 @@ test('what was done to the run is undone and redone, by button and by key', asyn
   await expect.poll(down).toBe(1);
   await element.locator('[data-do="undo-deed"]').click();
   await expect.poll(down).toBe(0);
-  await element.locator('[data-do="redo-deed"]').click();
+  await fromPlaybackMenu(element, 'Redo');
   await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect.poll(down).toBe(2);
   await expect.poll(async () => (await position(element)).hash).toBe(hash);
@@ -176,7 +178,7 @@ test('a line dragged across the ring partitions the cluster, and Heal reconnects
   for (let i = 1; i <= 12; i++) await page.mouse.move(x + 4 + ((width - 8) * i) / 12, y + height * 0.58);
   await page.mouse.up();
   await expect.poll(() => element.locator('.link.cut').count()).toBe(6);
-  await element.locator('.heal-wall').click();
+  await element.getByRole('button', { name: 'Heal', exact: true }).click();
   await expect.poll(() => element.locator('.link.cut').count()).toBe(0);
   expect(problems).toEqual([]);
 });
@@ -236,7 +238,7 @@ test('as fast as it goes, the page stays alive and the run asks before it grows 
   expect(step).toBeGreaterThan(50_000);
   expect(step).toBeLessThan(150_000);
   await expect.poll(() => element.locator('.notice').textContent()).toContain('steps are recorded');
-  await element.locator('[data-do="start"]').click();
+  await fromPlaybackMenu(element, 'To the start');
   await expect.poll(async () => (await position(element)).step).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -73,7 +73,7 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
   await expect.poll(() => element.locator('.detail.stale').textContent()).toContain('x = 1');
   await element.locator('.violation-card').waitFor();
-  await element.locator('.heal-wall').click();
+  await element.getByRole('button', { name: 'Heal', exact: true }).click();
   await expect.poll(() => element.locator('.wall').count()).toBe(0);
   expect(problems).toEqual([]);
 });
@@ -145,6 +145,30 @@ test('on a phone a tap opens the menu inside the playground, and a tap elsewhere
   }
 });
 
+test("on a phone, Inspect in a message's menu brings its fields into view", async () => {
+  await open({ viewport: { width: 390, height: 664 }, hasTouch: true });
+  await element.evaluate((node: RaftPlayground) => {
+    node.pause();
+    node.cluster?.advance(200);
+    node.cluster?.act({ type: 'clientWrite', client: 'A', key: 'x', value: '1' });
+    node.cluster?.advance(5);
+    node.refresh();
+  });
+  await tap(
+    element
+      .locator('.ring')
+      .getByRole('button', { name: /^AppendEntries(?!Re| re)/ })
+      .last(),
+  );
+  await tap(element.getByRole('menuitem', { name: 'Inspect' }));
+  const field = element.getByRole('tabpanel').getByText('prevLogIndex', { exact: true }).first();
+  const isInView = (node: Element) => {
+    const { x, y, width, height } = node.getBoundingClientRect();
+    return node.contains((node.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + height / 2));
+  };
+  await expect.poll(() => field.evaluate(isInView)).toBe(true);
+});
+
 test('a server that receives a snapshot shows its progress', async () => {
   const leader = await open();
   await choose(leader, 'write');
@@ -161,15 +185,16 @@ test('a server that receives a snapshot shows its progress', async () => {
   await expect.poll(() => element.locator('.labels.learner').textContent()).toMatch(/Learner.*snapshot \d+%/s);
 });
 
-test('an isolated server keeps its place behind a wall', async () => {
+test('an isolated server keeps its place, on an island of its own', async () => {
   await open({ reducedMotion: 'no-preference' });
   const place = () => server(2).getAttribute('transform');
   const before = await place();
   await choose(2, 'isolate');
-  await element.locator('.heal-wall').waitFor();
+  await element.getByRole('button', { name: 'Heal', exact: true }).waitFor();
   await expect
     .poll(() => element.locator('.link.walled').count())
     .toBe((await element.locator('[data-server]').count()) - 1);
+  await expect.poll(() => element.locator('.island').count()).toBe(2);
   await expect.poll(place).toBe(before);
   await choose(2, 'reconnect');
   await expect.poll(() => element.locator('.wall').count()).toBe(0);

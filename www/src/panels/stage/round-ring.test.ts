@@ -87,3 +87,13 @@ test.each([3, 5, 7, 9])('on a laptop, %i servers form a round ring that is clear
     expect(MIN_FONT * scale).toBeCloseTo(12);
   }
 });
+
+test('a stage that is tiny, or not yet measured, still has a ring', () => {
+  for (const width of [0, 40, 374, 493])
+    for (const height of [0, 20, 130])
+      for (const rows of [0, 4]) {
+        const geometry = ring(isolating(1, 6), { width, height }, tableHeight(rows));
+        expect(geometry.scale).toBeGreaterThan(0);
+        expect(serverPosition(geometry, 4).y).toBeGreaterThan(serverPosition(geometry, 1).y);
+      }
+});
