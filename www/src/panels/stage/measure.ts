@@ -5,8 +5,9 @@ const MAX_CACHED = 2000;
 
 /** Returns a function that measures text in the element's current font. */
 export function measureIn(element: Element): Measure {
-  const { fontFamily, fontWeight } = getComputedStyle(element);
+  const { fontFamily, fontWeight, textRendering } = getComputedStyle(element);
   const context = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
+  if (textRendering.toLowerCase() === 'geometricprecision') context.textRendering = 'geometricPrecision';
   const widths = new Map<string, number>();
   return (text, size, isBold) => {
     // All digits are measured as 0, so that a label does not move when its number changes.
