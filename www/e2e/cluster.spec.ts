@@ -178,7 +178,7 @@ describe('five servers', () => {
     await expect
       .poll(() => element.locator('.decided li.elected').textContent())
       .toContain(`elected S${leader} for term`);
-    await expect.poll(() => element.locator('.decided li.commits').textContent()).toContain('stored entry 1');
+    await expect.poll(() => element.locator('.decided li.commits').textContent()).toContain('committed entry 1');
     const [elected, commits, shared] = await Promise.all(
       ['elected', 'commits', 'shared'].map((name) => element.locator(`[data-server].${name}`).count()),
     );

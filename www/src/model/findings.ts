@@ -1,8 +1,11 @@
 import type { ExtraTimeoutCause } from './extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 
-/** Why a server does not count towards a majority. `disk`: its write is pending; `underway`: its reply has not arrived yet. */
-export type Absence = 'crashed' | 'paused' | 'cut' | 'held' | 'disk' | 'underway';
+/**
+ * Why a server does not count towards a majority. `lost`: its link loses every message; `disk`: its write is pending;
+ * `underway`: its reply has not arrived yet.
+ */
+export type Absence = 'crashed' | 'paused' | 'cut' | 'held' | 'lost' | 'disk' | 'underway';
 
 export interface Missing {
   server: number;
@@ -15,6 +18,15 @@ export interface Side {
   enough: boolean;
 }
 
+/** The entries up to `index` are committed, but the leader's commitIndex is lower. */
+export interface UnknownCommit {
+  kind: 'unknownCommit';
+  leader: number;
+  index: number;
+  /** The first entry of its own term, if it has to commit that to find out (§5.4.2). `newEntry`: it has none. */
+  awaits: number | 'newEntry' | null;
+}
+
 /** A reason why the cluster makes no progress, or what it is waiting for. */
 export type Finding =
   | { kind: 'nobodyUp'; missing: Missing[] }
@@ -22,18 +34,23 @@ export type Finding =
   | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean }
   | { kind: 'partitioned'; sides: Side[] }
   | { kind: 'oneWay'; from: number; to: number }
+  /** The highest loss rate between running servers, and the directions that have it. `null` stands for all. */
+  | { kind: 'lossy'; permille: number; links: [from: number, to: number][] | null }
   /** Messages that wait for manual delivery. */
   | { kind: 'held'; count: number }
   | { kind: 'pausedLeader'; server: number; term: number }
   /** A deposed leader that does not know it yet. */
   | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
+  /** A member's term is above the leader's, so its next reply deposes the leader. */
+  | { kind: 'laterTerm'; server: number; term: number; leader: number }
   | { kind: 'electing'; server: number; term: number; have: number; need: number; pre: boolean }
   /** A server's election timer ran out and started no election. */
   | { kind: 'extraTimeout'; server: number; cause: ExtraTimeoutCause }
   /** There is no leader and no candidate. */
   | { kind: 'leaderless'; next: number; ms: number }
   | { kind: 'notCommitted'; leader: number; index: number; have: number; need: number; missing: Missing[] }
-  | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number }
+  | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number; hasOwnEntry: boolean }
+  | UnknownCommit
   | { kind: 'transferring'; leader: number; target: number; match: number; last: number }
   | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock }
   | { kind: 'idle'; leader: number; term: number }

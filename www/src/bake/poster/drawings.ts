@@ -69,7 +69,7 @@ function drawVote(facts: VoteFacts, context: ViewContext, room: number): Block[]
   const sides = [
     side(facts.candidate, w.candidate, LIGHT[facts.preVote ? 'precandidate' : 'candidate'], facts.candidateLast),
     padded(column([paragraph(note, third, QUIET), paragraph(comparison || '→', third, BOLD)], 5), 0, 2),
-    side(facts.voter, w.voter, LIGHT.follower, facts.voterLast),
+    side(facts.voter, w.voter, facts.answer.type === 'isLeader' ? LIGHT.leader : LIGHT.follower, facts.voterLast),
   ].map((block) => centred(block, third));
   return [row(sides, 0, 1), chip(outcome, tone, room)];
 }

@@ -1,6 +1,6 @@
 import { englishBlock } from '../../engine/wording/events.js';
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/extra-timeouts.js';
-import type { Absence, Finding, Missing } from '../../model/findings.js';
+import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInEnglish({ reasons }: ExtraTimeoutCause): string {
@@ -32,12 +32,16 @@ export function findingInEnglish(found: Finding): string {
       return `The network is partitioned: ${found.sides.map(({ servers, enough }) => `${list(servers)} ${enough ? '(a majority)' : '(no majority)'}`).join('; ')}.`;
     case 'oneWay':
       return `The link from S${found.from} to S${found.to} is cut in that direction only.`;
+    case 'lossy':
+      return `${found.permille === 1000 ? 'Every new message is' : `${found.permille / 10}% of new messages are`} lost${found.links ? ` on ${links(found.links)}` : ''}.`;
     case 'held':
       return `${found.count === 1 ? 'The only message in flight is' : `All ${found.count} messages in flight are`} held until you deliver ${found.count === 1 ? 'it' : 'them'}.`;
     case 'pausedLeader':
       return `S${found.server}, the leader of term ${found.term}, is paused. It sends no heartbeats, so the followers will time out.`;
     case 'staleLeader':
       return `S${found.server} still acts as the leader of term ${found.term}, but S${found.newer} is the leader of term ${found.newerTerm}.`;
+    case 'laterTerm':
+      return `S${found.server} is already in term ${found.term}. Leader S${found.leader} will step down when a reply tells it so.`;
     case 'electing':
       return `S${found.server} ${found.pre ? `runs a pre-vote for term ${found.term}` : `is a candidate in term ${found.term}`} and has ${found.have} of the ${found.need} votes needed.`;
     case 'extraTimeout':
@@ -48,15 +52,26 @@ export function findingInEnglish(found: Finding): string {
       return `Leader S${found.leader} cannot commit entry ${found.index} yet: it knows of ${found.have} of the ${found.need} copies needed. Waiting for ${missing(found.missing)}.`;
     case 'olderTerm':
       return `Leader S${found.leader} cannot commit entry ${found.index} just because a majority stores it: it is from the earlier term ${found.term} (§5.4.2). Committing an entry of term ${found.current} would commit it too.`;
+    case 'unknownCommit':
+      return `Entry ${found.index} is already committed, but S${found.leader} does not know that yet.${awaited(found)}`;
     case 'transferring':
-      return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} has ${found.match} of ${found.last} entries.`;
+      return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} is known to have ${found.match} of ${found.last} entries.`;
     case 'readWaits':
       return `${englishBlock.read(found.server, found.block)}.`;
     case 'idle':
-      return `S${found.leader} is the leader of term ${found.term}, and every entry is committed. The cluster is waiting for a client request.`;
+      return `S${found.leader} is the leader of term ${found.term}, and all its entries are committed. The cluster is waiting for a client request.`;
     case 'nothingScheduled':
       return 'Nothing is scheduled: no timer, disk write or message is pending.';
   }
+}
+
+function awaited({ awaits }: UnknownCommit): string {
+  if (awaits === 'newEntry') return ' It must first commit an entry of its own term, and has none.';
+  return awaits === null ? '' : ` It must first commit entry ${awaits}, from its own term.`;
+}
+
+function links(ends: readonly [number, number][]): string {
+  return ends.length > 4 ? 'some links' : ends.map(([from, to]) => `S${from} → S${to}`).join(', ');
 }
 
 const WHY: Record<Absence, string> = {
@@ -64,6 +79,7 @@ const WHY: Record<Absence, string> = {
   paused: 'paused',
   cut: 'unreachable',
   held: 'link held',
+  lost: 'messages lost',
   disk: 'writing to disk',
   underway: 'no reply yet',
 };

@@ -61,7 +61,7 @@ export const cluster = {
   noVote: 'no vote',
   quorumKey: {
     elected: (leader: number): string => `elected S${leader}`,
-    commits: (index: number): string => `stored entry ${index}`,
+    commits: (index: number): string => `counted for #${index}`,
     both: 'in both',
   },
 };

@@ -1,5 +1,5 @@
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/extra-timeouts.js';
-import type { Absence, Finding, Missing } from '../../model/findings.js';
+import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
 import { chineseBlock } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */
@@ -32,12 +32,16 @@ export function findingInChinese(found: Finding): string {
       return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
     case 'oneWay':
       return `从 S${found.from} 到 S${found.to} 的链路被单向切断。`;
+    case 'lossy':
+      return `${found.links ? links(found.links) : '网络'}的丢包率为 ${found.permille / 10}%${found.permille === 1000 ? '，新发出的消息全部丢失' : ''}。`;
     case 'held':
       return `传输中的 ${found.count} 条消息都已暂扣，等待手动投递。`;
     case 'pausedLeader':
       return `任期 ${found.term} 的 Leader S${found.server} 已暂停，不再发送心跳，Follower 将会选举超时。`;
     case 'staleLeader':
       return `S${found.server} 仍自认为是任期 ${found.term} 的 Leader，但 S${found.newer} 已是任期 ${found.newerTerm} 的 Leader。`;
+    case 'laterTerm':
+      return `S${found.server} 已进入任期 ${found.term}。Leader S${found.leader} 从响应中得知后就会退位。`;
     case 'electing':
       return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'extraTimeout':
@@ -48,15 +52,26 @@ export function findingInChinese(found: Finding): string {
       return `Leader S${found.leader} 还不能提交条目 ${found.index}：它只确认了 ${found.have} 份副本，需要 ${found.need} 份。正在等待 ${missing(found.missing)}。`;
     case 'olderTerm':
       return `Leader S${found.leader} 不能仅凭“已复制到多数派”就提交条目 ${found.index}：它属于旧任期 ${found.term}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
+    case 'unknownCommit':
+      return `条目 ${found.index} 已经提交，但 S${found.leader} 还不知道。${awaited(found)}`;
     case 'transferring':
-      return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。S${found.target} 已复制到索引 ${found.match}，日志到 ${found.last}。`;
+      return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。已确认 S${found.target} 复制到索引 ${found.match}，日志到 ${found.last}。`;
     case 'readWaits':
       return `${chineseBlock.read(found.server, found.block)}。`;
     case 'idle':
-      return `S${found.leader} 是任期 ${found.term} 的 Leader，所有日志都已提交。集群在等待客户端请求。`;
+      return `S${found.leader} 是任期 ${found.term} 的 Leader，它的日志都已提交。集群在等待客户端请求。`;
     case 'nothingScheduled':
       return '没有待处理的事件：定时器、写盘和在途消息都没有。';
   }
+}
+
+function awaited({ awaits }: UnknownCommit): string {
+  if (awaits === 'newEntry') return '它要先提交一个本任期的条目，而目前还没有这样的条目。';
+  return awaits === null ? '' : `它要先提交本任期的条目 ${awaits}。`;
+}
+
+function links(ends: readonly [number, number][]): string {
+  return ends.length > 4 ? '部分链路' : `链路 ${ends.map(([from, to]) => `S${from} → S${to}`).join('、')} `;
 }
 
 const WHY: Record<Absence, string> = {
@@ -64,6 +79,7 @@ const WHY: Record<Absence, string> = {
   paused: '已暂停',
   cut: '不可达',
   held: '链路已暂扣',
+  lost: '消息全部丢失',
   disk: '正在写盘',
   underway: '尚未响应',
 };

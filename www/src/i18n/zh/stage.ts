@@ -52,7 +52,7 @@ export const cluster: typeof english = {
   noVote: '未投票',
   quorumKey: {
     elected: (leader: number): string => `投票给 S${leader}`,
-    commits: (index: number): string => `存有条目 ${index}`,
+    commits: (index: number): string => `#${index} 的多数派`,
     both: '两者的交集',
   },
 };

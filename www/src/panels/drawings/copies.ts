@@ -2,14 +2,17 @@
 
 import { html, nothing } from 'lit';
 import { can, type Run } from '../../engine/run.js';
+import { entryHistory, entryIn, isSameEntry } from '../../model/entry-history.js';
 import {
   appearance,
   type FrameServer,
+  type LogEntryView,
   ROLE_NAMES,
   type RuleName,
   type ServerView,
   termTint,
 } from '../../model/index.js';
+import { countVoters, isRuleOn, quorumSize } from '../../model/majority.js';
 import styles from './copies.css?inline';
 import type { Drawing, Pointer, ViewContext } from './drawing.js';
 import { entryBox, type Tone, verdict } from './parts.js';
@@ -33,8 +36,14 @@ export interface CopiesFacts {
   index: number;
   term: number;
   counts: Count[];
-  /** As `server` sees it. In the last three cases there are enough copies. */
+  /** `committed`: by any server. In the last three cases there are enough copies. */
   verdict: 'committed' | 'tooFew' | 'earlierTerm' | 'unacknowledged' | 'notLeader';
+  /** Set if the entry is committed, and `server` runs but does not know that. A leader of a later term may have done it. */
+  unaware: { newerLeader: number | null } | null;
+  /** Set if `server` no longer has the entry. `replacedBy` is the term of the entry that it has at that index. */
+  gone: { replacedBy: number | null } | null;
+  /** The voters whose copy is in a snapshot. Empty if `server` knows of the commit, which then needs no explaining. */
+  inSnapshots: number[];
   /** Why a commit is unsafe. `unknown`: a rule that protects it is off or a property is violated, so the commit guarantees nothing. */
   risk: 'earlierTerm' | 'minority' | 'unknown' | null;
 }
@@ -62,35 +71,53 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
   const { servers, header } = run.frame();
   const owner = at.server === null ? latest(servers) : servers[at.server - 1];
   const index = at.index ?? owner?.lastIndex ?? 0;
-  const term = owner && termAt(run, owner.id, index);
-  if (!owner || !term) return null;
-  const isOff = (rule: RuleName) => header.rulesOff > 0 && run.rules().some(({ name, on }) => name === rule && !on);
+  if (!owner || index < Math.max(1, owner.lastIncludedIndex)) return null;
+  const current = entryIn(run, owner.id, index);
+  const entry = entryAtEvent(run, at.event, index) ?? current;
+  const currentTerm = termAt(run, owner.id, index);
+  const term = entry?.term ?? currentTerm;
+  if (!term) return null;
+  // Of the last entry in a snapshot, only the term is known.
+  const has = (id: number) => {
+    const own = entryIn(run, id, index);
+    return own && entry ? isSameEntry(own, entry) : termAt(run, id, index) === term;
+  };
+  const gone = has(owner.id) ? null : { replacedBy: currentTerm ?? null };
+  const isKnown = !gone && index <= Math.max(owner.commitIndex, owner.lastIncludedIndex);
+  const history = entryHistory(run);
+  const isCommitted = isKnown || (entry !== undefined && history.isCommitted(entry));
+  const commit = !isKnown && entry ? history.commitOf(entry) : undefined;
+
+  const isOff = (rule: RuleName) => !isRuleOn(run, rule);
   const needsDisk = !isOff('persistLog');
-  // A snapshot holds the committed entry of an index, and a log that has fallen behind may have another one there.
-  const isInSnapshots = owner.commitIndex >= index || servers.every((other) => other.term <= owner.lastTerm);
+  // A snapshot holds the committed entry of an index. A recorded run need not have the events that say which that is.
+  const isInSnapshots =
+    isCommitted || (history.commits.length === 0 && servers.every((other) => other.term <= owner.lastTerm));
   const stateOf = (id: number) => {
     const server = servers[id - 1];
     if (server && index < server.lastIncludedIndex) return isInSnapshots ? 'stored' : 'missing';
-    if (!server || termAt(run, id, index) !== term) return 'missing';
+    if (!server || !has(id)) return 'missing';
     return needsDisk && server.pendingWrites > 0 && index > server.durableIndex ? 'unsynced' : 'stored';
   };
-  const count = (of: Count['of'], voters: readonly number[]): Count => {
-    const needed = Math.max(1, Math.floor(voters.length / 2) + (isOff('majority') ? 0 : 1));
-    const found: Count = { of, stored: [], unsynced: [], missing: [], needed };
+  const configuration = commit?.server
+    ? run.at(Math.max(0, commit.step - 1)).inspect(commit.server).configuration
+    : configurationFor(run, owner.id, index);
+  const isStored = (id: number) => stateOf(id) === 'stored';
+  const counts = countVoters(configuration, isStored, !isOff('majority')).map(({ of, voters, need }) => {
+    const found: Count = { of, stored: [], unsynced: [], missing: [], needed: need };
     for (const id of voters) found[stateOf(id)].push(id);
     return found;
-  };
-  const { voters, votersOutgoing, joint } = configurationFor(run, owner.id, index);
-  const counts = joint ? [count('old', votersOutgoing), count('new', voters)] : [count('all', voters)];
+  });
   const leads = isLeader(owner) ? owner.term : null;
   const verdictOf = (): CopiesFacts['verdict'] => {
-    if (owner.commitIndex >= index) return 'committed';
+    if (isCommitted) return 'committed';
     if (!counts.every(isReached)) return 'tooFew';
     if (leads === null) return 'notLeader';
     return term < leads && !isOff('commitCurrentTermOnly') ? 'earlierTerm' : 'unacknowledged';
   };
   const riskOf = (): CopiesFacts['risk'] => {
-    if (owner.commitIndex < index || (header.violations === 0 && !COMMIT_RULES.some(isOff))) return null;
+    if (!isCommitted || (header.violations === 0 && !COMMIT_RULES.some(isOff))) return null;
+    if (!isKnown) return 'unknown';
     if (isOff('majority') && counts.some(isMinority)) return 'minority';
     const isEarlier = leads !== null && (termAt(run, owner.id, owner.commitIndex) ?? leads) < leads;
     const isLacked = counts.some(({ missing }) => missing.length > 0);
@@ -98,12 +125,33 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
     const hasCommitted = () => run.violations().some(({ invariant }) => invariant === 'I7');
     return isEarlier && isLacked && hasCommitted() ? 'earlierTerm' : 'unknown';
   };
-  return { server: owner.id, leads, index, term, counts, verdict: verdictOf(), risk: riskOf() };
+  const isUnaware = isCommitted && !isKnown && appearance(owner) !== 'crashed';
+  const newerLeader = commit && (commit.term ?? 0) > owner.term ? commit.server : null;
+  const holders = isKnown ? [] : servers.filter(({ id }) => counts.some(({ stored }) => stored.includes(id)));
+  return {
+    server: owner.id,
+    leads,
+    index,
+    term,
+    counts,
+    verdict: verdictOf(),
+    unaware: isUnaware ? { newerLeader } : null,
+    gone,
+    inSnapshots: holders.filter(({ lastIncludedIndex }) => index <= lastIncludedIndex).map(({ id }) => id),
+    risk: riskOf(),
+  };
+}
+
+/** The entry that an event's server had at the time. Another may have replaced it since. */
+function entryAtEvent(run: Run, id: number | undefined, index: number): LogEntryView | undefined {
+  const [event] = id === undefined ? [] : run.events({ since: id, limit: 1 });
+  return event?.server && event.id === id ? entryHistory(run).entryAt(event.step, event.server, index) : undefined;
 }
 
 const isReached = ({ stored, needed }: Count): boolean => stored.length >= needed;
 
-const isMinority = ({ stored, unsynced, missing }: Count): boolean => stored.length + unsynced.length <= missing.length;
+const isMinority = ({ stored, unsynced, missing }: Count): boolean =>
+  stored.length + unsynced.length < quorumSize(stored.length + unsynced.length + missing.length);
 
 /** The configuration that counts the copies: the current one, unless the entry was committed before that was appended. */
 function configurationFor(run: Run, server: number, index: number): ServerView['configuration'] {
@@ -124,6 +172,7 @@ function latest(servers: readonly FrameServer[]): FrameServer | undefined {
 const en = {
   title: (index: number) => `Copies of entry ${index}`,
   owner: (name: string, leads: number | null) => (leads ? `on ${name}, leader of term ${leads}` : `on ${name}`),
+  formerOwner: (name: string) => `formerly on ${name}`,
   entry: (term: number, owner: string) => `The entry of term ${term} ${owner}.`,
   of: { all: '', old: 'old', new: 'new' },
   count: (have: number, needed: number) => `${have} ${have === 1 ? 'copy' : 'copies'}, ${needed} needed`,
@@ -131,7 +180,13 @@ const en = {
   holders: (of: Count['of'], count: string, names: string[]) =>
     `${of === 'all' ? '' : `In the ${of} configuration: `}${count}${names.length > 0 ? ` (${names.join(', ')})` : ''}.`,
   unsynced: (names: string[]) => `Not yet on disk: ${names.join(', ')}`,
+  inSnapshots: (names: string[]) => `In a snapshot: ${names.join(', ')}`,
   committed: () => 'Committed',
+  unaware: (name: string) => `Committed; ${name} does not know yet`,
+  byNewerLeader: (leader: string) => `Committed by a newer leader, ${leader}`,
+  overwritten: (term: number) => `Overwritten by an entry of term ${term}`,
+  removed: (name: string) => `No longer in the log of ${name}`,
+  committedButGone: (name: string) => `Committed, but ${name} no longer has it`,
   unsafe: { earlierTerm: 'Unsafe commit: from an earlier term', minority: 'Unsafe commit: no majority' },
   tooFew: () => 'Too few copies',
   tooFewJoint: 'Both majorities are needed',
@@ -143,6 +198,7 @@ const en = {
 const zh: typeof en = {
   title: (index) => `条目 ${index} 的副本数`,
   owner: (name, leads) => (leads ? `在任期 ${leads} 的 Leader ${name} 上` : `在 ${name} 上`),
+  formerOwner: (name) => `曾在 ${name} 上`,
   entry: (term, owner) => `该条目属于任期 ${term}，${owner}。`,
   of: { all: '', old: '旧', new: '新' },
   count: (have, needed) => `已有 ${have} 份，需要 ${needed} 份`,
@@ -150,7 +206,13 @@ const zh: typeof en = {
   holders: (of, count, names) =>
     `${{ all: '', old: '旧配置：', new: '新配置：' }[of]}${count}${names.length > 0 ? `（${names.join('、')}）` : ''}。`,
   unsynced: (names) => `尚未落盘：${names.join('、')}`,
+  inSnapshots: (names) => `在快照中：${names.join('、')}`,
   committed: () => '已提交',
+  unaware: (name) => `已提交，但 ${name} 还不知道`,
+  byNewerLeader: (leader) => `已由新 Leader ${leader} 提交`,
+  overwritten: (term) => `已被任期 ${term} 的条目覆盖`,
+  removed: (name) => `已不在 ${name} 的日志中`,
+  committedButGone: (name) => `已提交，但 ${name} 上的副本已丢失`,
   unsafe: { earlierTerm: '不安全的提交：条目属于之前的任期', minority: '不安全的提交：未达到多数派' },
   tooFew: () => '副本不够',
   tooFewJoint: '新旧配置都要达到多数派',
@@ -167,7 +229,16 @@ const TONES: Record<CopiesFacts['verdict'], Tone> = {
   notLeader: 'plain',
 };
 
-function outcomeOf({ verdict, risk, counts }: CopiesFacts, w: typeof en, name: string): [string, Tone] {
+function outcomeOf(facts: CopiesFacts, w: typeof en, nameOf: (id: number) => string): [string, Tone] {
+  const { verdict, risk, counts, gone, unaware } = facts;
+  const name = nameOf(facts.server);
+  if (gone && verdict === 'committed') return [w.committedButGone(name), 'warn'];
+  if (gone) return [gone.replacedBy ? w.overwritten(gone.replacedBy) : w.removed(name), 'warn'];
+  if (unaware)
+    return [
+      unaware.newerLeader ? w.byNewerLeader(nameOf(unaware.newerLeader)) : w.unaware(name),
+      risk ? 'plain' : 'ok',
+    ];
   if (risk) return risk === 'unknown' ? [w.committed(), 'plain'] : [w.unsafe[risk], 'bad'];
   return [counts.length > 1 && verdict === 'tooFew' ? w.tooFewJoint : w[verdict](name), TONES[verdict]];
 }
@@ -176,7 +247,8 @@ function outcomeOf({ verdict, risk, counts }: CopiesFacts, w: typeof en, name: s
 export function copiesText(facts: CopiesFacts, { t, language }: ViewContext) {
   const w = { en, zh }[language];
   const name = t.serverName(facts.server);
-  const [outcome, tone] = outcomeOf(facts, w, name);
+  const [outcome, tone] = outcomeOf(facts, w, t.serverName);
+  const compacted = facts.inSnapshots.map((id) => t.serverName(id));
   const unsynced = [...new Set(facts.counts.flatMap((count) => count.unsynced))].map((id) => t.serverName(id));
   const totalOf = (count: Count): string =>
     count.of === 'all'
@@ -185,10 +257,10 @@ export function copiesText(facts: CopiesFacts, { t, language }: ViewContext) {
   return {
     w,
     totalOf,
-    owner: w.owner(name, facts.leads),
+    owner: facts.gone ? w.formerOwner(name) : w.owner(name, facts.leads),
     outcome,
     tone,
-    note: unsynced.length > 0 ? w.unsynced(unsynced) : '',
+    note: unsynced.length > 0 ? w.unsynced(unsynced) : compacted.length > 0 ? w.inSnapshots(compacted) : '',
   };
 }
 
@@ -197,18 +269,18 @@ export const drawing: Drawing<CopiesFacts> = {
   pointer(run, focus) {
     if (focus.kind === 'entry') return { server: focus.server, index: focus.index };
     if (focus.kind === 'event') {
-      const { kind, data, server } = focus.event;
-      if (kind === 'commitAdvanced') return { server, index: data.to };
-      if (kind === 'commitBlocked') return { server, index: data.reason.index };
-      return kind === 'entriesAppended' ? { server, index: data.last } : null;
+      const { id: event, kind, data, server } = focus.event;
+      if (kind === 'commitAdvanced') return { server, index: data.to, event };
+      if (kind === 'commitBlocked') return { server, index: data.reason.index, event };
+      return kind === 'entriesAppended' ? { server, index: data.last, event } : null;
     }
     if (focus.kind === 'message') {
-      const message = run.messages({ payloads: false }).find(({ id }) => id === focus.id)?.data;
-      if (message?.kind === 'AppendEntries' && message.entries > 0)
-        return { server: message.from, index: message.index + message.entries };
-      return message?.kind === 'AppendEntriesReply' && message.success
-        ? { server: message.to, index: message.index }
-        : null;
+      const message = run.messages({ payloads: false }).find(({ id }) => id === focus.id);
+      if (!message) return null;
+      const { kind, from, to, index, entries, success } = message.data;
+      const event = message.sentEvent;
+      if (kind === 'AppendEntries' && entries > 0) return { server: from, index: index + entries, event };
+      return kind === 'AppendEntriesReply' && success ? { server: to, index, event } : null;
     }
     const server = focus.kind === 'server' ? run.frame().servers[focus.id - 1] : undefined;
     if (!server || !isLeader(server)) return null;

@@ -84,6 +84,7 @@ const en = {
   lost: (fields: string[]) => `Lost in the crash: ${fields.join(', ')}`,
   unsaved: (fields: string[]) => `Not on disk: ${fields.join(', ')}`,
   survived: 'Term, vote and log survived',
+  voteCleared: (term: number) => `Survived; term ${term} then cleared the vote`,
   saved: 'Term, vote and log are on disk',
 };
 
@@ -101,6 +102,7 @@ const zh: typeof en = {
   lost: (fields) => `宕机时丢失：${fields.join('、')}`,
   unsaved: (fields) => `未持久化：${fields.join('、')}`,
   survived: '任期、投票和日志都还在',
+  voteCleared: (term) => `都没有丢失；进入任期 ${term} 后投票才清空`,
   saved: '任期、投票和日志都已持久化',
 };
 
@@ -122,10 +124,12 @@ function cellsOf(of: Persistent | Memory, w: typeof en, name: (id: number) => st
   return { ...persistent, commitIndex: String(of.commitIndex), state: state || w.empty };
 }
 
-function outcomeOf({ crash, unsaved }: DiskFacts, w: typeof en): [string, Tone] {
+function outcomeOf({ crash, disk, unsaved }: DiskFacts, w: typeof en): [string, Tone] {
   const named = (fields: Field[]) => fields.map((field) => w.fields[field]);
   if (crash?.lost.length) return [w.lost(named(crash.lost)), 'warn'];
   if (unsaved.length > 0) return [w.unsaved(named(unsaved)), 'warn'];
+  if (crash?.memory.votedFor && crash.memory.votedFor !== disk.votedFor && disk.currentTerm > crash.memory.currentTerm)
+    return [w.voteCleared(disk.currentTerm), 'ok'];
   return [crash ? w.survived : w.saved, 'ok'];
 }
 

@@ -1,6 +1,7 @@
 // The two last entries that a vote compares (§5.4.1).
 
 import { html } from 'lit';
+import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
@@ -27,8 +28,8 @@ export interface VoteFacts {
   /** The first field in which the two entries differ, or `index` if they are equal. */
   decidedBy: keyof LastEntry;
   isBehind: boolean;
-  /** `pending`: the request is in flight. */
-  answer: Denial | { type: 'granted' } | { type: 'pending' };
+  /** `pending`: the request is in flight. `isLeader`: the voter refuses because it still leads. */
+  answer: Denial | { type: 'granted' } | { type: 'pending' } | { type: 'isLeader' };
 }
 
 /** How many of the latest answers are searched. */
@@ -54,7 +55,10 @@ export function voteFacts(run: Run, at: Pointer): VoteFacts | null {
     ({ term, kind }) => roundOf(term, kind === 'PreVote') === answered,
   );
   if (!request) return null;
-  return compare(before, request, answer.kind === 'voteDenied' ? answer.data.reason : { type: 'granted' });
+  if (answer.kind === 'voteGranted') return compare(before, request, { type: 'granted' });
+  const { reason } = answer.data;
+  const isLeader = before.frame().servers[request.to - 1]?.role === ROLE.leader;
+  return compare(before, request, isLeader && reason.type === 'leaderAlive' ? { type: 'isLeader' } : reason);
 }
 
 function latestAnswer(run: Run, { server, to, event }: Pointer): Answer | undefined {
@@ -105,6 +109,7 @@ const en = {
   logBehind: 'Refused: log is behind',
   alreadyVoted: (name: string) => `Refused: already voted for ${name}`,
   staleTerm: (term: number) => `Refused: already in term ${term}`,
+  isLeader: (name: string) => `Refused: ${name} is the leader`,
   leaderAlive: 'Refused: a leader was heard recently',
 };
 
@@ -125,10 +130,11 @@ const zh: typeof en = {
   logBehind: '拒绝：日志落后',
   alreadyVoted: (name) => `拒绝：已投给 ${name}`,
   staleTerm: (term) => `拒绝：已进入任期 ${term}`,
+  isLeader: (name) => `拒绝：${name} 自己就是 Leader`,
   leaderAlive: '拒绝：刚收到过 Leader 的消息',
 };
 
-function outcomeOf({ answer, isBehind }: VoteFacts, w: typeof en, name: (id: number) => string): [string, Tone] {
+function outcomeOf({ answer, voter, isBehind }: VoteFacts, w: typeof en, name: (id: number) => string): [string, Tone] {
   switch (answer.type) {
     case 'pending':
       return [w.pending, 'plain'];
@@ -136,6 +142,8 @@ function outcomeOf({ answer, isBehind }: VoteFacts, w: typeof en, name: (id: num
       return isBehind ? [w.grantedBehind, 'bad'] : [w.granted, 'ok'];
     case 'alreadyVoted':
       return [w.alreadyVoted(name(answer.votedFor)), 'warn'];
+    case 'isLeader':
+      return [w.isLeader(name(voter)), 'warn'];
     case 'staleTerm':
       return [w.staleTerm(answer.currentTerm), 'warn'];
     default:
@@ -202,7 +210,7 @@ export const drawing: Drawing<VoteFacts> = {
             <span class="note ornament">${w.candidate}</span>${box(candidateLast)}
           </div>
           <div class="stack between">${comparison ? compared : html`<span class="note">→</span>`}</div>
-          <div class="stack side-of">${serverDot(t, voter)}<span class="note ornament">${w.voter}</span>${box(voterLast)}</div>
+          <div class="stack side-of">${serverDot(t, voter, facts.answer.type === 'isLeader' ? 'leader' : 'follower')}<span class="note ornament">${w.voter}</span>${box(voterLast)}</div>
         </div>
         ${verdict(outcome, tone)}`,
     };

@@ -34,6 +34,7 @@ export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
       const { selection } = store.state;
       const frame = run.frame();
       inspector.update({
+        run,
         frame,
         selection,
         server: selection?.kind === 'server' ? run.inspect(selection.id) : null,

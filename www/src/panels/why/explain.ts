@@ -169,6 +169,8 @@ export class ExplainView extends PanelView {
         return `${t.resume} ${t.serverName(action.server)}`;
       case 'deliver':
         return t.deliver;
+      case 'setLoss':
+        return t.stopLoss;
       default:
         return t.heal;
     }

@@ -1,15 +1,12 @@
 import type { Run } from '../../engine/run.js';
 import { COMMAND_EVENT, type Command } from '../../model/commands.js';
-import { currentExtraTimeout } from '../../model/extra-timeouts.js';
-import type { EventView, Frame, LogWindow, Marker, Selection } from '../../model/index.js';
+import type { EventView, Marker, Selection } from '../../model/index.js';
 import { findCausingEvent } from '../../state/causal-lookup.js';
 import type { RunMount } from '../../ui/panel.js';
 import { chainOf } from './chain.js';
 import { ExplainView } from './explain.js';
 import { actionBehind, lastMessages } from './link-causes.js';
-
-/** The number of uncommitted entries that are examined for each leader. */
-const MAX_WAITING = 48;
+import { readScene } from './stalls.js';
 
 type Link = Extract<Selection, { kind: 'link' }>;
 
@@ -53,7 +50,7 @@ export const mount: RunMount = (context) => {
 
   return {
     update(run) {
-      const { rules, markers, violations } = store.summary;
+      const { facts, markers, violations } = store.summary;
       const { explained, subject } = store.state;
       const frame = run.frame();
       const onLink = subject?.kind === 'link' ? explainLink(run, subject, markers) : null;
@@ -61,13 +58,7 @@ export const mount: RunMount = (context) => {
       const asked = explained?.[0] === frame.header.branch ? explained[1] : null;
       const event = onLink ? onLink.event : (asked ?? lastChange(run, explained ? null : subject, markers));
       view.update({
-        scene: {
-          frame,
-          servers: frame.servers.map(({ id }) => run.inspect(id)),
-          majority: rules.some(({ name, on }) => name === 'majority' && on),
-          waiting: waitingEntries(run, frame),
-          extraTimeout: (id) => currentExtraTimeout(run, id),
-        },
+        scene: readScene(run, facts.links),
         home: store.state.home,
         markers,
         chain: event === null ? null : chainOf(run, event, markers, violations),
@@ -82,9 +73,3 @@ export const mount: RunMount = (context) => {
     dispose: () => mounted.abort(),
   };
 };
-
-/** The first uncommitted entries of each leader. */
-function waitingEntries(run: Run, { servers }: Frame): Map<number, LogWindow['entries']> {
-  const leaders = servers.filter(({ role, commitIndex, lastIndex }) => role === 3 && commitIndex < lastIndex);
-  return new Map(leaders.map(({ id, commitIndex }) => [id, run.log(id, commitIndex + 1, MAX_WAITING).entries]));
-}

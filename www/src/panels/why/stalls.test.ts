@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, type ClusterConfig } from '../../engine.js';
-import { currentExtraTimeout } from '../../model/extra-timeouts.js';
 import type { Finding } from '../../model/findings.js';
-import { findings, remedies, type Scene, since, stops } from './stalls.js';
+import { NO_FACTS } from '../../model/stage-facts.js';
+import { findings, readScene, remedies, since, stops } from './stalls.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 
@@ -32,17 +32,7 @@ const others = (id: number) =>
     .servers.map((server) => server.id)
     .filter((other) => other !== id);
 
-function scene(): Scene {
-  const frame = cluster.frame();
-  const leaders = frame.servers.filter(({ role, commitIndex, lastIndex }) => role === 3 && commitIndex < lastIndex);
-  return {
-    frame,
-    servers: frame.servers.map(({ id }) => cluster.inspect(id)),
-    majority: true,
-    extraTimeout: (server) => currentExtraTimeout(cluster, server),
-    waiting: new Map(leaders.map(({ id, commitIndex }) => [id, cluster.log(id, commitIndex + 1, 48).entries])),
-  };
-}
+const scene = () => readScene(cluster, NO_FACTS.links);
 
 const find = <K extends Finding['kind']>(kind: K) =>
   findings(scene()).find((found): found is Extract<Finding, { kind: K }> => found.kind === kind);
@@ -158,7 +148,7 @@ test('an entry of an older term on a majority is not committed by counting', asy
   cluster = await Cluster.fromScenario(readFileSync(new URL('figure-8.json', SCENARIOS), 'utf8'));
   const blocked = () => cluster.events().some(({ kind, index }) => kind === 'commitBlocked' && index === 2);
   for (let i = 0; i < 1_000 && !blocked(); i++) cluster.step();
-  expect(find('olderTerm')).toEqual({ kind: 'olderTerm', leader: 1, index: 2, term: 2, current: 4 });
+  expect(find('olderTerm')).toEqual({ kind: 'olderTerm', leader: 1, index: 2, term: 2, current: 4, hasOwnEntry: true });
   // The event names the last such entry, the state of the server the first.
   expect(cluster.inspect(1).commitBlocked).toContain('a majority stores it: it is from the earlier term');
 });

@@ -1,6 +1,8 @@
 // Finds out why a cluster makes no progress, from its frame and the state of its servers.
 
-import type { ExtraTimeoutCause } from '../../model/extra-timeouts.js';
+import type { Run } from '../../engine/run.js';
+import { type Configuration, hasBit, isJoint, isMember, isVoter } from '../../model/configurations.js';
+import { currentExtraTimeout } from '../../model/extra-timeouts.js';
 import type { Finding, Missing } from '../../model/findings.js';
 import {
   type Action,
@@ -8,21 +10,31 @@ import {
   type FrameMessage,
   type FrameServer,
   isSpare,
-  type LogEntryView,
   type Marker,
   type ServerView,
 } from '../../model/index.js';
+import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/majority.js';
+import { type LinkQualities, qualityOf } from '../../model/stage-facts.js';
+import { unknownCommit } from '../../model/unknown-commit.js';
+
+/** The number of a leader's uncommitted entries that are examined. */
+const MAX_WAITING = 48;
+/** The loss rate, in permille, at which no message arrives. */
+const TOTAL_LOSS = 1000;
 
 export interface Scene {
+  run: Run;
   frame: Frame;
   /** All servers, in order. */
   servers: readonly ServerView[];
-  /** Whether the majority rule is on. Without it, quorum sizes are meaningless. */
+  /** Whether the majority rule is on. */
   majority: boolean;
-  /** The first entries that are not committed, by leader. */
-  waiting: ReadonlyMap<number, readonly LogEntryView[]>;
-  /** Why a server waits longer than its election timeout, if it does. */
-  extraTimeout(server: number): ExtraTimeoutCause | null;
+  links: LinkQualities;
+}
+
+export function readScene(run: Run, links: LinkQualities): Scene {
+  const frame = run.frame();
+  return { run, frame, servers: frame.servers.map(({ id }) => run.inspect(id)), majority: hasMajorityRule(run), links };
 }
 
 /** All obstacles, the most serious first. If there is none, what the cluster is waiting for. */
@@ -35,14 +47,17 @@ export function findings(scene: Scene): Finding[] {
   const found = [
     ...quorum(scene, up, leader),
     ...network(scene, up),
+    ...losses(scene, up),
     ...otherLeaders(frame, leader),
     ...(leader
-      ? [...commit(scene, leader), ...transfer(frame, leader)]
+      ? [...challengers(scene, up, leader), ...commit(scene, leader), ...transfer(frame, leader)]
       : [...election(scene, up), ...extraTimeouts(scene, up)]),
     ...reads(scene),
   ];
+  const isClear = found.every((one) => one.kind === 'lossy' && one.permille < TOTAL_LOSS);
   if (frame.header.nextTimeMs < 0) found.push({ kind: 'nothingScheduled' });
-  else if (found.length === 0 && leader) found.push({ kind: 'idle', leader: leader.id, term: leader.term });
+  else if (isClear && leader && leader.commitIndex >= leader.lastIndex)
+    found.push({ kind: 'idle', leader: leader.id, term: leader.term });
   return found;
 }
 
@@ -52,8 +67,11 @@ export function stops(finding: Finding): boolean {
     case 'nobodyUp':
     case 'noQuorum':
     case 'nothingScheduled':
-    case 'olderTerm':
       return true;
+    case 'olderTerm':
+      return !finding.hasOwnEntry;
+    case 'unknownCommit':
+      return finding.awaits === 'newEntry';
     case 'notCommitted':
       return (
         finding.have + finding.missing.filter(({ why }) => why === 'underway' || why === 'disk').length < finding.need
@@ -66,6 +84,7 @@ export function stops(finding: Finding): boolean {
 /** Actions that would remove the obstacle. */
 export function remedies(finding: Finding, frame: Frame): Action[] {
   if (finding.kind === 'partitioned' || finding.kind === 'oneWay') return [{ type: 'heal' }];
+  if (finding.kind === 'lossy') return [{ type: 'setLoss', permille: 0 }];
   if (finding.kind === 'pausedLeader') return [{ type: 'resume', server: finding.server }];
   if (finding.kind === 'held') {
     const message = heldBack(frame)[0];
@@ -100,6 +119,8 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
     case 'partitioned':
     case 'oneWay':
       return cut();
+    case 'lossy':
+      return acted((action) => action.type === 'setLoss' && action.permille === finding.permille);
     case 'pausedLeader':
       return paused(finding.server);
     case 'electing':
@@ -118,8 +139,8 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
 
 // ---------------------------------------------------------------- connectivity
 
-/** Whether messages pass in both directions. */
-function reach(frame: Frame, a: number, b: number): boolean {
+/** Whether a link is neither cut nor held, in both directions. */
+function isLinked(frame: Frame, a: number, b: number): boolean {
   if (a === b) return true;
   const open = (from: number, to: number) => {
     const link = frame.link(from, to);
@@ -128,22 +149,21 @@ function reach(frame: Frame, a: number, b: number): boolean {
   return open(a, b) && open(b, a);
 }
 
+/** Whether messages can pass in both directions. */
+function reach({ frame, links }: Scene, a: number, b: number): boolean {
+  const loss = Math.max(qualityOf(links, a, b).lossPermille, qualityOf(links, b, a).lossPermille);
+  return a === b || (isLinked(frame, a, b) && loss < TOTAL_LOSS);
+}
+
 function missing({ frame }: Scene, server: FrameServer, hub: number): Missing {
   if (server.status === 1) return { server: server.id, why: 'crashed' };
   if (server.status === 2) return { server: server.id, why: 'paused' };
   const cut = hub > 0 && (frame.cut(server.id, hub) || frame.cut(hub, server.id));
-  return { server: server.id, why: cut ? 'cut' : 'held' };
+  return { server: server.id, why: cut ? 'cut' : isLinked(frame, hub, server.id) ? 'lost' : 'held' };
 }
 
-/** The sets of voters of which each must agree: one, or two while the configuration is joint. */
-function voterSets({ servers }: Scene, of: FrameServer | undefined): number[][] {
-  const view = servers.find(({ id }) => id === of?.id);
-  const { voters = [], votersOutgoing = [] } = view?.configuration ?? {};
-  return [voters, votersOutgoing].filter(({ length }) => length > 0);
-}
-
-function majorityOf(voters: readonly number[]): number {
-  return Math.floor(voters.length / 2) + 1;
+function configurationOf({ servers }: Scene, of: FrameServer | undefined): Configuration {
+  return servers.find(({ id }) => id === of?.id)?.configuration ?? { voters: [], votersOutgoing: [], learners: [] };
 }
 
 /** The server most likely to have the latest configuration. */
@@ -152,26 +172,21 @@ function bestInformed(up: readonly FrameServer[], leader: FrameServer | undefine
 }
 
 function quorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | undefined): Finding[] {
-  const sets = voterSets(scene, bestInformed(up, leader));
-  if (!scene.majority || sets.length === 0) return [];
+  const configuration = configurationOf(scene, bestInformed(up, leader));
+  if (!scene.majority || configuration.voters.length === 0) return [];
   const { frame } = scene;
-  const lackAt = (hub: number) =>
-    sets
-      .map((voters) => {
-        const lacking = voters.filter((id) => frame.servers[id - 1]?.status !== 0 || !reach(frame, hub, id));
-        const have = voters.length - lacking.length;
-        const need = majorityOf(voters);
-        return { hub, have, need, lack: need - have, lacking };
-      })
-      .sort((a, b) => b.lack - a.lack)[0];
-  const hubs = up.filter(({ id }) => sets.some((voters) => voters.includes(id)));
+  const lackAt = (hub: number) => {
+    const isReached = (id: number) => frame.servers[id - 1]?.status === 0 && reach(scene, hub, id);
+    const { voters, have, need } = weakestCount(configuration, isReached);
+    return { hub, have, need, lack: need - have, lacking: voters.filter((id) => !isReached(id)) };
+  };
+  const hubs = up.filter(({ id }) => isVoter(configuration, id));
   const best = (hubs.length > 0 ? hubs : up)
     .map(({ id }) => lackAt(id))
-    .filter((lack) => lack !== undefined)
     .sort((a, b) => a.lack - b.lack || Number(b.hub === leader?.id) - Number(a.hub === leader?.id))[0];
   if (!best || best.lack <= 0) return [];
   const lacking = best.lacking.map((id) => missing(scene, frame.servers[id - 1] as FrameServer, best.hub));
-  return [{ kind: 'noQuorum', have: best.have, need: best.need, missing: lacking, joint: sets.length > 1 }];
+  return [{ kind: 'noQuorum', have: best.have, need: best.need, missing: lacking, joint: isJoint(configuration) }];
 }
 
 function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
@@ -179,17 +194,15 @@ function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
   const found: Finding[] = [];
   const groups: number[][] = [];
   for (const { id } of up) {
-    const joined = groups.filter((group) => group.some((other) => reach(frame, id, other)));
+    const joined = groups.filter((group) => group.some((other) => isLinked(frame, id, other)));
     const merged = [...joined.flat(), id].sort((a, b) => a - b);
     groups.splice(0, groups.length, ...groups.filter((group) => !joined.includes(group)), merged);
   }
   if (groups.length > 1) {
-    const sets = voterSets(scene, bestInformed(up, leaderOf(up)));
-    const enough = (group: readonly number[]) =>
-      sets.every((voters) => voters.filter((id) => group.includes(id)).length >= majorityOf(voters));
+    const configuration = configurationOf(scene, bestInformed(up, leaderOf(up)));
     const sides = groups
       .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
-      .map((servers) => ({ servers, enough: enough(servers) }));
+      .map((servers) => ({ servers, enough: isQuorum(configuration, (id) => servers.includes(id)) }));
     found.push({ kind: 'partitioned', sides });
   } else {
     for (const a of up)
@@ -200,6 +213,14 @@ function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
   // While other messages are in transit, the cluster is not stalled.
   if (held > 0 && !flying(frame).some(({ arrivesMs }) => arrivesMs >= 0)) found.push({ kind: 'held', count: held });
   return found;
+}
+
+function losses({ links }: Scene, up: readonly FrameServer[]): Finding[] {
+  const all = up.flatMap((a) => up.filter((b) => b !== a).map((b): [number, number] => [a.id, b.id]));
+  const lossOf = (ends: [number, number]) => qualityOf(links, ...ends).lossPermille;
+  const permille = Math.max(0, ...all.map(lossOf));
+  const worst = all.filter((ends) => lossOf(ends) === permille);
+  return permille > 0 ? [{ kind: 'lossy', permille, links: worst.length < all.length ? worst : null }] : [];
 }
 
 const flying = (frame: Frame): FrameMessage[] => frame.messages.slice(0, frame.header.messages);
@@ -225,76 +246,76 @@ function otherLeaders(frame: Frame, leader: FrameServer | undefined): Finding[] 
     });
 }
 
+/** The elections for terms after `afterTerm`. */
+function campaigns(scene: Scene, up: readonly FrameServer[], afterTerm = 0): Finding[] {
+  return up.flatMap((server): Finding[] => {
+    const pre = server.role === PRE_CANDIDATE;
+    // A pre-candidate asks for the next term, and stays in its own.
+    const term = pre ? server.term + 1 : server.term;
+    if ((!pre && server.role !== CANDIDATE) || term <= afterTerm) return [];
+    const hasVoted = (id: number) => hasBit(server.votesGranted, id);
+    const { have, need } = weakestCount(configurationOf(scene, server), hasVoted, scene.majority);
+    return [{ kind: 'electing', server: server.id, term, have, need, pre }];
+  });
+}
+
+/** The servers that may end a leader's term. */
+function challengers(scene: Scene, up: readonly FrameServer[], leader: FrameServer): Finding[] {
+  const found = campaigns(scene, up, leader.term);
+  const later = up.find(({ id, term }) => term > leader.term && isMember(configurationOf(scene, leader), id));
+  if (later && isRuleOn(scene.run, 'stepDownOnHigherTerm'))
+    found.push({ kind: 'laterTerm', server: later.id, term: later.term, leader: leader.id });
+  return found;
+}
+
 function election(scene: Scene, up: readonly FrameServer[]): Finding[] {
-  const running = up.filter(({ role }) => role === CANDIDATE || role === PRE_CANDIDATE);
-  if (running.length > 0 && scene.majority) {
-    return running.flatMap((server): Finding[] => {
-      const { id, role, term, votesGranted } = server;
-      // Of two sets, the one that lacks more votes is what it waits for.
-      const worst = voterSets(scene, server)
-        .map((voters) => ({
-          have: voters.filter((voter) => votesGranted & (1 << (voter - 1))).length,
-          need: majorityOf(voters),
-        }))
-        .sort((a, b) => b.need - b.have - (a.need - a.have))[0];
-      const pre = role === PRE_CANDIDATE;
-      // A pre-candidate asks for the next term, and stays in its own.
-      return worst ? [{ kind: 'electing', server: id, term: pre ? term + 1 : term, ...worst, pre }] : [];
-    });
-  }
+  const running = campaigns(scene, up);
+  if (running.length > 0) return running;
   const next = up
     .filter(({ timerKind }) => timerKind === ELECTION_TIMER)
     // A non-voter has a timer too, but ignores it.
-    .filter((server) => voterSets(scene, server).some((voters) => voters.includes(server.id)))
+    .filter((server) => isVoter(configurationOf(scene, server), server.id))
     .sort((a, b) => a.timerRemainingMs - b.timerRemainingMs)[0];
   return next ? [{ kind: 'leaderless', next: next.id, ms: next.timerRemainingMs }] : [];
 }
 
 function extraTimeouts(scene: Scene, up: readonly FrameServer[]): Finding[] {
   return up.flatMap(({ id }): Finding[] => {
-    const cause = scene.extraTimeout(id);
+    const cause = currentExtraTimeout(scene.run, id);
     return cause ? [{ kind: 'extraTimeout', server: id, cause }] : [];
   });
 }
 
 // ---------------------------------------------------------------- waiting at the leader
 
+/** Goes through the entries after the leader's commitIndex: those committed, those on a majority, and the next. */
 function commit(scene: Scene, leader: FrameServer): Finding[] {
-  const { frame, waiting } = scene;
-  const index = leader.commitIndex + 1;
-  if (index > leader.lastIndex || !scene.majority) return [];
-  const sets = voterSets(scene, leader);
-  const holdersOf = (voters: readonly number[], upTo: number) =>
-    voters.filter((id) => holds(frame, leader, id) >= upTo).length;
-  const worst = sets
-    .map((voters) => ({
-      have: holdersOf(voters, index),
-      need: majorityOf(voters),
-      lacking: voters.filter((id) => holds(frame, leader, id) < index),
-    }))
-    .sort((a, b) => b.need - b.have - (a.need - a.have))[0];
-  if (!worst) return [];
-  const { have, need } = worst;
-  if (have < need) {
-    const lacking = worst.lacking.map((id) => laggard(scene, leader, id, index));
-    return [{ kind: 'notCommitted', leader: leader.id, index, have, need, missing: lacking }];
-  }
-  // Report the last uncommitted entry that a majority stores.
-  const onQuorum = waiting
-    .get(leader.id)
-    ?.findLast(({ index: one }) => sets.every((voters) => holdersOf(voters, one) >= majorityOf(voters)));
-  if (!onQuorum || onQuorum.term >= leader.term) return [];
-  return [{ kind: 'olderTerm', leader: leader.id, index: onQuorum.index, term: onQuorum.term, current: leader.term }];
-}
+  const { run, frame, majority } = scene;
+  const configuration = configurationOf(scene, leader);
+  const ownIndex = isRuleOn(run, 'persistLog') ? leader.durableIndex : leader.lastIndex;
+  const holds = (index: number) => (id: number) =>
+    (id === leader.id ? ownIndex : frame.progress(leader.id, id).matchIndex) >= index;
 
-/** The index up to which the leader counts a server. */
-function holds(frame: Frame, leader: FrameServer, id: number): number {
-  return id === leader.id ? leader.durableIndex : frame.progress(leader.id, id).matchIndex;
+  const unknown = unknownCommit(run, leader.id);
+  const found: Finding[] = unknown ? [unknown] : [];
+  const { entries } = run.log(leader.id, (unknown?.index ?? leader.commitIndex) + 1, MAX_WAITING);
+  const onQuorum = entries.filter(({ index }) => isQuorum(configuration, holds(index), majority));
+  const last = onQuorum.at(-1);
+  if (last && last.term < leader.term && isRuleOn(run, 'commitCurrentTermOnly')) {
+    const { index, term } = last;
+    const hasOwnEntry = leader.lastTerm === leader.term;
+    found.push({ kind: 'olderTerm', leader: leader.id, index, term, current: leader.term, hasOwnEntry });
+  }
+  const index = entries[onQuorum.length]?.index;
+  if (index === undefined) return found;
+  const { voters, have, need } = weakestCount(configuration, holds(index), majority);
+  const lacking = voters.filter((id) => !holds(index)(id)).map((id) => laggard(scene, leader, id, index));
+  return [...found, { kind: 'notCommitted', leader: leader.id, index, have, need, missing: lacking }];
 }
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {
   const server = scene.frame.servers[id - 1] as FrameServer;
-  if (server.status !== 0 || !reach(scene.frame, leader.id, id)) return missing(scene, server, leader.id);
+  if (server.status !== 0 || !reach(scene, leader.id, id)) return missing(scene, server, leader.id);
   return { server: id, why: server.lastIndex >= index && server.durableIndex < index ? 'disk' : 'underway' };
 }
 

@@ -1,0 +1,26 @@
+// The sentences that Inspect adds to the fields of a server or a message.
+
+import { can, type Run } from '../../engine/run.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { MessageView, ServerView } from '../../model/index.js';
+import { unknownCommit } from '../../model/unknown-commit.js';
+
+/** What a server is waiting for. */
+export function serverNotes(run: Run, server: ServerView, t: PanelStrings): string[] {
+  const unknown = unknownCommit(run, server.id);
+  if (!unknown) return t.hindrances(server);
+  return [t.finding(unknown), ...t.hindrances({ ...server, commitBlock: null, commitBlocked: null })];
+}
+
+export const messageNotes = ({ rpc }: MessageView, t: PanelStrings): string[] =>
+  rpc.type === 'InstallSnapshot' && rpc.data.length === 0 && !rpc.done ? [t.inspect.emptyChunk] : [];
+
+/** Why a message is not in flight. */
+export function messageFate(run: Run, message: number, t: PanelStrings): string {
+  const words = t.inspect.fate;
+  const [last] = run.lastEvents({ message, kinds: ['sent', 'delivered', 'lost'] });
+  if (last?.kind === 'lost') return words[last.data.reason];
+  if (last?.kind === 'delivered') return words.delivered(last.step);
+  // A recorded run need not have these events.
+  return !last && can(run, 'events') ? words.unsent : t.messageGone;
+}
