@@ -28,9 +28,13 @@ export interface FileBlocks {
 const MARKDOWN_NAME = /\.(md|mdx|markdown|qmd|rmd)$/i;
 const FENCE = /^[^\S\n]*(```|~~~)/m;
 
+/** In pieces, because replacing millions of line ends at once takes hundreds of megabytes. */
+const withUnixLineEnds = (text: string): string =>
+  text.replace(/.{1,10000}\n?/gs, (piece) => piece.split(/\r\n?/).join('\n'));
+
 /** It throws if the file has no figure. */
 export function blocksIn(content: string, file: string): FileBlocks {
-  const text = content.replace(/\r\n?/g, '\n').trimEnd();
+  const text = withUnixLineEnds(content).trimEnd();
   if (!MARKDOWN_NAME.test(file) && !FENCE.test(text)) {
     if (text === '') throw new Error('there is no scenario in it');
     if (/^\s*</.test(text)) throw new Error('this is HTML or XML; name a Markdown file, or the text of a raft block');

@@ -13,6 +13,11 @@ test.each(['crash S1\n', '\n'])('a million lines of %j are refused before the op
   await expect(record(text)).rejects.toEqual(tooLong);
 });
 
+test('each Windows line end of a long file stays one line end', () => {
+  const { blocks } = blocksIn(`a${'\r\n'.repeat(20_000)}~~~raft\r\nheal\r\n~~~`, 'a.md');
+  expect(blocks).toMatchObject([{ fence: 20_001, text: 'heal' }]);
+});
+
 test('Markdown, JSON and ignored buttons do not count', async () => {
   const long = 'a'.repeat(30_000);
   expect(attributesIn(`${long}\n\n~~~raft\nelect S1\n~~~`, 'a.md')).toMatchObject([{ source: 'elect S1' }]);
