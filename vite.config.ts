@@ -66,7 +66,7 @@ const COMMON = new RegExp(
   `/src/(${[
     'i18n/(index|numbers|ranges)',
     'engine/(frame|link|run|telling|references|seek-ahead|settled-change)',
-    'model/(display|event-facts|figure|highlight|index|invariants|reasons|rules|spares|stale-reads|story|tabs)',
+    'model/(display|event-facts|figure|highlight|index|invariants|majority|reasons|rules|spares|stale-reads|story|tabs)',
     'state/(failure|lessons|download)',
     'state/story/(pacing|recorded-story|story|story-player)',
     'recorded/(recorded-run|figure-file)',
