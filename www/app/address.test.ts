@@ -18,3 +18,7 @@ test.each([
 test.each(['nonsense', 'lab/nonsense', 'r=%%%&lab'])('#%s names nothing', (hash) => {
   expect(parseAddress(hash)).toBeNull();
 });
+
+test('a tab of the Sandbox can follow a run', () => {
+  expect(parseAddress('v1:abc&sandbox/algorithm')).toEqual({ run: 'v1:abc', tab: 'algorithm' });
+});

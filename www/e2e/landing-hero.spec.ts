@@ -9,7 +9,7 @@ import { useSite, type VisitOptions } from './harness.js';
 const site = useSite();
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
 const LAPTOP = { viewport: { width: 1366, height: 660 } };
-const PARTS = 'h2, .intro, .live, .why, .start';
+const PARTS = 'h2, .intro, .live, .why, .sandbox, .real';
 
 async function open(options: VisitOptions) {
   const visit = await site.visit('', { reducedMotion: 'reduce', ...options });
@@ -43,10 +43,10 @@ const misplaced = (page: Page, selector: string, mayScroll: boolean) =>
   );
 
 test.each([
-  ['en-US', 'phone', PHONE, /^Raft is a consensus algorithm/],
-  ['zh-CN', 'phone', PHONE, /^Raft 是一种共识算法/],
-  ['en-US', 'laptop', LAPTOP, /^Raft is a consensus algorithm/],
-  ['zh-CN', 'laptop', LAPTOP, /^Raft 是一种共识算法/],
+  ['en-US', 'phone', PHONE, /^Raft keeps the same data/],
+  ['zh-CN', 'phone', PHONE, /^Raft 让多个节点保存同一份数据/],
+  ['en-US', 'laptop', LAPTOP, /^Raft keeps the same data/],
+  ['zh-CN', 'laptop', LAPTOP, /^Raft 让多个节点保存同一份数据/],
 ])(
   'in %s, the first screen of a %s says what Raft is, and has terms and logs on request',
   async (locale, _, device, sentence) => {
@@ -71,7 +71,7 @@ test.each([
   [390, 664, 2],
 ])('at %i × %i with text scaled by %i, nothing overlaps', async (width, height, scale) => {
   const { page, hero } = await open({ viewport: { width, height } });
-  const texts = 'h2, .intro, .why, .start, .sandbox, .note';
+  const texts = 'h2, .intro, .why, .sandbox, .real, .uses';
   await hero.locator(texts).evaluateAll((nodes, factor) => {
     for (const node of nodes) node.style.fontSize = `${factor * Number.parseFloat(getComputedStyle(node).fontSize)}px`;
   }, scale);
@@ -81,9 +81,9 @@ test.each([
 test('on a laptop, the article is the one primary button, beside the figure', async () => {
   const { hero } = await open(LAPTOP);
   const colors = await hero
-    .locator('.why, .start, .sandbox')
+    .getByRole('link', { name: /five minutes|Sandbox/ })
     .evaluateAll((links) => links.map((link) => getComputedStyle(link).backgroundColor));
-  expect(colors.map((color) => color === colors[0])).toEqual([true, false, false]);
+  expect(colors.map((color) => color === colors[0])).toEqual([true, false]);
   const [article, figure] = await Promise.all(['.why', '.live'].map((part) => hero.locator(part).boundingBox()));
   expect(article && figure && article.x + article.width < figure.x && article.y < figure.y + figure.height).toBe(true);
 });
@@ -121,8 +121,8 @@ test('any server can be crashed, Logs keeps the moves, and after three moves the
   await expect.poll(() => hero.locator('.why').innerText()).toMatch(/^Why/);
   await expect.poll(() => misplaced(page, PARTS, false)).toEqual([]);
   await expect
-    .poll(() => hero.locator('a:visible').evaluateAll((links) => links.map((link) => link.className)))
-    .toEqual(['why', 'start', 'sandbox']);
+    .poll(() => hero.getByRole('link').allInnerTexts())
+    .toEqual([expect.stringMatching(/^Why/), 'Open the Sandbox', 'Embed it', 'Debug it', 'Host it']);
   await hero.locator('.show-logs').tap();
   await hero.locator('.entry').first().waitFor();
   await hero.locator('[data-move="write"]').tap();

@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
+import { SECTIONS } from '../app/address.js';
 import { faults } from './axe.js';
 import { position, ready } from './element.js';
 import { useSite } from './harness.js';
@@ -15,6 +16,8 @@ const PROGRESS = 'raft-playground:finished-lessons';
 
 const landing = (page: Page) => page.locator('.landing:visible');
 const barLink = (page: Page, name: string) => page.locator(`.site-bar [data-t="${name}"]`);
+const topOf = async (page: Page, selector: string) =>
+  Math.floor(Math.abs((await page.locator(selector).boundingBox())?.y ?? Number.NaN));
 
 async function reloadWithProgress(page: Page, stored: string): Promise<void> {
   await page.evaluate(([key = '', value = '']) => localStorage.setItem(key, value), [PROGRESS, stored]);
@@ -25,14 +28,14 @@ test('the landing page shows a cluster and the progress, and the search finds a 
   tags: 'quick',
 }, async () => {
   const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
-  const start = landing(page).locator('.start');
+  const start = landing(page).getByRole('link', { name: /^(Start the course|Continue)/ });
   await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[0]}.html`);
 
   await reloadWithProgress(page, JSON.stringify(core.slice(0, 2)));
   await landing(page).locator('[part~="node"]').first().waitFor();
-  await expect.poll(() => start.textContent()).toBe('Continue learning');
+  await expect.poll(() => start.textContent()).toBe('Continue: Leader election');
   await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
-  await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 / 22 finished');
+  await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 of 22 finished');
 
   const field = page.getByRole('combobox', { name: 'Search the site' });
   await field.fill('split brain');
@@ -76,15 +79,70 @@ test('damaged progress counts as none', async () => {
   const { page, problems } = await site.visit('');
   for (const stored of ['{', '{"a":1}', '[1,null,"no-such-lesson"]']) {
     await reloadWithProgress(page, stored);
-    await expect.poll(() => landing(page).locator('.core .next').getAttribute('data-lesson')).toBe(core[0]);
+    await expect.poll(() => landing(page).locator('.chapters .next').getAttribute('data-lesson')).toBe(core[0]);
   }
   expect(problems).toEqual([]);
 });
 
 test('without JavaScript it lists all lessons', async () => {
   const { page } = await site.visit('', { javaScriptEnabled: false, returning: false });
-  await expect.poll(() => landing(page).locator('[data-lesson]').count()).toBe(87);
+  await expect.poll(() => page.locator('#lessons').getByRole('link').count()).toBe(87);
+  await page.getByRole('link', { name: 'Debug it' }).click();
+  await expect.poll(() => topOf(page, '#debug')).toBe(0);
   await expect.poll(() => page.locator('#playground').isVisible()).toBe(false);
+});
+
+test('the chapters show finished lessons, and puzzles that were solved with or without help', async () => {
+  const { page } = await site.visit('', { reducedMotion: 'reduce' });
+  await page.evaluate(() => {
+    localStorage.setItem('raft-playground:solved-challenges', '["tie-the-vote"]');
+    localStorage.setItem('raft-playground:helped-challenges', '["two-leaders"]');
+  });
+  await reloadWithProgress(page, '["figure-8"]');
+  await expect
+    .poll(() => page.locator('#course').getByRole('link', { name: '(finished)' }).allTextContents())
+    .toEqual(['Tie the vote', 'Two leaders at once', 'Figure 8']);
+});
+
+test('the address of a section shows the landing page before the modules have run', async () => {
+  const page = await (await site.newContext()).newPage();
+  await page.route('**/assets/*.js', (route) => route.abort());
+  for (const name of SECTIONS) {
+    await page.goto(`${site.url}?${name}#${name}`);
+    await expect.poll(() => topOf(page, `#${name}`), { message: name }).toBe(0);
+  }
+});
+
+test('in Chinese, a section has the same address, and its pictures follow the theme menu', async () => {
+  const { page, problems } = await site.visit('#course', { locale: 'zh-CN', reducedMotion: 'reduce' });
+  await expect.poll(() => topOf(page, '#course:lang(zh)')).toBe(0);
+  const loaded = () =>
+    page
+      .locator('#course img:visible')
+      .evaluateAll((all: HTMLImageElement[]) =>
+        all.map(({ naturalWidth, src }) => naturalWidth && src.split('-').at(-1)),
+      );
+  await expect.poll(loaded).toEqual(Array(5).fill('light.svg'));
+  await page.selectOption('#theme', 'dark');
+  await expect.poll(loaded).toEqual(Array(5).fill('dark.svg'));
+  await expect.poll(() => faults(page)).toEqual([]);
+  await page.getByRole('button', { name: '搜索，或直接提问' }).click();
+  await page.locator('.site-search input:focus').waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('Open this run shows the refused vote in the Algorithm tab, and Edit this figure opens its text', async () => {
+  const { page, problems } = await site.visit('#debug', { reducedMotion: 'reduce' });
+  const line = await page.locator('#debug .stop').getAttribute('data-line');
+  await page.getByRole('link', { name: 'Open this run' }).click();
+  const element = await ready(page, '#playground');
+  await element.getByRole('tab', { name: 'Algorithm', selected: true }).waitFor();
+  await element.getByText(`election.rs:${line}`).first().waitFor();
+  await page.goBack();
+  await expect.poll(() => topOf(page, '#debug')).toBe(0);
+  await page.getByRole('link', { name: 'Edit this figure' }).click();
+  await page.getByRole('textbox').filter({ hasText: 'S2 takes over' }).first().waitFor();
+  expect(problems).toEqual([]);
 });
 
 test('the address of a run never shows the landing page, also before the modules have run', async () => {

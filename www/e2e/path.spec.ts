@@ -61,7 +61,7 @@ test('the whole path is played by touch, from the crash on the home page', async
   const { page, problems } = await site.visit('', { ...PHONE, viewport: { width: 390, height: 664 } });
   const path = readPath();
   await tap(page.locator('.landing [data-server="1"]'));
-  await tap(page.locator('.landing:visible .start'));
+  await tap(page.getByRole('link', { name: 'Start the course' }));
   for (const { kind, id } of path) {
     if (kind === 'lesson') {
       await page.waitForURL(new RegExp(`learn/${id}\\.html`));
@@ -76,7 +76,7 @@ test('the whole path is played by touch, from the crash on the home page', async
   await tap(page.getByRole('banner').getByRole('link', { name: /^(Learn|学习)$/ }));
   await expect
     .poll(() => page.locator('.landing:visible .progress').textContent())
-    .toBe(`${path.length} / ${path.length} finished`);
+    .toBe(`${path.length} of ${path.length} finished`);
   expect(problems).toEqual([]);
 });
 

@@ -215,7 +215,7 @@ test.for([
           .map((node) => node.getBoundingClientRect())
           .flatMap(({ x, y, width, height }) => [x + width / 2, y + height / 2]),
       );
-  const around = () => places('.hero :is(.live, .why, .start):visible');
+  const around = () => places('.hero :is(.live, .why, .sandbox):visible');
   const [before, servers] = [await around(), await places('[data-tap]:visible')];
   release();
   await page.locator('[data-server="5"]').waitFor();

@@ -14,5 +14,5 @@
   const language = [stored('raft-playground-language'), ...navigator.languages].find((tag) => /^(en|zh)\b/i.test(tag));
   if (/^zh/i.test(language)) root.lang = 'zh-Hans';
   root.dataset.theme = stored('raft-playground-theme') ?? 'auto';
-  root.dataset.view = location.hash ? 'sandbox' : 'landing';
+  root.dataset.view = /^(#(course|embed|debug|host|lessons))?$/.test(location.hash) ? 'landing' : 'sandbox';
 }

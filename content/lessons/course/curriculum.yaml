@@ -1,4 +1,4 @@
-# The order of the lessons. Every built-in scenario is in one chapter, and either on the core path or under one of its lessons.
+# The order of the lessons. Every built-in scenario has one topic, and is either on the core path or under one of its lessons.
 
 core:
   - single-point-of-failure
@@ -34,6 +34,65 @@ marks:
   term: { lesson: first-election, step: 2 }
   matchIndex: { lesson: consistency-check, step: 6 }
 
+# The chapters of the path. Each begins at a core lesson. The first page pictures it with one view of a run in the text form.
+course:
+  - from: single-point-of-failure
+    title: { en: Leaders and votes, zh: Leader 与选票 }
+    view: ring
+    picture: |
+      servers 3
+      elect S1 nowait
+      wait for vote
+      > S2 and S3 send their votes to S1.
+  - from: quorum-overlap
+    title: { en: Majorities, zh: 多数派 }
+    view: ring
+    picture: |
+      elect S1
+      partition S1 S2 | S3 S4 S5
+      elect S4
+      > S1 and S4 both lead, on two sides of a partition.
+  - from: consistency-check
+    title: { en: Logs that differ, zh: 日志不一致 }
+    view: logs
+    picture: |
+      logs 1 1 3 4 4 | 1 1 3 4 | 1 1 | 1 1 3 3 3 | 1 2 2 2
+      > Five logs that start alike and end differently.
+  - from: figure-8
+    title: { en: Commits and reads, zh: 提交与读请求 }
+    view: logs
+    picture: |
+      rule no-op off
+      elect S1
+      append A
+      crash S1
+      restart S1
+      elect S1
+      partition S1 S2
+      append B
+      crash S1
+      elect S5
+      isolate S5
+      append C
+      crash S5
+      partition S1 S2 S3
+      restart S1
+      timeout S1
+      elect S1
+      isolate S1
+      append D
+      > B is on a majority, and is not committed.
+  - from: install-snapshot
+    title: { en: A changing cluster, zh: 变化中的集群 }
+    view: ring
+    picture: |
+      servers 3
+      elect S1
+      add S4 as learner
+      add S5 as learner
+      > S4 and S5 join as learners.
+
+# The topics of all lessons.
 chapters:
   - id: replicas
     en: Logs and replicas

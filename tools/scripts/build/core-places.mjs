@@ -13,16 +13,17 @@ const CONTEXT = 3;
  * @param {string} source Formatted by rustfmt.
  * @param {string} name
  * @param {string} text
+ * @param {string} owner The file that names the anchor, for the error.
  * @returns {{ line: number, firstLine: number, lines: string[] }}
  */
-export function findAnchor(source, name, text) {
+export function findAnchor(source, name, text, owner = 'www/src/model/algorithm/anchors.ts') {
   const lines = source.split(/\r?\n/);
   const head = new RegExp(`^( *)(?:pub\\S* )?(?:const )?fn ${name}[(<]`);
   /** @type {(test: (line: string, index: number) => boolean, what: string) => number} */
   const only = (test, what) => {
     const found = lines.flatMap((line, index) => (test(line, index) ? [index] : []));
     if (found.length === 1) return Number(found[0]);
-    throw new Error(`${what} occurs ${found.length} times in raft-core: update www/src/model/algorithm/anchors.ts`);
+    throw new Error(`${what} occurs ${found.length} times in raft-core: update ${owner}`);
   };
   const start = only((line) => head.test(line), `fn ${name}`);
   const end = lines.indexOf(`${head.exec(lines[start] ?? '')?.[1]}}`, start);

@@ -1,8 +1,8 @@
 // The curriculum, the glossary and the links to its terms.
 
 import { expect, test } from 'vitest';
-import { readCurriculum, readGlossary } from './course.mjs';
-import { readPath } from './path.mjs';
+import { readCurriculum, readGlossary, readHeading, splitTitle } from './course.mjs';
+import { readCourse, readPath } from './path.mjs';
 import { linkTerms } from './term-links.mjs';
 
 const { core, chapters, deeper } = readCurriculum();
@@ -20,6 +20,17 @@ test('the path has each core lesson in order, followed by its puzzles, and no id
   expect(core).toEqual(expect.arrayContaining(Object.keys(readCurriculum().puzzles)));
   expect(path.filter(({ kind, id }) => kind === 'puzzle' && lessons.includes(id))).toEqual([]);
   expect(new Set(path.map(({ id }) => id)).size).toBe(path.length);
+});
+
+test('the chapters of the course divide the path', () => {
+  expect(readCourse().flatMap(({ stops }) => stops)).toEqual(readPath());
+  expect(readCourse().filter(({ stops }) => stops[0]?.kind !== 'lesson')).toEqual([]);
+});
+
+test.each(['en', 'zh'] as const)('in %s, each lesson has a question and a short name of its own', (language) => {
+  const titles = lessons.map((id) => splitTitle(readHeading(id).title[language]));
+  expect(titles.filter(({ question }) => !/[?？]$/.test(question))).toEqual([]);
+  expect(titles.filter(({ name }, i) => titles.findIndex((other) => other.name === name) !== i)).toEqual([]);
 });
 
 test('every term has a lesson, a definition in both languages and names of its own', () => {

@@ -5,3 +5,4 @@ export { pictureOf } from '../../../www/src/bake/picture.js';
 export { generatedFiles, SHEET, writePage } from '../../../www/src/bake/write-page.js';
 export { recordFigure, toDataUrl } from '../../../www/src/record-figure.js';
 export { landingPoster } from './landing-poster.js';
+export { postPicture, refusalLink, thumbnail } from './landing-runs.js';

@@ -1,4 +1,4 @@
-// The picture that the first page shows until its figure has loaded. www/app/landing/landing.css lays it out.
+// The picture that the first page shows until its figure has loaded. www/app/landing/hero.css lays it out.
 
 import { FIGURE, story } from '../../../www/app/landing/story.js';
 import { escaped } from '../../../www/src/bake/html.js';
@@ -17,7 +17,7 @@ import { recordFigure } from '../../../www/src/record-figure.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** The figure's stage on a phone and on a laptop. With a ring for each, the servers stay in place when the figure takes over. */
-const STAGES = { narrow: { width: 328, height: 240 }, wide: { width: 616, height: 346 } };
+const STAGES = { narrow: { width: 336, height: 260 }, wide: { width: 618, height: 342 } };
 
 export async function landingPoster(language: Language): Promise<string> {
   const runs = runsIn(await recordFigure({ source: story(language) }, { allEvents: false }));

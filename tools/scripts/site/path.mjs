@@ -13,6 +13,16 @@ export function readPath() {
   return core.flatMap((id) => [stop('lesson', id), ...(puzzles[id] ?? []).map((puzzle) => stop('puzzle', puzzle))]);
 }
 
+/** @typedef {{ number: number, title: Stop['title'], stops: Stop[] }} CourseChapter */
+
+/** The path in its chapters. @returns {CourseChapter[]} */
+export function readCourse() {
+  const { course } = readCurriculum();
+  const path = readPath();
+  const starts = course.map(({ from }) => path.findIndex(({ id }) => id === from));
+  return course.map(({ title }, i) => ({ number: i + 1, title, stops: path.slice(starts[i], starts[i + 1]) }));
+}
+
 /**
  * The marks that the path has not introduced by a step of a lesson's main run, as the value of `data-untaught`.
  * A lesson that is not on the path shows all marks.

@@ -1,6 +1,7 @@
 // Records the figures of the site's own pages. During development they have no recording, and play with the engine.
 
 import { loadTool } from '../build/node-tool.mjs';
+import { drawPictures } from './landing-pictures.mjs';
 
 /** A start tag, and the child script that may follow it. */
 const FIGURE = /<raft-playground((?:\s+[\w-]+(?:="[^"]*")?)*)>(\s*<script type="[^"]*">([\s\S]*?)<\/script>)?/g;
@@ -44,7 +45,7 @@ export async function withRecordings(html) {
 
 /**
  * Applies `withRecordings` to the hand-written pages. The module `landing-recordings` has the URLs of the landing figure's
- * recordings, which are files because the Sandbox shares that page.
+ * recordings, which are files because the Sandbox shares that page. It also writes that page's pictures.
  *
  * @param {Record<string, string>} landingStories The figure's text, by language.
  * @returns {import('vite').Plugin}
@@ -52,6 +53,23 @@ export async function withRecordings(html) {
 export const siteFigures = (landingStories) => ({
   name: 'site-figures',
   transformIndexHtml: (html, { server }) => (server ? html : withRecordings(html)),
+  configureServer({ middlewares }) {
+    /** @type {ReturnType<typeof drawPictures> | undefined} */
+    let pictures;
+    middlewares.use(({ url = '' }, response, next) => {
+      if (!/^\/learn\/.*\.svg$/.test(url)) return next();
+      pictures ??= figureTool().then(drawPictures);
+      // An edited engine may fail to play their runs. The page then goes without them.
+      void pictures
+        .catch(() => new Map())
+        .then((files) => files.get(url.slice(1)))
+        .then((svg) => (svg ? response.writeHead(200, { 'Content-Type': 'image/svg+xml' }).end(svg) : next()));
+    });
+  },
+  async generateBundle() {
+    for (const [fileName, source] of await drawPictures(await figureTool()))
+      this.emitFile({ type: 'asset', fileName, source });
+  },
   resolveId: (id) => (id === LANDING ? `\0${LANDING}` : null),
   async load(id) {
     if (id !== `\0${LANDING}`) return null;

@@ -3,6 +3,7 @@
 import recordings from 'landing-recordings';
 import type { Language } from '../../src/i18n/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { SECTIONS } from '../address.js';
 import { exposeAsRaft } from '../console.js';
 import { finishedAll, followProgress } from '../progress.js';
 import { showHeartbeats } from './heartbeats.js';
@@ -14,13 +15,14 @@ const MOVES_BEFORE_ARTICLE = 3;
 const PLAIN = { show: 'ring caption', 'data-untaught': 'term messageName' };
 const WITH_LOGS = { show: 'ring logs caption', 'data-untaught': '' };
 
-/** Shows the figure in one language's copy of the page. `null` removes it, so that it costs the Sandbox nothing. */
-export function showFigure(language: Language | null): void {
+/** Activates one language's copy of the page. `null` removes the figure, so that it costs the Sandbox nothing. */
+export function showLanding(language: Language | null): void {
   const slot = language && document.querySelector(`.landing[lang|="${language}"] .live`);
   const shown = document.querySelector('.landing raft-playground');
   if (shown?.parentElement === slot) return;
   shown?.remove();
   if (!language || !slot) return;
+  moveAnchors(language);
   const figure = document.createElement('raft-playground');
   const control = (selector: string) => slot.closest('.hero')?.querySelector(selector) as HTMLElement;
   setAttributes(figure, { ...FIGURE, source: story(language), recorded: recordings[language] ?? '' });
@@ -30,6 +32,16 @@ export function showFigure(language: Language | null): void {
   offerArticle(figure, control('.why span'));
   offerTimeline(figure);
   exposeAsRaft(figure);
+}
+
+/** Only the copy that is shown has the ids of the sections, so one address serves both languages. */
+function moveAnchors(language: Language): void {
+  for (const name of SECTIONS) {
+    document.getElementById(name)?.removeAttribute('id');
+    document.querySelector(`.landing[lang|="${language}"] > .${name}`)?.setAttribute('id', name);
+  }
+  // The browser has not scrolled if the section was hidden.
+  if (scrollY === 0 && location.hash) document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }
 
 /** The figure gets a copy of the page's poster, and a tap that the poster holds as the focus. The page's own is hidden meanwhile. */
@@ -76,7 +88,9 @@ function offerArticle(figure: RaftPlayground, question: HTMLElement): void {
   });
 }
 
-export function showProgress(): void {
+export function startLanding(): void {
+  for (const button of document.querySelectorAll('.landing .ask'))
+    button.addEventListener('click', () => document.querySelector<HTMLElement>('.site-search input')?.focus());
   followProgress(() => {
     for (const landing of document.querySelectorAll('.landing')) markFinished(landing, finishedAll());
   });
@@ -87,10 +101,10 @@ function markFinished(landing: Element, finished: ReadonlySet<string>): void {
   const one = (selector: string) => landing.querySelector(selector) as HTMLElement;
   const isFinished = ({ dataset }: HTMLElement) => finished.has(dataset.lesson ?? dataset.puzzle ?? '');
   const links = all('li a');
-  const path = all('.core li a');
+  const path = all('.chapters a');
   // The path comes first in the page.
   const next = links.find((link) => !isFinished(link)) ?? (path[0] as HTMLAnchorElement);
-  const finishedLabel = one('.progress span').textContent;
+  const finishedLabel = one('.progress').dataset.finished;
   for (const link of links) {
     link.classList.toggle('finished', isFinished(link));
     link.classList.toggle('next', link === next);
@@ -98,10 +112,10 @@ function markFinished(landing: Element, finished: ReadonlySet<string>): void {
   }
 
   const count = path.filter(isFinished).length;
-  one('progress').setAttribute('value', String(count));
-  one('.progress b').textContent = `${count} / ${path.length}`;
+  one('.progress').hidden = count === 0;
+  one('.progress span').textContent = String(count);
   const start = one('.start') as HTMLAnchorElement;
   start.href = next.href;
-  start.textContent = start.dataset[next === path[0] ? 'start' : 'resume'] ?? '';
-  start.classList.toggle('resumes', next !== path[0]);
+  one('.start span').textContent =
+    next === path[0] ? `${start.dataset.start}` : start.dataset.resume + next.textContent;
 }
