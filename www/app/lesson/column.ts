@@ -14,7 +14,6 @@ export interface LessonState extends Position {
 export class Column {
   readonly root: HTMLElement;
   readonly next = one<HTMLButtonElement>('.controls .next');
-  readonly back = one<HTMLButtonElement>('.controls .back');
   readonly sandbox = one<HTMLAnchorElement>('.controls .sandbox');
   /** Where Next leads at the end: to the lesson's task. */
   readonly exit = one<HTMLAnchorElement>('.try-it');
@@ -50,7 +49,8 @@ export class Column {
     const isBetween = run === pair?.second || (run === pair?.first && step === run.steps.length);
     one('.skip-ahead').hidden = !isBetween || phase === 'outcomes' || phase === 'explore';
     one('.left-story').hidden = inStory;
-    this.back.ariaDisabled = String(isAtStart);
+    // While a question is open, its options are the main action.
+    this.next.classList.toggle('primary', phase !== 'predict' || run.steps[step]?.prediction?.isAnswered === true);
     this.next.textContent = this.#nextLabel(state);
     this.sandbox.hash = sandboxHash(this.root.dataset.lesson as string, run.key, step);
     if (focused instanceof HTMLButtonElement && (focused.disabled || !focused.checkVisibility())) this.next.focus();
@@ -58,11 +58,10 @@ export class Column {
     if (opensQuestion && focused === this.next) run.steps[step]?.prediction?.focus();
   }
 
-  /** Shows how much of the path is finished, if the lesson is on it. */
+  /** Shows what is finished in the lesson's chapter, if it has one. */
   drawProgress(): void {
     const done = finishedAll();
-    for (const bar of all<HTMLProgressElement>('.place progress'))
-      bar.value = bar.dataset.path?.split(' ').filter((id) => done.has(id)).length ?? 0;
+    for (const stop of all('[data-stop]')) stop.classList.toggle('finished', done.has(stop.dataset.stop as string));
   }
 
   /** Scrolls to what is new, and has a screen reader say it. */

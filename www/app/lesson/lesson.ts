@@ -1,4 +1,5 @@
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import type { UiState } from '../../src/state/ui-state.js';
 import { markFinished } from '../progress.js';
 import { formatHash, isRuleOff, type Place, runOf, variantOf } from './address.js';
 import { Column, type LessonState } from './column.js';
@@ -11,6 +12,13 @@ import { RunText } from './run-text.js';
 
 /** Whether an open question comes before the next step. */
 const asksAfter = (run: RunText, step: number): boolean => run.steps[step]?.prediction?.isAnswered === false;
+
+/** The element shows only the cluster at the opening, and hides its voter table until a question is answered. */
+function pageState({ run, step, phase, inStory }: LessonState): NonNullable<UiState['lessonPage']> {
+  if (!inStory || phase === 'explore') return 'steps';
+  if (step === 0 && phase === 'step') return 'opening';
+  return asksAfter(run, phase === 'playing' ? step + 1 : step) ? 'question' : 'steps';
+}
 
 /** Keeps the text, the figure and the address at the same place in a lesson. */
 export class Lesson {
@@ -173,6 +181,7 @@ export class Lesson {
     const asked = phase === 'predict' ? run.steps[step]?.prediction?.element.dataset.main : undefined;
     this.#figure.showViews(`${run.key} ${pictured} ${asked}`, run.viewAt(pictured), asked ?? run.mainViewAt(pictured));
     this.#figure.element.dataset.untaught = run.untaughtAt(step);
+    this.#figure.element.dataset.page = pageState(this.#state);
     if (this.#exploration) this.#exploration.element.hidden = phase !== 'explore';
     this.column.draw(this.#state);
     const pair = phase === 'outcomes' ? this.#pairs.get(run) : undefined;

@@ -9,6 +9,10 @@ import { targetsOf } from '../model/highlight.js';
 import { MAIN_VIEWS, type MainView, viewOf } from '../model/main-view.js';
 import { type Moment, momentAt } from '../model/story.js';
 import type { Store } from '../state/store.js';
+import type { UiState } from '../state/ui-state.js';
+import type { PanelContext } from '../ui/panel.js';
+import { speedControl } from '../ui/speed-control.js';
+import { dispatch } from '../ui/view.js';
 import { type Arrangement, arrangeViews, minimumRoom, type Room } from './arrange-views.js';
 import { drawingHost, figureFrame, VIEW_PANELS, viewFrame } from './figure-frame.js';
 import type { FrameProps, Look } from './look.js';
@@ -48,10 +52,13 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
     main = views.find((view) => view === state.mainView) ?? main;
     const marked = highlight.value.map((target) => viewOf(target, host));
     const hasDrawing = targetsOf(highlight.value, 'drawing').length > 0;
-    const hasAlgorithm = offered.includes('algorithm') && (state.showsAlgorithm || !main);
+    const isOpening = state.lessonPage === 'opening';
+    const hasAlgorithm = !isOpening && offered.includes('algorithm') && (state.showsAlgorithm || !main);
     // In a narrow box, empty logs are left out so that the stage gets their space.
     const others = views.filter((view) => view !== 'logs' || hasColumn() || hasLogs.value);
-    const wanted = [...new Set([main, ...marked, ...others])].filter((view) => view && views.includes(view));
+    const wanted = isOpening
+      ? ['ring']
+      : [...new Set([main, ...marked, ...others])].filter((view) => view && views.includes(view));
     const room = {
       width: width.value * (hasAlgorithm && hasColumn() ? ALGORITHM_COLUMN.rest : 1),
       height: height.value,
@@ -75,7 +82,7 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
     const isAllShown = hasColumn() && views.every((view) => shown.includes(view));
     const tab = (view: View) => {
       const isMarked = marked.includes(view) && !shown.includes(view);
-      return html`<button type="button" class="plain" data-tab=${view} aria-pressed=${shown.includes(view)} ?data-marked=${isMarked}
+      return html`<button type="button" class="plain ghost" data-tab=${view} aria-pressed=${shown.includes(view)} ?data-marked=${isMarked}
         title=${isMarked ? t.lessonTabs.marked : nothing} ?hidden=${isAllShown && view !== 'algorithm'} @click=${() => choose(view)}>${t.lessonTabs[view]}</button>`;
     };
     return html`<div class="view-tabs" role="group" aria-label=${t.lessonTabs.label}>${offered.map(tab)}</div>`;
@@ -106,6 +113,7 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
     },
     onMount(_shell, container) {
       element = (container.getRootNode() as ShadowRoot).host;
+      followPage(element, container, store);
       const box = container.querySelector('.view-box') as HTMLElement;
       const measure = () => {
         if (!container.parentNode) observer.disconnect();
@@ -118,6 +126,17 @@ export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: S
     },
   };
 }
+
+/** A lesson page of the site says where it is in the private attribute `data-page`. */
+function followPage(host: Element, container: Element, store: Store): void {
+  const read = () => store.set({ lessonPage: host.getAttribute('data-page') as UiState['lessonPage'] });
+  const observer = new MutationObserver(() => (container.parentNode ? read() : observer.disconnect()));
+  observer.observe(host, { attributeFilter: ['data-page'] });
+  read();
+}
+
+export const lessonSpeed = ({ store: { state }, t, root }: PanelContext<Strings>): TemplateResult | null =>
+  state.lessonPage && speedControl(state, t, (speed) => dispatch(root, 'speed', speed));
 
 /** Whether the status line has content at any step of the run. A baseline design always shows its counters there. */
 function hasStatus({ run, summary }: Store): boolean {

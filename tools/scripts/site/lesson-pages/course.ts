@@ -7,14 +7,14 @@ import { at } from '../../build/paths.mjs';
 import { type Heading, type Puzzle, readPuzzles, readTask } from '../challenge-files.mjs';
 import { readCurriculum, readHeading } from '../course.mjs';
 import { readLesson } from '../lesson-files.mjs';
-import { readPath, type Stop, untaughtAt } from '../path.mjs';
+import { type CourseChapter, readCourse, readPath, type Stop, untaughtAt } from '../path.mjs';
 
 export interface PlacedLesson {
   scenario: Scenario;
   lesson: Lesson;
-  chapter: Bilingual;
-  /** For a core lesson: the ids of the whole path. */
-  path: string[] | null;
+  topic: Bilingual;
+  /** For a core lesson: its chapter of the course. */
+  chapter: CourseChapter | null;
   /** For any other lesson: the core lesson that it belongs to. */
   parent: Scenario | null;
   deeper: Scenario[];
@@ -35,16 +35,17 @@ export function placedLessons(): PlacedLesson[] {
   );
   const puzzles = readPuzzles();
   const path = readPath();
+  const course = readCourse();
   const all = ids.map((id): Stop => ({ kind: 'lesson', id, title: readHeading(id).title }));
-  return chapters.flatMap((chapter) =>
-    chapter.lessons.filter(hasText).map((id) => {
+  return chapters.flatMap((topic) =>
+    topic.lessons.filter(hasText).map((id) => {
       const isCore = core.includes(id);
       const stops = isCore ? path : all;
       return {
         scenario: scenarios.get(id) as Scenario,
         lesson: readLesson(id),
-        chapter,
-        path: isCore ? path.map((stop) => stop.id) : null,
+        topic,
+        chapter: course.find((one) => one.stops.some((stop) => stop.id === id)) ?? null,
         parent: scenarios.get(core.find((parent) => deeper[parent]?.includes(id))) ?? null,
         deeper: (deeper[id] ?? []).flatMap((other) => scenarios.get(other) ?? []),
         next: stops[stops.findIndex((stop) => stop.id === id) + 1] ?? null,

@@ -18,7 +18,8 @@ import {
   versusOf,
 } from '../../../../www/src/model/lesson.js';
 import { type MainView, mainViewOf } from '../../../../www/src/model/main-view.js';
-import type { Term } from '../course.mjs';
+import { splitTitle, type Term } from '../course.mjs';
+import { icon } from '../icons.mjs';
 import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';
 import type { PlacedLesson } from './course.js';
 import { exploredScenario } from './explored.js';
@@ -83,13 +84,14 @@ ${siteBar({ root, language, current: 'learn' })}
 <div class="reading">
 <header>
 <p class="place">${place(context)}</p>
-<h1>${context.plain(scenario.title)}</h1>
+<h1>${titleHtml(context)}</h1>
 ${chips(context)}
 ${ruleSwitch(context)}
 </header>
 <div class="text">
 <p class="failure">${t.cannotRun}</p>
 <p class="question">${context.reading([])(question)}</p>
+${outline(context)}
 ${runKeys(placed)
   .map((key) => runSection(context, key))
   .join('\n')}
@@ -100,14 +102,14 @@ ${ending(context)}
 </div>
 <div class="controls">
 <p class="left-story" hidden><span>${t.leftStory}</span> <button type="button">${t.backToStory}</button></p>
-<button type="button" class="timeline" aria-pressed="false">${t.timeline}</button>
-<button type="button" class="back" aria-disabled="true">${t.back}</button>
-<button type="button" class="next">${t.start}</button>
-<a class="skip-task" href="${nextUrl(context)}">${t.skipTask}</a>
-<a class="sandbox" href="${root}${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
+<button type="button" class="timeline ghost" aria-pressed="false">${t.timeline}</button>
+<button type="button" class="back">${t.back}</button>
+<button type="button" class="next primary">${t.start}</button>
+<a class="skip-task button ghost" href="${nextUrl(context)}">${t.skipTask}</a>
+<a class="sandbox button ghost" href="${root}${sandboxHash(scenario.id, 'main', 0)}">${t.openInSandbox}</a>
 <p class="announcer" role="status"></p>
 </div>
-<${tag} layout="lesson"${untaught(context, 'main', 0)} scenario="${scenario.id}" show="${showFor(lesson.runs.main?.view ?? '')}" main-view="ring" loading="eager"></${tag}>
+<${tag} layout="lesson" data-page="opening"${untaught(context, 'main', 0)} scenario="${scenario.id}" show="${showFor(lesson.runs.main?.view ?? '')}" main-view="ring" loading="eager"></${tag}>
 </main>
 </body>
 </html>
@@ -131,19 +133,43 @@ const lessonLink = ({ plain }: Context, { id, title }: Scenario): string => `<a 
 
 function nextUrl(context: Context): string {
   const { root, next } = context;
-  if (!next) return `${root}#chapters`;
+  if (!next) return `${root}#lessons`;
   return next.kind === 'lesson' ? `${next.id}.html` : challengeUrl(context, next.id);
 }
 
-function place({ t, root, plain, chapter, scenario, path, parent }: Context): string {
-  const parts = [`<a href="${root}${path ? '' : '#chapters'}">${plain(chapter)}</a>`];
-  if (path)
-    parts.push(
-      `${t.placeOnPath(path.indexOf(scenario.id) + 1, path.length)} <progress max="${path.length}" value="0" aria-label="${t.finishedOfPath}" data-path="${path.join(' ')}"></progress>`,
-    );
-  // A title is "term: question?".
-  if (parent) parts.push(t.deeperInto(`<a href="${parent.id}.html">${plain(parent.title).split(/[:：]/)[0]}</a>`));
-  return parts.join(' · ');
+function place({ t, root, plain, topic, chapter, scenario, parent }: Context): string {
+  if (!chapter) {
+    const link = parent && `<a href="${parent.id}.html">${splitTitle(plain(parent.title)).name}</a>`;
+    return `<span><a href="${root}#lessons">${plain(topic)}</a>${link ? ` · ${t.deeperInto(link)}` : ''}</span>`;
+  }
+  const ids = chapter.stops.map(({ id }) => id);
+  const stops = ids.map((id) => `<i data-stop="${id}"${id === scenario.id ? ' class="here"' : ''}></i>`);
+  const label = t.placeInChapter(ids.indexOf(scenario.id) + 1, ids.length);
+  return `<a href="${root}#course">${t.chapter(chapter.number)} · ${plain(chapter.title)}</a>
+<span class="stops" role="img" title="${label}">${stops.join('')}</span>`;
+}
+
+function titleHtml({ plain, scenario }: Context): string {
+  const { name, colon, question } = splitTitle(plain(scenario.title));
+  return `<span class="topic">${name}<span>${colon}</span></span>${question}`;
+}
+
+/** What Next leads through: the main run, the run that it is compared with, and the task. */
+function outline(context: Context): string {
+  const { t, plain, lesson, task } = context;
+  const versus = versusOf(lesson, 'main');
+  const { steps } = lesson.runs.main as LessonRun;
+  const ofBoth = [...steps, ...(lesson.runs[versus ?? '']?.steps ?? [])];
+  const questions = new Set(ofBoth.flatMap(({ predict }) => predict?.en ?? [])).size;
+  const words = t.outline;
+  const rows = [
+    ['play', words.watch, words.steps(steps.length)],
+    ['ask', words.predict, questions && words.questions(questions)],
+    ['compare', words.compare, versus && (versus.endsWith('/off') ? words.ruleOff : variantTitle(context, versus))],
+    ['puzzle', words.try, task && plain(task.title)],
+  ] as const;
+  const items = rows.map(([name, verb, text]) => (text ? `<dt>${icon(name)}${verb}</dt><dd>${text}</dd>` : ''));
+  return `<dl class="outline">${items.join('')}</dl>`;
 }
 
 function variantTitle({ t, plain, scenario, lesson }: Context, name: string): string {
@@ -154,7 +180,7 @@ function variantTitle({ t, plain, scenario, lesson }: Context, name: string): st
 function chips(context: Context): string {
   const { t, lesson } = context;
   const chip = (data: string, title: string, pressed = false) =>
-    `<button type="button" ${data} aria-pressed="${pressed}">${title}</button>`;
+    `<button type="button" class="small" ${data} aria-pressed="${pressed}">${title}</button>`;
   const all = runKeys(context)
     .filter((key) => !key.endsWith('/off'))
     .map((name) => chip(`data-variant="${name}"`, variantTitle(context, name), name === 'main'));
@@ -254,7 +280,7 @@ function incident({ t, rich, lesson }: Context): string {
 
 /** The script fills it with the two runs that the learner has compared. */
 function outcomes({ t }: Context): string {
-  return `<button type="button" class="skip-ahead" hidden>${t.skipToOutcomes}</button>
+  return `<button type="button" class="skip-ahead ghost small" hidden>${t.skipToOutcomes}</button>
 <section class="outcomes" aria-label="${t.outcomes}" tabindex="0"></section>`;
 }
 
@@ -264,7 +290,7 @@ function task(context: Context): string {
   return `<div class="task">
 <h2>${t.task(plain(task.title))}</h2>
 <p>${rich(task.brief)}</p>
-<a class="try-it" href="${challengeUrl(context, task.id)}">${t.openTask}</a>
+<a class="try-it button" href="${challengeUrl(context, task.id)}">${t.openTask}</a>
 </div>`;
 }
 

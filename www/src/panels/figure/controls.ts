@@ -8,8 +8,11 @@ import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { storyTrack } from '../../ui/story-track.js';
 import { dispatch } from '../../ui/view.js';
 
-/** A figure's one line of controls: play, the timeline with its numbered captions, and a link to the Sandbox. */
-export function mount({ store, t, root, invalidate, isInteractive }: PanelContext<CoreStrings>): RunPanel {
+/** A figure's one line of controls: play, the timeline with its numbered captions, and a link to the Sandbox. `extra` follows the timeline. */
+export function mount(
+  { store, t, root, invalidate, isInteractive }: PanelContext<CoreStrings>,
+  extra?: () => unknown,
+): RunPanel {
   let link = { of: '', href: '' };
 
   /** The link is compressed asynchronously, so it arrives with a later update. */
@@ -37,6 +40,7 @@ export function mount({ store, t, root, invalidate, isInteractive }: PanelContex
           <div class="figure-controls" role="group" aria-label=${t.transportLabel}>
             <button type="button" class="icon-button primary" data-do="play" title=${label} aria-label=${label} @click=${() => dispatch(root, 'togglePlay', undefined)}>${icon(playing ? 'pause' : 'play')}</button>
             ${storyTrack({ t, root, story: store.playback?.track ?? null, header: run.frame().header, markers: store.summary.markers })}
+            ${extra?.()}
             ${home ? html`<a class="open" data-do="open" href=${link.href || home.href} target="_blank" rel="noopener" title=${t.figure.openHint} @click=${() => store.player?.pause()}>${t.figure.open} <span aria-hidden="true">↗</span></a>` : nothing}
           </div>
         `,
