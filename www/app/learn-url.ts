@@ -1,7 +1,7 @@
 import type { Language } from '../src/i18n/index.js';
 
 /** The address of a file, relative to any page of the site. */
-function urlOf(path: string): string {
+export function urlOf(path: string): string {
   const { content } = document.querySelector('meta[name="raft-playground-home"]') as HTMLMetaElement;
   return content + path;
 }

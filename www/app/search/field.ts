@@ -2,8 +2,8 @@
 
 import type { Language } from '../../src/i18n/index.js';
 import { BAR_STRINGS } from '../bar-strings.mjs';
-import { fiveMinutesUrl, learnUrl } from '../learn-url.js';
-import type { Entry } from './search.js';
+import { fiveMinutesUrl, learnUrl, urlOf } from '../learn-url.js';
+import type { Hit } from './search.js';
 
 const loadSearch = () => import('./lesson-index.js').catch(() => null);
 
@@ -21,7 +21,7 @@ export function startSearchField(root: HTMLElement, language: () => Language): v
     options[active]?.scrollIntoView({ block: 'nearest' });
   }
 
-  function show(entries: Entry[], message = ''): void {
+  function show(entries: Hit[], message = ''): void {
     options = entries.map((entry) => optionFor(entry, language()));
     list.replaceChildren(...options);
     list.hidden = options.length === 0;
@@ -61,20 +61,24 @@ export function startSearchField(root: HTMLElement, language: () => Language): v
   });
   // The field keeps the focus, or the list would close before the click.
   list.addEventListener('mousedown', (event) => event.preventDefault());
-  // A term of the glossary may be on this page.
+  // A result may be on this page.
+  list.addEventListener('click', () => setTimeout(() => input.blur()));
   addEventListener('hashchange', () => input.blur());
 }
 
-function urlOf(kind: Entry['kind'], id: string, language: Language): string {
+function hrefOf(kind: Hit['kind'], id: string, language: Language): string {
+  // The bar's links to the Sandbox and the Lab keep the current run.
+  if (kind === 'page')
+    return document.querySelector<HTMLAnchorElement>(`.site-bar [data-layout="${id.slice(1)}"]`)?.href ?? urlOf(id);
   if (kind === 'article') return fiveMinutesUrl(language);
   return kind === 'lesson' ? learnUrl(id, language) : `${learnUrl('glossary', language)}#${id}`;
 }
 
-function optionFor({ kind, id, title, detail }: Entry, language: Language): HTMLAnchorElement {
+function optionFor({ kind, id, title, detail }: Hit, language: Language): HTMLAnchorElement {
   const line = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent });
   const option = Object.assign(document.createElement('a'), {
     id: `search-${kind}-${id}`,
-    href: urlOf(kind, id, language),
+    href: hrefOf(kind, id, language),
     role: 'option',
     tabIndex: -1,
   });

@@ -1,6 +1,9 @@
 // The search with its data. It is downloaded when the field first gets the focus.
 
 import entries from 'search-entries';
-import { createSearch } from './search.js';
+import { withPages } from './pages.js';
+import { createSearch, type Result } from './search.js';
 
-export const search = createSearch(entries);
+const searchLessons = createSearch(entries);
+
+export const search = (query: string): Result => withPages(query, searchLessons(query));

@@ -7,12 +7,16 @@ import { createSpelling } from './spelling.js';
 import { contains, pairs, tokenize, unitsOf } from './tokenize.js';
 import { BACKGROUND, EVERYDAY_WORDS, GENERAL, NUMBERS, SETTING } from './vocabulary.js';
 
-export interface Entry {
-  kind: 'article' | 'lesson' | 'term';
+/** What the list of results shows. */
+export interface Hit {
+  kind: 'article' | 'lesson' | 'term' | 'page';
   id: string;
   title: Bilingual;
-  /** The article's summary, a lesson's chapter, or a term's definition. */
+  /** A page's summary, a lesson's chapter, or a term's definition. */
   detail: Bilingual;
+}
+
+export interface Entry extends Hit {
   /** What the entry is about. A query that is one of these, as a whole, ranks it first. */
   topics: string[];
   keywords: string[];
@@ -22,7 +26,7 @@ export interface Entry {
 }
 
 export interface Result {
-  entries: Entry[];
+  entries: Hit[];
   /** The query has an unknown word, and the others say little. Only entries that are named after those are listed. */
   onlyCommonWords: boolean;
 }
@@ -41,11 +45,12 @@ const BACKGROUND_TERMS = new Set([...SETTING, ...NUMBERS, ...tokenize(BACKGROUND
 const EVERYDAY_STEMS = new Set(Object.values(EVERYDAY_WORDS).flatMap(unitsOf));
 
 /** "no-op", "No op" and "noop" are the same. */
-const phrase = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+export const phrase = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 const namesOf = ({ title, topics, keywords }: Entry): string[] => [title.en, title.zh, ...topics, ...keywords];
 const specificTerms = (text: string): string[] => tokenize(text).filter((term) => !GENERAL_TERMS.has(term));
 /** A single Chinese character that the vocabulary does not list says too little. */
-const termsOf = (text: string): string[] => specificTerms(text).filter((term) => !/^\p{Script=Han}$/u.test(term));
+export const termsOf = (text: string): string[] =>
+  specificTerms(text).filter((term) => !/^\p{Script=Han}$/u.test(term));
 /** Neighbouring terms tell "old leader" from "the leader's old entries". */
 const withPairs = (terms: string[]): string[] => [...terms, ...pairs(terms, '+')];
 
