@@ -21,6 +21,7 @@ const LAYERS = [
   'go-lab',
   'i18n',
   'moves',
+  'steps',
   'grader',
   'state',
   'devtools',

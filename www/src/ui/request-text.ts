@@ -3,17 +3,11 @@
 import type { CoreStrings } from '../i18n/index.js';
 import type { OperationView } from '../model/index.js';
 import type { ClientFact } from '../model/stage-facts.js';
+import { MAX_LENGTH, shorten } from '../util/shorten.js';
+
+export { MAX_LENGTH, shorten };
 
 const UNSET = '∅';
-/** Keys and values up to this length are always shown whole. */
-export const MAX_LENGTH = 14;
-
-/** A long text loses its middle, because values often differ only at one end. */
-export function shorten(text: string, length = MAX_LENGTH): string {
-  const letters = [...text];
-  const half = length / 2 - 1;
-  return letters.length <= length ? text : `${letters.slice(0, half).join('')}…${letters.slice(-half).join('')}`;
-}
 
 export const valueText = (value: string | null, length = MAX_LENGTH): string =>
   value === null ? UNSET : shorten(value, length) || '""';

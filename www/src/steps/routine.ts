@@ -1,0 +1,46 @@
+// Sentences about steps that decide nothing: ignored messages, disk writes and heartbeats.
+
+import { messageNoun, type Phrase, say } from './phrases.js';
+import type { Step } from './step.js';
+
+export function describeIgnored(step: Step): Phrase | undefined {
+  const { me, from, message } = step;
+  const reason = step.find('messageIgnored')?.reason;
+  if (!reason || !message) return undefined;
+  const isVote = message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply';
+  const reasons: Partial<Record<typeof reason, Phrase>> = {
+    staleTerm: say(`it is from the earlier term ${message.term}`, `它来自旧任期 ${message.term}`),
+    notAsked:
+      isVote && step.isLeader
+        ? say('it has already won', '自己已经当选')
+        : say('it no longer waits for one', '对应的请求已经结束'),
+    outdated: say('it has newer information', '其内容已经过时'),
+  };
+  const [why, noun] = [reasons[reason], messageNoun(message)];
+  if (!why) return step.quote('messageIgnored');
+  const verb = step.sent.some(({ success }) => success === false) ? say('rejects', '拒绝') : say('ignores', '忽略');
+  return say(`${me} ${verb.en} ${from}’s ${noun.en}: ${why.en}.`, `${me} ${verb.zh} ${from} 的${noun.zh}：${why.zh}。`);
+}
+
+export function describeRoutine(step: Step): Phrase | undefined {
+  const { me, from, message, sent } = step;
+  if (message) {
+    const noun = messageNoun(message);
+    return say(`${me} gets ${from}’s ${noun.en}.`, `${me} 收到 ${from} 的${noun.zh}。`);
+  }
+  const last = sent.at(-1);
+  if (step.find('writeDurable')) {
+    if (!last || step.isLeader) return say(`${me} finishes a write to its disk.`, `${me} 完成一次持久化。`);
+    const noun = messageNoun(last);
+    return say(
+      `${me} finishes a write to its disk, so it can send its ${noun.en}.`,
+      `${me} 完成持久化，这才发出${noun.zh}。`,
+    );
+  }
+  if (!last || !step.isLeader || (step.find('acted')?.type ?? 'heartbeat') !== 'heartbeat') return undefined;
+  const names = step.names(sent.map(({ to }) => to));
+  return say(
+    `${me}’s heartbeat timer fires, so it contacts ${names.en}.`,
+    `${me} 的心跳计时器到期，发消息给 ${names.zh}。`,
+  );
+}
