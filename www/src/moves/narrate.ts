@@ -11,6 +11,9 @@ import { GUARANTEES } from './words.js';
 
 export type { Narration, UserMove };
 
+/** The answers to a forced election are looked for among this many events after it. */
+const ELECTION_EVENTS = 1_000;
+
 /** Caches, for each move, the state of the cluster before it and the number of client operations before its actions. */
 const earlierStates = new WeakMap<UserMove, { before: StateBeforeMove; operations: number }>();
 
@@ -51,7 +54,33 @@ function describeMove(now: Situation): Narration | null {
     return { move, result: now.join(reason, state.result), isProblem: state.isProblem || !isIdle };
   }
   if (action.type === 'snapshot') return { move, result: describeCompaction(now), isProblem: false };
-  return describeState(now, move, describeTarget(now, action));
+  const state = describeState(now, move, describeTarget(now, action));
+  if (action.type !== 'timeout' || button) return state;
+  return { ...state, result: now.join(describeIgnoredCandidate(now, action.server), state.result) };
+}
+
+/** Names the followers that turned away the election which the user forced, because they still had a leader. */
+function describeIgnoredCandidate(now: Situation, candidate: number): string | undefined {
+  const { events: since, servers } = now.before;
+  const term = (servers[candidate - 1]?.term ?? 0) + 1;
+  const denials = now.run
+    .lastEvents({ since, until: since + ELECTION_EVENTS, limit: ELECTION_EVENTS, kinds: ['voteDenied'] })
+    .flatMap(({ kind, data, server }) => (kind === 'voteDenied' ? { ...data, server } : []))
+    .filter((one) => one.candidate === candidate && one.term === term && one.reason.type === 'leaderAlive');
+  const followers = servers.filter(
+    ({ id, leader }) => leader !== 0 && leader !== id && denials.some(({ server }) => server === id),
+  );
+  const isPreVote = denials.some(({ preVote }) => preVote);
+  return followers.length > 0 ? now.words.turnedAway(now.names(followers), followers.length, isPreVote) : undefined;
+}
+
+function describeNewVoters(now: Situation, voters: readonly number[]): string {
+  const { words } = now;
+  const earlier = now.before.configuration.voters;
+  const leaving = earlier.filter((id) => !voters.includes(id));
+  const joining = voters.filter((id) => !earlier.includes(id));
+  if (leaving.length === 0) return joining.length > 0 ? words.add(now.names(joining)) : words.change(now.names(voters));
+  return joining.length > 0 ? words.replace(now.names(leaving), now.names(joining)) : words.remove(now.names(leaving));
 }
 
 /** Says what the user did. `undefined` if there is no sentence for this action. */
@@ -72,7 +101,7 @@ function describeAction(now: Situation, action: Action): string | undefined {
     case 'snapshot':
       return words[action.type];
     case 'changeMembership': {
-      if ('voters' in action) return words.change(now.names(action.voters));
+      if ('voters' in action) return describeNewVoters(now, action.voters);
       if ('remove' in action) return words.remove(now.name(action.remove));
       if ('demote' in action) return words.demote(now.name(action.demote));
       return words.add(now.name('addVoter' in action ? action.addVoter : action.addLearner));

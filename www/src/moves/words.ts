@@ -78,6 +78,7 @@ export const en = {
   remove: (server: string) => `You asked to remove ${server}.`,
   demote: (server: string) => `You asked to make ${server} a learner.`,
   change: (servers: string) => `You asked for ${servers} to vote.`,
+  replace: (leaving: string, joining: string) => `You asked to replace ${leaving} with ${joining}.`,
   write: (entry: string, answer: Answer) => `Write ${entry}: ${ANSWERS[answer]}.`,
   read: (key: string, answer: Answer) => `Read ${key}: ${ANSWERS[answer]}.`,
   readValue: (key: string, value: string) => `Read ${key}: ${value}.`,
@@ -104,6 +105,8 @@ export const en = {
   noLeader: 'There is no leader yet.',
   askForVotes: (servers: string, count: number) =>
     `${capitalise(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
+  turnedAway: (servers: string, count: number, isPreVote: boolean) =>
+    `${capitalise(servers, count)} had just heard from a leader, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
   newLeader: (server: string) => `${server} is the new leader.`,
   newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
@@ -252,6 +255,7 @@ export const zh: typeof en = {
   remove: (server) => z`你请求移除 ${server}。`,
   demote: (server) => z`你请求把 ${server} 降级为 Learner。`,
   change: (servers) => z`你请求把投票成员改为 ${servers}。`,
+  replace: (leaving, joining) => z`你请求用 ${joining} 替换 ${leaving}。`,
   write: (entry, answer) => z`写入 ${entry}：${ANSWERS_ZH[answer]}。`,
   read: (key, answer) => z`读取 ${key}：${ANSWERS_ZH[answer]}。`,
   readValue: (key, value) => z`读取 ${key}：${value}。`,
@@ -275,6 +279,8 @@ export const zh: typeof en = {
   othersWait: '其他节点还在等心跳。',
   noLeader: '目前还没有 Leader。',
   askForVotes: (servers) => z`${servers} 正在请求投票。`,
+  turnedAway: (servers, _, isPreVote) =>
+    z`${servers} 刚收到过 Leader 的消息，${isPreVote ? '拒绝' : '忽略'}了它的第一次请求。`,
   noWinner: '没有节点拿到足够的选票，仍未选出 Leader。',
   newLeader: (server) => z`${server} 成为新的 Leader。`,
   newLeaderWith: (server, entry) => z`${server} 成为新的 Leader，${entry} 还在。`,
