@@ -16,11 +16,16 @@ async function open(path = '#servers=5&seed=1&preset=paper', options: VisitOptio
 }
 
 const line = async () => (await element.locator('.narration').innerText()).trim();
+const stepLine = async () => (await element.locator('.step-line').innerText()).replace(/\s+/g, ' ');
+const click = (name: string | RegExp) => element.getByRole('button', { name, exact: true }).first().click();
 const press = (name: string) => clickControl(element, `[data-do="${name}"]`);
+/** Runs ahead, and ends as playback does, so that the line is not about the last step. */
 const settle = () =>
   element.evaluate((node: RaftPlayground) => {
     node.cluster?.advance(1_500);
     node.refresh();
+    node.play();
+    node.pause();
   });
 
 async function electS1(): Promise<void> {
@@ -31,8 +36,8 @@ async function electS1(): Promise<void> {
 test('the line follows each of the five actions, a crash and a restart', { tags: 'quick' }, async () => {
   const { problems } = await open();
   await expect
-    .poll(() => element.locator('.tool-row button:visible').allTextContents())
-    .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'More ▾']);
+    .poll(() => element.locator('.tool-row button:visible').allInnerTexts())
+    .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'More']);
   await electS1();
   const stage = await element.locator('.stage').boundingBox();
   for (const [control, sentence] of [
@@ -54,11 +59,12 @@ test('the line follows each of the five actions, a crash and a restart', { tags:
   }
   await element.evaluate((node) => node.setAttribute('speed', '1'));
   await press('addServer');
+  await press('play');
   await expect.poll(line).toContain('S6 has a vote now');
   expect(problems).toEqual([]);
 });
 
-test('the line is empty after Undo and after other actions', async () => {
+test('after Undo and after other actions, a step takes the place of the result', async () => {
   await open();
   await electS1();
   for (const other of [
@@ -72,6 +78,7 @@ test('the line is empty after Undo and after other actions', async () => {
     await expect.poll(line).toContain('confirmed');
     await other();
     await expect.poll(line).toBe('');
+    await expect.poll(stepLine).toMatch(/^Step \d+ \S/);
   }
 });
 
@@ -86,7 +93,8 @@ test('in a scenario, the line stands where the captions do, and gives way to the
       script: [{ atMs: 2_000, caption: { en: 'Two seconds have passed.' } }],
     }),
   );
-  const texts = () => element.locator('.captions > :not(.room), .narration').allTextContents();
+  const texts = async () =>
+    (await element.locator('.captions > :not(.room)').allTextContents()).filter((text) => text.trim());
   await electS1();
   await press('write');
   await expect.poll(texts).toEqual([expect.stringContaining('Write x = 1')]);
@@ -165,4 +173,90 @@ test('the line says what a change of membership, a pause, a timeout and a transf
     await settle();
     await expect.poll(line).toMatch(sentence);
   }
+});
+
+test('each step has a sentence, which leads to its rule, and a message in flight can be dropped', {
+  tags: 'quick',
+}, async () => {
+  const { problems } = await open();
+  await element.evaluate((node: RaftPlayground) => node.step(30));
+  await click('Write');
+  await expect.poll(line).toMatch(/^Write x = 1: sent/);
+  await click('Step');
+  await expect.poll(stepLine).toMatch(/^Step \d+ S\d /);
+  await click(/^\d+ in flight$/);
+  await click(/^Drop: /);
+  await expect.poll(stepLine).toMatch(/ to S\d is dropped\.$/);
+  await click(/^Step \d+$/);
+  await element.getByRole('tab', { name: 'Algorithm', selected: true }).waitFor();
+  await settle();
+  await expect.poll(line).toMatch(/^Write x = 1: confirmed/);
+  expect(problems).toEqual([]);
+});
+
+test('the arrows skip the timers of spares both ways, but not with Shift or at a breakpoint', async () => {
+  const { page } = await open();
+  await click('Step');
+  const stepAfter = async (key: string) => {
+    await page.keyboard.press(key);
+    return (await position(element)).step;
+  };
+  const visited = [(await position(element)).step];
+  for (let i = 0; i < 30; i++) {
+    visited.push(await stepAfter('ArrowRight'));
+    expect(await stepLine()).not.toContain('spare');
+  }
+  expect(visited.at(-1)).toBeGreaterThan(visited.length);
+  for (const step of visited.toReversed().slice(1)) expect(await stepAfter('ArrowLeft')).toBe(step);
+  await stepAfter('Home');
+  expect(await stepAfter('Shift+ArrowRight')).toBe(10);
+
+  const skipped = visited.findIndex((step, i) => step !== i + 1) + 1;
+  await element.evaluate((node: RaftPlayground, step) => node.seek(step), skipped - 1);
+  await element.locator('.stage').evaluate((stage) => {
+    const detail = { name: 'breakpoint', detail: { do: 'add', when: { kind: 'electionTimeout' } } };
+    stage.dispatchEvent(new CustomEvent('raft-command', { detail, bubbles: true }));
+  });
+  expect(await stepAfter('ArrowRight')).toBe(skipped);
+});
+
+test('with every server down, Step says that nothing else is due', async () => {
+  await open();
+  await element.evaluate((node: RaftPlayground) => {
+    for (const id of [1, 2, 3, 4, 5]) node.cluster?.crash(id);
+  });
+  const { step } = await position(element);
+  await click('Step');
+  await element.getByText('Nothing else is due').first().waitFor();
+  expect(await position(element)).toMatchObject({ step });
+});
+
+test('Step stops at a caption, and has a line of its own below it', async () => {
+  await open();
+  const script = [{ atMs: 1 }, { atMs: 2, caption: { en: 'Early.' } }];
+  await element.evaluate(
+    (node: RaftPlayground, script) =>
+      node.load({ version: 1, id: 'early', title: { en: 'Early' }, cluster: { servers: 3, seed: 1 }, script }),
+    script,
+  );
+  await click('Step');
+  expect(await position(element)).toMatchObject({ timeMs: 2 });
+  const stage = await element.locator('.stage').boundingBox();
+  await click('Step');
+  await expect.poll(stepLine).toContain('times out');
+  expect(await element.locator('[part="caption"]').innerText()).toBe('Early.');
+  expect(await element.locator('.stage').boundingBox()).toEqual(stage);
+});
+
+test('while a server is added, the request for its vote takes a press of its own', async () => {
+  const { page } = await open();
+  await electS1();
+  await click('Add server');
+  const lines: string[] = [];
+  while (lines.length < 80 && !lines.at(-1)?.includes('makes S6 a voter')) {
+    await page.keyboard.press('ArrowRight');
+    lines.push(await stepLine());
+  }
+  expect(lines.at(-1)).toContain('makes S6 a voter');
+  expect(lines.at(-2)).toContain(`Step ${(await position(element)).step - 1} `);
 });

@@ -4,6 +4,8 @@ import { command, type KeyContext, type Press, playbackCommands } from './keyboa
 /** Like `playbackCommands`, but also handles the keys that change the run. */
 export function commandsFor(press: Press, situation: KeyContext): Command[] | null {
   if (press.isCommand) return modifierCommands(press.key, press.isShifted);
+  if (!press.isShifted && (press.key === 'arrowleft' || press.key === 'arrowright'))
+    return [command('stepOnce', press.key === 'arrowleft' ? -1 : 1)];
   return playbackCommands(press, situation) ?? actionCommands(press.key, situation, press.focused);
 }
 

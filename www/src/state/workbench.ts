@@ -27,6 +27,7 @@ export class Workbench {
   readonly previewStory = previewStory;
   readonly #store: Store;
   #operator: Operator | null = null;
+  #isOperatorHeld = false;
 
   constructor(store: Store, loading: Loading, loader: Loader) {
     this.#store = store;
@@ -45,8 +46,27 @@ export class Workbench {
     const operator = this.#operator;
     const { cluster } = store;
     const { traffic, goal } = store.state;
-    if (cluster && operator && (traffic || goal))
+    if (cluster && operator && !this.#isOperatorHeld && (traffic || goal))
       store.attempt(() => store.set({ goal: operator.act(cluster, traffic, goal) }));
+  }
+
+  /**
+   * Makes a request that is due, or else executes the next step. It never does both, so that the user sees each. Returns
+   * whether the same run is shown at a later step.
+   */
+  stepOrOperate(): boolean {
+    const { run, player } = this.#store;
+    const from = run?.frame().header.step;
+    const hasMoved = () => this.#store.run === run && run?.frame().header.step !== from;
+    this.operate();
+    if (hasMoved()) return true;
+    this.#isOperatorHeld = true;
+    try {
+      player?.step();
+    } finally {
+      this.#isOperatorHeld = false;
+    }
+    return hasMoved();
   }
 
   newQuorumFinder(): QuorumFinder {

@@ -9,8 +9,8 @@ export const shortcuts = {
       title: 'Playback',
       keys: [
         ['Space K', 'Play or pause'],
-        ['← →', 'One step back or forward'],
-        ['Shift ← →', 'Ten steps; forward stops at a breakpoint'],
+        ['← →', 'One step back or forward; the site’s Sandbox skips steps that show nothing'],
+        ['Shift ← →', 'Exactly ten steps; forward stops at a breakpoint'],
         ['Home End', 'Go to the start or the end; End stops at a breakpoint'],
         [', .', 'Previous or next election, fault or violation'],
         ['N', 'Run to the next breakpoint'],

@@ -1,4 +1,5 @@
 import { html, render } from 'lit';
+import type { Selection } from '../../model/index.js';
 import { linkOf } from '../../model/selection.js';
 import type { RunMount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
@@ -28,10 +29,14 @@ export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
   const link = new LinkForm(host('link', '.link-slot'));
   const actions = new MoreActionsView(host('actions', '.more-deeds > div'));
   const messages = new MessageListView(host('messages', '.messages > div'));
+  const list = root.querySelector('.messages') as HTMLDetailsElement;
+  /** The list stands first for as long as this stays selected. */
+  let selectedAtListing: Selection | null | undefined;
   let focusesLink = false;
   return {
     update(run) {
       const { selection } = store.state;
+      if (selection !== selectedAtListing) root.classList.remove('messages-first');
       const frame = run.frame();
       inspector.update({
         run,
@@ -47,6 +52,13 @@ export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
       if (isOpen('.messages')) messages.update({ messages: run.messages({ payloads: false }), selection });
     },
     commands: {
+      listMessages() {
+        selectedAtListing = store.state.selection;
+        store.player?.pause();
+        root.classList.add('messages-first');
+        list.open = true;
+        list.querySelector('summary')?.focus({ preventScroll: true });
+      },
       editLink(ends) {
         store.set({ selection: linkOf(ends) });
         store.showTab('inspect');

@@ -46,10 +46,16 @@ export class LegendView extends View {
           ${quorums ? this.#quorums(quorums) : nothing}
           ${network ? html`<li class="all-links">${t.cluster.allLinks(t.cluster.linkQuality(network))}</li>` : nothing}
         </ul>
+        <button type="button" class="ghost small in-flight" title=${t.toolbar.inFlightHint} @click=${() => this.#listMessages()}>${t.toolbar.inFlight(frame.header.messages)}</button>
         <button type="button" class="ghost small ask-why" @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
         }`,
       this.root,
     );
+  }
+
+  #listMessages(): void {
+    this.emit('showPanel', 'inspect');
+    this.emit('listMessages');
   }
 
   #quorums(quorums: Quorums): TemplateResult {
