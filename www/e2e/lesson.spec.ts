@@ -182,7 +182,14 @@ test.for([
       const versus = versusOf(lessonOf(id), 'main');
       await page.goto(site.url + learnPath(id, language));
       await page.locator(`${FIGURE} [part~="node"]`).first().waitFor();
-      await expect.poll(() => page.textContent('h1')).toBe(scenarioOf(id).title[language]);
+      await expect
+        .poll(() =>
+          page
+            .getByRole('heading', { level: 1 })
+            .filter({ hasText: scenarioOf(id).title[language] ?? id })
+            .count(),
+        )
+        .toBe(1);
       await walk(id, run, 0);
       if (versus) {
         const second = runOf(id, versus);

@@ -10,7 +10,7 @@ import type { Scene } from '../../../www/src/bake/poster/view.js';
 import { Cluster } from '../../../www/src/engine.js';
 import { recordFigure } from '../../../www/src/record-figure.js';
 import { scenarioJson } from '../../../www/src/state/scenarios.js';
-import type { Mark, TextMark } from '../../../www/src/ui/figure/marks.js';
+import type { Mark } from '../../../www/src/ui/figure/marks.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** SVG documents without a background, by theme. */
@@ -55,7 +55,7 @@ function inBothThemes(block: Block, language: Language): Themed {
   return { light: svg('light'), dark: svg('dark') };
 }
 
-const isServerName = (mark: Mark): mark is TextMark => mark.kind === 'text' && /^S\d$/.test(mark.text);
+const isServerName = (mark: Mark): boolean => mark.kind === 'text' && /^S\d$/.test(mark.text);
 
 /** The height at which a text stands or a path begins. */
 const yOf = (mark: Mark): number =>
