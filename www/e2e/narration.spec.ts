@@ -204,12 +204,12 @@ test('the arrows skip the timers of spares both ways, but not with Shift or at a
   const visited = [(await position(element)).step];
   for (let i = 0; i < 30; i++) {
     visited.push(await stepAfter('ArrowRight'));
-    expect(await stepLine()).not.toContain('spare');
+    await expect.poll(stepLine).not.toContain('spare');
   }
   expect(visited.at(-1)).toBeGreaterThan(visited.length);
-  for (const step of visited.toReversed().slice(1)) expect(await stepAfter('ArrowLeft')).toBe(step);
+  for (const step of visited.toReversed().slice(1)) await expect(stepAfter('ArrowLeft')).resolves.toBe(step);
   await stepAfter('Home');
-  expect(await stepAfter('Shift+ArrowRight')).toBe(10);
+  await expect(stepAfter('Shift+ArrowRight')).resolves.toBe(10);
 
   const skipped = visited.findIndex((step, i) => step !== i + 1) + 1;
   await element.evaluate((node: RaftPlayground, step) => node.seek(step), skipped - 1);
@@ -217,7 +217,7 @@ test('the arrows skip the timers of spares both ways, but not with Shift or at a
     const detail = { name: 'breakpoint', detail: { do: 'add', when: { kind: 'electionTimeout' } } };
     stage.dispatchEvent(new CustomEvent('raft-command', { detail, bubbles: true }));
   });
-  expect(await stepAfter('ArrowRight')).toBe(skipped);
+  await expect(stepAfter('ArrowRight')).resolves.toBe(skipped);
 });
 
 test('with every server down, Step says that nothing else is due', async () => {
@@ -228,7 +228,7 @@ test('with every server down, Step says that nothing else is due', async () => {
   const { step } = await position(element);
   await click('Step');
   await element.getByText('Nothing else is due').first().waitFor();
-  expect(await position(element)).toMatchObject({ step });
+  await expect.poll(() => position(element)).toMatchObject({ step });
 });
 
 test('Step stops at a caption, and has a line of its own below it', async () => {
@@ -240,12 +240,12 @@ test('Step stops at a caption, and has a line of its own below it', async () => 
     script,
   );
   await click('Step');
-  expect(await position(element)).toMatchObject({ timeMs: 2 });
+  await expect.poll(() => position(element)).toMatchObject({ timeMs: 2 });
   const stage = await element.locator('.stage').boundingBox();
   await click('Step');
   await expect.poll(stepLine).toContain('times out');
-  expect(await element.locator('[part="caption"]').innerText()).toBe('Early.');
-  expect(await element.locator('.stage').boundingBox()).toEqual(stage);
+  await expect.poll(() => element.locator('[part="caption"]').innerText()).toBe('Early.');
+  await expect.poll(() => element.locator('.stage').boundingBox()).toEqual(stage);
 });
 
 test('while a server is added, the request for its vote takes a press of its own', async () => {

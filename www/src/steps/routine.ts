@@ -14,7 +14,7 @@ export function describeIgnored(step: Step): Phrase | undefined {
       isVote && step.isLeader
         ? say('it has already won', '自己已经当选')
         : say('it no longer waits for one', '对应的请求已经结束'),
-    outdated: say('it has newer information', '其内容已经过时'),
+    outdated: say('it is outdated', '其内容已经过时'),
   };
   const [why, noun] = [reasons[reason], messageNoun(message)];
   if (!why) return step.quote('messageIgnored');
