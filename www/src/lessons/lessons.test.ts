@@ -152,7 +152,7 @@ testSample([3, 4])(
   },
 );
 
-test('figure-8: the inspector gives the copies that the leader knows of, since the logs show more', async () => {
+test('figure-8: a blocked commit is worded with the copies that the leader knows of, since the logs show more', async () => {
   const cluster = await atLessonStep({ scenario: 'figure-8' }, 3);
   expect(cluster.frame().servers.filter(({ lastIndex }) => lastIndex >= 1)).toHaveLength(5);
   expect(en.hindrances(cluster.inspect(1))).toEqual([

@@ -69,7 +69,8 @@ test.each([
       const block = run.inspect(id).commitBlock;
       if (!block) continue;
       const facts = copiesFacts(run, entry(block.index, id));
-      if (block.type === 'olderTerm') expect(facts?.verdict).toBe('earlierTerm');
+      const isCommitted = block.index <= (run.lastDecision()?.index ?? 0);
+      if (block.type === 'olderTerm') expect(facts?.verdict).toBe(isCommitted ? 'committed' : 'earlierTerm');
       else
         expect(facts?.counts.some(({ needed, stored }) => needed === block.need && stored.length >= block.have)).toBe(
           true,

@@ -99,9 +99,8 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
     if (!server || !has(id)) return 'missing';
     return needsDisk && server.pendingWrites > 0 && index > server.durableIndex ? 'unsynced' : 'stored';
   };
-  const configuration = commit?.server
-    ? run.at(Math.max(0, commit.step - 1)).inspect(commit.server).configuration
-    : configurationFor(run, owner.id, index);
+  const committer = commit?.server ? run.at(Math.max(0, commit.step - 1)).inspect(commit.server) : undefined;
+  const configuration = committer?.configuration ?? configurationFor(run, owner.id, index);
   const isStored = (id: number) => stateOf(id) === 'stored';
   const counts = countVoters(configuration, isStored, !isOff('majority')).map(({ of, voters, need }) => {
     const found: Count = { of, stored: [], unsynced: [], missing: [], needed: need };
@@ -126,7 +125,7 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
     return isEarlier && isLacked && hasCommitted() ? 'earlierTerm' : 'unknown';
   };
   const isUnaware = isCommitted && !isKnown && appearance(owner) !== 'crashed';
-  const newerLeader = commit && (commit.term ?? 0) > owner.term ? commit.server : null;
+  const newerLeader = committer && committer.currentTerm > owner.term ? committer.id : null;
   const holders = isKnown ? [] : servers.filter(({ id }) => counts.some(({ stored }) => stored.includes(id)));
   return {
     server: owner.id,

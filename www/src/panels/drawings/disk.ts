@@ -85,6 +85,7 @@ const en = {
   unsaved: (fields: string[]) => `Not on disk: ${fields.join(', ')}`,
   survived: 'Term, vote and log survived',
   voteCleared: (term: number) => `Survived; term ${term} then cleared the vote`,
+  votedAgain: (term: number) => `Survived; it then voted in term ${term}`,
   saved: 'Term, vote and log are on disk',
 };
 
@@ -103,6 +104,7 @@ const zh: typeof en = {
   unsaved: (fields) => `未持久化：${fields.join('、')}`,
   survived: '任期、投票和日志都还在',
   voteCleared: (term) => `都没有丢失；进入任期 ${term} 后投票才清空`,
+  votedAgain: (term) => `都没有丢失；之后在任期 ${term} 重新投票`,
   saved: '任期、投票和日志都已持久化',
 };
 
@@ -129,7 +131,7 @@ function outcomeOf({ crash, disk, unsaved }: DiskFacts, w: typeof en): [string, 
   if (crash?.lost.length) return [w.lost(named(crash.lost)), 'warn'];
   if (unsaved.length > 0) return [w.unsaved(named(unsaved)), 'warn'];
   if (crash?.memory.votedFor && crash.memory.votedFor !== disk.votedFor && disk.currentTerm > crash.memory.currentTerm)
-    return [w.voteCleared(disk.currentTerm), 'ok'];
+    return [(disk.votedFor === null ? w.voteCleared : w.votedAgain)(disk.currentTerm), 'ok'];
   return [crash ? w.survived : w.saved, 'ok'];
 }
 

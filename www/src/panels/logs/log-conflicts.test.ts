@@ -27,7 +27,9 @@ describe('the logs are compared', () => {
     const crashed = { ...recent, status: STATUS.crashed, role: ROLE.leader };
     const learner = { ...recent, member: MEMBER.learner };
     const outgoing = { ...long, member: MEMBER.outgoingVoter };
-    expect(referenceOf(servers(crashed, learner, { ...recent, member: 0 }, outgoing, long))?.id).toBe(4);
+    expect(referenceOf(servers(crashed, learner, { ...recent, member: 0 }, outgoing, long, long))?.id).toBe(4);
+    // Half of C_new is down, so no server can be elected.
+    expect(referenceOf(servers(crashed, learner, { ...recent, member: 0 }, outgoing, long))?.id).toBe(1);
   });
 
   test('with that of a crashed voter if no majority runs, because a minority may lack committed entries', () => {
