@@ -1,5 +1,6 @@
 // Custom tracks in the Performance panel: one lane per server and one per client.
 
+import { STATUS } from '../engine/frame.js';
 import { onSettledChange } from '../engine/settled-change.js';
 import { type Cluster, type EventView, RaftError, type Role } from '../engine.js';
 import { ROLE_NAMES } from '../model/index.js';
@@ -70,7 +71,7 @@ export class Tracks {
     this.#closeAll(now);
     const { header, servers } = this.#cluster.frame();
     for (const { id, role, status, term } of servers) {
-      this.#enter(id, status === 1 ? 'crashed' : (ROLE_NAMES[role] ?? 'follower'), term, now, header);
+      this.#enter(id, status === STATUS.crashed ? 'crashed' : (ROLE_NAMES[role] ?? 'follower'), term, now, header);
     }
     this.#last = { ...header, wall: now };
   }

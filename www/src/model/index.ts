@@ -1,3 +1,4 @@
+import { ROLE, STATUS } from '../engine/frame.js';
 import type { Happening, Marker, Scenario } from '../engine.js';
 
 /** The types that views receive. No view calls the engine itself. */
@@ -92,8 +93,8 @@ export const KIND_NAMES = [
 export type Appearance = (typeof ROLE_NAMES)[number] | 'crashed' | 'paused';
 
 export function appearance(server: { status: number; role: number }): Appearance {
-  if (server.status === 1) return 'crashed';
-  if (server.status === 2) return 'paused';
+  if (server.status === STATUS.crashed) return 'crashed';
+  if (server.status === STATUS.paused) return 'paused';
   return ROLE_NAMES[server.role] ?? 'follower';
 }
 
@@ -121,5 +122,7 @@ export function isSpare(server: { member: number; voters: number; term: number; 
 export function leaderOf<Server extends { role: number; status: number; term: number }>(frame: {
   servers: readonly Server[];
 }): Server | undefined {
-  return frame.servers.filter(({ role, status }) => role === 3 && status === 0).sort((a, b) => b.term - a.term)[0];
+  return frame.servers
+    .filter(({ role, status }) => role === ROLE.leader && status === STATUS.up)
+    .sort((a, b) => b.term - a.term)[0];
 }

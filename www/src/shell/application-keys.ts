@@ -1,3 +1,4 @@
+import { ROLE, STATUS } from '../engine/frame.js';
 import type { Command } from '../model/commands.js';
 import { command, type KeyContext, type Press, playbackCommands } from './keyboard.js';
 
@@ -19,10 +20,12 @@ function actionCommands(key: string, { frame, selection, picked }: KeyContext, f
   const server = selection?.kind === 'server' ? frame.servers[selection.id - 1] : undefined;
   switch (key) {
     case 'c':
-      return server ? [command('act', { type: server.status === 1 ? 'restart' : 'crash', server: server.id })] : [];
+      return server
+        ? [command('act', { type: server.status === STATUS.crashed ? 'restart' : 'crash', server: server.id })]
+        : [];
     case 't':
       // A leader has no election timer.
-      return server && server.role !== 3 ? [command('act', { type: 'timeout', server: server.id })] : [];
+      return server && server.role !== ROLE.leader ? [command('act', { type: 'timeout', server: server.id })] : [];
     case 'h':
       return frame.hasBadLink ? [command('act', { type: 'heal' })] : [];
     case 'w':

@@ -1,3 +1,4 @@
+import { STATUS } from '../engine/frame.js';
 import type { Run } from '../engine/run.js';
 import type { EventView, Marker, Selection } from '../model/index.js';
 
@@ -40,7 +41,7 @@ export function findCausingEvent(run: Run, selection: Selection, markers: readon
 /** The action that paused a server, if it is paused. */
 function findPause(run: Run, id: number, markers: readonly Marker[]): number | null {
   const { header, servers } = run.frame();
-  if (servers[id - 1]?.status !== 2) return null;
+  if (servers[id - 1]?.status !== STATUS.paused) return null;
   const isPause = ({ step, event, data }: Marker) =>
     step <= header.step && event === 'acted' && data.type === 'pause' && data.server === id;
   return markers.findLast(isPause)?.id ?? null;

@@ -1,3 +1,4 @@
+import { ROLE, STATUS } from '../../engine/frame.js';
 import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js';
 import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
 import { Links } from './links.js';
@@ -15,7 +16,12 @@ export interface ServerState {
   status: number;
 }
 
-const ROLES: Record<string, number> = { becomeFollower: 0, becomePreCandidate: 1, becomeCandidate: 2, becomeLeader: 3 };
+const ROLES: Record<string, number> = {
+  becomeFollower: ROLE.follower,
+  becomePreCandidate: ROLE.preCandidate,
+  becomeCandidate: ROLE.candidate,
+  becomeLeader: ROLE.leader,
+};
 /** The role that the sender of a message must have. */
 const SENDERS: Partial<Record<MessageKind, number>> = { RequestVote: 2, AppendEntries: 3, InstallSnapshot: 3 };
 
@@ -33,13 +39,19 @@ export class ClusterState {
   }
 
   static atStart(servers: number): ClusterState {
-    return new ClusterState(Array(servers).fill({ term: 0, role: 0, status: 0 }), new Links(servers));
+    return new ClusterState(
+      Array(servers).fill({ term: 0, role: ROLE.follower, status: STATUS.up }),
+      new Links(servers),
+    );
   }
 
   /** The state before an event, from markers alone. They give neither terms nor step-downs. */
   static from(markers: readonly Marker[], firstId: number, servers: number): ClusterState {
     const past = markers.filter(({ id, kind }) => id < firstId && kind !== 'commit');
-    const state = new ClusterState(Array(servers).fill({ term: null, role: 0, status: 0 }), new Links(servers));
+    const state = new ClusterState(
+      Array(servers).fill({ term: null, role: ROLE.follower, status: STATUS.up }),
+      new Links(servers),
+    );
     const leader = past.findLast(({ event }) => event === 'becomeLeader');
     for (const marker of past) {
       const isElection = marker.event === 'becomeCandidate' || marker.event === 'becomeLeader';
@@ -80,11 +92,11 @@ export class ClusterState {
 function after(event: EventFacts, envelope: Envelope | null, now: ServerState): ServerState {
   const role = ROLES[event.kind];
   // A pre-candidate has not incremented its term.
-  if (role !== undefined) return { ...now, role, term: role === 1 ? now.term : event.term };
-  if (event.kind === 'crashed') return { ...now, status: 1, role: 0 };
-  if (event.kind === 'restarted') return { ...now, status: 0, role: 0 };
+  if (role !== undefined) return { ...now, role, term: role === ROLE.preCandidate ? now.term : event.term };
+  if (event.kind === 'crashed') return { ...now, status: STATUS.crashed, role: ROLE.follower };
+  if (event.kind === 'restarted') return { ...now, status: STATUS.up, role: ROLE.follower };
   const paused = pauseOf(event);
-  if (paused !== null) return { ...now, status: paused ? 2 : 0 };
+  if (paused !== null) return { ...now, status: paused ? STATUS.paused : STATUS.up };
   if (event.kind !== 'sent' || !envelope || envelope.kind.startsWith('PreVote')) return now;
   return {
     ...now,

@@ -1,3 +1,4 @@
+import { STATUS } from '../../engine/frame.js';
 import { namesIn } from '../../i18n/named.js';
 import { fitted } from '../../ui/figure/letters.js';
 import { LIGHT } from './cone.js';
@@ -64,14 +65,14 @@ function serverLane(picture: Picture, lane: number, shapes: Shape[]): void {
     const right = xOfNext(stretches, i, geometry, picture.endU);
     const before = stretches[i - 1];
     if (right < 0 || left > geometry.width) continue;
-    if (stretch.status === 1) {
+    if (stretch.status === STATUS.crashed) {
       shapes.push(line(picture, lane, left, right, { stroke: 'crashed', width: 1.5, dash: [2, 5] }));
       continue;
     }
     if (stretch.term !== null) {
       const tint: Colour = `term-${stretch.term % 8}` as Colour;
       const edge: Colour = `term-${stretch.term % 8}-edge` as Colour;
-      const paused = stretch.status === 2;
+      const paused = stretch.status === STATUS.paused;
       shapes.push({
         kind: 'box',
         x: left,
@@ -84,11 +85,11 @@ function serverLane(picture: Picture, lane: number, shapes: Shape[]): void {
       const points = [left, y - BAND / 2, right, y - BAND / 2, left, y + BAND / 2, right, y + BAND / 2];
       shapes.push({ kind: 'lines', points, stroke: edge, width: 1, alpha: faded, ...(paused ? { dash: [3, 3] } : {}) });
     }
-    if (stretch.status === 2) {
+    if (stretch.status === STATUS.paused) {
       const points = [left, y, right, y];
       shapes.push({ kind: 'lines', points, stroke: 'paused', width: 5, dash: [2, 4] });
     } else shapes.push(line(picture, lane, left, right, ROLE_LINES[stretch.role] ?? ROLE_LINES[0]));
-    const begins = before?.term !== stretch.term || before?.status === 1;
+    const begins = before?.term !== stretch.term || before?.status === STATUS.crashed;
     const from = Math.max(left, geometry.x(geometry.view.fromU));
     if (stretch.term !== null && (begins || left < from) && from - termLeft > TERM_LABEL_WIDTH) {
       const room = Math.min(termEndX(picture, stretches, i), geometry.width) - from;
@@ -145,7 +146,7 @@ function xOfNext(all: readonly { at: number }[], i: number, geometry: Picture['g
 function termEndX(picture: Picture, stretches: readonly Stretch[], i: number): number {
   const term = stretches[i]?.term;
   let last = i;
-  while (stretches[last + 1]?.term === term && stretches[last + 1]?.status !== 1) last++;
+  while (stretches[last + 1]?.term === term && stretches[last + 1]?.status !== STATUS.crashed) last++;
   return xOfNext(stretches, last, picture.geometry, picture.endU);
 }
 

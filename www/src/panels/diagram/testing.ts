@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { ROLE } from '../../engine/frame.js';
 import { Cluster } from '../../engine.js';
 import { Axis, type AxisOptions } from './axis.js';
 import { History } from './history.js';
@@ -17,7 +18,7 @@ export async function busyRun(): Promise<Cluster> {
   cluster.act({ type: 'setLoss', permille: 60 });
   cluster.act({ type: 'setDuplication', permille: 60 });
   cluster.runUntil({ type: 'leader' });
-  const leader = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 1;
+  const leader = cluster.frame().servers.find(({ role }) => role === ROLE.leader)?.id ?? 1;
   const [a, b] = leader === 1 ? [2, 3] : leader === 2 ? [1, 3] : [1, 2];
   const work: (() => unknown)[] = [
     () => cluster.client('a').put('x', '1'),

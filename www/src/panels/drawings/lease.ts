@@ -1,5 +1,5 @@
 import { html } from 'lit';
-import { ROLE } from '../../engine/frame.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Pointer } from '../../model/highlight.js';
 import { appearance, type FrameServer, leaderOf } from '../../model/index.js';
@@ -50,7 +50,9 @@ export function leaseFacts(run: Run, at: Partial<Pointer>): LeaseFacts | null {
     isOn: lease !== null,
     leftMs: clamped(endsMs === null ? pausedMs : onClockOf(server, endsMs - frame.header.timeMs)),
     promiseMs,
-    promises: frame.servers.filter((other) => other.id !== id && other.status === 0 && isVoter(other)).map(promiseOf),
+    promises: frame.servers
+      .filter((other) => other.id !== id && other.status === STATUS.up && isVoter(other))
+      .map(promiseOf),
     driftPermille,
     clockRatePermille,
     successor: latest && latest.term > term ? { id: latest.id, term: latest.term } : null,

@@ -1,3 +1,4 @@
+import { STATUS } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import type { Holding, Holdings } from './values.js';
 
@@ -20,7 +21,7 @@ export class StateAtTime {
 
 /** The values in the state machines of the running members. For each key, that of the highest `lastApplied` comes first. */
 export function holdingsOf(run: RunState): Holdings {
-  const running = run.frame().servers.filter(({ status, member }) => status !== 1 && member !== 0);
+  const running = run.frame().servers.filter(({ status, member }) => status !== STATUS.crashed && member !== 0);
   const views = running.map(({ id }) => run.inspect(id)).sort((a, b) => b.lastApplied - a.lastApplied);
   const keys = [...new Set(views.flatMap(({ state }) => Object.keys(state)))].sort();
   return {

@@ -1,10 +1,8 @@
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
+import { entryHistory, entryIn } from '../../model/entry-history.js';
 import { leaderOf, type Marker } from '../../model/index.js';
 import { recentOperations } from '../../model/requests.js';
-
-/** Only the no-ops of new leaders follow the write. */
-const RECENT_ENTRIES = 16;
 
 /** After a confirmed write it asks for the leader's crash, and after that crash it gives the answer. Any other action ends it. */
 export function followUp(run: Run, markers: readonly Marker[], t: Strings): string {
@@ -17,6 +15,7 @@ export function followUp(run: Run, markers: readonly Marker[], t: Strings): stri
   if (write?.outcome !== 'ok') return '';
   if (!other) return t.toolbar.nowCrash(t.serverName(leader.id));
   if (other.type !== 'crash' || other.server !== write.server) return '';
-  const { entries } = run.log(leader.id, Math.max(1, leader.lastIndex - RECENT_ENTRIES));
-  return entries.some(({ text }) => text === `${write.key}=${write.value}`) ? t.toolbar.survived : '';
+  // The crashed leader's last commit covers the write, and ends with an entry of its own term.
+  const commit = entryHistory(run).commits.findLast(({ server }) => server === write.server);
+  return commit && entryIn(run, leader.id, commit.data.to)?.term === commit.term ? t.toolbar.survived : '';
 }

@@ -1,3 +1,4 @@
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { displayOf } from '../../model/display.js';
 import type { GivenLogs } from '../../model/given-logs.js';
@@ -95,7 +96,8 @@ export function findPartitionGroups(frame: Frame): number[][] {
 export function snapshotProgress(frame: Frame, to: number): number | null {
   const receiver = frame.servers[to - 1];
   for (const { id, role, status, term, lastIncludedIndex } of frame.servers) {
-    if (role !== 3 || status !== 0 || !receiver || receiver.lastIncludedIndex >= lastIncludedIndex) continue;
+    if (role !== ROLE.leader || status !== STATUS.up || !receiver || receiver.lastIncludedIndex >= lastIncludedIndex)
+      continue;
     const { state, snapshotSent, snapshotTotal } = frame.progress(id, to);
     const hasChunks = snapshotSent > 0 && receiver.term === term;
     if (frame.cut(id, to) && !hasChunks) continue;

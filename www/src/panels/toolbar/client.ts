@@ -1,4 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import { type Action, type Frame, isSpare, type OperationView } from '../../model/index.js';
 import type { Write } from '../../model/next-write.js';
 import { View, type ViewHost } from '../../ui/view.js';
@@ -168,7 +169,9 @@ export class ClientView extends View {
     if (this.#mode !== 'follower') {
       return { type: 'clientRead', client, key, mode: this.#mode === 'linearizable' ? 'readIndex' : this.#mode, ...at };
     }
-    const follower = this.#state?.frame.servers.find(({ role, status }) => role === 0 && status === 0);
+    const follower = this.#state?.frame.servers.find(
+      ({ role, status }) => role === ROLE.follower && status === STATUS.up,
+    );
     return { type: 'clientRead', client, key, mode: 'readIndex', ...(follower ? { server: follower.id } : {}), ...at };
   }
 }

@@ -1,4 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import { extraTimeoutsUrl } from '../../model/extra-timeouts.js';
 import type { Finding } from '../../model/findings.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
@@ -180,5 +181,5 @@ export class ExplainView extends PanelView {
 /** Whether a server is still in its initial state. */
 function isUntouched({ servers }: Frame, id: number): boolean {
   const { role, term, status } = servers[id - 1] ?? {};
-  return role === 0 && term === 0 && status === 0;
+  return role === ROLE.follower && term === 0 && status === STATUS.up;
 }

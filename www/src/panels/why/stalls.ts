@@ -1,5 +1,6 @@
 // Finds out why a cluster makes no progress, from its frame and the state of its servers.
 
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { type Configuration, hasBit, isJoint, isMember, isVoter } from '../../model/configurations.js';
 import { currentExtraTimeout } from '../../model/extra-timeouts.js';
@@ -40,8 +41,8 @@ export function readScene(run: Run, links: LinkQualities): Scene {
 /** All obstacles, the most serious first. If there is none, what the cluster is waiting for. */
 export function findings(scene: Scene): Finding[] {
   const { frame } = scene;
-  const servers = frame.servers.filter((server) => server.status !== 0 || !isSpare(server));
-  const up = servers.filter(({ status }) => status === 0);
+  const servers = frame.servers.filter((server) => server.status !== STATUS.up || !isSpare(server));
+  const up = servers.filter(({ status }) => status === STATUS.up);
   if (up.length === 0) return [{ kind: 'nobodyUp', missing: servers.map((server) => missing(scene, server, 0)) }];
   const leader = leaderOf(up);
   const found = [
@@ -156,8 +157,8 @@ function reach({ frame, links }: Scene, a: number, b: number): boolean {
 }
 
 function missing({ frame }: Scene, server: FrameServer, hub: number): Missing {
-  if (server.status === 1) return { server: server.id, why: 'crashed' };
-  if (server.status === 2) return { server: server.id, why: 'paused' };
+  if (server.status === STATUS.crashed) return { server: server.id, why: 'crashed' };
+  if (server.status === STATUS.paused) return { server: server.id, why: 'paused' };
   const cut = hub > 0 && (frame.cut(server.id, hub) || frame.cut(hub, server.id));
   return { server: server.id, why: cut ? 'cut' : isLinked(frame, hub, server.id) ? 'lost' : 'held' };
 }
@@ -176,7 +177,7 @@ function quorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | 
   if (!scene.majority || configuration.voters.length === 0) return [];
   const { frame } = scene;
   const lackAt = (hub: number) => {
-    const isReached = (id: number) => frame.servers[id - 1]?.status === 0 && reach(scene, hub, id);
+    const isReached = (id: number) => frame.servers[id - 1]?.status === STATUS.up && reach(scene, hub, id);
     const { voters, have, need } = weakestCount(configuration, isReached);
     return { hub, have, need, lack: need - have, lacking: voters.filter((id) => !isReached(id)) };
   };
@@ -227,22 +228,22 @@ const flying = (frame: Frame): FrameMessage[] => frame.messages.slice(0, frame.h
 
 /** Messages that wait for manual delivery, not for a paused server. */
 function heldBack(frame: Frame): FrameMessage[] {
-  return flying(frame).filter(({ arrivesMs, to }) => arrivesMs < 0 && frame.servers[to - 1]?.status !== 2);
+  return flying(frame).filter(({ arrivesMs, to }) => arrivesMs < 0 && frame.servers[to - 1]?.status !== STATUS.paused);
 }
 
 // ---------------------------------------------------------------- leadership
 
 function leaderOf(up: readonly FrameServer[]): FrameServer | undefined {
-  return up.filter(({ role }) => role === LEADER).sort((a, b) => b.term - a.term)[0];
+  return up.filter(({ role }) => role === ROLE.leader).sort((a, b) => b.term - a.term)[0];
 }
 
 function otherLeaders(frame: Frame, leader: FrameServer | undefined): Finding[] {
   return frame.servers
-    .filter(({ id, role, status }) => role === LEADER && status !== 1 && id !== leader?.id)
+    .filter(({ id, role, status }) => role === ROLE.leader && status !== STATUS.crashed && id !== leader?.id)
     .flatMap(({ id, term, status }): Finding[] => {
       if (leader && term < leader.term)
         return [{ kind: 'staleLeader', server: id, term, newer: leader.id, newerTerm: leader.term }];
-      return status === 2 ? [{ kind: 'pausedLeader', server: id, term }] : [];
+      return status === STATUS.paused ? [{ kind: 'pausedLeader', server: id, term }] : [];
     });
 }
 
@@ -252,7 +253,7 @@ function campaigns(scene: Scene, up: readonly FrameServer[], afterTerm = 0): Fin
     const pre = server.role === PRE_CANDIDATE;
     // A pre-candidate asks for the next term, and stays in its own.
     const term = pre ? server.term + 1 : server.term;
-    if ((!pre && server.role !== CANDIDATE) || term <= afterTerm) return [];
+    if ((!pre && server.role !== ROLE.candidate) || term <= afterTerm) return [];
     const hasVoted = (id: number) => hasBit(server.votesGranted, id);
     const { have, need } = weakestCount(configurationOf(scene, server), hasVoted, scene.majority);
     return [{ kind: 'electing', server: server.id, term, have, need, pre }];
@@ -315,7 +316,7 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {
   const server = scene.frame.servers[id - 1] as FrameServer;
-  if (server.status !== 0 || !reach(scene, leader.id, id)) return missing(scene, server, leader.id);
+  if (server.status !== STATUS.up || !reach(scene, leader.id, id)) return missing(scene, server, leader.id);
   return { server: id, why: server.lastIndex >= index && server.durableIndex < index ? 'disk' : 'underway' };
 }
 
@@ -334,6 +335,4 @@ function reads({ servers }: Scene): Finding[] {
 
 /** Numbers of a frame, as in `engine/frame.ts`. */
 const PRE_CANDIDATE = 1;
-const CANDIDATE = 2;
-const LEADER = 3;
 const ELECTION_TIMER = 1;
