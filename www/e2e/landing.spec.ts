@@ -69,6 +69,7 @@ test('the search says in both languages that only a common word matched', async 
   await page.locator('#search-lesson-byzantine[aria-selected="true"]').waitFor();
   await expect.poll(() => notice.textContent()).toBe('');
 
+  await field.blur();
   await chooseLanguage(page, 'zh');
   await field.fill('节点唱歌怎么办');
   await expect.poll(() => notice.textContent()).toContain('没有找到相关的课程：只匹配到常见词');
@@ -133,11 +134,10 @@ test('in Chinese, a section has the same address, and its pictures follow the th
 
 test('Open this run shows the refused vote in the Algorithm tab, and Edit this figure opens its text', async () => {
   const { page, problems } = await site.visit('#debug', { reducedMotion: 'reduce' });
-  const line = await page.locator('#debug .stop').getAttribute('data-line');
   await page.getByRole('link', { name: 'Open this run' }).click();
   const element = await ready(page, '#playground');
   await element.getByRole('tab', { name: 'Algorithm', selected: true }).waitFor();
-  await element.getByText(`election.rs:${line}`).first().waitFor();
+  await element.getByText('S3 receives RequestVote from S1').first().waitFor();
   await page.goBack();
   await expect.poll(() => topOf(page, '#debug')).toBe(0);
   await page.getByRole('link', { name: 'Edit this figure' }).click();

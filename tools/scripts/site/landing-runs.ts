@@ -83,8 +83,10 @@ function bareRing(scene: Scene): Block {
 
 function bareLogs(scene: Scene): Block {
   const logs = aroundServers(drawLogs(scene, 240, true), 14);
-  const marks = logs.marks.flatMap((mark) =>
-    isServerName(mark) ? [] : mark.kind === 'text' ? { ...mark, size: 13 } : mark,
-  );
+  // Terms and commands have one character. Longer texts are the servers' names and roles.
+  const marks = logs.marks.flatMap((mark): Mark | [] => {
+    if (mark.kind !== 'text') return mark;
+    return mark.text.length === 1 ? { ...mark, size: 13 } : [];
+  });
   return padded(cropped({ ...logs, marks }), 2, 0);
 }
