@@ -17,7 +17,10 @@ export interface Narration {
   isProblem: boolean;
 }
 
-export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'>;
+export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
+  /** Sentences that replace the usual ones. */
+  moveWords?: Partial<typeof en>;
+};
 
 export class Situation {
   readonly run: Run;
@@ -36,7 +39,7 @@ export class Situation {
     this.move = move;
     this.before = before;
     this.offersHeal = offersHeal;
-    this.words = { en, zh }[languageIn(t.tag)];
+    this.words = { ...{ en, zh }[languageIn(t.tag)], ...t.moveWords };
     this.network = new Connectivity(run);
     this.changes = new Changes(run, before);
     this.#t = t;

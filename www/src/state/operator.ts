@@ -6,7 +6,7 @@ import type { MembershipGoal } from '../model/sandbox.js';
 const TRAFFIC_EVERY_MS = 150;
 /** Simulated time between two attempts at the next step of a membership change. */
 const RETRY_MS = 60;
-const TRAFFIC_CLIENT = 'auto';
+export const TRAFFIC_CLIENT = 'auto';
 
 /**
  * Automates what an operator and a client would do by hand: membership changes and a stream of requests. Its requests
