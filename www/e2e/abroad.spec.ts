@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { openPanel, ready } from './element.js';
+import { openExports, openPanel, ready } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -69,7 +69,7 @@ test('what workers do on the site is done without them', async () => {
   await element.locator('.panel.chaos [name="count"]').fill('1');
   await element.locator('[data-do="start-chaos"]').click();
   await element.locator('.panel.chaos .lab-verdict').waitFor();
-  await openPanel(element, 'share');
+  await openExports(element);
   const { bytes } = await saved(element.locator('.share-sheet [data-figure="diagram.png"]'));
   expect(bytes.toString('latin1', 1, 4)).toBe('PNG');
   expect(problems.filter((problem) => problem.startsWith('exception'))).toEqual([]);

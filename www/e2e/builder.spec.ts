@@ -95,9 +95,13 @@ test('the Share sheet hands over the current run, which every format keeps', asy
   const element = await ready(sandbox.page);
   await element.evaluate((node: RaftPlayground) => node.step(30));
   await openPanel(element, 'share');
-  const address = await element.locator('[data-do="build-figure"]').getAttribute('href');
+  const address = await element.getByRole('link', { name: 'Put this run in a post' }).getAttribute('href');
   const { hash } = await position(element);
   const builder = (await site.visit(address ?? '', CLIPBOARD)).page;
+  // Captions are steps, so only a figure without them has the run's hash.
+  for (const at of [1, 0]) await builder.getByRole('button', { name: 'Remove the caption' }).nth(at).click();
+  await unfold(builder);
+  await builder.getByRole('combobox', { name: 'Before Play' }).selectOption('');
   for (const format of ['html', 'markdown']) {
     const text = await copied(builder, format);
     const { page } = await site.visit(blog.publish(format === 'html' ? text : markdown.render(text)));
@@ -105,6 +109,51 @@ test('the Share sheet hands over the current run, which every format keeps', asy
     await expect.poll(() => position(figure), { message: format }).toMatchObject({ hash });
     await page.close();
   }
+});
+
+test('a run that is put in a post confirms its write, and then tells of the crash', { tags: 'quick' }, async () => {
+  const { page, problems } = await site.visit('#servers=5&seed=1&preset=paper', {
+    ...CLIPBOARD,
+    reducedMotion: 'reduce',
+  });
+  const element = await ready(page);
+  const press = (name: string) => element.getByRole('button', { name, exact: true }).click();
+  await element.evaluate((node: RaftPlayground) => node.step(30));
+  await press('Write');
+  while (await element.evaluate((node: RaftPlayground) => node.cluster?.history()[0]?.outcome === null))
+    await press('Step');
+  await page.keyboard.press('2');
+  await press('Crash');
+  const { hash, step } = await position(element);
+  await press('Share');
+  await element.getByRole('link', { name: 'Put this run in a post' }).click();
+
+  const captions = page.getByRole('textbox', { name: 'Caption at' });
+  await captions.first().fill('S2 <b>leads</b>.');
+  await page.getByRole('button', { name: 'Remove the caption' }).nth(1).click();
+  await page.reload();
+  await expect.poll(() => captions.count()).toBe(3);
+
+  const post = await site.visit(blog.publish(await copied(page, 'iframe')));
+  const figure = post.page.frameLocator('iframe').locator('raft-playground');
+  const caption = (hasText: string) => figure.locator('[part="caption"]', { hasText }).waitFor();
+  await caption('S2 <b>leads</b>.');
+  for (const [number, text, status] of [
+    [2, 'The write x = 1 is confirmed.', 'up'],
+    [3, 'S2 crashes.', 'crashed'],
+  ] as const) {
+    await figure.evaluate((node: RaftPlayground, to) => node.goTo(to), number);
+    await caption(text);
+    await expect
+      .poll(() =>
+        figure.evaluate(({ cluster }: RaftPlayground) => [cluster?.history()[0]?.outcome, cluster?.inspect(2).status]),
+      )
+      .toEqual(['ok', status]);
+  }
+
+  await page.goBack();
+  await expect.poll(async () => position(await ready(page))).toMatchObject({ hash, step });
+  expect([...problems, ...exceptForeign(post.problems)]).toEqual([]);
 });
 
 test('by default the figure and its poster rest on a telling moment, also with autoplay', async () => {

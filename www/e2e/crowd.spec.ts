@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { openPanel, ready } from './element.js';
+import { openExports, ready } from './element.js';
 import { type Site, useSite } from './harness.js';
 import { tap } from './pointing.js';
 import { saved } from './saving.js';
@@ -107,7 +107,7 @@ test('a message that flies is reached and chosen with the keyboard', async () =>
 test('a figure that is saved while they fly has them all', async () => {
   await open();
   await play();
-  await openPanel(element, 'share');
+  await openExports(element);
   const { bytes } = await saved(element.locator('.share-sheet [data-figure="ring.svg"]'));
   expect(bytes.toString().match(/<path /g)?.length).toBeGreaterThan(400);
   expect(problems).toEqual([]);

@@ -51,6 +51,15 @@ export async function openLayout(element: Locator, layout: Layout): Promise<void
   await shown.waitFor();
 }
 
+/** Opens Share, and unfolds its exports, pictures and HTML. */
+export async function openExports(element: Locator): Promise<void> {
+  await openPanel(element, 'share');
+  const groups = element.getByRole('dialog', { name: /^(Share|分享)$/ }).locator('details');
+  await groups.first().waitFor();
+  for (const group of await groups.all())
+    if ((await group.getAttribute('open')) === null) await group.locator('summary').click();
+}
+
 /** Opens a tab in whichever layout has it, the share dialog, or the list of messages. */
 export async function openPanel(element: Locator, name: string): Promise<void> {
   if (name === 'share') {

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { openPanel, position, ready, shownPanel } from './element.js';
+import { openExports, openPanel, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { broken, listen, withoutRule } from './labs.js';
 import { saved } from './saving.js';
@@ -169,7 +169,7 @@ for (const locale of ['en', 'zh-CN']) {
 
 test('the states at each depth are saved as a figure of the search, once there are some', async () => {
   await open();
-  await openPanel(element, 'share');
+  await openExports(element);
   await element.locator('.share-sheet [data-figure="explorer.svg"]').click();
   await expect.poll(() => element.locator('.notice').textContent()).toContain('nothing to export yet');
   await openPanel(element, 'explorer');

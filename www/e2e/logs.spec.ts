@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { drawn, openPanel, position, ready } from './element.js';
+import { drawn, openExports, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -328,7 +328,7 @@ test('the logs of 25 servers scroll, and all of them are in a figure', async () 
   await open('#servers=25&seed=1');
   await element.evaluate((node: Element) => node.cluster?.advance(1_000));
   await expect.poll(() => element.locator('.entry.committed').count()).toBe(25);
-  await openPanel(element, 'share');
+  await openExports(element);
   const { bytes } = await saved(element.locator('[data-figure="logs.svg"]'));
   expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
 });

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { openPanel, position, ready } from './element.js';
+import { openExports, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { keeps, stored } from './kept.js';
 import { saved } from './saving.js';
@@ -83,7 +83,7 @@ test('the metrics of a paused run cover all of it at once', async () => {
 
 test('a figure of 25 logs has all of them', async () => {
   await openBusy(25, 800);
-  await openPanel(element, 'share');
+  await openExports(element);
   const svg = (await saved(el('.share-sheet [data-figure="logs.svg"]'))).bytes.toString();
   expect(svg.match(/>S\d*<\/text>/g)).toHaveLength(25);
   expect(problems).toEqual([]);

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { openPanel, position, ready, tabTo } from './element.js';
+import { openExports, openPanel, position, ready, tabTo } from './element.js';
 import { useSite } from './harness.js';
 import { listen } from './labs.js';
 import { saved } from './saving.js';
@@ -27,7 +27,7 @@ const mark = () => element.locator('.headline .modified');
 const rule = (name: string) => element.locator(`[data-rule="${name}"]`);
 
 async function link(): Promise<string> {
-  await openPanel(element, 'share');
+  await openExports(element);
   const input = element.locator('.share-sheet input').first();
   await expect.poll(() => input.inputValue()).toContain('#v1:');
   return input.inputValue();

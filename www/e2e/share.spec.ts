@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { holdBack, openPanel, position, ready, shownPanel } from './element.js';
+import { holdBack, openExports, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 import { saved } from './saving.js';
 
@@ -25,7 +25,7 @@ async function open(path = '#servers=5&seed=11', options = {}): Promise<void> {
     node.cluster?.advance(100);
     node.refresh();
   });
-  await openPanel(element, 'share');
+  await openExports(element);
   await expect.poll(() => element.locator('.share-sheet input').first().inputValue()).toContain('#v1:');
 }
 

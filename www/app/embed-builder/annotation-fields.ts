@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Annotations } from './annotations.js';
+import type { Annotations, Caption } from './annotations.js';
 import type { FormContext } from './form.js';
 
 /** At up to three bytes each, this is within the engine's limit for a text. */
@@ -20,13 +20,14 @@ export function annotationFields({ t, choices: { annotations }, preview, change 
     document.querySelectorAll<HTMLElement>('[name="caption-text"]')[at]?.focus();
   }
 
-  const row = ({ timeMs, text }: Annotations['captions'][number], at: number) => {
-    const time = `${Math.round(timeMs)} ms`;
+  const row = (caption: Caption, at: number) => {
+    const time = `${Math.round(caption.timeMs)} ms`;
     return html`
       <div class="caption-row">
         <span class="quiet">${time}</span>
-        <input name="caption-text" type="text" maxlength=${MAX_LENGTH} aria-label=${t.captionAt(time)} .value=${live(text)}
-          @input=${(event: Event) => set({ captions: captions.with(at, { timeMs, text: textOf(event) }) })} />
+        <textarea name="caption-text" rows="2" maxlength=${MAX_LENGTH} aria-label=${t.captionAt(time)} .value=${live(caption.text)}
+          @focus=${() => preview.showCaption(caption)}
+          @input=${(event: Event) => set({ captions: captions.with(at, { ...caption, text: textOf(event) }) })}></textarea>
         <button type="button" class="ghost" data-do="remove-caption" aria-label=${t.removeCaption(time)}
           @click=${() => set({ captions: captions.toSpliced(at, 1) })}>×</button>
       </div>`;

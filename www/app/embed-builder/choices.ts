@@ -1,8 +1,22 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
+import { type Language, loadStrings } from '../../src/i18n/index.js';
+import { loadModule } from '../../src/state/failure.js';
+import type { Source } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
-import { type Annotations, annotatedScenario, formatAnnotations, isBlank, parseAnnotations } from './annotations.js';
+import {
+  type AnnotatedScenario,
+  type Annotations,
+  annotatedScenario,
+  formatAnnotations,
+  isBlank,
+  parseAnnotations,
+  withRun,
+} from './annotations.js';
+import type { Omission } from './auto-captions.js';
+
+export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
 
 export interface Choices {
   source: 'scenario' | 'run' | 'text';
@@ -41,11 +55,12 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
     name,
     name in lines || (name === 'show' && value === DEFAULT_VIEWS) ? undefined : value,
   ]);
+  const annotations = parseAnnotations(address.hash);
   return {
-    source: isText ? 'text' : isRun ? 'run' : 'scenario',
+    source: annotations.isPending ? 'run' : isText ? 'text' : isRun ? 'run' : 'scenario',
     scenario: { scenario: DEFAULT_SCENARIO, ...(isRun ? {} : run) },
     run: isRun ? run : null,
-    annotations: parseAnnotations(address.hash),
+    annotations,
     text: script ?? null,
     textOptions: isText ? Object.fromEntries(besideText) : {},
     options: { show: DEFAULT_VIEWS, ...(isText ? {} : options) },
@@ -59,16 +74,52 @@ export function addressOf(choices: Choices, example: string): string | null {
 }
 
 /** The figure to embed. `null`: there is no current run. */
-export async function figureOf(choices: Choices, example: string): Promise<Figure | null> {
+export async function figureOf(choices: Choices, example: string): Promise<BuiltFigure | null> {
   const { source, run, annotations } = choices;
   const options = optionsOf(choices);
   const shown = { ...options, rest: options.rest === NO_REST ? undefined : (options.rest ?? '') };
   if (source !== 'run' || !run) return chosenFigure({ ...choices, options: shown }, example);
+  const { until, captions } = annotations;
+  // The user may have deleted all captions, and with them the one at which the figure starts.
+  const start =
+    until !== undefined && options.start === '1' && isBlank({ title: '', captions }) ? undefined : options.start;
+  if (!isBlank(annotations)) {
+    const scenario = await withRun(sourceOf(run), until, (cluster) => annotatedScenario(cluster, annotations));
+    return { attributes: defined({ ...shown, start }), ...scenario };
+  }
+  const recording = until === undefined ? run : await recordingUntil(run, until);
   // A link opens at the step at which it was shared, unless the figure names its start.
-  if (isBlank(annotations)) return { attributes: defined({ ...run, ...shown, start: options.start ?? '0ms' }) };
+  return { attributes: { ...defined(recording), ...defined(shown), start: start ?? '0ms' } };
+}
+
+function recordingUntil(run: Attributes, until: number): Promise<Attributes> {
+  return withRun(sourceOf(run), until, async (cluster) => ({
+    src: await cluster.link(),
+    end: until > 0 ? `${cluster.frame().header.timeMs}ms` : undefined,
+  }));
+}
+
+/** Ends the run at the step at which it was shared, and writes its captions. */
+export async function withCaptions(
+  choices: Choices,
+  language: Language,
+): Promise<{ choices: Choices; omitted: Omission[] }> {
+  const [{ captionRun }, t] = await Promise.all([
+    loadModule(import('./auto-captions.js')),
+    loadModule(loadStrings(language)),
+  ]);
+  return withRun(sourceOf(choices.run ?? {}), undefined, (run) => {
+    const until = run.frame().header.step;
+    const { captions, omitted } = captionRun(run, t);
+    const annotations = { title: choices.annotations.title, captions, until };
+    const options = { ...(captions.length > 0 && { start: '1', rest: NO_REST }), ...choices.options };
+    return { choices: { ...choices, annotations, options }, omitted };
+  });
+}
+
+function sourceOf(run: Attributes): Source {
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
-  const script = await annotatedScenario({ ...run, servers: number(run.servers), seed: number(run.seed) }, annotations);
-  return { attributes: defined(shown), script };
+  return { ...run, servers: number(run.servers), seed: number(run.seed) };
 }
 
 function optionsOf({ source, options, textOptions: { show = DEFAULT_VIEWS, ...others } }: Choices): Attributes {

@@ -22,6 +22,9 @@ export interface FormContext {
   preview: Preview;
   change(change: Partial<Choices>): void;
   openExample(text: string): void;
+  /** What the figure of a run lacks. */
+  runWarnings: string[];
+  useExactRecording(): void;
   textBox: HTMLElement;
 }
 
@@ -99,10 +102,20 @@ function optionFields({ t, choices, preview, change }: FormContext): TemplateRes
 }
 
 function source(context: FormContext): TemplateResult {
-  const { t, choices } = context;
-  if (choices.source === 'scenario') return scenario(context);
-  if (choices.source === 'run') return choices.run ? annotationFields(context) : html`<p class="quiet">${t.noRun}</p>`;
-  return text(context);
+  return { scenario, run, text }[context.choices.source](context);
+}
+
+function run(context: FormContext): TemplateResult {
+  const { t, choices, preview, runWarnings, useExactRecording } = context;
+  const divergenceMs = preview.figure?.divergenceMs ?? null;
+  const divergence =
+    divergenceMs === null
+      ? nothing
+      : html`<p>${t.diverges(Math.round(divergenceMs))}</p>
+          <button type="button" @click=${useExactRecording}>${t.useExact}</button>`;
+  return html`
+    <div class="problems" role="status">${runWarnings.map((text) => html`<p>${text}</p>`)}${divergence}</div>
+    ${choices.run ? annotationFields(context) : html`<p class="quiet">${t.noRun}</p>`}`;
 }
 
 function text({ t, language, choices, textBox, change, openExample }: FormContext): TemplateResult {

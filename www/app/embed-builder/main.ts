@@ -7,7 +7,8 @@ import type { Scenario } from '../../src/model/index.js';
 import { scenarioJson } from '../../src/state/scenarios.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
-import { addressOf, type Choices, choicesFor, figureOf } from './choices.js';
+import type { Omission } from './auto-captions.js';
+import { addressOf, type BuiltFigure, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
 import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
@@ -43,6 +44,8 @@ let language: Language = 'en';
 let titles: Titles | null = null;
 let variants: NonNullable<Scenario['variants']> = [];
 let width: 'blog' | 'phone' = 'blog';
+let omitted: Omission[] = [];
+let isAddressTooLong = false;
 let typing: ReturnType<typeof setTimeout> | undefined;
 
 const firstExample = (): string => examplesIn(language)[0]?.text ?? '';
@@ -72,15 +75,43 @@ function openExample(text: string): void {
   change({ text, textOptions: {} });
 }
 
+/** Back returns to the captions. */
+function useExactRecording(): void {
+  history.pushState(null, '');
+  omitted = [];
+  change({
+    annotations: { ...choices.annotations, title: '', captions: [] },
+    options: { ...choices.options, start: undefined, end: undefined, rest: undefined },
+  });
+}
+
+/** Captions are written once, and then kept in the address. So a deleted one stays deleted. */
+async function buildFigure(): Promise<BuiltFigure | null> {
+  const asked = choices;
+  const captioned = asked.run && asked.annotations.isPending && (await withCaptions(asked, language));
+  if (captioned && choices === asked) {
+    ({ choices, omitted } = captioned);
+    writeAddress();
+  }
+  return figureOf(choices, firstExample());
+}
+
+function runWarnings(t: Strings): string[] {
+  // The Sandbox leaves a run out of the address if it does not fit.
+  const isTooLong = choices.run ? isAddressTooLong : choices.annotations.isPending;
+  return [...omitted.map((what) => t.omitted[what]), ...(isTooLong ? [t.tooLong] : [])];
+}
+
 function writeAddress(): void {
   const address = addressOf(choices, firstExample());
-  if (address && address.length <= MAX_ADDRESS) history.replaceState(null, '', address);
+  isAddressTooLong = address !== null && address.length > MAX_ADDRESS;
+  if (address && !isAddressTooLong) history.replaceState(null, '', address);
   saveDraft(choices.text);
 }
 
 function showPreview(options: Omit<ShowOptions, 'language'> = {}): void {
   output.notice = null;
-  void preview.show(() => figureOf(choices, firstExample()), { language, ...options });
+  void preview.show(buildFigure, { language, ...options });
   draw();
 }
 
@@ -121,7 +152,7 @@ function draw(): void {
   render(
     html`
       <section class="form" aria-labelledby="heading">
-        ${form({ t, language, titles, variants, choices, preview, change, openExample, textBox: box })}
+        ${form({ t, language, titles, variants, choices, preview, change, openExample, runWarnings: runWarnings(t), useExactRecording, textBox: box })}
         <div id="problems" class="problems" role="status">${preview.problems.map(({ severity, message }) => html`<p class=${severity}>${message}</p>`)}</div>
       </section>
       <section class="result" aria-label=${t.result} data-status=${preview.status}>
@@ -154,6 +185,7 @@ function draw(): void {
 
 addEventListener('hashchange', () => {
   const opened = choicesFor(location);
+  omitted = [];
   change({ ...opened, text: opened.text ?? choices.text });
 });
 startSiteBar(async (chosen, _, isWanted) => {

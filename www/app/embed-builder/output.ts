@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { download } from '../../src/util/download.js';
 import { fileName } from '../../src/util/file-name.js';
-import type { Figure } from '../embed/figure.js';
+import type { BuiltFigure } from './choices.js';
 import { checkbox, segmented, select } from './fields.js';
 import { nameOf } from './file-names.js';
 import type { Preview } from './preview.js';
@@ -24,7 +24,7 @@ export interface OutputContext {
   /** In the language of the figure. */
   linkText: string;
   title: string;
-  figure: Figure | null;
+  figure: BuiltFigure | null;
   preview: Preview;
   output: Output;
   change(change: Partial<Output>): void;

@@ -7,6 +7,8 @@ import { linesOf } from '../../src/state/source.js';
 import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
+import type { Caption } from './annotations.js';
+import type { BuiltFigure } from './choices.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';
 
@@ -38,7 +40,7 @@ export class Preview {
   readonly box = document.createElement('div');
   status: 'loading' | 'ready' | 'failed' = 'loading';
   /** The figure that is shown. It stays while the next one loads, and if that fails. */
-  figure: Figure | null = null;
+  figure: BuiltFigure | null = null;
   /** Of the latest figure that loaded, so that the form does not flicker while the next one loads. */
   loaded: Loaded | null = null;
   problems: Problem[] = [];
@@ -55,14 +57,17 @@ export class Preview {
   }
 
   /** Shows the figure that `make` resolves to. */
-  async show(make: () => Promise<Figure | null>, { language, delayMs = 0, keepsTime }: ShowOptions): Promise<void> {
+  async show(
+    make: () => Promise<BuiltFigure | null>,
+    { language, delayMs = 0, keepsTime }: ShowOptions,
+  ): Promise<void> {
     const request = ++this.#request;
     const isWanted = () => request === this.#request;
     this.status = 'loading';
     this.#line = 0;
     this.box.querySelector('.loading')?.remove();
     await new Promise((resolve) => setTimeout(resolve, delayMs));
-    let figure: Figure | null = null;
+    let figure: BuiltFigure | null = null;
     let error: unknown = null;
     try {
       figure = isWanted() ? await make() : null;
@@ -70,7 +75,7 @@ export class Preview {
       const element = figure && createFigure(withoutAutoplay(figure));
       const loaded = figure && element && (await this.#load(element, figure));
       if (!isWanted()) return;
-      const moment = keepsTime && this.loaded ? `${this.#timeMs() ?? 0}ms` : loaded?.lineMoments[this.#line - 1];
+      const moment = keepsTime && this.loaded ? this.#sameMomentIn(loaded) : loaded?.lineMoments[this.#line - 1];
       this.#element?.remove();
       this.#element = element;
       this.figure = figure;
@@ -97,6 +102,18 @@ export class Preview {
     this.#line = line;
     if (this.status === 'ready' && this.loaded)
       void this.#element?.goTo(this.loaded.lineMoments[line - 1] ?? this.loaded.opening);
+  }
+
+  showCaption({ text, timeMs }: Caption): void {
+    // The figure may be some microseconds behind the run.
+    const moment = this.loaded?.moments.find((one) => one.text === text.trim() && one.timeMs >= timeMs);
+    if (moment) void this.#element?.goTo(moment.number);
+  }
+
+  /** Captions can share a time, so the one that is being edited is found by its number. */
+  #sameMomentIn(next: Loaded | null): string {
+    const number = next?.moments.length === this.loaded?.moments.length && Number(this.now());
+    return number ? String(number) : `${this.#timeMs() ?? 0}ms`;
   }
 
   /** The moment that the figure shows. */

@@ -3,13 +3,14 @@
 import { escapeAttribute } from '../../src/state/embedding.js';
 import { isTextForm } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
-import { type Figure, formatFigure } from '../embed/figure.js';
+import { formatFigure } from '../embed/figure.js';
+import type { BuiltFigure } from './choices.js';
 
 export const FORMATS = ['html', 'iframe', 'markdown', 'image'] as const;
 export type Format = (typeof FORMATS)[number];
 
 export interface Embedding {
-  figure: Figure;
+  figure: BuiltFigure;
   /** The URL of the folder that the site's files are served from, ending in a slash. */
   site: string;
   /** Of a frame. */
@@ -91,7 +92,8 @@ function pageOf({ site, figure, recorded }: Embedding): string {
   // `embed.html` reports these two as unknown options. They come from lines of the text, which it gets anyway.
   const { id: _id, loading: _loading, ...known } = figure.attributes;
   const attributes = { ...known, ...(recorded === '' && { recorded }) };
-  return `${site}embed.html${formatFigure({ ...figure, attributes })}`;
+  const shown = figure.link ? { attributes: { ...attributes, src: figure.link } } : { ...figure, attributes };
+  return `${site}embed.html${formatFigure(shown)}`;
 }
 
 const scriptTag = (site: string): string =>

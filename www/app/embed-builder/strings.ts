@@ -11,7 +11,17 @@ const en = {
   byDefault: 'Default',
   on: 'On',
   off: 'Off',
-  noRun: 'Make a run in the Sandbox, then choose Share and Build a figure.',
+  noRun: 'Make a run in the Sandbox, then choose Share and “Put this run in a post”.',
+  omitted: {
+    traffic: 'The requests of Auto traffic have no captions.',
+    laterMoves: 'Only the first actions have captions. The figure plays them all, and you can add more captions below.',
+    everything: 'This run is too long for captions, so the figure plays its exact recording.',
+  },
+  tooLong:
+    'This run is too long for an address. In the Sandbox, save its recording under Share. Put that file beside your post, and show it with <raft-playground src="FILE">.',
+  diverges: (ms: number): string =>
+    `From ${ms} ms on, this figure differs from your run: with a title or captions, it cannot keep the order of events that are microseconds apart.`,
+  useExact: 'Use the exact recording, without captions',
   title: 'Title of your run from the Sandbox',
   addCaption: 'Add a caption at the current moment',
   captionAt: (time: string): string => `Caption at ${time}`,
@@ -98,7 +108,16 @@ const zh: Strings = {
   byDefault: '默认',
   on: '开启',
   off: '关闭',
-  noRun: '先在沙盒中运行集群，再依次点击“分享”和“制作交互图”。',
+  noRun: '先在沙盒中运行集群，再依次点击“分享”和“把这次运行放进文章”。',
+  omitted: {
+    traffic: '自动请求不会生成说明。',
+    laterMoves: '只为前几个操作生成了说明。交互图仍会播放全部操作，可以在下方补充说明。',
+    everything: '这次运行太长，无法生成说明，交互图将播放原始录制。',
+  },
+  tooLong:
+    '这次运行太长，网址放不下。请在沙盒的“分享”中保存录制文件，与文章放在一起，再用 <raft-playground src="文件名"> 嵌入。',
+  diverges: (ms) => `从 ${ms} ms 起，交互图与原运行不一致：有些事件只相隔几微秒，加上标题或说明后无法保持它们的顺序。`,
+  useExact: '改用原始录制（不带说明）',
   title: '为沙盒中的这次运行起个标题',
   addCaption: '在当前时刻添加说明',
   captionAt: (time) => `${time} 处的说明`,

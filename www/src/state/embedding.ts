@@ -1,3 +1,5 @@
+import { MAX_HASH } from '../engine/link.js';
+
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
@@ -15,9 +17,9 @@ function scriptUrl(home: URL | null): string {
   return own?.src ?? 'raft-playground.js';
 }
 
-/** The Embed page of the site at `home`, with the run of a link (`#v1:…`). */
+/** The Embed page of the site at `home`, which captions the run of a link (`#v1:…`), or says that it is too long. */
 export function embedPageUrl(link: string, home: URL): string {
-  return new URL(`embed-builder.html${link}`, home).href;
+  return new URL(`embed-builder.html${link.length > MAX_HASH ? '#' : `${link}&`}captions=auto`, home).href;
 }
 
 export function escapeAttribute(text: string): string {

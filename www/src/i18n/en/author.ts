@@ -82,8 +82,9 @@ export const author = {
   endless: 'The script is too long to check to its end.',
   goesWrong: 'The run does not match the script:',
   trouble: ({ failure }: RunFailure): string => failure.message,
-  otherwise:
-    'The replay ends differently from your run, because several events share one microsecond. Check the preview.',
+  diverges: (ms: number): string =>
+    `From ${ms} ms on, the replay differs from your run: a script cannot keep the order of events that are microseconds apart.`,
+  shareExact: 'Share the exact recording, without captions',
   refused: 'The scenario cannot run:',
   give: 'Export',
   save: 'Save JSON',

@@ -4,11 +4,10 @@ import { decimal } from '../numbers.js';
 
 /** Strings of the Share dialog and of opening files. */
 export const share = {
-  link: 'Link',
   linkField: 'Link to this run',
   copy: 'Copy link',
   linkLength: (length: number): string =>
-    `${decimal(length)} characters. The link holds your actions, all branches, the current moment and the selection. Nothing is uploaded.`,
+    `${decimal(length)} characters. It opens this run at this moment. Nothing is uploaded.`,
   measuring: 'Creating the link…',
   linkLong: (length: number, max: number): string =>
     `${decimal(length)} characters. Some apps truncate links after ${decimal(max)}, so the recording file is safer.`,
@@ -18,9 +17,11 @@ export const share = {
     `Link copied. Some apps may truncate its ${decimal(length)} characters. You can also save a file under Share.`,
   noClipboard: 'The clipboard is not available.',
   copyByHand: 'Copy the selected text',
-  files: 'Files',
-  recording: 'Recording',
-  recordingText: 'The whole run with all branches, to reopen here',
+  post: 'Put this run in a post',
+  postText: 'A figure of the run up to this step, with captions that you can edit.',
+  saveRecording: 'Save recording',
+  recordingText: 'A file with the whole run and all its branches, to reopen here.',
+  exports: 'Exports for other tools',
   formats: {
     'trace-json': 'Every event, to reopen here or verify with raft-sim replay',
     shiviz: 'Log with vector clocks, for ShiViz',
@@ -31,11 +32,11 @@ export const share = {
     edn: 'Client history, for Jepsen’s checkers',
   } as Record<ExportFormat, string>,
   save: (what: string): string => `Save ${what}`,
-  untilNow: 'All formats except the recording cover the current branch up to this moment.',
+  untilNow: 'Exports cover the current branch up to this moment.',
   modified: (rules: string): string => `${rules}. File names, exports and figures are marked.`,
   making: (format: string): string => `Exporting ${format}…`,
   saved: (name: string): string => `Saved as ${name}.`,
-  figures: 'Figures',
+  figures: 'Pictures',
   view: {
     ring: 'Cluster',
     timeline: 'Timeline',
@@ -55,9 +56,8 @@ export const share = {
     violation: 'violation',
   } as Record<MarkKind | 'commit', string>,
   figure: (view: string, format: string): string => `Save ${view} as ${format}`,
-  otherFigures: 'Each figure shows its panel as it looks now. The panel opens briefly while it is saved.',
+  otherFigures: 'Each picture shows its panel as it looks now. The panel opens briefly while it is saved.',
   noFigure: (view: string): string => `${view}: nothing to export yet.`,
-  open: 'Open',
   openFile: 'Open a file…',
   openText:
     'Open a recording, scenario, trace or client history, or drop it anywhere on the playground. Your current run is kept.',
@@ -73,12 +73,11 @@ export const share = {
     `${name} is not JSON, or is truncated (${why}). Choose a recording, scenario or trace.`,
   foreign: (name: string): string => `${name} is JSON, but not a recording, scenario or trace.`,
   refused: (name: string, why: string): string => `${name} cannot be opened: ${why}`,
-  embed: 'Embed',
+  embed: 'HTML for the whole playground',
   embedText:
     'Paste this into a page to embed the run. The script loads from this site, but you can also host the built files yourself.',
   embedField: 'HTML to embed this run',
   copyEmbed: 'Copy HTML',
-  buildFigure: 'Build a figure',
   embedCopied: 'HTML copied.',
   tooLongToKeep: 'This run is too long to restore after a reload. Save it as a file under Share.',
   leftTooLongToKeep:

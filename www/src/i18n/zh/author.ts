@@ -86,7 +86,8 @@ export const author: AuthorWords = {
     if (invariant) return `违反了“${INVARIANTS[invariant] ?? invariant}”`;
     return chineseError(failure);
   },
-  otherwise: '有多个事件发生在同一微秒，重放结果与原运行不同。请通过预览确认。',
+  diverges: (ms) => `从 ${ms} ms 起，重放与原运行不一致：有些事件只相隔几微秒，脚本无法保持它们的顺序。`,
+  shareExact: '分享原始录制（不带说明）',
   refused: '场景无法运行：',
   give: '导出',
   save: '保存 JSON',

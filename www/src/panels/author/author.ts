@@ -39,7 +39,8 @@ export type Trial =
       endMs: number | null;
       claims: { held: number; all: number };
       problems: readonly RunFailure[];
-      isOtherwise: boolean;
+      /** From this time on, the replay differs from the recorded run. */
+      divergenceMs: number | null;
     };
 
 /** The Author tab: recording, editing, preview and export. */
@@ -194,12 +195,17 @@ export class AuthorView extends PanelView {
       case 'refused':
         return html`<p class="author-trial broken">${words.refused} ${this.#describe(trial.problem)}</p>`;
       case 'done': {
-        const { endMs, claims, problems, isOtherwise } = trial;
-        const isFine = problems.length === 0 && !isOtherwise && endMs !== null;
+        const { endMs, claims, problems, divergenceMs } = trial;
+        const isFine = problems.length === 0 && divergenceMs === null && endMs !== null;
         return html`
           <div class="author-trial ${isFine ? 'fine' : 'broken'}">
             <p>${isFine ? '✓ ' : ''}${endMs === null ? words.endless : words.runs(endMs, claims)}</p>
-            ${isOtherwise ? html`<p>${words.otherwise}</p>` : nothing}
+            ${
+              divergenceMs === null
+                ? nothing
+                : html`<p>${words.diverges(Math.round(divergenceMs))}</p>
+                  <button type="button" class="small" @click=${() => this.emit('sharing', true)}>${words.shareExact}</button>`
+            }
             ${problems.length > 0 ? html`<p>${words.goesWrong}</p><ul>${problems.slice(0, 5).map((problem) => html`<li>${words.trouble(problem)}</li>`)}</ul>` : nothing}
           </div>`;
       }

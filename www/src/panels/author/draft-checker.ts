@@ -11,7 +11,6 @@ import { finished, MAX_SCENARIO, type Times } from './draft.js';
 import { dryRun, linkTo } from './dry-run.js';
 import type { JsonEditor } from './editor.js';
 import { layOut } from './layout-json.js';
-import type { Ending } from './script-writer.js';
 
 /** How long after the last edit the draft is checked. */
 const QUIET_MS = 250;
@@ -27,6 +26,9 @@ export interface CheckerHooks {
 }
 
 type Editing = typeof import('./editor-entry.js');
+
+const actionsKey = ({ script }: Scenario): string =>
+  JSON.stringify(script.flatMap((line) => (line.do ? [line.atMs, line.do] : [])));
 
 /** Runs each version of the draft in the engine, and manages the JSON editor. The engine decides whether a text is valid. */
 export class DraftChecker {
@@ -51,6 +53,8 @@ export class DraftChecker {
   #isTyped = false;
   /** The editor's text is invalid or unchecked, so it differs from the draft. */
   #isAhead = false;
+  /** When the recorded draft departs from its run. That holds until its actions are edited. */
+  #divergence: { timeMs: number | null; actions: string } | null = null;
 
   constructor(
     author: AuthorState,
@@ -79,12 +83,14 @@ export class DraftChecker {
     return { isOpen: this.#isOpen, isLoading: this.#isOpen && !this.#editor, problems: this.#problems };
   }
 
-  /** Checks a draft that did not come from the editor. `ending` is the final state of the run that it was recorded from. */
-  show(draft: Scenario | null, ending: Ending | null): void {
+  /** Checks a draft that did not come from the editor. One that was just recorded comes with its `divergenceMs`. */
+  show(draft: Scenario | null, divergenceMs?: number | null): void {
+    const isRecorded = draft !== null && divergenceMs !== undefined;
+    if (isRecorded) this.#divergence = { timeMs: divergenceMs, actions: actionsKey(draft) };
     this.#author.text = null;
     this.#isTyped = this.#isAhead = false;
     this.#problems = [];
-    if (draft) this.dryRun(draft, ending);
+    if (draft) this.dryRun(draft, isRecorded ? 0 : QUIET_MS);
     else this.#turn++;
     if (!this.#editor || !draft) return;
     this.#editor.text = layOut(draft);
@@ -92,24 +98,23 @@ export class DraftChecker {
   }
 
   /** Schedules a dry run of the draft. */
-  dryRun(draft: Scenario, ending: Ending | null): void {
+  dryRun(draft: Scenario, delayMs = QUIET_MS): void {
     const turn = ++this.#turn;
     this.#link = null;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#dryRun(draft, ending, turn), ending ? 0 : QUIET_MS);
+    this.#timer = setTimeout(() => void this.#dryRun(draft, turn), delayMs);
   }
 
-  async #dryRun(draft: Scenario, ending: Ending | null, turn: number): Promise<void> {
+  async #dryRun(draft: Scenario, turn: number): Promise<void> {
     const isWanted = () => turn === this.#turn;
     try {
       const result = await dryRun(draft);
       const link = await linkTo(finished(draft));
       if (!isWanted()) return;
-      const { times, endMs, claims, problems, servers } = result;
-      const isComparable = ending !== null && endMs !== null && Math.abs(endMs - ending.timeMs) < 0.002;
-      const isOtherwise = isComparable && servers !== ending.servers;
+      const { times, endMs, claims, problems } = result;
+      const divergenceMs = this.#divergence?.actions === actionsKey(draft) ? this.#divergence.timeMs : null;
       this.#link = link;
-      Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, isOtherwise } });
+      Object.assign(this, { times, trial: { is: 'done', endMs, claims, problems, divergenceMs } });
     } catch (error) {
       if (!isWanted()) return;
       this.trial = { is: 'refused', problem: this.#refusal(error) };
@@ -194,7 +199,7 @@ export class DraftChecker {
       if (!isWanted()) return;
       this.#link = link;
       this.times = times;
-      this.trial = { is: 'done', endMs, claims, problems: failures, isOtherwise: false };
+      this.trial = { is: 'done', endMs, claims, problems: failures, divergenceMs: null };
     } catch (error) {
       if (!isWanted()) return;
       // The engine stops at the first error. The schema finds the others.
@@ -208,7 +213,7 @@ export class DraftChecker {
     this.#hooks.onChange();
     // The last valid draft can still be exported, so it needs a link.
     const { draft } = this.#author;
-    if (problems.length > 0 && this.#link === null && draft) await this.#dryRun(draft, null, turn);
+    if (problems.length > 0 && this.#link === null && draft) await this.#dryRun(draft, turn);
   }
 
   #describe({ path, wrong }: Problem): string {

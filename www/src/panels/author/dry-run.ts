@@ -2,7 +2,6 @@ import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model/index.js';
 import type { RunFailure } from '../../model/scenario-problem.js';
 import type { Times } from './draft.js';
-import { serversOf } from './script-writer.js';
 
 /** A dry run stops after this many steps. */
 export const MAX_STEPS = 200_000;
@@ -18,8 +17,6 @@ export interface DryRun {
   claims: { held: number; all: number };
   /** Failed assertions and violations. */
   problems: RunFailure[];
-  /** The final state of the servers, from `serversOf`. */
-  servers: string;
 }
 
 /** Runs a scenario to the end of its script. Throws if the engine rejects it. */
@@ -39,7 +36,6 @@ export async function dryRun(scenario: string | Scenario): Promise<DryRun> {
         all: expectations.length,
       },
       problems: failuresOf(cluster),
-      servers: serversOf(cluster.frame()),
     };
   } finally {
     cluster.dispose();

@@ -32,7 +32,7 @@ import {
 import { DraftChecker } from './draft-checker.js';
 import { layOut } from './layout-json.js';
 import { Recorder } from './recorder.js';
-import { after, type Ending, write } from './script-writer.js';
+import { after, write } from './script-writer.js';
 import { lastRows, type Row } from './steps.js';
 
 /** Earlier drafts that are kept for Undo. */
@@ -95,7 +95,7 @@ class AuthorPanel {
       onFail: (error) => hooks.remark(errorText(error, host.t), true),
       say: (text) => hooks.say('author', text),
     });
-    if (author.draft) this.#checker.dryRun(author.draft, null);
+    if (author.draft) this.#checker.dryRun(author.draft);
     if (author.text !== null) void this.#checker.open(true);
   }
 
@@ -243,10 +243,10 @@ class AuthorPanel {
       this.#author.isRecording = false;
       throw new Error(this.#words.tooLong(MAX_LINES));
     }
-    const { scenario, ending } = await write(this.#recorder.take(this.#cluster, this.#undone));
+    const { scenario, divergenceMs } = await write(this.#recorder.take(this.#cluster, this.#undone));
     this.#author.isRecording = false;
     const draft = named(scenario, this.#words.firstTitle);
-    this.#change(draft, '', ending);
+    this.#change(draft, '', divergenceMs);
     this.#hooks.remark(this.#words.saysStopped(draft.script.length));
   }
 
@@ -304,14 +304,14 @@ class AuthorPanel {
       return;
     }
     this.#author.draft = before;
-    this.#checker.show(before, null);
+    this.#checker.show(before);
     this.#hooks.remark(this.#words.undone);
   }
 
   /** `what` names the field that is typed into. */
-  #change(draft: Scenario, what: string, ending: Ending | null = null): void {
+  #change(draft: Scenario, what: string, divergenceMs?: number | null): void {
     this.#keep(draft, what);
-    this.#checker.show(draft, ending);
+    this.#checker.show(draft, divergenceMs);
   }
 
   #keep(draft: Scenario, what: string): void {

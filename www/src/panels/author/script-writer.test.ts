@@ -34,7 +34,7 @@ test('what was done at moments between steps happens again event for event', asy
   run.heal();
   run.restart(2);
   run.advance(200);
-  const { scenario, ending } = await write({ saved: run.save(), marks: [] });
+  const { scenario, endMs } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.map(({ atMs, do: action }) => `${atMs} ${action?.type ?? ''}`)).toEqual([
     '400.5 crash',
     '400.5 clientWrite',
@@ -43,7 +43,7 @@ test('what was done at moments between steps happens again event for event', asy
     '850.875 restart',
     '1050.875 ',
   ]);
-  const again = await played(scenario, ending.timeMs);
+  const again = await played(scenario, endMs);
   expect(again.traceHash()).toBe(run.traceHash());
 });
 
@@ -55,11 +55,11 @@ test('an action at the time of a step is placed after it, at most an instant lat
   run.propose(leader, 'x=1');
   run.crash(leader);
   run.advance(500);
-  const { scenario, ending } = await write({ saved: run.save(), marks: [] });
+  const { scenario, divergenceMs } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.map(({ atMs }) => atMs)).toEqual([timeMs + 0.001, timeMs + 0.001, expect.any(Number)]);
   const result = await dryRun(scenario);
   expect(result.problems).toEqual([]);
-  expect(result.servers).toBe(ending.servers);
+  expect(divergenceMs).toBeNull();
 });
 
 test('a message is called by kind and link, so that the step can be read and survives a change', async () => {
@@ -154,9 +154,9 @@ test('an action that was undone is not in the script', async () => {
   const end = trail.undoneIn(run);
   const recorder = new Recorder(new AuthorState());
   expect(recorder.look(run, end).rows).toHaveLength(1);
-  const { scenario, ending } = await write(recorder.take(run, end));
+  const { scenario, endMs } = await write(recorder.take(run, end));
   expect(scenario.script.flatMap(({ do: action }) => action ?? [])).toEqual([{ type: 'crash', server: 1 }]);
-  expect(ending.timeMs).toBe(run.frame().header.timeMs);
+  expect(endMs).toBe(run.frame().header.timeMs);
   // Continuing the run reaches the action again.
   run.advance(40);
   trail.follow(run);

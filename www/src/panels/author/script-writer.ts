@@ -1,5 +1,5 @@
 import { bisectLeft, rollup } from 'd3-array';
-import { Cluster, type Frame, type ScriptStep } from '../../engine.js';
+import { Cluster, RaftError, type ScriptStep } from '../../engine.js';
 import type { Action, Scenario } from '../../model/index.js';
 import {
   actionsOf,
@@ -11,27 +11,26 @@ import {
   type Take,
   timeOf,
 } from '../../state/author-marks.js';
+import { findDivergence } from './divergence.js';
 
 /** The resolution of simulated time. */
 const INSTANT_MS = 0.001;
 
-/** A scenario that was made of a run, and how that run ended. */
+/** A scenario that was made of a run. */
 export interface Written {
   scenario: Scenario;
-  ending: Ending;
-}
-
-/** The state of the servers at a moment, for comparing a replay with its original. */
-export interface Ending {
-  timeMs: number;
-  servers: string;
+  /** When the run ended. */
+  endMs: number;
+  /** From this time on, the scenario's events differ from the run's. `null`: they are the same. */
+  divergenceMs: number | null;
 }
 
 /**
  * Converts the current branch to a scenario. The user's actions, captions and assertions become timed lines, merged with the
- * original script. No state is copied from the run: replaying the script reproduces it.
+ * original script. No state is copied from the run: replaying the script reproduces it. `cutsScript` leaves out the
+ * original lines that the run has not reached.
  */
-export async function write({ saved, marks, end }: Take): Promise<Written> {
+export async function write({ saved, marks, end }: Take, { cutsScript = false } = {}): Promise<Written> {
   const cluster = await Cluster.load(saved);
   try {
     if (end) {
@@ -41,34 +40,38 @@ export async function write({ saved, marks, end }: Take): Promise<Written> {
     const run = readSavedRun(cluster);
     const { headStep, endTimeMs } = cluster.frame().header;
     cluster.seek(headStep);
-    const ending = { timeMs: endTimeMs, servers: serversOf(cluster.frame()) };
-    const { script: before = [] } = run.scenario;
+    const { script: original = [] } = run.scenario;
+    const before = cutsScript ? original.slice(0, cluster.scriptPosition()) : original;
     const isPlayedOut = cluster.scriptPosition() >= before.length;
-    const script = lines(cluster, before, actionsOf(run), marksOf(run, marks));
+    const { script, delayMs } = lines(cluster, before, actionsOf(run), marksOf(run, marks));
+    const atMs = exact(after(endTimeMs, headStep, cluster) + delayMs);
     // Run on to the end of the recording, so that the effects of the last action are shown.
-    if (script.length > before.length && isPlayedOut) {
-      const atMs = after(endTimeMs, headStep, cluster);
-      if (atMs > (script.at(-1)?.atMs ?? atMs)) script.push({ atMs });
-    }
-    return { scenario: { ...run.scenario, script }, ending };
+    if (script.length > before.length && isPlayedOut && atMs > (script.at(-1)?.atMs ?? atMs)) script.push({ atMs });
+    // Variants and an expected violation belong to the whole script.
+    const { variants: _variants, breaks: _breaks, ...cut } = run.scenario;
+    const scenario = { ...(before.length < original.length ? cut : run.scenario), script };
+    cluster.seek(headStep);
+    const divergenceMs = await findDivergence(cluster, scenario, atMs).catch((error: unknown) => {
+      // A scenario that the engine refuses can still be edited. Whoever opens it reports the error.
+      if (error instanceof RaftError) return null;
+      throw error;
+    });
+    return { scenario, endMs: endTimeMs, divergenceMs };
   } finally {
     cluster.dispose();
   }
 }
 
-/** Status, role, term, log and commit of each server. */
-export function serversOf({ servers }: Frame): string {
-  return servers
-    .map(({ status, role, term, lastIndex, commitIndex }) => [status, role, term, lastIndex, commitIndex].join(' '))
-    .join(', ');
-}
-
+/**
+ * An action that is placed a microsecond late has effects that are equally late. So every later line is delayed too, or it
+ * could overtake them. `delayMs` is the sum of these delays.
+ */
 function lines(
   cluster: Cluster,
   before: readonly ScriptStep[],
   actions: readonly RecordedAction[],
   marks: readonly Mark[],
-): ScriptStep[] {
+): { script: ScriptStep[]; delayMs: number } {
   const stepsAt = rollup(
     actions,
     (atOnce) => atOnce.map(({ step }) => step),
@@ -85,17 +88,22 @@ function lines(
     }
   };
   let atMs = 0;
+  let delayMs = 0;
+  let instant = { timeMs: 0, delayMs };
   for (const one of inOrder(actions, marks)) {
     cluster.seek(one.step);
     const what = told(one, cluster);
     follow(cluster.scriptPosition());
     const timeMs = timeOf(one, actions);
-    atMs = Math.max(atMs, momentOf(one, timeMs, stepsAt.get(timeMs) ?? [], cluster));
+    // Lines of the same time do not delay each other.
+    if (timeMs !== instant.timeMs) instant = { timeMs, delayMs };
+    atMs = Math.max(atMs, exact(momentOf(one, timeMs, stepsAt.get(timeMs) ?? [], cluster) + instant.delayMs));
+    if ('do' in one) delayMs = exact(atMs - timeMs);
     script.push({ atMs, ...what });
     isInterrupted = true;
   }
   follow(before.length);
-  return script;
+  return { script, delayMs };
 }
 
 function told(one: RecordedAction | Mark, cluster: Cluster): ScriptStep {

@@ -105,6 +105,7 @@ export const mount: Mount = (context) => {
         maxLink: MAX_LINK,
         embed: link === null ? null : embedHtml(hashOf(link), 'full', store.state.home),
         builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home) : null,
+        isOnSite: window === window.top && link?.split('#')[0] === location.href.split('#')[0],
         formats: EXPORT_FORMATS,
         making: exporting,
         modified: rulesOff.length > 0 ? t.modified(rulesOff.length) : '',

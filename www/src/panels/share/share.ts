@@ -19,6 +19,8 @@ export interface ShareState {
   embed: string | null;
   /** The URL of the Embed page with this run, if there is a site. */
   builder: string | null;
+  /** The element is the site's Sandbox. On any other page, the Embed page opens in a new tab. */
+  isOnSite: boolean;
   formats: readonly ExportFormat[];
   /** The export that is in progress. */
   making: ExportFormat | null;
@@ -37,28 +39,23 @@ export class ShareView extends PanelView {
     const words = this.t.share;
     render(
       html`
+        ${state.modified === '' ? nothing : html`<p class="modified-mark">${words.modified(state.modified)}</p>`}
         ${this.#link(state)}
-        <section aria-labelledby="${this.id}-files">
-          <h3 id="${this.id}-files">${words.files}</h3>
-          ${state.modified === '' ? nothing : html`<p class="modified-mark">${words.modified(state.modified)}</p>`}
-          <ul class="share-files">
-            <li>
-              <button type="button" class="small" data-do="save-recording" draggable="true" @dragstart=${this.#onDrag} aria-label=${words.save(words.recording)} @click=${() => this.emit('share', { do: 'recording' })}>${words.recording}</button>
-              <span>${words.recordingText}</span>
-            </li>
-            ${state.formats.map((format) => this.#format(format, state.making))}
-          </ul>
-          <p class="quiet">${words.untilNow}</p>
-        </section>
-        ${this.#figures()}
-        <section aria-labelledby="${this.id}-open">
-          <h3 id="${this.id}-open">${words.open}</h3>
+        ${this.#post(state)}
+        <section>
           <div class="share-row">
-            <button type="button" data-do="open-file" @click=${() => this.root.querySelector<HTMLInputElement>('input[type="file"]')?.click()}>${words.openFile}</button>
+            <button type="button" data-do="save-recording" draggable="true" @dragstart=${this.#onDrag} @click=${() => this.emit('share', { do: 'recording' })}>${words.saveRecording}</button>
+            <button type="button" class="ghost" data-do="open-file" title=${words.openText} @click=${() => this.root.querySelector<HTMLInputElement>('input[type="file"]')?.click()}>${words.openFile}</button>
             <input type="file" hidden aria-label=${words.openFile} @change=${this.#onFile} />
           </div>
-          <p class="quiet">${words.openText}</p>
+          <p class="quiet">${words.recordingText}</p>
         </section>
+        <details>
+          <summary>${words.exports}</summary>
+          <ul class="share-files">${state.formats.map((format) => this.#format(format, state.making))}</ul>
+          <p class="quiet">${words.untilNow}</p>
+        </details>
+        ${this.#figures()}
         ${this.#embed(state)}
       `,
       this.root,
@@ -70,22 +67,31 @@ export class ShareView extends PanelView {
     const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
     const field = fieldFor(isTooLong ? null : link);
     return html`
-      <section aria-labelledby="${this.id}-link">
-        <h3 id="${this.id}-link">${words.link}</h3>
+      <section>
         <div class="share-row">
           <input type="text" readonly spellcheck="false" aria-label=${words.linkField} aria-describedby="${this.id}-length" .value=${field.value} placeholder=${field.placeholder} @focus=${select} />
-          <button type="button" class=${isLong ? '' : 'primary'} data-do="copy-link" ?disabled=${link === null || isTooLong} @click=${() => this.emit('share', { do: 'link' })}>${words.copy}</button>
-          ${isLong ? html`<button type="button" class="primary" data-do="save-instead" @click=${() => this.emit('share', { do: 'recording' })}>${words.save(words.recording)}</button>` : nothing}
+          <button type="button" data-do="copy-link" ?disabled=${link === null || isTooLong} @click=${() => this.emit('share', { do: 'link' })}>${words.copy}</button>
+          ${isLong ? html`<button type="button" data-do="save-instead" @click=${() => this.emit('share', { do: 'recording' })}>${words.saveRecording}</button>` : nothing}
         </div>
         <p class="quiet link-length" id="${this.id}-length">${link === null ? words.measuring : said}</p>
+      </section>`;
+  }
+
+  #post({ builder, isOnSite }: ShareState): TemplateResult | typeof nothing {
+    if (builder === null) return nothing;
+    const words = this.t.share;
+    return html`
+      <section>
+        <a class="button primary" data-do="build-figure" href=${builder} target=${isOnSite ? '_self' : '_blank'} rel="noopener">${words.post}</a>
+        <p class="quiet">${words.postText}</p>
       </section>`;
   }
 
   #figures(): TemplateResult {
     const words = this.t.share;
     return html`
-      <section aria-labelledby="${this.id}-figures">
-        <h3 id="${this.id}-figures">${words.figures}</h3>
+      <details>
+        <summary>${words.figures}</summary>
         <ul class="share-files">
           ${FIGURES.map(
             (of) => html`
@@ -96,7 +102,7 @@ export class ShareView extends PanelView {
           )}
         </ul>
         <p class="quiet">${words.otherFigures}</p>
-      </section>`;
+      </details>`;
   }
 
   #format(format: ExportFormat, making: ExportFormat | null): TemplateResult {
@@ -109,20 +115,19 @@ export class ShareView extends PanelView {
       </li>`;
   }
 
-  #embed({ embed, builder, link, maxLink }: ShareState): TemplateResult | typeof nothing {
+  #embed({ embed, link, maxLink }: ShareState): TemplateResult | typeof nothing {
     if (link !== null && link.length > maxLink) return nothing;
     const field = fieldFor(embed);
     const words = this.t.share;
     return html`
-      <section aria-labelledby="${this.id}-embed">
-        <h3 id="${this.id}-embed">${words.embed}</h3>
+      <details>
+        <summary>${words.embed}</summary>
         <textarea readonly rows="3" spellcheck="false" aria-label=${words.embedField} .value=${field.value} placeholder=${field.placeholder} @focus=${select}></textarea>
         <div class="share-row">
           <button type="button" data-do="copy-embed" ?disabled=${embed === null} @click=${() => this.emit('share', { do: 'embed' })}>${words.copyEmbed}</button>
-          ${builder === null ? nothing : html`<a data-do="build-figure" href=${builder} target="_blank" rel="noopener">${words.buildFigure}</a>`}
         </div>
         <p class="quiet">${words.embedText}</p>
-      </section>`;
+      </details>`;
   }
 
   readonly #onDrag = ({ dataTransfer }: DragEvent): void => {
