@@ -30,7 +30,7 @@ async function embed() {
   return { page, problems, element };
 }
 
-test('it is as light or dark as the page around it, unless it has a theme', { tags: 'quick' }, async () => {
+test('it is as light or dark as the page around it, unless it has a theme', async () => {
   const light = 'rgb(255, 255, 255)';
   const dark = 'rgb(26, 29, 35)';
   const { page, element } = await embed();

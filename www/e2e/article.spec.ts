@@ -35,9 +35,7 @@ for (const viewport of [
   { width: 1366, height: 660 },
   { width: 360, height: 800 },
 ]) {
-  test(`at ${viewport.width} px every figure runs, with no console message and no layout shift`, {
-    tags: viewport.width > 360 ? 'quick' : [],
-  }, async () => {
+  test(`at ${viewport.width} px every figure runs, with no console message and no layout shift`, async () => {
     const { page, problems } = await site.visit('icon.svg', { viewport, alone: true });
     page.on('console', (message) => isHint(message) || problems.push(message.text()));
     await page.addInitScript(() => {

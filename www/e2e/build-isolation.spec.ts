@@ -169,7 +169,7 @@ async function testWithFailedLoads(count: number): Promise<string> {
   return runTests(page);
 }
 
-test('a worker that fails to load is started again', { tags: 'quick' }, async () => {
+test('a worker that fails to load is started again', async () => {
   await expect(testWithFailedLoads(2)).resolves.toContain('Stage 1 passed');
 });
 

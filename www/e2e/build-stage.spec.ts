@@ -217,7 +217,7 @@ test.each([
   },
 );
 
-test('"Debug this call" pauses in the learner’s line', { tags: ['quick', 'chromium'] }, async () => {
+test('"Debug this call" pauses in the learner’s line', { tags: 'chromium' }, async () => {
   const source = plantedBug('always-truncates');
   const bugLine = lineOf(source, 'let index = prevLogIndex; this.truncateFrom');
   const { server: blamed } = failureOf(source, 2);

@@ -51,9 +51,7 @@ async function expectToPlay(figure: Locator): Promise<void> {
 }
 
 for (const format of ['html', 'iframe', 'markdown']) {
-  test(`the ${format} of a typed scenario plays in another site`, {
-    tags: format === 'html' ? 'quick' : [],
-  }, async () => {
+  test(`the ${format} of a typed scenario plays in another site`, async () => {
     const builder = await withText();
     const text = await copied(builder.page, format);
     const url = blog.publish(format === 'markdown' ? markdown.render(text) : text);

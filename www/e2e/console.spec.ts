@@ -91,7 +91,7 @@ test('among several figures, raft is the one that was clicked', async () => {
   expect(problems).toEqual([]);
 });
 
-test('"Debug this" asks for the developer tools before it downloads anything', { tags: 'quick' }, async () => {
+test('"Debug this" asks for the developer tools before it downloads anything', async () => {
   const { page, problems } = await open(SANDBOX);
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));

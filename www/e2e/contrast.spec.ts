@@ -91,9 +91,7 @@ test('a primary that answers first loses a write when it dies: by hand, with the
   expect(problems).toEqual([]);
 });
 
-test('the lesson layout plays to a step, lets the user leave the story and return, and runs a changed scenario', {
-  tags: 'quick',
-}, async () => {
+test('the lesson layout plays to a step, lets the user leave the story and return, and runs a changed scenario', async () => {
   const { page, element, problems } = await open('read-write-quorums', { reducedMotion: 'no-preference' });
   const heard = await element.evaluateHandle((node: Contrast) => {
     const details: unknown[] = [];

@@ -52,7 +52,7 @@ function onMessage(): Promise<{ x: number; y: number }> {
   });
 }
 
-test('a click on a message pauses the run until its menu closes', { tags: 'quick' }, async () => {
+test('a click on a message pauses the run until its menu closes', async () => {
   await open();
   await play();
   const playing = () => element.evaluate((node: Playground) => node.playing);

@@ -197,7 +197,7 @@ test('the switch stays on in other runs, and a click stops in Rust', { tags: 'ch
   expect(problems).toEqual([]);
 });
 
-test('the page shows manual delivery, and Undo takes back one call of the console', { tags: 'quick' }, async () => {
+test('the page shows manual delivery, and Undo takes back one call of the console', async () => {
   const { page, problems } = await open('#servers=3&seed=4');
   const shared = await page.evaluate(async () =>
     Object.keys(await raft.debug()).filter((name) => name in document.createElement('raft-playground')),

@@ -50,14 +50,14 @@ test('a Chinese page is in the navigation, and declares its language', async () 
   expect(problems).toEqual([]);
 });
 
-test('the search has a moved section only at its new address', { tags: 'quick' }, () => {
+test('the search has a moved section only at its new address', () => {
   const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
   expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
     'generators.html#mkdocs',
   ]);
 });
 
-test('no heading has the id of another element', { tags: 'quick' }, () => {
+test('no heading has the id of another element', () => {
   for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
     const ids = [...readFileSync(join(folder, name), 'utf8').matchAll(/<\w[^<>]* id="([^"]+)"/g)].map(([, id]) => id);
     expect(

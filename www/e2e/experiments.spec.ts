@@ -83,9 +83,7 @@ test('split brain: two leaders in different terms, one of which can commit; all 
   expect(problems).toEqual([]);
 });
 
-test('every experiment and variant, with and without its rule, is the same run in the browser as natively', {
-  tags: 'quick',
-}, async () => {
+test('every experiment and variant, with and without its rule, is the same run in the browser as natively', async () => {
   const folder = new URL('../../scenarios/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
   const scenarios = names.map((name) => readFileSync(new URL(name, folder), 'utf8')).filter(isOfRaft);
@@ -128,9 +126,7 @@ test('figure 8 is the same run by the program that cargo builds', { tags: 'quick
   expect(inPage).toEqual({ trace: native.trace, state: native.state });
 });
 
-test('an experiment is chosen from the list, also after a reload, and a variant by its name in the address', {
-  tags: 'quick',
-}, async () => {
+test('an experiment is chosen from the list, also after a reload, and a variant by its name in the address', async () => {
   const { page, problems } = await site.visit();
   await page.selectOption('#experiments', 'scenario=two-f-plus-one');
   const element = await ready(page);

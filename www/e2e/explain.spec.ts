@@ -170,7 +170,7 @@ test('a vote that is refused says which log is behind, and where the rule stands
   expect(problems).toEqual([]);
 });
 
-test('the inspector separates disk from memory, and shows every field of an RPC', { tags: 'quick' }, async () => {
+test('the inspector separates disk from memory, and shows every field of an RPC', async () => {
   const leader = (await roles()).indexOf(3) + 1;
   const fields = (selector: string) => element.locator(`.inspector ${selector} > div`).allTextContents();
   await select(leader);
@@ -192,9 +192,7 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
   expect(problems).toEqual([]);
 });
 
-test('a stale read is explained in the terms of its client, and its chain includes the partition', {
-  tags: 'quick',
-}, async () => {
+test('a stale read is explained in the terms of its client, and its chain includes the partition', async () => {
   ({ page, problems } = await site.visit('#scenario=stale-read&rule=off', { reducedMotion: 'reduce' }));
   element = await ready(page);
   await element.evaluate((node: Node) => {

@@ -117,7 +117,7 @@ test('the blocks of common generators are hidden with their boxes, and other blo
   expect(problems).toEqual([]);
 });
 
-test('all lines of a block are read, and none of its neighbours is hidden', { tags: 'quick' }, async () => {
+test('all lines of a block are read, and none of its neighbours is hidden', async () => {
   const pages = [randomPage(1), randomPage(2)];
   const titled = '<pre class="language-raft"><span data-n>A title</span><code>servers 1</code></pre>';
   const { page } = await post(pages.map(({ html }) => html).join('') + titled);
@@ -145,7 +145,7 @@ const seen = (page: Page) =>
 const withScript = (page: Page, code: string) =>
   page.evaluate(`import('./raft-playground.js').then(({ renderFences }) => { ${code} })`);
 
-test('figures follow the blocks of a page that owns them', { tags: 'quick' }, async () => {
+test('figures follow the blocks of a page that owns them', async () => {
   const { page, problems } = await post(`${fence('elect S1')}<p>end</p>`);
   await page.locator('raft-playground').waitFor();
   const main = await page.evaluateHandle(() => document.querySelector('main') as HTMLElement);

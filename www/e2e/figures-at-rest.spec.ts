@@ -51,7 +51,7 @@ test.for([
   await expect.poll(count('[data-message], .loss')).toBe(messages);
 });
 
-test('given logs have bare terms, and no commits or values from their history', { tags: 'quick' }, async () => {
+test('given logs have bare terms, and no commits or values from their history', async () => {
   const { figure, count, goTo, picture } = await open(GIVEN);
   await expect.poll(count('.entry-term')).toBe(14);
   await expect.poll(count('.entry-text, .commit-bar, .entry.committed, .overwritten')).toBe(0);

@@ -36,7 +36,7 @@ test('the page gets only the keys that the figure does not handle', { tags: 'qui
   await expect(keys.jsonValue()).resolves.toEqual(['x', 'Escape', 'Tab']);
 });
 
-test('the colours follow a page without `color-scheme` when its theme changes', { tags: 'quick' }, async () => {
+test('the colours follow a page without `color-scheme` when its theme changes', async () => {
   const { page, figure } = await open('body { background: #131416 } .day body { background: #fff }');
   await expect.poll(() => surface(figure)).toBe(DARK);
   await page.evaluate(() => document.documentElement.classList.add('day'));

@@ -23,9 +23,7 @@ const shown = (page: Page) =>
 const marked = (page: Page) => page.locator(`${FIGURE} [data-marked]`).allTextContents();
 const tab = (page: Page, name: string) => page.getByRole('group', { name: 'Views' }).getByRole('button', { name });
 
-test('on a phone a step shows its main view, and a tab shows another until the next step', {
-  tags: 'quick',
-}, async () => {
+test('on a phone a step shows its main view, and a tab shows another until the next step', async () => {
   const { page, problems } = await open('split-brain.html#step=1');
   await expect.poll(() => shown(page)).toEqual(['ring']);
   await expect.poll(() => marked(page)).toEqual([]);

@@ -216,7 +216,7 @@ test.for([
   },
 );
 
-test('Next leads through the run without the rule to both outcomes, and Back returns', { tags: 'quick' }, async () => {
+test('Next leads through the run without the rule to both outcomes, and Back returns', async () => {
   const run = runOf('stale-read');
   const off = runOf('stale-read', 'main/off');
   const from = firstOwnStep(run, off);

@@ -67,9 +67,7 @@ const point = async (cell: Locator) => {
 const lastIndex = () =>
   element.evaluate((node: Element) => Math.max(...(node.cluster?.frame().servers ?? []).map((one) => one.lastIndex)));
 
-test('10,000 entries are a few cells, and the scrollbar reaches the first and the last', {
-  tags: 'quick',
-}, async () => {
+test('10,000 entries are a few cells, and the scrollbar reaches the first and the last', async () => {
   await openLong();
   const last = await lastIndex();
   expect(last).toBeGreaterThan(10_000);

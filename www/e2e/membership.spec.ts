@@ -77,7 +77,7 @@ async function onPage(page: Page) {
   };
 }
 
-test('the page and a picture say the same about each role in each kind of membership', { tags: 'quick' }, async () => {
+test('the page and a picture say the same about each role in each kind of membership', async () => {
   const { page, problems } = await site.visit('host-page.html', { viewport: { width: 1366, height: 660 } });
   for (const scene of MEMBERSHIP_SCENES) {
     const figure = await record(textOf(scene));

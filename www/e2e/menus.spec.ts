@@ -43,7 +43,7 @@ async function choose(id: number, item: string): Promise<void> {
   await menu().locator(`[data-item="${item}"]`).click();
 }
 
-test('leadership is transferred from the menu of a follower', { tags: 'quick' }, async () => {
+test('leadership is transferred from the menu of a follower', async () => {
   const target = ((await open()) % 3) + 1;
   await expect.poll(() => element.locator('[data-server]').count()).toBe(3);
   await choose(target, 'transfer');
@@ -98,7 +98,7 @@ test('a partition is described without the spare servers', async () => {
   await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
 });
 
-test('a menu works with the keyboard, and axe finds no fault in it', { tags: 'quick' }, async () => {
+test('a menu works with the keyboard, and axe finds no fault in it', async () => {
   const leader = await open();
   await choose(leader, 'write');
   await element.locator('[data-do="play"]').click();

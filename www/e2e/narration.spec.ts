@@ -33,7 +33,7 @@ async function electS1(): Promise<void> {
   await settle();
 }
 
-test('the line follows each of the five actions, a crash and a restart', { tags: 'quick' }, async () => {
+test('the line follows each of the five actions, a crash and a restart', async () => {
   const { problems } = await open();
   await expect
     .poll(() => element.locator('.tool-row button:visible').allInnerTexts())

@@ -147,7 +147,7 @@ test('taps on links stop the cluster with eight cuts, and seven is the best know
   await expect.poll(() => page.locator('.best-answer').innerText()).toContain('if its log is behind');
 });
 
-test('Hint is beside Undo, and a hint is on the screen with the cluster', { tags: 'quick' }, async () => {
+test('Hint is beside Undo, and a hint is on the screen with the cluster', async () => {
   const viewport = { width: 360, height: 664 };
   const { page } = await site.visit(`challenges.html${challengeHash('lose-a-write')}`, { ...PHONE, viewport });
   await server(page, 1).waitFor();

@@ -109,7 +109,7 @@ test.for([
   ['figure-8', 127_500],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
-  { tags: 'quick' },
+
   async ([scenario, limit]) => {
     const { page, figure } = await open(`scenario="${scenario}" recorded ${SHOW}`);
     for (const [i] of (await captions(figure)).entries()) {

@@ -43,7 +43,7 @@ async function actOn(server: number, action: string): Promise<void> {
   await click(`.inspector [data-act="${action}"]`);
 }
 
-test('a server is added as a learner, is promoted, and votes', { tags: 'quick' }, async () => {
+test('a server is added as a learner, is promoted, and votes', async () => {
   await openPlaying();
   await expect.poll(() => element.locator('[data-who]').count()).toBe(3);
   await click('[data-do="addServer"]');
@@ -212,9 +212,7 @@ for (const [viewport, sizes] of [
   [{ width: 1920, height: 1080 }, [3, 5, 9]],
   [{ width: 390, height: 844 }, [5]],
 ] as const)
-  test(`servers, logs and transport fit ${viewport.width} × ${viewport.height}, and a violation moves nothing`, {
-    tags: 'quick',
-  }, async () => {
+  test(`servers, logs and transport fit ${viewport.width} × ${viewport.height}, and a violation moves nothing`, async () => {
     await open('#sandbox', { viewport });
     for (const count of sizes) {
       await element.evaluate((node: RaftPlayground, servers) => {

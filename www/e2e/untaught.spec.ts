@@ -63,7 +63,7 @@ for (const [i, id] of core.entries()) {
   });
 
   test(`the task of ${id} shows only what has been taught`, {
-    tags: ['chromium', ...(i === 0 ? ['quick'] : [])],
+    tags: 'chromium',
   }, async () => {
     const { solution, explanation } = checkedChallenge(readTask(id));
     const { page } = await site.visit(`challenges.html${challengeHash(`task-${id}`, encodeMoves(solution))}`, LAPTOP);
