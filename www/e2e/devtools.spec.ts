@@ -284,7 +284,7 @@ test('"Debug this" steps into its event, and shows that step until it resumes', 
   expect(problems).toEqual([]);
 });
 
-test('breakOn and a leaderchange listener stop at the step of the election', { tags }, async () => {
+test('breakOn and a leaderchange listener stop at the step of the election', { tags: 'chromium' }, async () => {
   const { page, problems, cdp } = await open();
   const { pauseAfter, evaluate } = await attachDebugger(cdp);
   const { step, server } = await electAndFind(page, 'becomeLeader');
@@ -321,7 +321,7 @@ test('breakOn and a leaderchange listener stop at the step of the election', { t
   expect(problems).toEqual([]);
 });
 
-test('a call while paused in wasm is refused, and the run goes on', { tags }, async () => {
+test('a call while paused in wasm is refused, and the run goes on', { tags: 'chromium' }, async () => {
   const { page, problems, cdp } = await open();
   const { wasm, pauseAfter, evaluate } = await attachDebugger(cdp);
   let done: Promise<unknown> = Promise.resolve();
@@ -342,7 +342,7 @@ test('a call while paused in wasm is refused, and the run goes on', { tags }, as
   expect(problems).toEqual([]);
 });
 
-test('the tracks are in a recorded trace', { tags }, async () => {
+test('the tracks are in a recorded trace', { tags: 'chromium' }, async () => {
   const { page } = await open();
   await site.browser.startTracing(page, { categories: ['blink.user_timing'] });
   const leader = await page.evaluate(() => {

@@ -185,7 +185,7 @@ test('loop starts over, and a figure loads near the viewport and stops outside i
   expect(problems).toEqual([]);
 });
 
-test('Open leads to the same moment at home, and without a home there is no link', QUICK, async () => {
+test('Open leads to the same moment at home, and without a home there is no link', async () => {
   const { page, problems } = await article(
     figure('id="a" show="logs" start="3"') +
       figure('id="b" show="logs" home="/raft/"') +
@@ -213,7 +213,7 @@ test('Open leads to the same moment at home, and without a home there is no link
   await expect.poll(() => element.locator('a').count()).toBe(0);
 });
 
-test('a bad view or moment is named with a suggestion, beside the fallback, and other figures run', QUICK, async () => {
+test('a bad view or moment is named with a suggestion, beside the fallback, and other figures run', async () => {
   const cases = {
     'show="rnig"': 'there is no view "rnig"; did you mean "ring"?',
     'show="logs" start="7"': 'there is no moment "7"; did you mean "4"?',

@@ -5,7 +5,6 @@ import { readPuzzles } from '../../tools/scripts/site/challenge-files.mjs';
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../tools/scripts/site/page.mjs';
-import { readPath } from '../../tools/scripts/site/path.mjs';
 import { challengeHash } from '../app/challenges/address.js';
 import { useSite } from './harness.js';
 import { unreadable } from './readable.js';
@@ -18,7 +17,6 @@ const SCREENS = [
   { width: 360, height: 740 },
   { width: 1366, height: 660 },
 ];
-const ON_PATH = readPath().map(({ id }) => id);
 const LESSONS = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
 const SETTINGS = SCREENS.flatMap((viewport) => (['en', 'zh'] as const).map((language) => ({ viewport, language })));
 
@@ -30,7 +28,7 @@ describe.for(SETTINGS)('at $viewport.width px in $language', ({ viewport, langua
   const tier = (isQuick: boolean) => ({ tags: ['chromium', ...(isFirst ? (isQuick ? ['quick'] : []) : ['nightly'])] });
 
   for (const id of LESSONS)
-    test(`the lesson ${id} can be read`, tier(ON_PATH.includes(id)), async () => {
+    test(`the lesson ${id} can be read`, tier(id === 'figure-8'), async () => {
       const { page } = await site.visit(learnPath(id, language), options);
       await expect(walkLesson(page, id)).resolves.toEqual([]);
     });
