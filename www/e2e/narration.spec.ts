@@ -183,7 +183,7 @@ test('each step has a sentence, which leads to its rule, and a message in flight
   await click('Write');
   await expect.poll(line).toMatch(/^Write x = 1: sent/);
   await click('Step');
-  await expect.poll(stepLine).toMatch(/^Step \d+ S\d /);
+  await expect.poll(stepLine).toMatch(/^Step \d+ S\d/);
   await click(/^\d+ in flight$/);
   await click(/^Drop: /);
   await expect.poll(stepLine).toMatch(/ to S\d is dropped\.$/);
