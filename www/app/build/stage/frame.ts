@@ -6,7 +6,7 @@ import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import type { FrameProps } from '../../../src/shell/look.js';
 import type { PanelName } from '../../../src/shell/registry.js';
 import type { UiState } from '../../../src/state/ui-state.js';
-import { icon } from '../../../src/ui/icons.js';
+import { actionIcon } from '../../../src/ui/action-icons.js';
 import type { Shown, StageSession, View } from './session.js';
 import { WORDS } from './strings.js';
 
@@ -79,7 +79,7 @@ function tools({ t, dispatch }: Props, session: StageSession, shown: Shown): Tem
     <button type="button" class="small" data-do="write" title=${words.writeHint} ?hidden=${trial.stage < 2}
       @click=${() => dispatch({ name: 'write', detail: undefined })}>${words.write}</button>
     <button type="button" class="small" data-do="undo" title=${t.undo} aria-label=${t.undo} ?disabled=${!session.canUndo}
-      @click=${() => session.undo()}>${icon('undo')}</button>
+      @click=${() => session.undo()}>${actionIcon('undo')}</button>
     <select data-do="servers" aria-label=${words.serversLabel} @change=${resize}>
       ${SIZES.map((size) => html`<option value=${size} .selected=${size === trial.servers}>${words.servers(size)}</option>`)}
     </select>
