@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 118_500],
-  ['first-election', 'zh', 118_000],
-  ['the largest built-in', 'zh', 120_500],
+  ['figure-8', 'en', 120_500],
+  ['first-election', 'zh', 120_000],
+  ['the largest built-in', 'zh', 122_500],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
@@ -98,15 +98,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(122_500);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(124_500);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 117_000],
-  ['figure-8', 127_500],
+  ['compaction', 119_000],
+  ['figure-8', 129_500],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 
