@@ -17,8 +17,10 @@ export interface UserMove {
   unsettledAt?: number;
   /** Why the engine refused the actions, if it did. */
   refused?: Refusal['type'];
-  /** Set if the move is part of a press of an author's button. `pressedAt` is the step before that press. */
-  button?: { label: string; pressedAt: number };
+  /** Set if the move is part of a press of an author's button. `earlier` are the moves of that press before this one. */
+  button?: { label: string; earlier: readonly UserMove[] };
+  /** What a button waits for. Such a move has no actions. */
+  wait?: 'time' | 'leader';
 }
 
 const NO_EFFECT: readonly UserMove['refused'][] = [
@@ -35,6 +37,7 @@ export const changesNothing = ({ actions, refused }: UserMove): boolean =>
 /** The cluster just before a move. */
 export interface StateBeforeMove {
   events: number;
+  operations: number;
   violations: number;
   configuration: Configuration;
   /** Whether there was a leader that could reach a quorum. */
@@ -59,12 +62,22 @@ export function captureState(run: RunState): StateBeforeMove {
   const { configuration, leader } = new Connectivity(run);
   return {
     events: header.events,
+    operations: header.clients,
     violations: header.violations,
     configuration,
     couldWork: leader !== undefined,
     servers: copies,
     logs: recentEntries(run),
   };
+}
+
+const earlierStates = new WeakMap<UserMove, StateBeforeMove>();
+
+/** The run must be on the move's branch. The result is cached. */
+export function stateBefore(run: Run, move: UserMove): StateBeforeMove {
+  const state = earlierStates.get(move) ?? captureState(run.at(move.step));
+  earlierStates.set(move, state);
+  return state;
 }
 
 const isEntryOf = ({ key, value, kind }: OperationView, { text }: LogEntryView): boolean =>

@@ -1,8 +1,10 @@
 // Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
 
 import { ROLE, STATUS } from '../engine/frame.js';
+import { isJoint } from '../model/configurations.js';
 import type { FrameServer } from '../model/index.js';
 import { isCandidate, isUp } from './connectivity.js';
+import { describeUnreached } from './link-news.js';
 import { describeMembership } from './membership-news.js';
 import type { Narration, Situation } from './situation.js';
 
@@ -28,6 +30,11 @@ export function findObstacle(now: Situation): string | undefined {
   const running = network.voters.filter(isUp);
   const tally = network.tally(running);
   if (tally.have < tally.need) return words.tooFewUp(tally);
+  // With two sets of voters, or with groups that overlap, no group is the largest.
+  if (isJoint(network.configuration) || running.some((server) => network.indirectVoters(server).length > 0)) {
+    const [leader] = network.leaders;
+    return leader ? words.reachesTooFew(now.name(leader), network.reachOf(leader)) : words.nobodyElectable;
+  }
   const sides = running.map((server) => network.tally(network.reachedBy(server)));
   const best = sides.reduce((most, side) => (side.have - side.need > most.have - most.need ? side : most));
   return best.have < best.need ? words.tooFewConnected(best) : words.nobodyElectable;
@@ -41,7 +48,7 @@ function suggestRemedy(now: Situation): string | undefined {
   if (tally.have >= tally.need) return isCut && now.offersHeal ? words.pressHeal : undefined;
   // Advise "restart N servers" only if any N will do. In a joint configuration or with non-voters, it matters which.
   const isEnough = tally.of === 'servers' && !isCut && !voters.some(({ status }) => status === STATUS.paused);
-  return isEnough ? words.restartSome(tally) : undefined;
+  return isEnough && now.offersRestart ? words.restartSome(tally) : undefined;
 }
 
 export function describeLeadership(now: Situation, detail?: string, membership?: string): string {
@@ -126,6 +133,16 @@ function describeSnapshot(now: Situation, leader: FrameServer): string | undefin
   return server && words.sentSnapshot(now.name(server), now.name(leader));
 }
 
+export function describeCompaction(now: Situation): string {
+  const { words, before } = now;
+  const asked = now.run
+    .frame()
+    .servers.filter(({ id }) => now.actions.some((one) => one.type === 'snapshot' && one.server === id));
+  if (asked.some(({ takingSnapshot }) => takingSnapshot)) return words.compacting;
+  const done = asked.filter((one) => one.lastIncludedIndex > (before.servers[one.id - 1]?.lastIncludedIndex ?? 0));
+  return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
+}
+
 /** Explains why a cluster with a leader has not settled: a member lags behind, or entries are uncommitted. */
 function describeUnfinished(now: Situation, leader: FrameServer): string | undefined {
   const { network, words } = now;
@@ -144,7 +161,8 @@ export function describeProgress(now: Situation, id: number): string | undefined
   if (!leader || leader === server || !isUp(server)) return undefined;
   const names = [now.name(server), now.name(leader)] as const;
   if (!members.includes(server)) return words.notMember(names[0]);
-  if (!network.reachedBy(leader).includes(server)) return words.cutOff(...names);
+  if (!network.reachedBy(leader).includes(server))
+    return describeUnreached(now, now.concernsLinks ? undefined : [server]);
   if (server.leader !== leader.id) return words.waitsForLeader(...names);
   return (hasCaughtUpWith(server, leader) ? words.caughtUp : words.behind)(...names);
 }

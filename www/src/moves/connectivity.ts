@@ -19,11 +19,12 @@ export interface Tally {
   of: 'servers' | 'voters' | 'old' | 'new';
 }
 
+export const carriesMessages = (frame: Frame, from: number, to: number): boolean =>
+  from === to || (!frame.cut(from, to) && !frame.link(from, to)?.held);
+
 /** Whether the link between two servers carries messages in both directions. */
-export function exchangeMessages(frame: Frame, a: number, b: number): boolean {
-  const isOpen = (from: number, to: number) => !frame.cut(from, to) && !frame.link(from, to)?.held;
-  return a === b || (isOpen(a, b) && isOpen(b, a));
-}
+export const exchangeMessages = (frame: Frame, a: number, b: number): boolean =>
+  carriesMessages(frame, a, b) && carriesMessages(frame, b, a);
 
 /** Positive if the first log is more up to date (§5.4.1). */
 const compareLogs = (a: FrameServer, b: FrameServer): number => a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex;
@@ -85,6 +86,14 @@ export class Connectivity {
   /** The running servers that exchange messages with a server in both directions, itself included. */
   reachedBy({ id }: FrameServer): FrameServer[] {
     return this.#frame.servers.filter((one) => isUp(one) && !isSpare(one) && exchangeMessages(this.#frame, id, one.id));
+  }
+
+  /** The running voters that a server reaches only through another one. A clean partition has none. */
+  indirectVoters(server: FrameServer): FrameServer[] {
+    const reached = this.reachedBy(server);
+    return this.voters.filter(
+      (voter) => isUp(voter) && !reached.includes(voter) && this.reachedBy(voter).some((one) => reached.includes(one)),
+    );
   }
 
   /** Counts the voters in `group`. In a joint configuration, returns the tally of the half that is worse off. */

@@ -3,6 +3,7 @@
 import { isJoint, isMember, isVoter } from '../model/configurations.js';
 import { hasSameVoters } from '../model/membership.js';
 import { isCandidate, isUp } from './connectivity.js';
+import { describeUnreached } from './link-news.js';
 import type { Situation } from './situation.js';
 
 /**
@@ -26,16 +27,20 @@ export function describeMembership(now: Situation, isBlocked = false): string | 
   const learners = servers.filter(
     ({ id }) => configuration.learners.includes(id) && !before.configuration.learners.includes(id),
   );
-  const [demoted, joining] = [true, false].map((voted) =>
+  const [demoted = [], joining = []] = [true, false].map((voted) =>
     learners.filter(({ id }) => isVoter(before.configuration, id) === voted),
   );
+  const learning = joining.filter((server) => network.leader && !describeUnreached(now, [server]));
+  const waiting = joining.filter((server) => !learning.includes(server));
   const hasNewVoters =
     !hasSameVoters(configuration, before.configuration) && hasSameVoters(configuration, membership.agreed);
   const news = now.join(
     removed.length > 0 && words.removed(now.names(removed), removed.length),
     hasNewVoters && added.length > 0 && words.votes(now.names(added), added.length),
-    demoted?.length ? words.demoted(now.names(demoted), demoted.length) : undefined,
-    joining?.length ? words.learning(now.names(joining), joining.length) : undefined,
+    demoted.length > 0 && words.demoted(now.names(demoted), demoted.length),
+    learning.length > 0 && words.learning(now.names(learning), learning.length),
+    waiting.length > 0 && !now.move.refused && words.noVoteYet(now.names(waiting), waiting.length),
+    describeUnreached(now, waiting),
     hasNewVoters && words.needs(network.tally(network.voters)),
     unaware,
   );

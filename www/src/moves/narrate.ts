@@ -2,9 +2,11 @@
 
 import type { Run } from '../engine/run.js';
 import type { Action } from '../model/index.js';
-import { captureState, changesNothing, type StateBeforeMove, type UserMove } from './changes.js';
-import { describeProgress, describeState, describeStepDown } from './cluster-news.js';
+import { captureState, changesNothing, stateBefore, type UserMove } from './changes.js';
+import { describeCompaction, describeProgress, describeState, describeStepDown } from './cluster-news.js';
 import { isCandidate } from './connectivity.js';
+import { describeUnreached } from './link-news.js';
+import { withWholePress } from './press-news.js';
 import { describeRequests } from './request-news.js';
 import { type Names, type Narration, Situation } from './situation.js';
 import { GUARANTEES } from './words.js';
@@ -14,30 +16,25 @@ export type { Narration, UserMove };
 /** The answers to a forced election are looked for among this many events after it. */
 const ELECTION_EVENTS = 1_000;
 
-/** Caches, for each move, the state of the cluster before it and the number of client operations before its actions. */
-const earlierStates = new WeakMap<UserMove, { before: StateBeforeMove; operations: number }>();
-
 /**
  * Describes the result of a move at the current step. The run must be on the move's branch. Returns `null` if that step
- * is before the move, or if there is no sentence for the action. `offersHeal` is true if the reader has a button that
- * heals the network.
+ * is before the move, or if there is no sentence for the action. `offersHeal` and `offersRestart` say which advice
+ * the reader can follow.
  */
-export function narrate(run: Run, move: UserMove, t: Names, offersHeal = true): Narration | null {
+export function narrate(run: Run, move: UserMove, t: Names, offersHeal = true, offersRestart = true): Narration | null {
   if (run.frame().header.step <= move.step) return null;
-  const earlier = earlierStates.get(move) ?? {
-    before: captureState(run.at(move.button?.pressedAt ?? move.step)),
-    operations: run.at(move.step).frame().header.clients,
-  };
-  earlierStates.set(move, earlier);
-  const now = new Situation(run, move, earlier.before, t, offersHeal);
+  const now = new Situation(run, move, stateBefore(run, move.button?.earlier[0] ?? move), t, offersHeal, offersRestart);
   const [action] = move.actions;
-  const narration = action && 'client' in action ? describeRequests(now, earlier.operations) : describeMove(now);
-  return narration && withBrokenGuarantee(now, narration);
+  const narration = action && 'client' in action ? describeRequests(now) : describeMove(now);
+  return narration && withBrokenGuarantee(now, move.button ? withWholePress(now, narration) : narration);
 }
 
 /** Describes the cluster when there is no move to report on. */
-export function describeCluster(run: Run, t: Names, offersHeal = true): Narration {
-  return describeState(new Situation(run, { step: 0, actions: [] }, captureState(run), t, offersHeal), '');
+export function describeCluster(run: Run, t: Names, offersHeal = true, offersRestart = true): Narration {
+  return describeState(
+    new Situation(run, { step: 0, actions: [] }, captureState(run), t, offersHeal, offersRestart),
+    '',
+  );
 }
 
 function describeMove(now: Situation): Narration | null {
@@ -47,9 +44,12 @@ function describeMove(now: Situation): Narration | null {
   const action = button ? actions.at(-1) : actions[0];
   const move = button ? words.pressed(button.label) : action && describeAction(now, action);
   if (!move) return null;
+  if (now.move.wait) return describeState(now, move);
   if (refused || !action) {
     const isIdle = changesNothing(now.move);
-    const reason = isIdle ? words.nothingChanged : words.refusal(refused);
+    const promoted = refused === 'notCaughtUp' && action && 'addVoter' in action && now.server(action.addVoter);
+    const notAdded = promoted && !now.network.members.includes(promoted) && words.notAdded(now.name(promoted));
+    const reason = isIdle ? words.nothingChanged : notAdded || words.refusal(refused);
     const state = describeState(now, move);
     return { move, result: now.join(reason, state.result), isProblem: state.isProblem || !isIdle };
   }
@@ -122,9 +122,8 @@ function describeTarget(now: Situation, action: Action): string | undefined {
     return now.network.leader && words.notHandedOver(now.name(now.network.leader));
   if (action.type !== 'cut' && action.type !== 'mend') return undefined;
   const { leader } = now.network;
-  return leader?.id === action.a || leader?.id === action.b
-    ? describeProgress(now, leader.id === action.a ? action.b : action.a)
-    : undefined;
+  const follower = leader?.id === action.a ? action.b : leader?.id === action.b ? action.a : undefined;
+  return describeUnreached(now) ?? (follower ? describeProgress(now, follower) : undefined);
 }
 
 function describePartition(now: Situation, groups: number[][]): string {
@@ -133,14 +132,6 @@ function describePartition(now: Situation, groups: number[][]): string {
   const [smaller] = sides.toSorted((a, b) => a.length - b.length);
   const isTwoSided = sides.length === 2 && sides.flat().length === members.length;
   return smaller && isTwoSided ? now.words.partition(now.names(smaller)) : now.words.split;
-}
-
-function describeCompaction(now: Situation): string {
-  const { words, before } = now;
-  const asked = now.move.actions.flatMap((one) => (one.type === 'snapshot' ? now.server(one.server) : []));
-  if (asked.some(({ takingSnapshot }) => takingSnapshot)) return words.compacting;
-  const done = asked.filter((one) => one.lastIncludedIndex > (before.servers[one.id - 1]?.lastIncludedIndex ?? 0));
-  return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
 }
 
 /**

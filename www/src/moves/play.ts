@@ -83,10 +83,13 @@ function nextValue(cluster: Cluster, key: string): number {
   return numbers.reduce((highest, number) => Math.max(highest, number), 0) + 1;
 }
 
+export const longestTimeoutMs = ({ experiment }: Cluster): number =>
+  experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
+
 /** Runs the cluster until it has settled. Returns `false` if it has not settled by the deadline. */
 export function settle(cluster: Cluster): boolean {
-  const longestMs = cluster.experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
-  const deadlineMs = cluster.frame().header.timeMs + MAX_TIMEOUTS * longestMs + clientTimeoutMs(cluster);
+  const deadlineMs =
+    cluster.frame().header.timeMs + MAX_TIMEOUTS * longestTimeoutMs(cluster) + clientTimeoutMs(cluster);
   const rules = quorumRulesOf(cluster);
   // Let 1 ms pass, so that two moves never have the same time and the history can order them.
   cluster.advance(1);

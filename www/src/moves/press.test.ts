@@ -31,6 +31,8 @@ function captionOf(cluster: Cluster, moves: UserMove[], t = en): string {
 }
 
 const THREE = 'servers 3 / elect S1';
+const FIVE = 'servers 5 / timeouts 150ms 300ms / elect S1';
+const PARTIAL = 'cut S4 S1; cut S4 S3; cut S4 S5; cut S5 S3; cut S5 S2';
 
 test.each<[string, string[], RegExp]>([
   [THREE, ['add S4'], /^S4 has a vote now\. A write now needs 3 of 4 servers\.$/],
@@ -58,7 +60,46 @@ test.each<[string, string[], RegExp]>([
   [THREE, ['restart S2; crash S3'], /^S1 still leads, and reaches 2 of 3 servers\.$/],
   [THREE, ['crash S3; restart S2'], /^S1 still leads, and reaches 2 of 3 servers\.$/],
   [THREE, ['heal; restart S2'], /^Nothing changed\./],
-  [THREE, ['cut S1 S2'], /^S2 cannot reach the leader, S1\.$/],
+  [THREE, ['cut S1 S2'], /^The leader, S1, cannot reach S2\.$/],
+  [THREE, ['cut S1 -> S3'], /^The leader, S1, cannot reach S3\.$/],
+  [THREE, ['cut S3 -> S1'], /^S3 cannot reach the leader, S1\.$/],
+  [FIVE, ['cut S1 S2; cut S1 S3'], /^The leader, S1, cannot reach S2 and S3\.$/],
+  [FIVE, [PARTIAL], /^The leader, S1, cannot reach S4\.$/],
+  [FIVE, [`${PARTIAL}; wait 3s`], /^Leadership keeps changing: \d+ elections so far\./],
+  [
+    `rule pre-vote on / ${FIVE}`,
+    [`${PARTIAL}; wait 3s`],
+    /^S4 asked for pre-votes, but started no election\. S1 still leads.* cannot reach S4\.$/,
+  ],
+  [`rule check-quorum on / ${FIVE}`, ['crash S2 S3 S4; wait 2s'], /none had a winner\. S1 steps down\. Only 2 of 5/],
+  [THREE, ['wait 1s'], /^No election has started\. S1 still leads/],
+  [THREE, ['wait for leader'], /^No election has started\. S1 still leads/],
+  [THREE, ['isolate leader; wait for leader'], /^S\d is the new leader\. S1 still thinks it leads/],
+  [THREE, ['crash S1 S2; wait for leader; restart S1'], /^The wait for a leader timed out\. Only 1 of 3 servers is up/],
+  [THREE, ['crash leader; write x = 2'], /^Write x = 2: refused\. There was no leader yet\. S\d is the new leader\.$/],
+  [
+    THREE,
+    ['crash leader; wait for leader; write x = 2'],
+    /^Write x = 2: confirmed\. 2 of 3 .* S\d is the new leader\.$/,
+  ],
+  [
+    THREE,
+    ['write x = 1 to S2; crash S3'],
+    /^Write x = 1: refused\. S2 was not the leader\. S1 still leads, and reaches 2 of 3/,
+  ],
+  [THREE, ['isolate leader; write x = 2; heal'], /^x = 2 was never confirmed, and is overwritten\. S1 steps down\./],
+  [
+    THREE,
+    ['crash S2 S3; write x = 1; snapshot S1'],
+    /^Write x = 1: no answer\. It may still take effect\. Only 1 of 3 .* with a snapshot\.$/,
+  ],
+  [THREE, ['crash S2 S3; write x = 1; restart S2; snapshot S1'], /^x = 1 got no answer, but took effect\./],
+  [THREE, ['write x = 1; write y = 2; crash S2'], /^Write x = 1 and y = 2: confirmed\. S1 still leads/],
+  [THREE, ['change S3 S4 S5 nowait; partition S1 | S2 | S3 | S4 S5'], /^S1 reaches 0 of 3 new voters, and 2/],
+  [THREE, ['change S3 S4 S5 nowait; partition S1 S2 S3 | S4 S5'], /^S1 reaches only 1 of 3 new voters, and 2/],
+  [THREE, ['change S3 S4 S5 nowait; partition S1 S2 | S3 S4 S5'], /^S1 reaches 0 of 3 new voters, and 2/],
+  [THREE, ['isolate S4; add S4'], /once it has caught up\. The leader, S1, cannot reach S4\.$/],
+  [THREE, ['isolate S4; add S4 as learner'], /^S4 has no vote yet\. The leader, S1, cannot reach S4\.$/],
   [THREE, ['transfer S2'], /^S1 steps down\. S2 is the new leader\.$/],
   [THREE, ['timeout S3'], /S3 is the new leader\.$/],
   [THREE, ['pause S1; write x = 1 to S1'], /^Write x = 1: \w.* S1 is paused\./],
@@ -82,6 +123,87 @@ test.each<[string, string[], RegExp]>([
   const moves = buttons.map((_, index) => press(index)).at(-1) as UserMove[];
   expect(captionOf(cluster, moves)).toMatch(expected);
 });
+
+test('a server that has not been added cannot be promoted', async () => {
+  const { cluster, press } = await figure(THREE, ['promote S4', 'add S4']);
+  expect(captionOf(cluster, press(0))).toMatch(/^S4 has not been added to the cluster\./);
+});
+
+test('a restart is advised only if the reader can tap a server', async () => {
+  const { cluster, press } = await figure(THREE, ['crash S2 S3']);
+  const [move] = press(0) as [UserMove];
+  expect(narrate(cluster, move, en, false, true)?.result).toMatch(/Restart one more\.$/);
+  expect(narrate(cluster, move, en, false, false)?.result).toMatch(/needed for a majority\.$/);
+});
+
+test('a wait takes its time, or five election timeouts if no leader can be elected', async () => {
+  const { cluster, press } = await figure(`${FIVE} / crash S1 S2 S3`, ['wait 3s', 'wait for leader']);
+  for (const [index, ms] of [3_000, 1_500].entries()) {
+    const { timeMs } = cluster.frame().header;
+    press(index);
+    expect(cluster.frame().header.timeMs).toBeCloseTo(timeMs + ms);
+  }
+});
+
+function faultsOf(cluster: Cluster) {
+  const frame = cluster.frame();
+  return frame.servers.map(({ id, status }) => ({ status, cut: frame.servers.map((to) => frame.cut(id, to.id)) }));
+}
+
+async function faultsOfScript(text: string, lines: string[]) {
+  using cluster = await openCluster({ script: [...text.split(' / '), ...lines].join('\n') });
+  cluster.runScript();
+  return faultsOf(cluster);
+}
+
+test.each([
+  'cut S1 S2',
+  'cut S1 -> S2',
+  'isolate S1',
+  'isolate S1; heal; cut S1 S2',
+  'isolate S1; heal S1; cut S1 S2',
+  'isolate S1; heal S1; heal; cut S1 S2',
+])('after %j, a button partitions as a script does', async (earlier) => {
+  const last = 'partition S1 S2 | S3';
+  const expected = await faultsOfScript(THREE, [...earlier.split('; '), last]);
+  for (const [text = '', ...buttons] of [
+    [THREE, `${earlier}; ${last}`],
+    [THREE, earlier, last],
+    [`${THREE} / ${earlier.replaceAll(';', ' /')}`, last],
+  ]) {
+    const { cluster, press } = await figure(text, buttons);
+    for (const index of buttons.keys()) press(index);
+    expect(faultsOf(cluster)).toEqual(expected);
+  }
+});
+
+testSample(Array.from({ length: 20 }, (_, seed): [number] => [seed + 1]))(
+  'random faults with seed %i leave the same links and servers in a script and in a button',
+  async (seed) => {
+    const random = new Random(seed);
+    const names = ['Ann', 'Bob', 'Cy', 'Di'];
+    const text = `servers ${names.join(' ')} / elect Ann`;
+    const lines: string[] = [];
+    while (lines.length < 10) {
+      const a = random.pick(names);
+      const b = random.pick(names.filter((name) => name !== a));
+      const line = random.pick([
+        ...['crash', 'restart', 'pause', 'resume', 'isolate', 'heal'].map((command) => `${command} ${a}`),
+        ...['cut', 'heal'].flatMap((command) => [`${command} ${a} ${b}`, `${command} ${a} -> ${b}`]),
+        ...[`partition ${a} ${b}`, `partition ${a} | ${b}`, 'heal'],
+      ]);
+      // A script refuses some lines, such as the restart of a running server.
+      const expected = await faultsOfScript(text, [...lines, line]).catch((error) => {
+        expect(line, error.message).toMatch(/^(crash|restart|pause|resume)/);
+      });
+      if (!expected) continue;
+      lines.push(line);
+      const { cluster, press } = await figure(text, [lines.join('; ')]);
+      press(0);
+      expect(faultsOf(cluster), lines.join('; ')).toEqual(expected);
+    }
+  },
+);
 
 test('while a snapshot is in flight, the caption says why', async () => {
   const { cluster, press } = await figure(`${THREE} / crash S3 / write x = 1 / snapshot S1`, ['restart S3']);
@@ -170,7 +292,25 @@ function expectTrue(cluster: Cluster, caption: string): void {
           cluster.log(id, commitIndex + 1).entries.some(({ kind }) => kind === 'configuration'),
         ),
     ],
-    [/S(\d) cannot reach the leader, S(\d)/g, (id, leader) => !reaches(leader)(Number(id))],
+    [/S(\d) cannot reach the leader, S(\d)/g, (id, leader) => frame.cut(Number(id), Number(leader))],
+    [
+      /The leader, S(\d), cannot reach ([^.]+)/g,
+      (leader, list) =>
+        isLeader(leader) &&
+        (list.match(/\d/g) ?? []).map(Number).every((id) => !isUp(id) || frame.cut(Number(leader), id)),
+    ],
+    [/S(\d) gets? a? ?cop/g, (id) => leaders.some((leader) => reaches(leader.id)(Number(id)))],
+    [/S(\d) has not been added/g, (id) => !leaders.some((leader) => hasQuorum(String(leader.id)) && names(leader, id))],
+    [
+      new RegExp(`largest connected group has only ${COUNT}`, 'g'),
+      (have, total, noun) =>
+        setsOf(total, noun).some(
+          (set) => Math.max(...set.filter(isUp).map((id) => set.filter(reaches(id)).length)) === Number(have),
+        ),
+    ],
+    [/(\d+) elections/g, (count) => servers.some(({ currentTerm }) => currentTerm > Number(count))],
+    [/wait for a leader timed out/g, () => !leaders.some(({ id }) => hasQuorum(String(id)))],
+    [/Write [^:]+: (?:refused|no answer)/g, () => cluster.history().at(-1)?.outcome !== 'ok'],
     [/S(\d) follows S(\d)/g, (id, leader) => view(id).leader === Number(leader)],
     [/: confirmed/g, () => cluster.history().at(-1)?.outcome === 'ok'],
     [/stale|lost|broken|both lead,|\bterm|commit|no-op|undefined|NaN|\. *$(?<!\S\.)|^$| $/g, () => false],
@@ -179,6 +319,22 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [...caption.matchAll(pattern)].flatMap(([claim, ...found]) => (holds(...found) ? [] : claim)),
   );
   expect(broken, caption).toEqual([]);
+}
+
+/** Checks the English caption, and that each Chinese sentence has the same servers and counts. */
+function expectTrueInBoth(cluster: Cluster, moves: UserMove[]): void {
+  const caption = captionOf(cluster, moves);
+  expectTrue(cluster, caption);
+  const factsOf = (text: string) =>
+    text.split(/[.。]/).map((sentence) => [...new Set(sentence.match(/S?\d+/g))].sort());
+  const numbers = ['one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+  const inDigits = caption
+    .replace(/(?<=Restart )\w+|\w+(?= servers| more writes)/g, (word) =>
+      String(numbers.indexOf(word.toLowerCase()) + 1 || word),
+    )
+    // Chinese gives the total.
+    .replace(/\d+(?= more writes)/g, (more) => String(Number(more) + 1));
+  expect(factsOf(captionOf(cluster, moves, zh).replace('你按了“B”。', '')), caption).toEqual(factsOf(inDigits));
 }
 
 testSample([1, 2, 3, 4].flatMap((seed) => [1, 2, 3, 4, 5].map((servers): [number, number] => [servers, seed])))(
@@ -193,7 +349,18 @@ testSample([1, 2, 3, 4].flatMap((seed) => [1, 2, 3, 4, 5].map((servers): [number
       ...[`change S1 ${added} nowait; crash leader`, `partition S1 | ${added}`, 'read x', `heal ${some()}`],
     ];
     const buttons = [`add ${added}`, `change ${added} ${last}`, 'remove leader', 'heal', 'add S1'];
-    while (buttons.length < 8) buttons.push(random.pick(others));
+    const peer = () => `S${random.between(2, servers + 2)}`;
+    const faults = [
+      `cut S1 -> ${peer()}`,
+      `cut ${peer()} -> S1`,
+      `change S1 ${added} ${last} nowait; isolate ${some()}`,
+    ];
+    const ends = ['wait 8s', 'wait for leader', 'heal', 'snapshot leader'];
+    buttons.push(
+      random.pick(others),
+      `${random.pick(faults)}; ${random.pick(others)}`,
+      [faults, others, ends].map((lines) => random.pick(lines)).join('; '),
+    );
     const rules = seed % 2 === 1 ? 'rule pre-vote on / rule check-quorum on / ' : '';
     const { cluster, press } = await figure(`servers ${servers} / seed ${seed} / ${rules}elect S1`, buttons);
     for (let count = 0; count < 25; count++) {
@@ -203,13 +370,13 @@ testSample([1, 2, 3, 4].flatMap((seed) => [1, 2, 3, 4, 5].map((servers): [number
       const moves = random.chance(0.6) ? press(random.between(0, 7)) : [makeMove(cluster, other)];
       const end = cluster.frame().header.step;
       const caption = captionOf(cluster, moves);
-      expectTrue(cluster, caption);
+      expectTrueInBoth(cluster, moves);
       expect(captionOf(cluster, moves, zh)).toMatch(/。 .*\p{Script=Han}.*。$/u);
       if (moves.at(-1)?.unsettledAt !== undefined)
         expect(caption).toMatch(/no leader|majority|cannot|yet|asks? for votes/);
       else expect(cluster.history().filter(({ outcome }) => outcome === null)).toEqual([]);
       cluster.seek(random.between(Math.min(end, (moves[0] as UserMove).step + 3), end));
-      expectTrue(cluster, captionOf(cluster, moves));
+      expectTrueInBoth(cluster, moves);
       cluster.seek(end);
     }
     expect(cluster.violations()).toEqual([]);

@@ -2,16 +2,24 @@
 // parser that it imports.
 
 import type { Cluster } from '../engine/cluster.js';
-import { STATUS } from '../engine/frame.js';
+import { ROLE, STATUS } from '../engine/frame.js';
 import { isMember } from '../model/configurations.js';
 import type { Action, FrameServer } from '../model/index.js';
+import {
+  type LinkAction,
+  linkAction,
+  partitionActions,
+  reconnectActions,
+  requestAction,
+} from '../text-form/actions.js';
 import type { Server } from '../text-form/line.js';
 import { parse } from '../text-form/parse.js';
-import type { Button, ButtonCommand } from '../text-form/script.js';
+import type { Button, ButtonCommand, SimpleWait } from '../text-form/script.js';
+import { MAX_ELECTIONS } from '../text-form/timing.js';
 import { changesNothing, type UserMove } from './changes.js';
 import { Connectivity, isUp } from './connectivity.js';
 import { canCompact } from './offer.js';
-import { attempt, settle } from './play.js';
+import { attempt, longestTimeoutMs, settle } from './play.js';
 
 /** As in a script, the next command follows one of these at once, without waiting for the cluster to settle. */
 const FAULTS: readonly ButtonCommand['type'][] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
@@ -29,6 +37,22 @@ const APPLIES_TO: Record<
   snapshot: canCompact,
 };
 
+/** The time of a partition that a skipped `heal` has ended. With no link left to repair, that `heal` is not among the events. */
+const endedPartitions = new WeakMap<Cluster, number | undefined>();
+
+/** The time of the last partition or isolation, unless there has been a `heal` since. */
+function lastPartitionMs(cluster: Cluster): number | undefined {
+  const last = cluster
+    .lastEvents({ kinds: ['acted'], limit: cluster.frame().header.events })
+    .find(({ kind, data }) => kind === 'acted' && (data.type === 'partition' || data.type === 'heal'));
+  return last?.kind === 'acted' && last.data.type === 'partition' ? last.timeMs : undefined;
+}
+
+function isPartitioned(cluster: Cluster): boolean {
+  const timeMs = lastPartitionMs(cluster);
+  return timeMs !== undefined && timeMs !== endedPartitions.get(cluster);
+}
+
 /** Parses a text-form script, and returns a function for each of its buttons that presses that button. */
 export const compileButtons = (text: string): ((cluster: Cluster) => UserMove[])[] =>
   (parse(text).buttons ?? []).map((button) => (cluster) => press(cluster, button));
@@ -43,11 +67,30 @@ function press(cluster: Cluster, { label, commands }: Button): UserMove[] {
   const settleAfter = (move: UserMove) => {
     if (!settle(cluster)) move.unsettledAt = cluster.frame().header.step;
   };
+  const begin = (actions: Action[]): UserMove => ({
+    step: cluster.frame().header.step,
+    actions,
+    button: { label, earlier: [...moves] },
+  });
   let skipsSettling = false;
   for (const command of commands) {
+    if (command.type === 'wait' || command.type === 'waitForLeader') {
+      const move: UserMove = { ...begin([]), wait: command.type === 'wait' ? 'time' : 'leader' };
+      moves.push(move);
+      cluster.act({ type: 'note', text: label });
+      skipsSettling = false;
+      if (command.type === 'wait') cluster.advance(command.ms);
+      else if (awaitLeader(cluster)) settleAfter(move);
+      else {
+        move.unsettledAt = cluster.frame().header.step;
+        return moves;
+      }
+      continue;
+    }
+    if (command.type === 'heal' && !cluster.frame().hasBadLink) endedPartitions.set(cluster, lastPartitionMs(cluster));
     const stages = planStages(cluster, command);
     for (const actions of stages ?? [[]]) {
-      const move: UserMove = { step: cluster.frame().header.step, actions, button: { label, pressedAt } };
+      const move = begin(actions);
       const refused = stages ? carryOut(cluster, actions) : 'noLeader';
       if (refused) move.refused = refused;
       // Skip a command that has no effect. "Nothing changed" is shown only if no command of the button has one.
@@ -68,9 +111,20 @@ function press(cluster: Cluster, { label, commands }: Button): UserMove[] {
     return moves;
   }
   if (cluster.frame().header.step === pressedAt) cluster.act({ type: 'note', text: label });
-  const idle: UserMove = { step: pressedAt, actions: [], button: { label, pressedAt } };
+  const idle: UserMove = { ...begin([]), step: pressedAt };
   settleAfter(idle);
   return [idle];
+}
+
+/** As in a script, waits for the next leader if one may be elected. Returns whether the cluster then has a working leader. */
+function awaitLeader(cluster: Cluster): boolean {
+  const network = new Connectivity(cluster);
+  if (network.leader && network.indirectVoters(network.leader).length === 0) return true;
+  const term = network.leaders[0]?.term ?? 0;
+  const isElected = (server: FrameServer) => isUp(server) && server.role === ROLE.leader && server.term > term;
+  const deadlineMs = cluster.frame().header.timeMs + MAX_ELECTIONS * longestTimeoutMs(cluster);
+  while (!cluster.frame().servers.some(isElected) && cluster.advanceTo(deadlineMs, { maxSteps: 1 }) > 0);
+  return new Connectivity(cluster).leader !== undefined;
 }
 
 /**
@@ -89,8 +143,9 @@ function carryOut(cluster: Cluster, actions: readonly Action[]): UserMove['refus
  * Turns a command into stages of actions. The cluster settles between two stages. Returns `undefined` if the command
  * needs a leader and there is none.
  */
-function planStages(cluster: Cluster, command: ButtonCommand): Action[][] | undefined {
-  const { servers } = cluster.frame();
+function planStages(cluster: Cluster, command: Exclude<ButtonCommand, SimpleWait>): Action[][] | undefined {
+  const frame = cluster.frame();
+  const { servers, hasBadLink } = frame;
   const network = new Connectivity(cluster);
   const leader = network.leader ?? network.leaders[0];
   const all = servers.map(({ id }) => id);
@@ -104,18 +159,8 @@ function planStages(cluster: Cluster, command: ButtonCommand): Action[][] | unde
   const change = (what: object) => [{ type: 'changeMembership', server: idOf('leader'), ...what } as Action];
   const addLearners = (ids: number[]) =>
     ids.filter((id) => !(configuration && isMember(configuration, id))).map((addLearner) => change({ addLearner }));
-  /** A server stays in the first group that names it, since `leader` may resolve to a server of another group. */
-  const split = (written: readonly Server[][]): Action[] => {
-    const named = [...written.map(idsOf), all];
-    const groups = named.map((ids, i) => ids.filter((id) => !named.slice(0, i).flat().includes(id)));
-    const sides = groups.filter(({ length }) => length > 0);
-    return sides.length > 1 ? [{ type: 'partition', groups: sides }] : [];
-  };
-  const heal: Action[] = cluster.frame().hasBadLink ? [{ type: 'heal' }] : [];
-  const link = (type: 'cut' | 'mend', a: number, b: number, oneWay = false): Action[] => {
-    const cuts = [cluster.frame().cut(a, b), ...(oneWay ? [] : [cluster.frame().cut(b, a)])];
-    return a !== b && cuts.includes(type === 'mend') ? [{ type, a, b, oneWay }] : [];
-  };
+  const changesLink = ({ type, a, b, oneWay }: LinkAction) =>
+    a !== b && [frame.cut(a, b), ...(oneWay ? [] : [frame.cut(b, a)])].includes(type === 'mend');
 
   const stages = ((): Action[][] => {
     switch (command.type) {
@@ -135,25 +180,19 @@ function planStages(cluster: Cluster, command: ButtonCommand): Action[][] | unde
       case 'transfer':
         return [[{ type: 'transferLeadership', server: idOf('leader'), target: idOf(command.server) }]];
       case 'write':
-      case 'read': {
-        const { key, value, client, isLocal } = command;
-        const server = command.server === undefined ? leader?.id : idOf(command.server);
-        const request = { client, key, ...(server && { server }) };
-        const read: Action = { type: 'clientRead', ...request, ...(isLocal && { mode: 'local' as const }) };
-        return [[command.type === 'write' ? { type: 'clientWrite', ...request, value } : read]];
-      }
+      case 'read':
+        return [[requestAction(command, command.server === undefined ? leader?.id : idOf(command.server))]];
       case 'heal':
-        return [heal];
+        return [hasBadLink ? [{ type: 'heal' }] : []];
       case 'partition':
-        // The engine adds a partition to the links that are already cut.
-        return [[...heal, ...split(command.groups)]];
+        return [partitionActions(command.groups.map(idsOf), all, hasBadLink && isPartitioned(cluster))];
       case 'isolate':
-        return [split([command.servers])];
+        return [partitionActions([idsOf(command.servers)], all, false)];
       case 'cut':
       case 'healLink':
-        return [link(command.type === 'cut' ? 'cut' : 'mend', idOf(command.a), idOf(command.b), command.isOneWay)];
+        return [[linkAction(command.type, idOf(command.a), idOf(command.b), command.isOneWay)].filter(changesLink)];
       case 'healServer':
-        return [all.flatMap((other) => link('mend', idOf(command.server), other))];
+        return [reconnectActions(idOf(command.server), all).filter(changesLink)];
       default: {
         const { type } = command;
         const named = idsOf(command.servers);

@@ -4,7 +4,7 @@ import { ROLE, STATUS } from '../engine/frame.js';
 import type { FrameServer, OperationView } from '../model/index.js';
 import { isRuleOn } from '../model/majority.js';
 import { isStale } from '../model/stale-reads.js';
-import { clientTimeoutMs } from './changes.js';
+import { Changes, clientTimeoutMs, stateBefore, type UserMove } from './changes.js';
 import { describeLeadership, describeState, describeStepDown, findObstacle } from './cluster-news.js';
 import { isUp } from './connectivity.js';
 import { describeMembership } from './membership-news.js';
@@ -19,19 +19,57 @@ const [EARLIER_OPERATIONS, LATER_OPERATIONS] = [500, 64];
 /** How many of the clients' most recent attempts are searched for the server that a request was sent to. */
 const MAX_ATTEMPTS = 200;
 
-/** Describes the client requests of a move. `since` is the number of operations that came before them. */
-export function describeRequests(now: Situation, since: number): Narration | null {
-  const requests = now.run.history({ since, limit: now.move.actions.length }).map((operation, i) => {
-    const action = now.move.actions[i];
+/** Describes the client requests of a move. */
+export function describeRequests(now: Situation): Narration | null {
+  const [first, second] = requestsOf(now, now.move);
+  if (!first) return null;
+  return second ? describeTwoRequests(now, first, second) : describeOneRequest(now, first);
+}
+
+/** Describes the requests that a press made before its current move. Writes with the same result share a sentence. */
+export function describeEarlierRequests(now: Situation): { sentences: (string | undefined)[]; isProblem: boolean } {
+  const { run, words, moves } = now;
+  const requests = moves.slice(0, -1).flatMap((move, i) =>
+    requestsOf(now, move).map((request) => {
+      const { operation, answer } = request;
+      // The entry was not in any log before the press, so compare with the logs just after the request.
+      const dropped = new Changes(run, stateBefore(run, moves[i + 1] as UserMove)).dropped(now.network.leader);
+      const isDropped = answer !== 'refused' && dropped.some(({ id }) => id === operation.id);
+      const reason = answer === 'refused' ? explainEarlierRefusal(now, move, request.server) : undefined;
+      const outlook = answer === 'unanswered' && operation.kind !== 'get' ? describeOutlook(now, operation) : undefined;
+      return { ...request, isDropped, detail: reason ?? outlook };
+    }),
+  );
+  const sentences = requests.flatMap((request) => {
+    const { operation, answer, server, isDropped, detail } = request;
+    if (operation.kind === 'get')
+      return now.join(
+        describeAnswer(now, request),
+        detail,
+        server && isStaleRead(now, operation) && words.staleAnswer(now.name(server)),
+      );
+    const alike = requests
+      .filter((one) => one.operation.kind !== 'get' && one.answer === answer && one.isDropped === isDropped)
+      .filter((one) => isDropped || one.detail === detail)
+      .map((one) => one.operation);
+    const entries = now.entries(alike);
+    if (isDropped) return (answer === 'confirmed' ? words.lost : words.overwritten)(entries, alike.length);
+    return detail === words.tookEffect(entries) ? detail : [words.write(entries, answer), detail];
+  });
+  return { sentences, isProblem: requests.some(({ operation }) => isFailedOrStale(now, operation)) };
+}
+
+function requestsOf(now: Situation, move: UserMove): Request[] {
+  if (!move.actions.some((action) => 'client' in action)) return [];
+  const since = stateBefore(now.run, move).operations;
+  return now.run.history({ since, limit: move.actions.length }).map((operation, i) => {
+    const action = move.actions[i];
     const id =
       operation.server ??
       (action && 'server' in action ? action.server : undefined) ??
       findLastAskedServer(now, operation);
     return { operation, answer: classifyAnswer(now, operation), server: id ? now.server(id) : undefined };
   });
-  const [first, second] = requests;
-  if (!first) return null;
-  return second ? describeTwoRequests(now, first, second) : describeOneRequest(now, first);
 }
 
 interface Request {
@@ -47,14 +85,24 @@ function findLastAskedServer({ run, before }: Situation, { id }: OperationView):
 }
 
 function describeOneRequest(now: Situation, request: Request): Narration {
-  const { words } = now;
-  const { operation, answer } = request;
-  const isProblem = isFailedOrStale(now, operation);
   const result = explainAnswer(now, request) ?? describeState(now, '').result;
-  if (operation.kind !== 'get') return { move: words.write(now.entries([operation]), answer), result, isProblem };
-  const { key, value } = operation;
-  const move = answer === 'confirmed' ? words.readValue(key, value || words.unset) : words.read(key, answer);
-  return { move, result, isProblem };
+  return { move: describeAnswer(now, request), result, isProblem: isFailedOrStale(now, request.operation) };
+}
+
+function describeAnswer(now: Situation, { operation, answer }: Request): string {
+  const { words } = now;
+  const { kind, key, value } = operation;
+  if (kind !== 'get') return words.write(now.entries([operation]), answer);
+  return answer === 'confirmed' ? words.readValue(key, value || words.unset) : words.read(key, answer);
+}
+
+const leadersBefore = ({ run }: Situation, move: UserMove): FrameServer[] =>
+  stateBefore(run, move).servers.filter(({ status, role }) => status !== STATUS.crashed && role === ROLE.leader);
+
+function explainEarlierRefusal(now: Situation, move: UserMove, asked: FrameServer | undefined): string | undefined {
+  const leaders = leadersBefore(now, move);
+  if (leaders.length === 0) return now.words.hadNoLeader;
+  return asked && !leaders.some(({ id }) => id === asked.id) ? now.words.didNotLead(now.name(asked)) : undefined;
 }
 
 function explainAnswer(now: Situation, { operation, answer, server }: Request): string | undefined {
@@ -79,19 +127,19 @@ function explainAnswer(now: Situation, { operation, answer, server }: Request): 
   if (isStaleRead(now, operation)) return words.staleAnswer(name);
   if (operation.mode === 'lease') return words.answeredInLease(name);
   if (operation.mode !== 'readIndex' || !isRuleOn(now.run, 'readIndex')) return words.answeredBy(name);
-  const led = now.earlierLeaders.some(({ id }) => id === server.id) || server.role === ROLE.leader;
+  const led = leadersBefore(now, now.move).some(({ id }) => id === server.id) || server.role === ROLE.leader;
   return (led ? words.answeredAfterCheck : words.answeredAfterAsking)(name);
 }
 
 function describeRefusal(now: Situation, asked: FrameServer | undefined): string {
   const { network, words } = now;
   const { leader } = network;
-  const earlier = asked && now.before.servers[asked.id - 1];
+  const earlier = asked && stateBefore(now.run, now.move).servers[asked.id - 1];
   const successor = leader && leader !== asked && words.leads(now.name(leader));
   if (findObstacle(now)) return describeState(now, '').result;
   if (asked && !isUp(asked))
     return now.join((asked.status === STATUS.paused ? words.isPaused : words.wasDown)(now.name(asked)), successor);
-  if (now.earlierLeaders.length === 0)
+  if (leadersBefore(now, now.move).length === 0)
     return leader ? now.join(words.hadNoLeader, describeLeadership(now)) : words.noLeader;
   if (!asked) return describeStepDown(now) ?? now.join(words.noServerTookIt, successor);
   const name = now.name(asked);
@@ -103,9 +151,15 @@ function describeRefusal(now: Situation, asked: FrameServer | undefined): string
 function describeOutlook(now: Situation, write: OperationView): string | undefined {
   const { network, words, changes } = now;
   const { leader } = network;
-  if (leader && changes.committedLate(leader).some(({ id }) => id === write.id))
-    return words.tookEffect(now.entries([write]));
   const copies = changes.copiesOf(write);
+  // The leader may have compacted the entry since.
+  const isCommitted =
+    leader &&
+    copies.includes(leader) &&
+    leader.commitIndex === leader.lastIndex &&
+    copies.every(({ lastTerm }) => lastTerm === leader.lastTerm);
+  if (isCommitted || (leader && changes.committedLate(leader).some(({ id }) => id === write.id)))
+    return words.tookEffect(now.entries([write]));
   // Only a leader that has the entry can commit it, however the servers are restarted and reconnected.
   if (copies.some((holder) => network.canLead(holder, now.run.frame().servers))) return words.mayTakeEffect;
   if (leader && copies.length > 0) return words.leadsWithout(now.name(leader));

@@ -3,7 +3,7 @@
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
-import { type FrameServer, isSpare, type OperationView } from '../model/index.js';
+import { type Action, type FrameServer, isSpare, type OperationView } from '../model/index.js';
 import { languageIn } from '../util/language.js';
 import { Changes, type StateBeforeMove, type UserMove } from './changes.js';
 import { Connectivity } from './connectivity.js';
@@ -25,20 +25,27 @@ export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
 export class Situation {
   readonly run: Run;
   readonly move: UserMove;
+  /** The moves of a press so far, ending with `move`, and their actions. */
+  readonly moves: readonly UserMove[];
+  readonly actions: readonly Action[];
   /** The cluster before the move. For a button, that is before its first line. */
   readonly before: StateBeforeMove;
   /** The reader has a button that heals the network. */
   readonly offersHeal: boolean;
+  readonly offersRestart: boolean;
   readonly words: typeof en;
   readonly network: Connectivity;
   readonly changes: Changes;
   readonly #t: Names;
 
-  constructor(run: Run, move: UserMove, before: StateBeforeMove, t: Names, offersHeal: boolean) {
+  constructor(run: Run, move: UserMove, before: StateBeforeMove, t: Names, offersHeal: boolean, offersRestart = true) {
     this.run = run;
     this.move = move;
+    this.moves = [...(move.button?.earlier ?? []), move];
+    this.actions = this.moves.flatMap(({ actions }) => actions);
     this.before = before;
     this.offersHeal = offersHeal;
+    this.offersRestart = offersRestart;
     this.words = { ...{ en, zh }[languageIn(t.tag)], ...t.moveWords };
     this.network = new Connectivity(run);
     this.changes = new Changes(run, before);
@@ -48,6 +55,11 @@ export class Situation {
   /** Whether this is the step at which a figure gave up waiting for the cluster to settle. */
   get isUnsettled(): boolean {
     return this.run.frame().header.step === this.move.unsettledAt;
+  }
+
+  /** Whether the caption should name the followers that are cut off from the leader. */
+  get concernsLinks(): boolean {
+    return this.moves.some(({ wait }) => wait) || this.actions.some(({ type }) => type === 'cut' || type === 'mend');
   }
 
   get earlierLeaders(): FrameServer[] {

@@ -96,7 +96,7 @@ export const en = {
     `The largest connected group has only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   nobodyElectable: 'No running server can get enough votes.',
   reachesTooFew: (server: string, tally: Tally) =>
-    `${server} reaches only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
+    `${server} reaches ${tally.have > 0 ? 'only ' : ''}${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   restartSome: ({ have, need, total }: Tally) =>
     total === 1 ? 'Restart it.' : `Restart ${spellOut(need - have)} ${have > 0 ? 'more' : 'of them'}.`,
   pressHeal: 'Press Heal.',
@@ -108,6 +108,14 @@ export const en = {
   turnedAway: (servers: string, count: number, isPreVote: boolean) =>
     `${capitalise(servers, count)} had just heard from a leader, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
+  waitedInVain: 'The wait for a leader timed out.',
+  noElection: 'No election has started.',
+  onlyPreVotes: (servers: string, count: number) =>
+    `${capitalise(servers, count)} asked for pre-votes, but started no election.`,
+  elections: (count: number, won: number) =>
+    count === 1 ? 'An election has started.' : `There were ${count} elections, and ${won || 'none'} had a winner.`,
+  keepsChanging: (count: number) =>
+    `Leadership keeps changing: ${count} ${count === 1 ? 'election' : 'elections'} so far.`,
   newLeader: (server: string) => `${server} is the new leader.`,
   newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
   newLeaderWithout: (server: string, entries: string, count: number) =>
@@ -121,7 +129,9 @@ export const en = {
   withoutMajority: (server: string) => `${server} still thinks it leads, but has no majority.`,
   twoLeaders: (servers: string) => `${servers} both lead, and each can confirm writes without the other.`,
   stepsDown: (server: string) => `${server} steps down.`,
-  cutOff: (server: string, leader: string) => `${server} cannot reach the leader, ${leader}.`,
+  unreached: (servers: string, leader: string) => `The leader, ${leader}, cannot reach ${servers}.`,
+  cutOff: (servers: string, leader: string, count: number) =>
+    `${capitalise(servers, count)} cannot reach the leader, ${leader}.`,
   waitsForLeader: (server: string, leader: string) => `${server} has not heard from the leader, ${leader}, yet.`,
   behind: (server: string, leader: string) => `${server} does not have all of ${leader}’s log yet.`,
   caughtUp: (server: string, leader: string) => `${server} follows ${leader}, and has a copy of its whole log.`,
@@ -137,6 +147,9 @@ export const en = {
   notCompacted: 'No log has become shorter.',
 
   notMember: (server: string) => `${server} is not in the cluster.`,
+  notAdded: (server: string) => `${server} has not been added to the cluster.`,
+  noVoteYet: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'has' : 'have'} no vote yet.`,
   learning: (servers: string, count: number) =>
     `${capitalise(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
   votes: (servers: string, count: number) =>
@@ -157,7 +170,7 @@ export const en = {
     tally.total === 1 && tally.of === 'servers'
       ? 'The only server has the only copy.'
       : `${outOf(tally.have, tally)} ${tally.have === 1 ? 'has' : 'have'} a copy.`,
-  hadNoLeader: 'There was no leader.',
+  hadNoLeader: 'There was no leader yet.',
   didNotLead: (server: string) => `${server} was not the leader.`,
   wasDown: (server: string) => `${server} was down.`,
   isPaused: (server: string) => `${server} is paused.`,
@@ -271,7 +284,7 @@ export const zh: typeof en = {
       : `${tally.total === 1 ? `唯一的${NOUNS_ZH[tally.of]}` : `所有${NOUNS_ZH[tally.of]}都`}已停止运行。`,
   tooFewConnected: (tally) => `${totalZh(tally)}中最多只有 ${tally.have} 个能互相通信，${neededZh(tally)}。`,
   nobodyElectable: '运行中的节点都拿不到足够的选票。',
-  reachesTooFew: (server, tally) => z`${server} 这一侧只有 ${tally.have} 个${NOUNS_ZH[tally.of]}，${neededZh(tally)}。`,
+  reachesTooFew: (server, tally) => z`${server} 能连通 ${totalZh(tally)}中的 ${tally.have} 个，${neededZh(tally)}。`,
   restartSome: ({ have, need, total }) =>
     total === 1 ? '请重启它。' : `请${have > 0 ? '再' : ''}重启 ${need - have} 个。`,
   pressHeal: '请按“恢复网络”。',
@@ -282,6 +295,12 @@ export const zh: typeof en = {
   turnedAway: (servers, _, isPreVote) =>
     z`${servers} 刚收到过 Leader 的消息，${isPreVote ? '拒绝' : '忽略'}了它的第一次请求。`,
   noWinner: '没有节点拿到足够的选票，仍未选出 Leader。',
+  waitedInVain: '等待 Leader 超时。',
+  noElection: '没有节点发起选举。',
+  onlyPreVotes: (servers) => z`${servers} 发出了 PreVote，但没有发起选举。`,
+  elections: (count, won) =>
+    count === 1 ? '已有节点发起选举。' : `其间有 ${count} 轮选举，${won ? `${won} 轮选出了` : '都没有选出'} Leader。`,
+  keepsChanging: (count) => `Leader 不断更替，已进行 ${count} 轮选举。`,
   newLeader: (server) => z`${server} 成为新的 Leader。`,
   newLeaderWith: (server, entry) => z`${server} 成为新的 Leader，${entry} 还在。`,
   newLeaderWithout: (server, entries) => z`${server} 成为新的 Leader，却缺少已确认的写入：${entries}。`,
@@ -294,7 +313,8 @@ export const zh: typeof en = {
   withoutMajority: (server) => z`${server} 仍以为自己是 Leader，但凑不齐多数派。`,
   twoLeaders: (servers) => z`${servers} 都是 Leader，各自都能确认写入。`,
   stepsDown: (server) => z`${server} 退位。`,
-  cutOff: (server, leader) => z`${server} 连不上 Leader ${leader}。`,
+  unreached: (servers, leader) => z`${servers} 收不到 Leader ${leader} 的消息。`,
+  cutOff: (servers, leader) => z`${servers} 的消息到不了 Leader ${leader}。`,
   waitsForLeader: (server, leader) => z`${server} 还没收到 Leader ${leader} 的消息。`,
   behind: (server, leader) => z`${server} 的日志还没追上 ${leader}。`,
   caughtUp: (server, leader) => z`${server} 跟随 ${leader}，已有完整的日志副本。`,
@@ -307,6 +327,8 @@ export const zh: typeof en = {
   notCompacted: '没有日志被压缩。',
 
   notMember: (server) => z`${server} 不在集群中。`,
+  notAdded: (server) => z`${server} 还没有加入集群。`,
+  noVoteYet: (servers) => z`${servers} 暂时没有投票权。`,
   learning: (servers) => z`${servers} 先接收日志副本，暂时没有投票权。`,
   votes: (servers) => z`${servers} 已有投票权。`,
   demoted: (servers) => z`${servers} 继续接收日志，但不再投票。`,
@@ -320,7 +342,7 @@ export const zh: typeof en = {
     tally.total === 1 && tally.of === 'servers'
       ? '只有一个节点，也就只有一份副本。'
       : `${totalZh(tally)}中有 ${tally.have} 个保存了副本。`,
-  hadNoLeader: '当时没有 Leader。',
+  hadNoLeader: '当时还没有 Leader。',
   didNotLead: (server) => z`${server} 当时不是 Leader。`,
   wasDown: (server) => z`${server} 当时没有运行。`,
   isPaused: (server) => z`${server} 处于暂停状态。`,

@@ -170,9 +170,11 @@ export class ReaderMoves {
       if (generation !== this.#generation || !run) return cluster.dispose();
       const original: Original = this.#current?.original ?? { run, playback: playback as Playback };
       store.loader.createWorkbench(Workbench);
+      const allowed = parseAllow(this.#attribute('allow') ?? '');
       this.#playback = new MovePlayback(store, cluster, original, {
         presses,
-        offersHeal: parseAllow(this.#attribute('allow') ?? '').includes('partition'),
+        offersHeal: allowed.includes('partition'),
+        offersRestart: allowed.includes('crash'),
       });
       store.swap(cluster, this.#playback, run === original.run);
       const requests = this.queue.value;

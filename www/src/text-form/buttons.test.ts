@@ -47,13 +47,16 @@ test('buttons add spares in any order, after those of the script, and change not
   using playable = await openCluster({ script: lines(`${buttons} / ${story}`) });
   expect(parse(lines(`${buttons} / ${story}`)).settings.names).toEqual(['A', 'B', 'C', 'D', 'E', 'F']);
   expect(playable.experiment.cluster).toEqual({ ...plain.experiment.cluster, spares: 3 });
-  using same = await openCluster({ script: lines(`${story} / button "T": timeout B`) });
+  using same = await openCluster({ script: lines(`${story} / button "T": timeout B; wait for leader; wait 3s`) });
   expect(same.experiment).toEqual(plain.experiment);
 });
 
 test.each([
   ['button "A": elect S1', 'notInButton'],
-  ['button "A": crash S1; wait 5', 'notInButton'],
+  ['button "A": crash S1; wait 5', 'notATime'],
+  ['button "A": wait 61s', 'notATime'],
+  ['button "A": wait 40s; heal; wait 40s', 'buttonWaitsTooLong'],
+  ['button "A": wait for commit', 'notInButton'],
   ['button "A": rule majority off', 'notInButton'],
   ['button "A": append "SET 5"', 'notInButton'],
   ['button "A": > Hello', 'notInButton'],
@@ -74,6 +77,13 @@ test.each([
 ])('%s is an error at its line', async (text, reason) => {
   await expect(record(lines(`servers 3 / ${text}`))).rejects.toMatchObject({ reason, details: { line: 2 } });
 });
+
+test.each(['wait', 'wait for commit', 'wait until S2 is leader', 'wait for lunch'])(
+  'the error about %j names the waits of a button',
+  (wait) => {
+    expect(() => parse(`button "A": ${wait}`)).toThrow(/^line 1: .*"wait 3s" or "wait for leader"/);
+  },
+);
 
 test('a ninth button is an error', () => {
   expect(parse('button "A": heal\n'.repeat(8)).buttons).toHaveLength(8);

@@ -1,8 +1,8 @@
 // Reads and checks the lines `button "Label": line; line`.
 
-import { RaftError } from '../engine/error.js';
+import { failureOf, RaftError } from '../engine/error.js';
 import { isButtonLine, splitButton } from './button-line.js';
-import { inLine, Line, type Server } from './line.js';
+import { inLine, Line, MAX_WAIT_MS, reworded, type Server } from './line.js';
 import { textError } from './reasons.js';
 import type { Button, ButtonCommand, Command, Script, Settings } from './script.js';
 
@@ -12,9 +12,9 @@ const MAX_BUTTONS = 8;
 /** The other commands need trial runs, which a press has no time for. */
 export const BUTTON_COMMANDS = [
   ...['add', 'remove', 'promote', 'demote', 'change', 'crash', 'restart', 'pause', 'resume', 'timeout', 'transfer'],
-  ...['cut', 'heal', 'partition', 'isolate', 'snapshot', 'write', 'read'],
+  ...['cut', 'heal', 'partition', 'isolate', 'snapshot', 'write', 'read', 'wait'],
 ];
-const TYPES = [...BUTTON_COMMANDS, 'addLearner', 'healLink', 'healServer'];
+const TYPES = [...BUTTON_COMMANDS, 'addLearner', 'healLink', 'healServer', 'waitForLeader'];
 
 type ReadLine = (line: number, written: string) => Command | Settings;
 
@@ -31,20 +31,26 @@ export function readButtons(lines: readonly [number, string][], read: ReadLine):
   // A button may use a name that a later one adds.
   for (const { line, lines: own } of buttons)
     for (const written of own.filter((one) => /^(add|change)\b/i.test(one))) read(line, written);
-  return buttons.map(({ line, label, lines: own }) => ({
-    line,
-    label,
-    commands: own.map((written) => readCommandOfButton(line, written, read)),
-  }));
+  return buttons.map(({ line, label, lines: own }) => {
+    const commands = own.map((written) => readCommandOfButton(line, written, read));
+    if (commands.reduce((ms, one) => ms + (one.type === 'wait' ? one.ms : 0), 0) > MAX_WAIT_MS)
+      throw inLine(line, textError('buttonWaitsTooLong', { max: `${MAX_WAIT_MS / 1000}s` }), 'wait');
+    return { line, label, commands };
+  });
 }
 
 function readCommandOfButton(line: number, written: string, read: ReadLine): ButtonCommand {
   const word = new Line(line, written).written ?? written;
-  const refusal = () => inLine(line, textError('notInButton', { word, known: BUTTON_COMMANDS.join(', ') }), word);
+  const isWait = word.toLowerCase() === 'wait';
+  const refusal = () => {
+    const error = inLine(line, textError('notInButton', { word, known: BUTTON_COMMANDS.join(', ') }), word);
+    return isWait ? reworded(failureOf(error), inLine(line, textError('waitInButton', {}), word)) : error;
+  };
   let command: Command | Settings;
   try {
     command = read(line, written);
   } catch (error) {
+    if (isWait && failureOf(error).reason !== 'notATime') throw refusal();
     // Of a command that cannot be here, the other mistakes do not matter.
     const isOwnMistake =
       error instanceof RaftError && error.reason === 'noSuchCommand' && !error.args?.template && !isButtonLine(written);

@@ -2,6 +2,7 @@
 
 import type { Action, Scenario, ScriptStep } from '../engine.js';
 import type { Display } from '../model/display.js';
+import { linkAction, partitionActions, reconnectActions, requestAction } from './actions.js';
 import { checkButtons } from './buttons.js';
 import { Draft } from './draft.js';
 import { elect, splitVote, transfer, waitForLeader } from './elections.js';
@@ -143,17 +144,11 @@ export class Compiler {
       case 'healLink': {
         const a = await draft.id(statement.a);
         const b = await draft.id(statement.b);
-        const link = { a, b, ...(statement.isOneWay && { oneWay: true }) };
-        if (statement.type === 'cut') return draft.act([{ type: 'cut', ...link }]);
-        return draft.act([{ type: 'mend', ...link }], catchUpMs);
+        const { type, isOneWay } = statement;
+        return draft.act([linkAction(type, a, b, isOneWay)], type === 'cut' ? 0 : catchUpMs);
       }
-      case 'healServer': {
-        const a = await draft.id(statement.server);
-        return draft.act(
-          draft.all.filter((b) => b !== a).map((b) => ({ type: 'mend', a, b })),
-          catchUpMs,
-        );
-      }
+      case 'healServer':
+        return draft.act(reconnectActions(await draft.id(statement.server), draft.all), catchUpMs);
       case 'heal':
         this.#isPartitioned = false;
         return draft.act([{ type: 'heal' }], catchUpMs);
@@ -169,24 +164,17 @@ export class Compiler {
 
   #partition(groups: number[][], replacesEarlier: boolean): void {
     const draft = this.#draft;
-    const rest = draft.all.filter((id) => !groups.flat().includes(id));
-    if (rest.length > 0) groups.push(rest);
-    if (groups.length < 2) throw draft.error(textError('oneGroup', {}));
-    // The engine adds a partition to the links that are already cut.
-    const heal: Action[] = replacesEarlier && this.#isPartitioned ? [{ type: 'heal' }] : [];
+    const actions = partitionActions(groups, draft.all, replacesEarlier && this.#isPartitioned);
+    if (actions.at(-1)?.type !== 'partition') throw draft.error(textError('oneGroup', {}));
     this.#isPartitioned = true;
-    draft.act([...heal, { type: 'partition', groups }]);
+    draft.act(actions);
   }
 
-  async #request({ type, key, value, client, server: named, isLabel, isLocal, waits }: Request): Promise<void> {
+  async #request(request: Request): Promise<void> {
+    const { type, key, client, server: named, isLabel, waits } = request;
     const draft = this.#draft;
     const server = named === undefined ? await draft.leader() : await draft.id(named);
-    const request = { client, key, ...(server !== undefined && { server }) };
-    draft.act([
-      type === 'write'
-        ? { type: 'clientWrite', ...request, value }
-        : { type: 'clientRead', ...request, ...(isLocal && { mode: 'local' as const }) },
-    ]);
+    draft.act([requestAction(request, server)]);
     if (type === 'write') this.#lastWrite = { server, steps: draft.steps.length };
     if (isLabel) this.#labels.add(key);
     if (!waits) return;

@@ -7,9 +7,7 @@ import { Line, QUOTE, reworded } from './line.js';
 import { isAction } from './outline.js';
 import type { Script } from './script.js';
 
-const ACTIONS = [...BUTTON_COMMANDS, 'elect', 'split-vote', 'append', 'wait', 'drop', 'hold', 'deliver', 'rule'].join(
-  '|',
-);
+const ACTIONS = [...BUTTON_COMMANDS, 'elect', 'split-vote', 'append', 'drop', 'hold', 'deliver', 'rule'].join('|');
 /** A text in quotes, or what people write between two commands. */
 const SEPARATOR = new RegExp(
   String.raw`(${QUOTE.source})|(?:(?:[,，、;；&+]|\b(?:and|then)\b|然后)\s*){1,3}(?=(?:${ACTIONS})\b)`,

@@ -9,7 +9,7 @@ import { type TEXT_FORM, textError } from './reasons.js';
 /** A server's id, or whichever server is leader when the line runs. */
 export type Server = number | 'leader';
 
-const MAX_WAIT_MS = 60_000;
+export const MAX_WAIT_MS = 60_000;
 /** A text in quotes. Every line finds its quoted names with this. */
 export const QUOTE = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’]|「[^」]*」/g;
 /** A quoted text, a sign, a comment, or a word. Commas and brackets only separate words. */

@@ -31,6 +31,11 @@ export const TEXT_FORM = {
     'this text seems to have lost its line ends; if an HTML minifier removed them, turn it off for this page, or move the text to a fenced raft block',
   ],
   notInButton: ['invalidScenario', '"{word}" cannot be in a button (a button takes {known})'],
+  waitInButton: [
+    'invalidScenario',
+    'a button can wait only for a time or a leader: write "wait 3s" or "wait for leader"',
+  ],
+  buttonWaitsTooLong: ['invalidScenario', 'a button waits for at most {max} in total'],
   tooManyButtons: ['invalidScenario', 'a figure has at most {max} buttons'],
   buttonWithScenario: [
     'invalidScenario',

@@ -25,6 +25,9 @@ export interface Messages {
 /** How far an entry has come. */
 export type EntryStage = 'replication' | 'commit' | 'apply';
 
+/** The waits that a button takes too. */
+export type SimpleWait = { type: 'wait'; ms: number } | { type: 'waitForLeader' };
+
 export type Wait =
   | { type: 'waitForEntry'; stage: EntryStage; servers?: Server[] | 'all' }
   | { type: 'waitForServer'; until: RoleName | 'timeout' | 'vote'; server?: Server }
@@ -61,8 +64,7 @@ export type Command =
     >
   | { type: 'log'; logs: GivenLog[] }
   | { type: 'rule'; rule: RuleName; on: boolean }
-  | { type: 'wait'; ms: number }
-  | { type: 'waitForLeader' };
+  | SimpleWait;
 
 /** The term of each entry in a server's log. */
 export interface GivenLog {
@@ -97,6 +99,7 @@ export interface Settings {
 
 export type ButtonCommand = { waits?: boolean } & (
   | Request
+  | SimpleWait
   | MembershipChange
   | Exclude<
       Extract<

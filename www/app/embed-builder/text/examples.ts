@@ -2,6 +2,8 @@
 
 import type { Language } from '../../../src/i18n/index.js';
 
+const PARTIAL_CUT = 'cut S4 S1; cut S4 S3; cut S4 S5; cut S5 S3; cut S5 S2';
+
 /** Each line is written once, as `English ¦ 中文` where the two differ. The first line is the example's name. */
 const EXAMPLES = [
   `Partition ¦ 网络分区
@@ -96,6 +98,15 @@ button "Write and compact": write x = 1; snapshot S1 S2 ¦ button "写入并压�
 elect S1
 crash S3
 > Press the button, and then restart S3. ¦ > 先按下按钮，再重启 S3。`,
+  `Partly connected network ¦ 部分连通的网络
+servers 5
+timeouts 150ms 300ms
+rule pre-vote off
+show ring caption
+button "Cut links": ${PARTIAL_CUT}; wait 3s ¦ button "切断链路": ${PARTIAL_CUT}; wait 3s
+button "Heal": heal; wait for leader ¦ button "恢复网络": heal; wait for leader
+elect S1
+> Cut five links, and see whether the cluster keeps its leader. ¦ > 切断五条链路，看看集群还能不能保持稳定的 Leader。`,
 ];
 
 export function examplesIn(language: Language): { name: string; text: string }[] {

@@ -319,6 +319,8 @@ export const REASONS: Templates = {
   joinedInScript: '每行只能写一条命令，请从“{second}”开始另起一行',
   lostLineEnds: '这段文本的换行似乎丢失了；如果是 HTML 压缩工具所致，请关闭本页的压缩，或改用 raft 代码块',
   notInButton: '按钮中不能使用 "{word}"（可用的命令：{known}）',
+  waitInButton: '按钮只能等待一段时间或等待选出 Leader：请写成 "wait 3s" 或 "wait for leader"',
+  buttonWaitsTooLong: '一个按钮总共最多等待 {max}',
   tooManyButtons: '一张图最多有 {max} 个按钮',
   buttonWithScenario: '按钮只能用于这段文本自己描述的运行，不能与 scenario 或 src 同时使用',
   notInCluster: '节点 S{server} 不存在，现有节点为 S1 到 S{count}',

@@ -105,7 +105,7 @@ export class StoryPlayer implements Playable {
       moveTo(this.#seekable, knot);
     advanceWithin(this.#seekable, limit);
     this.#story = story;
-    this.#setPlace(Math.min(Math.max(at, 0), endOf(story).at));
+    this.#setPlace(Math.min(at, endOf(story).at));
     this.#restLeft = 0;
   }
 
@@ -140,7 +140,8 @@ export class StoryPlayer implements Playable {
   }
 
   #setPlace(at: number): void {
-    this.#at = at;
+    // As `nextTimeMs`, a negative place would mean that the story has ended.
+    this.#at = Math.max(0, at);
     this.#seen = this.#positionKey();
   }
 
