@@ -13,14 +13,12 @@ import { ensureBrowser, findBrowser } from './checks/browsers.mjs';
 import { saveArticlePosters } from './site/article-posters.mjs';
 import { screenshotDevtools } from './site/devtools-screenshot.mjs';
 import { saveReadmeAnimation } from './site/readme-animation.mjs';
-import { screenshotSocialImage } from './site/social-image.mjs';
+import { screenshotSocialImage, showPartition } from './site/social-image.mjs';
 
 const OUT = join(root, 'docs');
 
 /** The picture of a lesson. */
 const LESSON = 'learn/stale-read.html#rule=off&step=4';
-/** The picture of the Sandbox. */
-const STORY = '#scenario=stale-read&rule=off';
 
 /** Panels that a document of the same name tells of, and how each is brought to show something. */
 const PANELS = {
@@ -73,7 +71,7 @@ main(async () => {
   await ensureBrowser('chromium');
   await step('pictures', async (note) => {
     mkdirSync(OUT, { recursive: true });
-    drawBlock(blocksOf('README.md')[0], 'failover', '--theme', 'both');
+    drawBlock(blocksOf('README.md')[0], 'failover-light');
     const [figure8 = '', ending = ''] = blocksOf('docs/pictures.md');
     drawBlock(figure8, 'figure-8', '--panels');
     drawBlock(figure8.split('isolate S1')[0] + ending.replace('```raft', 'start 3'), 'figure-8-e', '--panels');
@@ -85,21 +83,15 @@ main(async () => {
     for (const colorScheme of /** @type {const} */ (['light', 'dark'])) {
       const page = await browser.newPage({
         colorScheme,
-        viewport: { width: 1366, height: 720 },
+        viewport: { width: 1366, height: 660 },
+        reducedMotion: 'reduce',
         deviceScaleFactor: 1.5,
       });
       await page.goto(`${site.url}${LESSON}`);
       await page.locator('.run-status .violated').waitFor();
       await page.waitForTimeout(800);
       await page.screenshot({ path: join(OUT, `lesson-${colorScheme}.png`) });
-      await page.goto(`${site.url}${STORY}`);
-      await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
-      await page.evaluate(() => {
-        const { cluster } = document.querySelector('raft-playground');
-        cluster.runUntil({ type: 'violation' });
-        cluster.advance(110);
-      });
-      await page.waitForTimeout(500);
+      await showPartition(page, site.url);
       await page.screenshot({ path: join(OUT, `playground-${colorScheme}.png`) });
     }
     for (const [panel, prepare] of Object.entries(PANELS)) {
@@ -115,7 +107,7 @@ main(async () => {
       await prepare(playground);
       const found = playground.locator('.found').first();
       if (await found.count()) await found.scrollIntoViewIfNeeded();
-      await playground.locator('.panels').screenshot({ path: join(OUT, `panel-${panel}.png`) });
+      await playground.locator('.side').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
     await saveReadmeAnimation(browser, site.url, join(OUT, 'failover.gif'));
     await screenshotSocialImage(browser, site.url);

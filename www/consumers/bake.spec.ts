@@ -5,7 +5,6 @@ import { cp, link, mkdir, readdir, readFile, stat, symlink, writeFile } from 'no
 import { dirname, join, relative } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
-import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { downloadsOf, expectBakedPostToWork, showFigures } from './baked.js';
@@ -87,11 +86,11 @@ test('a site that 0.1.3 has baked is baked again', async () => {
   expect(problems).toEqual([]);
 });
 
-test("the README's recipe gives a figure of the size that it names", async () => {
-  const [page] = blocksOf('README.md').filter(({ language }) => language === 'html');
-  await write({ 'my-blog/index.html': HEAD + page?.code });
+test('Figure 8 has the size that the README names', async () => {
+  const figure = '<raft-playground scenario="figure-8" show="ring logs caption"></raft-playground>';
+  await write({ 'my-blog/index.html': HEAD + figure });
   const size = /(\d+) kB with its figures/.exec(await bake('my-blog'))?.[1];
-  const named = /loads \d+ kB at first, and (\d+) kB/.exec(await readFile(at('README.md'), 'utf8'))?.[1];
+  const named = /Figure 8 downloads (\d+) kB/.exec(await readFile(at('README.md'), 'utf8'))?.[1];
   expect(Math.abs(Number(size) - Number(named))).toBeLessThanOrEqual(2);
   expect(Number(size)).toBeLessThanOrEqual(126);
 });

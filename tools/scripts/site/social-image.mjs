@@ -3,7 +3,7 @@
 import { at } from '../build/paths.mjs';
 import { SOCIAL_IMAGE } from './page.mjs';
 
-/** Wide enough for the whole toolbar. */
+/** Wide enough for two columns. */
 const PAGE_WIDTH = 1400;
 
 /**
@@ -18,15 +18,31 @@ export async function screenshotSocialImage(browser, url) {
     colorScheme: 'light',
     reducedMotion: 'reduce',
   });
-  await page.goto(`${url}#scenario=stale-read&rule=off`);
-  await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
-  await page.evaluate(() => {
-    const playground = document.querySelector('raft-playground');
-    playground.cluster.runUntil({ type: 'violation' });
-    playground.cluster.advance(110);
-    playground.refresh();
-  });
-  await page.waitForLoadState('networkidle');
+  await showPartition(page, url);
   await page.screenshot({ path: at('www/public', file) });
   await page.close();
+}
+
+/**
+ * Writes three values in the Sandbox, and cuts the leader off until the others have elected a new one.
+ *
+ * @param {import('playwright-core').Page} page It prefers reduced motion, so that the run starts paused.
+ * @param {string} url The built site.
+ */
+export async function showPartition(page, url) {
+  await page.goto(`${url}#servers=5&seed=1&preset=paper`);
+  await page.waitForFunction('window.raft?.tick && raft.cluster');
+  await page.evaluate('void raft.tick(400)');
+  for (const name of ['Write', 'Write', 'Write', 'Partition']) {
+    await page.getByRole('button', { name, exact: true }).click();
+    await page.evaluate('void raft.tick(80)');
+  }
+  await page.evaluate('void raft.tick(250)');
+  await page.getByRole('tab', { name: 'Diagram' }).click();
+  // Playback brings back the sentence about the partition, in place of that about the last step.
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.getByText('is the new leader').first().waitFor();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await page.waitForLoadState('networkidle');
+  await page.waitForTimeout(500);
 }
