@@ -2,8 +2,10 @@
 
 import type { Cluster } from '../../src/engine.js';
 import { languageIn, type Strings } from '../../src/i18n/index.js';
-import { CAPTION_WORDS } from '../../src/moves/caption-words.js';
+import { leaderOf } from '../../src/model/index.js';
+import { CAPTION_WORDS, STILL_WAITING } from '../../src/moves/caption-words.js';
 import { describeCluster, type Narration, narrate, type UserMove } from '../../src/moves/narrate.js';
+import { en, zh } from '../../src/moves/words.js';
 import { actionsOf, isTooLong, readSavedRun } from '../../src/state/author-marks.js';
 import { lessonFor } from '../../src/state/lessons.js';
 import { pictureKey } from '../../src/state/story/story-pictures.js';
@@ -66,9 +68,8 @@ class CaptionWriter {
 
   /** Describes the cluster as it is at step `end`. */
   addState(end: number): void {
-    const describe = () => describeCluster(this.#run, this.#t, false);
-    this.#seekSettled(0, end, describe);
-    const { result } = describe();
+    this.#seekSettled(null, 0, end);
+    const { result } = describeCluster(this.#run, this.#t, false);
     if (result !== this.captions.at(-1)?.text) this.#add(result);
   }
 
@@ -79,39 +80,58 @@ class CaptionWriter {
     this.#run.seek(start);
     if (first) {
       this.#lastNarrated = move;
-      this.#add(first.move, isSame(first, last) && first.result);
+      const result = isSame(first, last) && first.result;
+      // A snapshot that is taken at once needs no announcement.
+      if (result && move.actions[0]?.type === 'snapshot' && !move.refused) this.#add(result);
+      else this.#add(first.move, result);
       this.#addResult(move, start, end);
       return;
     }
     // A dropped message or a cut link has no narration. It may decide the move before it, or else change the cluster.
-    const label = describeStep(this.#run, start, this.#t);
-    this.#add(label);
+    this.#add(describeStep(this.#run, start, this.#t));
     if (this.#lastNarrated && this.#addResult(this.#lastNarrated, start, end)) return;
-    this.#addResult({ ...move, button: { label, pressedAt: move.step } }, start, end);
+    this.#addResult(null, start, end);
   }
 
   /** Returns `false` if there is nothing new to say. */
-  #addResult(move: UserMove, start: number, end: number): boolean {
+  #addResult(move: UserMove | null, start: number, end: number): boolean {
     const [first, last] = [this.#narrateAt(move, start), this.#narrateAt(move, end)];
-    if (!last || isSame(first, last)) return false;
-    this.#seekSettled(start, end, () => narrate(this.#run, move, this.#t, false));
-    this.#add(last.move !== first?.move && last.move, last.result);
+    const election = last !== null && this.#describeElection(start, last);
+    if (!last || (isSame(first, last) && !election)) return false;
+    this.#seekSettled(move, start, end);
+    this.#add(move && last.move === first?.move ? this.#describeWait(move) : last.move, last.result, election);
     return true;
   }
 
-  #narrateAt(move: UserMove, step: number): Narration | null {
+  #describeWait({ step, actions }: UserMove): string | false {
+    if (actions.length > 1 || actions[0]?.type !== 'clientWrite') return false;
+    const [write] = this.#run.history({ since: this.#run.at(step).frame().header.clients, limit: 1 });
+    return write?.outcome === null && STILL_WAITING[languageIn(this.#t.tag)];
+  }
+
+  /** Names a leader that was elected since `start`, unless the narration does. That of a write seldom does. */
+  #describeElection(start: number, { result }: Narration): string | false {
+    const earlierTerm = leaderOf(this.#run.at(start).frame())?.term ?? 0;
+    const leader = leaderOf(this.#run.frame());
+    if (!leader || leader.term <= earlierTerm) return false;
+    const name = this.#t.serverName(leader.id);
+    return !result.includes(name) && { en, zh }[languageIn(this.#t.tag)].newLeader(name);
+  }
+
+  /** Without a move, describes the cluster. */
+  #narrateAt(move: UserMove | null, step: number): Narration | null {
     this.#run.seek(step);
-    return narrate(this.#run, move, this.#t, false);
+    return move ? narrate(this.#run, move, this.#t, false) : describeCluster(this.#run, this.#t, false);
   }
 
   /**
    * Bisects for the step at which the description and the picture become those of `end`. The picture counts because a playing
-   * figure hides a caption when it changes. With Auto traffic it never settles.
+   * figure hides a caption when it changes. With Auto traffic it never settles, so only the leader counts.
    */
-  #seekSettled(start: number, end: number, describe: () => Narration | null): void {
+  #seekSettled(move: UserMove | null, start: number, end: number): void {
     const keyAt = (step: number): string => {
-      this.#run.seek(step);
-      return JSON.stringify([describe(), this.#hasTraffic || pictureKey(this.#run)]);
+      const narration = this.#narrateAt(move, step);
+      return JSON.stringify([narration, this.#hasTraffic ? leaderOf(this.#run.frame())?.term : pictureKey(this.#run)]);
     };
     const settled = keyAt(end);
     let [low, high] = [start, end];

@@ -11,6 +11,11 @@ const OUTCOMES = {
 };
 const OUTCOMES_ZH = { confirmed: '已确认', refused: '被拒绝', overwritten: '失败', unanswered: '没有得到响应' };
 
+export const STILL_WAITING: Record<Language, string> = {
+  en: 'The client is still waiting.',
+  zh: '客户端仍在等待响应。',
+};
+
 export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
   en: {
     crash: (server) => `${server} crashes.`,

@@ -78,6 +78,7 @@ function lines(
     ({ timeMs }) => timeMs,
   );
   const script: ScriptStep[] = [];
+  const reached = cluster.scriptPosition();
   let done = 0;
   let isInterrupted = false;
   const follow = (upTo: number): void => {
@@ -95,6 +96,15 @@ function lines(
     const what = told(one, cluster);
     follow(cluster.scriptPosition());
     const timeMs = timeOf(one, actions);
+    const next = before[done];
+    if (next && done < reached && !stepsAt.has(timeMs) && doneAt(cluster, done + 1) === timeMs) {
+      // A mark must not delay an original line of the same time, so it waits for what that line waits for.
+      const { when, withinMs } = next;
+      const trigger = sinceThen(next, () => doneAt(cluster, done)).atMs;
+      script.push({ ...(trigger && { atMs: trigger }), ...(when && { when }), ...(withinMs && { withinMs }), ...what });
+      isInterrupted = true;
+      continue;
+    }
     // Lines of the same time do not delay each other.
     if (timeMs !== instant.timeMs) instant = { timeMs, delayMs };
     atMs = Math.max(atMs, exact(momentOf(one, timeMs, stepsAt.get(timeMs) ?? [], cluster) + instant.delayMs));

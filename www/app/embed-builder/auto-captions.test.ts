@@ -1,0 +1,208 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { MAX_HASH } from '../../src/engine/link.js';
+import { type Action, type Cluster, STATUS } from '../../src/engine.js';
+import { Random } from '../../src/exercises/random.js';
+import type { Language } from '../../src/i18n/index.js';
+import { leaderOf } from '../../src/model/index.js';
+import { embedPageUrl } from '../../src/state/embedding.js';
+import { Operator } from '../../src/state/operator.js';
+import { scenarioNames } from '../../src/state/scenarios.js';
+import type { Source } from '../../src/state/source.js';
+import { captionMoments } from '../../src/state/story/story.js';
+import { UndoStack } from '../../src/state/undo-stack.js';
+import { openCluster } from '../../src/testing/open-cluster.js';
+import { testSample } from '../../src/testing/sample.js';
+import { addressOf, choicesFor, figureOf, withCaptions } from './choices.js';
+
+const HOME = new URL('https://example.org/');
+
+async function open(source: Source): Promise<Cluster> {
+  const run = await openCluster(source);
+  onTestFinished(() => run.dispose());
+  return run;
+}
+
+async function sandbox(seed = 1): Promise<Cluster> {
+  const run = await open({ servers: 5, seed, preset: 'paper' });
+  run.advance(500);
+  return run;
+}
+
+/** Presses the button, and reloads the Embed page. */
+async function post(run: Cluster, language: Language = 'en') {
+  const first = await withCaptions(choicesFor(new URL(embedPageUrl(await run.link(), HOME))), language);
+  const choices = choicesFor({ search: '', hash: addressOf(first.choices, '') ?? '' });
+  const { captions } = choices.annotations;
+  const figure = await figureOf(choices, '');
+  return { choices, captions, texts: captions.map(({ text }) => text), omitted: first.omitted, figure };
+}
+
+const eventsOf = (run: Cluster): string[] =>
+  run.events({ limit: 100_000 }).map(({ kind, text }) => (kind === 'acted' ? kind : text));
+const countActions = (run: Cluster): number => run.lastEvents({ kinds: ['acted'], limit: 1_000 }).length;
+
+function randomAction(run: Cluster, random: Random): Action {
+  const server = random.between(1, 5);
+  if (run.frame().servers[server - 1]?.status === STATUS.crashed) return { type: 'restart', server };
+  const [message] = run.messages();
+  return random.pick<Action>([
+    { type: 'clientWrite', client: `c${run.frame().header.step}`, key: 'x', value: String(random.between(1, 99)) },
+    { type: 'crash', server },
+    { type: 'partition', groups: [[server], [1, 2, 3, 4, 5].filter((id) => id !== server)] },
+    { type: 'heal' },
+    { type: 'timeout', server },
+    message ? { type: 'drop', message: message.id } : { type: 'snapshot', server },
+  ]);
+}
+
+/** An even seed acts while stepping, and an odd one while playing. */
+async function randomRun(seed: number): Promise<Cluster> {
+  const [run, random, undo] = [await sandbox(seed), new Random(seed), new UndoStack()];
+  const proceed = () => {
+    if (seed % 2 === 1) run.advance(random.between(1, 300_000) / 1_000);
+    else for (let steps = random.between(0, 30); steps > 0; steps--) run.step();
+  };
+  proceed();
+  for (let moves = 0; moves < 5; moves++) {
+    undo.act(run, () => run.act(randomAction(run, random)));
+    proceed();
+    if (random.chance(0.15)) undo.undo(run);
+    else if (random.chance(0.15)) run.seek(Math.max(1, run.frame().header.step - random.between(1, 20)));
+  }
+  return run;
+}
+
+testSample(Array.from({ length: 200 }, (_, i) => i + 1))(
+  'the figure of random run %i has its events, or a warning',
+  async (seed) => {
+    const run = await randomRun(seed);
+    const { figure, captions } = await post(run);
+    const replay = await open({ src: figure?.link });
+    const moments = captionMoments(replay);
+    const events = eventsOf(run);
+    const isSame = eventsOf(replay).slice(0, events.length).join() === events.join();
+    expect(figure?.divergenceMs === null).toBe(isSame);
+    if (!isSame) return;
+    expect(countActions(replay)).toBe(countActions(run));
+    expect(moments.map(({ text }) => text.en)).toEqual(captions.map(({ text }) => text));
+    for (const [i, { step = 0, text }] of captions.entries()) {
+      run.seek(step);
+      replay.seek(moments[i]?.step ?? 0);
+      const { header, servers } = replay.frame();
+      expect(header.events, text).toBeGreaterThanOrEqual(run.frame().header.events);
+      expect(countActions(replay), text).toBe(countActions(run));
+      expect(text).not.toMatch(/You|Restart|Press/);
+      const [, crashed] = /S(\d) crashes/.exec(text) ?? [];
+      if (crashed) expect(servers[Number(crashed) - 1]?.status).toBe(STATUS.crashed);
+      const [, value] = /x = (\d+) is confirmed/.exec(text) ?? [];
+      if (value) expect(replay.history()).toContainEqual(expect.objectContaining({ value, outcome: 'ok' }));
+    }
+  },
+);
+
+test('a crash at the step that confirms a write does not overtake it', async () => {
+  const run = await sandbox();
+  run.step();
+  run.client('A').put('x', '1');
+  while (run.history()[0]?.outcome === null) run.step();
+  run.crash(leaderOf(run.frame())?.id ?? 0);
+  const { figure, texts } = await post(run);
+  expect(figure?.divergenceMs).toBeNull();
+  expect(texts.join('|')).toMatch(/^S2 leads.*\|A client writes x = 1\.\|The write x = 1 is confirmed.*\|S2 crashes\./);
+  expect((await post(run, 'zh')).texts.at(-1)).toContain('S2 宕机。');
+});
+
+test('an action between simultaneous events gives a warning, and the figure without captions is exact', async () => {
+  const run = await open({ text: 'servers 5\nelect S1' });
+  run.runScript();
+  run.client('A').put('x', '1');
+  while (run.frame().servers.filter(({ lastIndex }) => lastIndex === 2).length < 3) run.step();
+  const { timeMs } = run.frame().header;
+  run.crash(1);
+  run.advance(100);
+  run.crash(2);
+  run.stepBack();
+  const { figure, choices } = await post(run);
+  expect(figure?.divergenceMs).toBe(timeMs);
+  const exact = await figureOf({ ...choices, annotations: { ...choices.annotations, captions: [] } }, '');
+  expect(exact?.attributes.start).toBe('0ms');
+  const replay = await open({ src: exact?.attributes.src });
+  replay.seek(replay.frame().header.headStep);
+  expect(replay.traceHash()).toBe(run.traceHash());
+});
+
+test('a write to a leader that was cut off does not hide the election', async () => {
+  const run = await sandbox();
+  run.partition([
+    [2, 3],
+    [1, 4, 5],
+  ]);
+  run.client('A').put('x', '1');
+  run.advance(900);
+  expect((await post(run)).texts.at(-1)).toBe(
+    `The client is still waiting. 2 of 5 servers have a copy. S${leaderOf(run.frame())?.id} is the new leader.`,
+  );
+});
+
+test('a run without an action tells of its election', async () => {
+  expect((await post(await sandbox())).texts).toEqual([
+    'There is no leader yet.',
+    'S2 leads, and reaches 5 of 5 servers.',
+  ]);
+});
+
+test('a hundred actions and Auto traffic are all played, but not all captioned', async () => {
+  const [run, operator] = [await sandbox(), new Operator()];
+  for (let i = 0; i < 100; i++) {
+    run.client('A').put('y', String(i));
+    run.advance(50);
+    operator.act(run, true, null);
+  }
+  const { texts, omitted, figure } = await post(run);
+  expect(omitted).toEqual(['traffic', 'laterMoves']);
+  expect(texts).toHaveLength(13);
+  expect(texts.join()).not.toContain('x =');
+  expect(figure?.divergenceMs).toBeNull();
+});
+
+test.each([false, true])('the requests of a membership change are one move (joint: %s)', async (joint) => {
+  const [run, operator] = [await sandbox(), new Operator()];
+  while (operator.act(run, false, { voters: joint ? [2, 3, 4, 5, 6, 7] : [6], joint })) run.advance(10);
+  run.advance(100);
+  expect((await post(run)).texts.slice(1)).toEqual([
+    `The leader is asked to ${joint ? 'replace S1 with S6 and S7' : 'add S6'}.`,
+    expect.stringContaining('a vote now'),
+  ]);
+});
+
+test.each(['on', 'off'])(
+  'a lesson with its rule %s keeps its captions until the user acts, and ends at the step shown',
+  async (rule) => {
+    const run = await open({ scenario: 'figure-8', rule });
+    run.runScript();
+    const whole = await post(run);
+    expect(whole.figure?.divergenceMs).toBeNull();
+    run.seekTime((whole.captions[2]?.timeMs ?? 0) + 0.25);
+    run.crash(3);
+    run.advance(20);
+    const { texts, figure } = await post(run);
+    expect(texts.slice(0, 3)).toEqual(whole.texts.slice(0, 3));
+    expect(texts.join()).toContain('S3 crashes.');
+    const replay = await open({ script: figure?.script });
+    replay.runScript();
+    expect(eventsOf(replay)).toEqual(eventsOf(run));
+  },
+);
+
+testSample(scenarioNames())('captions do not change the run of %s', async (scenario) => {
+  const run = await open({ scenario });
+  run.runScript();
+  const { figure, texts } = await post(run);
+  expect(texts).not.toEqual([]);
+  expect(figure?.divergenceMs).toBeNull();
+});
+
+test('a run that is too long is left out of the address', () => {
+  const choices = choicesFor(new URL(embedPageUrl(`#v1:${'A'.repeat(MAX_HASH)}`, HOME)));
+  expect(choices).toMatchObject({ source: 'run', run: null, annotations: { isPending: true } });
+});
