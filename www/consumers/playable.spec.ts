@@ -1,6 +1,7 @@
 // A baked site with a playable figure, from the installed tarball.
 
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { downloadsOf, showFigures } from './baked.js';
 import { serve, visit } from './browser.js';
@@ -113,4 +114,39 @@ test('on a phone, a reader adds a server to a baked cluster, removes the leader 
   const isForButtons = ({ url }: { url: string }) => /\/(press|parse)-/.test(url);
   expect(scripts.filter(isForButtons)).toEqual([]);
   await expect.poll(async () => (await downloadsOf(page)).some(isForButtons)).toBe(true);
+});
+
+test('on a phone, baked buttons wrap, seven servers fit the screen, and none jumps from its place in the poster', async () => {
+  const project = await Project.with([]);
+  await mkdir(project.at('site'));
+  const buttons = ['Replace four servers: change S5 S6 S7', 'Crash the leader: crash leader', 'Wait a while: wait 3s'];
+  await writeFile(
+    project.at('site/index.html'),
+    pageWith(['allow crash write partition', ...buttons].join('\nbutton ')),
+  );
+  await project.tool('raft-playground', 'bake', 'site');
+  const url = await serve(project.at('site'));
+  const { page } = await visit(url, { viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
+  const boxesOf = (locator: Locator) =>
+    locator.evaluateAll((nodes) => nodes.map((node): DOMRect => node.getBoundingClientRect().toJSON()));
+  const figure = page.locator('raft-playground');
+  const shapes = figure.locator('.ring [data-server] .shape');
+  await expect.poll(() => shapes.count()).toBe(5);
+  const [servers, box] = [await boxesOf(shapes), await figure.boundingBox()];
+  const moves = await boxesOf(figure.getByRole('group', { name: 'Your moves' }).getByRole('button'));
+  expect(Math.max(...moves.map(({ right }) => right))).toBeLessThan(390);
+  expect(moves[0]?.bottom).toBeLessThan(664);
+  await figure.getByRole('button', { name: 'Replace four servers' }).click();
+  const caption = figure.locator('[part="caption"]');
+  await expect.poll(() => caption.textContent()).toContain('have a vote now');
+  await expect.poll(() => caption.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
+
+  await page.route('**/*.js', (route) => route.abort());
+  await page.reload();
+  await expect.poll(() => figure.boundingBox()).toEqual(box);
+  const targets = await boxesOf(figure.locator('[data-tap]'));
+  for (const [i, a] of servers.entries()) {
+    const b = targets[i] as DOMRect;
+    expect(Math.hypot(a.left + a.right - b.left - b.right, a.top + a.bottom - b.top - b.bottom) / 2).toBeLessThan(25);
+  }
 });

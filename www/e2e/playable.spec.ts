@@ -199,3 +199,25 @@ test('a hundred quick presses break nothing, and a run from load() has no button
   await expect(figure.evaluate((it: Figure) => it.load('servers 5\nelect S2'))).resolves.toBe(true);
   await expect.poll(() => button('button').count()).toBe(0);
 });
+
+test.each(['crash S2 S3', 'crash S2; write x = 1'])('Play replays the whole press %j', async (lines) => {
+  const { figure, caption, isPlaying } = await open(`allow source="servers 3\nbutton Go: ${lines}\nelect S1\n> Go."`);
+  await figure.getByRole('button', { name: 'Go', exact: true }).click();
+  await expect.poll(caption).toMatch(/Only 1 of 3|confirmed/);
+  const step = () => figure.evaluate((it: Figure) => it.cluster?.frame().header.step);
+  const end = await step();
+  await figure.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(isPlaying).toBe(false);
+  await expect.poll(step).toBe(end);
+});
+
+test('on a phone, Reset stays in view in a row of buttons that scrolls', async () => {
+  const buttons = [1, 2, 3].map((id) => `button Crash server ${id}: crash S${id}`).join('\n');
+  const { figure } = await open(`allow="write partition" source="${buttons}\nelect S1"`, (page) =>
+    page.setViewportSize({ width: 390, height: 664 }),
+  );
+  const rightOf = (name: string) =>
+    figure.getByRole('button', { name, exact: true }).evaluate((node) => node.getBoundingClientRect().right);
+  await expect.poll(() => rightOf('Partition')).toBeGreaterThan(390);
+  await expect.poll(() => rightOf('Reset')).toBeLessThan(390);
+});

@@ -12,7 +12,7 @@ import { mostRows } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { canServeFigure } from '../state/recording-in-figure.js';
-import { buttonsIn } from '../text-form/button-line.js';
+import { buttonsIn, changeMembership } from '../text-form/button-line.js';
 import { withLineEndAdvice } from '../text-form/line-ends.js';
 import { optionsIn } from '../text-form/options.js';
 import { type Language, languageIn } from '../util/language.js';
@@ -69,7 +69,7 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
       return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
     if (!('height' in given))
       attributes[SIZE] = sizeOf(runsIn(recording), figure, attributes.highlight ?? '', hasDrawing, language, buttons);
-    const poster = posterOf(runs, figure, attributes.highlight ?? '', language);
+    const poster = posterOf(runs, figure, attributes.highlight ?? '', language, changeMembership(buttons));
     return { ...needs, baked: { attributes, recording, poster } };
   } catch (error) {
     if (error instanceof NeedsEngine) return { parts: [], engine: error.message };

@@ -4,7 +4,6 @@ import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { isSpare } from '../model/index.js';
 import { isDefaultTitle } from '../model/title.js';
 import { minimumSize } from '../panels/stage/geometry.js';
-import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../panels/stage/voters/room.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { drawingHost } from '../shell/figure-frame.js';
 import { prepareForFigure } from '../state/recording-in-figure.js';
@@ -12,7 +11,9 @@ import { runAhead } from '../state/story/story.js';
 import { type ButtonLine, changeMembership } from '../text-form/button-line.js';
 import { widthOf } from '../ui/figure/letters.js';
 import type { Language } from '../util/language.js';
+import { buttonRowWords, LOGS_LAST, layoutRules } from './button-layout.js';
 import { stillOf } from './poster/moment.js';
+import { ringRoom } from './poster/ring-room.js';
 import { hasSequence, sequenceHeight } from './poster/sequence.js';
 import { heightBelowLogs } from './poster/views.js';
 
@@ -20,6 +21,8 @@ import { heightBelowLogs } from './poster/views.js';
 export const SIZE = 'baked-size';
 
 const MAX_RING = 480;
+/** What a phone's screen leaves for the views, above the caption and one row of buttons. */
+const MAX_RING_WITH_BUTTONS = 460;
 /** A longer sequence diagram scrolls, so that the figure fits a phone's screen. */
 const MAX_SEQUENCE = 480;
 /** A drawing takes the rest of its height from its view. */
@@ -28,10 +31,10 @@ const DRAWING = 100;
 const WIDE = { width: 530, maxLines: 6 };
 const NARROW = { width: 320, maxLines: 10 };
 
-/** The room for the sentences about a reader's move. Those about a change of membership take one more line. */
+/** The room for the sentences about a reader's move. A change of membership and a press of several stages each add a line. */
 const PLAYABLE = { font: 16, lines: 2, narrowLines: 3 };
 
-/** Words such as `ring-220`, each of which sets one `--raft-fit-…` property. It moves the runs. */
+/** Words such as `ring-220`, which sets `--raft-fit-ring`, and those of button-layout.ts. It moves the runs. */
 export function sizeOf(
   runs: RecordedRun[],
   figure: FigureOptions,
@@ -46,13 +49,10 @@ export function sizeOf(
   const members = new Set<number>();
   for (const server of serverStates(runs)) if (hasChanges || !isSpare(server)) members.add(server.id);
   const servers = members.size;
-  const rows = Math.max(
-    hasChanges ? USUAL_ROWS : 0,
-    ...scenes.map(({ run, story, highlight }) => mostRows(run, story, asksForVoters(run, story, highlight))),
-  );
+  const table = Math.max(...scenes.map((scene) => ringRoom(scene, hasChanges).table));
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
   const views = Object.entries({
-    ring: Math.min(MAX_RING, minimumSize(servers).height + tableHeight(rows)),
+    ring: Math.min(buttons.length > 0 ? MAX_RING_WITH_BUTTONS : MAX_RING, minimumSize(servers).height + table),
     logs: 30 + Math.min(26 * servers, 50 + 16 * servers) + belowLogs + drawingIn('logs'),
     diagram: Math.max(220, 80 + 28 * servers) + drawingIn('diagram'),
     sequence: hasSequence(figure) ? Math.min(MAX_SEQUENCE, Math.max(...scenes.map(sequenceHeight))) : 0,
@@ -69,20 +69,31 @@ export function sizeOf(
   };
   // A single line would have no reserve for a narrower column, or for the label "Earlier".
   const narrowLines = lines(NARROW) === 1 ? 2 : lines(NARROW);
+  const hasStages = buttons.some(({ lines: own }) => own.length > 1 || /^(change|wait)\b/i.test(own[0] ?? ''));
+  const extra = Number(hasChanges) + Number(hasStages);
   // The hint of a playable figure takes one more line.
   const caption = Object.entries({
     'max-font': font,
-    lines: isPlayable ? Math.max(PLAYABLE.lines + Number(hasChanges), lines(WIDE) + 1) : lines(WIDE),
-    'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + Number(hasChanges), lines(NARROW) + 1) : narrowLines,
+    lines: isPlayable ? Math.max(PLAYABLE.lines + extra, lines(WIDE) + 1) : lines(WIDE),
+    'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + extra, lines(NARROW) + 1) : narrowLines,
   });
-  return [...views, ...caption].map((pair) => pair.join('-')).join(' ');
+  const words = [...views, ...caption].map((pair) => pair.join('-'));
+  if (buttons.length === 0) return words.join(' ');
+  const isTall = views.reduce((sum, [, height]) => sum + height, 0) > MAX_RING_WITH_BUTTONS;
+  const hasOnlyPair = viewsIn(figure.show).every((view) => ['ring', 'logs', 'caption'].includes(view));
+  return [...words, ...buttonRowWords(buttons, figure, language), ...(isTall && hasOnlyPair ? [LOGS_LAST] : [])].join(
+    ' ',
+  );
 }
 
 /** The style rules for these values of the attribute. */
 export function sizeRules(sizes: string[]): string[] {
-  return [...new Set(sizes.flatMap((size) => size.split(' ')))].map(
-    (word) => `[${SIZE}~="${word}"] { --raft-fit-${word.replace(/-(?=\d)/, ':')} }`,
-  );
+  const words = [...new Set(sizes.flatMap((size) => size.split(' ')))];
+  const selectorOf = (word: string) => `[${SIZE}~="${word}"]`;
+  const properties = words
+    .filter((word) => /^\D+[\d.]+$/.test(word))
+    .map((word) => `${selectorOf(word)} { --raft-fit-${word.replace(/-(?=\d)/, ':')} }`);
+  return [...properties, ...layoutRules(words, selectorOf)];
 }
 
 /** Whether any log has an entry at any step. */

@@ -98,6 +98,9 @@ function describeElection(now: Situation): string {
 }
 
 export function describeStepDown(now: Situation): string | undefined {
+  // After several successors, that is no longer news.
+  const query = { since: now.before.events, kinds: ['becomeLeader'], limit: 2 } as const;
+  if (now.move.wait && now.run.lastEvents(query).length > 1) return undefined;
   const former = now.earlierLeaders
     .map(({ id }) => now.server(id))
     .find((server) => isUp(server) && server.role !== ROLE.leader);

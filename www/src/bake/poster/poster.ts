@@ -7,6 +7,7 @@ import { isRightToLeft } from '../../ui/figure/direction.js';
 import type { Language } from '../../util/language.js';
 import { escaped } from '../html.js';
 import { stillOf } from './moment.js';
+import { ringRoom } from './ring-room.js';
 import { hasSequence, sequencePoster } from './sequence.js';
 import { statusOf } from './status.js';
 import { withTapTargets } from './taps.js';
@@ -17,12 +18,18 @@ export const span = (name: string, html: string, attributes = ''): string =>
   html && `<span class="raft-${name}"${attributes}>${html}</span>`;
 
 /** The HTML of the moment at which the figure opens. It moves the runs, of which a figure that compares has two. */
-export function posterOf(runs: RecordedRun[], figure: FigureOptions, highlight: string, language: Language): string {
+export function posterOf(
+  runs: RecordedRun[],
+  figure: FigureOptions,
+  highlight: string,
+  language: Language,
+  changesMembership = false,
+): string {
   const { scenes, captions } = stillOf(runs, figure, highlight, language);
   const takesTaps = typeof figure.allow === 'string' && parseAllow(figure.allow).includes('crash');
   const pictures = scenes.map((scene) => {
     const status = statusOf(scene, figure).map(({ name, text }) => span(name, escaped(text)));
-    const views = viewsOf({ ...scene, takesTaps }, figure).map((view) =>
+    const views = viewsOf({ ...scene, takesTaps, room: ringRoom(scene, changesMembership) }, figure).map((view) =>
       span(view.name, withTapTargets(svgOf(view), view.marks)),
     );
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure) : '';

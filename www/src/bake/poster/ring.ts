@@ -37,7 +37,7 @@ export function drawRing(scene: Scene, width: number): Block {
   const fullNames = serverNames(frame.header.servers, t);
   const geometry = stageHeight
     ? layOut({ width, height: stageHeight, groups, hasFooter: false })
-    : geometryOf(groups, width, hasLongName(fullNames), scene.isPoster);
+    : geometryOf(groups, width, hasLongName(fullNames), scene);
   const names = fitInscriptions(fullNames, geometry, measure);
   const membership = readMembership(run);
   const details = detailsOf(scene, membership);
@@ -80,6 +80,7 @@ export function drawRing(scene: Scene, width: number): Block {
     ? [0, stageHeight]
     : [
         ...[...geometry.places.values()].flatMap(({ y }) => [y - reach, y + reach]),
+        ...geometry.reserved.flatMap(([, { y }]) => [y + MARGIN - reach, y + MARGIN + reach]),
         ...boxes.flatMap(({ y, height }) => [y - height / 2, y + height / 2]),
       ];
   const top = Math.floor(Math.min(...edges));
@@ -90,8 +91,10 @@ export function drawRing(scene: Scene, width: number): Block {
   const described = details.map((own, i) => [...own, ...(states.get(i + 1) ?? []).map((text) => ({ text }))]);
   const said = [...clients, ...traffic.labels].flatMap(({ note }) => (note ? sentences([note], t) : []));
   const table = drawVoters(scene, membership, width);
+  const whole = column([{ ...size, marks: moved(marks, 0, -top), alternative: '' }, flow(notes, 14, width), table], 2);
   return {
-    ...column([{ ...size, marks: moved(marks, 0, -top), alternative: '' }, flow(notes, 14, width), table], 2),
+    ...whole,
+    height: Math.max(whole.height, size.height + (scene.room?.table ?? 0)),
     alternative: [describeRing(scene, membership, described), ...said, table.alternative].join(' ').trim(),
   };
 }
@@ -121,10 +124,12 @@ function standingLabels(scene: Scene, geometry: Geometry, labels: RingLabel[]) {
   return { standing, states: states.texts, clients };
 }
 
-function geometryOf(groups: number[][], width: number, hasLongNames: boolean, isPoster = false): Geometry {
+function geometryOf(groups: number[][], width: number, hasLongNames: boolean, { isPoster, room }: Scene): Geometry {
+  const reserved = room?.servers ?? [];
+  const count = new Set([...groups.flat(), ...reserved]).size;
   // With many servers, a picture gets higher and a poster wider.
-  const height = Math.min(isPoster ? width : Number.POSITIVE_INFINITY, minimumSize(groups.flat().length, width).height);
-  const ring = layOut({ width, height, groups, hasFooter: false, hasLongNames });
+  const height = Math.min(isPoster ? width : Number.POSITIVE_INFINITY, minimumSize(count, width).height);
+  const ring = layOut({ width, height, groups, reserved, hasFooter: false, hasLongNames });
   const places = new Map([...ring.places].map(([id, one]) => [id, { ...one, y: one.y + MARGIN }]));
   return { ...ring, height: ring.height + 2 * MARGIN, places, ...layOutPartition(places, groups) };
 }

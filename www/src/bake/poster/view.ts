@@ -18,6 +18,8 @@ export interface Scene {
   isPoster?: boolean;
   /** A poster whose servers can be tapped while its figure loads. */
   takesTaps?: boolean;
+  /** What a poster's ring leaves free, as its figure does. */
+  room?: { servers: number[]; table: number };
   /** For the site's first page: the ring is laid out as on a stage of this height, and has no terms. */
   stageHeight?: number;
   /** The sequence diagram, if it has been read already. A picture is laid out several times. */
