@@ -66,7 +66,8 @@ async function randomRun(seed: number): Promise<Cluster> {
   for (let moves = 0; moves < 5; moves++) {
     undo.act(run, () => run.act(randomAction(run, random)));
     proceed();
-    if (random.chance(0.15)) undo.undo(run);
+    const isUndone = random.chance(0.15);
+    if (isUndone) undo.undo(run);
     else if (random.chance(0.15)) run.seek(Math.max(1, run.frame().header.step - random.between(1, 20)));
   }
   return run;
