@@ -7,6 +7,7 @@ import type { Configuration } from '../model/configurations.js';
 import type { Action, FrameServer, LogEntryView, OperationView } from '../model/index.js';
 import { recentOperations } from '../model/requests.js';
 import { Connectivity, isUp } from './connectivity.js';
+import type { Narration, Situation } from './situation.js';
 
 /** One or more actions of the same type that the user has made at once. */
 export interface UserMove {
@@ -18,7 +19,12 @@ export interface UserMove {
   /** Why the engine refused the actions, if it did. */
   refused?: Refusal['type'];
   /** Set if the move is part of a press of an author's button. `earlier` are the moves of that press before this one. */
-  button?: { label: string; earlier: readonly UserMove[] };
+  button?: {
+    label: string;
+    earlier: readonly UserMove[];
+    /** It comes with the move, so that only a figure with buttons downloads it. */
+    withWholePress(now: Situation, current: Narration): Narration;
+  };
   /** What a button waits for. Such a move has no actions. */
   wait?: 'time' | 'leader';
 }

@@ -6,7 +6,6 @@ import { captureState, changesNothing, stateBefore, type UserMove } from './chan
 import { describeCompaction, describeProgress, describeState, describeStepDown } from './cluster-news.js';
 import { isCandidate } from './connectivity.js';
 import { describeUnreached } from './link-news.js';
-import { withWholePress } from './press-news.js';
 import { describeRequests } from './request-news.js';
 import { type Names, type Narration, Situation } from './situation.js';
 import { GUARANTEES } from './words.js';
@@ -26,7 +25,7 @@ export function narrate(run: Run, move: UserMove, t: Names, offersHeal = true, o
   const now = new Situation(run, move, stateBefore(run, move.button?.earlier[0] ?? move), t, offersHeal, offersRestart);
   const [action] = move.actions;
   const narration = action && 'client' in action ? describeRequests(now) : describeMove(now);
-  return narration && withBrokenGuarantee(now, move.button ? withWholePress(now, narration) : narration);
+  return narration && withBrokenGuarantee(now, move.button?.withWholePress(now, narration) ?? narration);
 }
 
 /** Describes the cluster when there is no move to report on. */

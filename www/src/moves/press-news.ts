@@ -1,9 +1,17 @@
 // Extends the sentences about a button's current command to the whole press.
 
-import { stateBefore, type UserMove } from './changes.js';
+import type { FrameServer } from '../model/index.js';
+import { Changes, stateBefore, type UserMove } from './changes.js';
 import { describeCompaction, describeState, describeStepDown } from './cluster-news.js';
 import { describeUnreached } from './link-news.js';
-import { describeEarlierRequests } from './request-news.js';
+import {
+  describeAnswer,
+  describeOutlook,
+  isFailedOrStale,
+  isStaleRead,
+  leadersBefore,
+  requestsOf,
+} from './request-news.js';
 import type { Narration, Situation } from './situation.js';
 
 /** More election events than the longest wait can have. */
@@ -37,6 +45,45 @@ export function withWholePress(now: Situation, current: Narration): Narration {
     result: isRequest ? now.join(result, ...before, ...after) : now.join(...before, result, ...after),
     isProblem: current.isProblem || requests.isProblem || Boolean(state?.isProblem) || keepsChanging(now),
   };
+}
+
+/** Describes the requests that a press made before its current move. Writes with the same result share a sentence. */
+function describeEarlierRequests(now: Situation): { sentences: (string | undefined)[]; isProblem: boolean } {
+  const { run, words, moves } = now;
+  const requests = moves.slice(0, -1).flatMap((move, i) =>
+    requestsOf(now, move).map((request) => {
+      const { operation, answer } = request;
+      // The entry was not in any log before the press, so compare with the logs just after the request.
+      const dropped = new Changes(run, stateBefore(run, moves[i + 1] as UserMove)).dropped(now.network.leader);
+      const isDropped = answer !== 'refused' && dropped.some(({ id }) => id === operation.id);
+      const reason = answer === 'refused' ? explainEarlierRefusal(now, move, request.server) : undefined;
+      const outlook = answer === 'unanswered' && operation.kind !== 'get' ? describeOutlook(now, operation) : undefined;
+      return { ...request, isDropped, detail: reason ?? outlook };
+    }),
+  );
+  const sentences = requests.flatMap((request) => {
+    const { operation, answer, server, isDropped, detail } = request;
+    if (operation.kind === 'get')
+      return now.join(
+        describeAnswer(now, request),
+        detail,
+        server && isStaleRead(now, operation) && words.staleAnswer(now.name(server)),
+      );
+    const alike = requests
+      .filter((one) => one.operation.kind !== 'get' && one.answer === answer && one.isDropped === isDropped)
+      .filter((one) => isDropped || one.detail === detail)
+      .map((one) => one.operation);
+    const entries = now.entries(alike);
+    if (isDropped) return (answer === 'confirmed' ? words.lost : words.overwritten)(entries, alike.length);
+    return detail === words.tookEffect(entries) ? detail : [words.write(entries, answer), detail];
+  });
+  return { sentences, isProblem: requests.some(({ operation }) => isFailedOrStale(now, operation)) };
+}
+
+function explainEarlierRefusal(now: Situation, move: UserMove, asked: FrameServer | undefined): string | undefined {
+  const leaders = leadersBefore(now, move);
+  if (leaders.length === 0) return now.words.hadNoLeader;
+  return asked && !leaders.some(({ id }) => id === asked.id) ? now.words.didNotLead(now.name(asked)) : undefined;
 }
 
 /** The events of one kind during these moves of the press. */

@@ -20,6 +20,7 @@ import { changesNothing, type UserMove } from './changes.js';
 import { Connectivity, isUp } from './connectivity.js';
 import { canCompact } from './offer.js';
 import { attempt, longestTimeoutMs, settle } from './play.js';
+import { withWholePress } from './press-news.js';
 
 /** As in a script, the next command follows one of these at once, without waiting for the cluster to settle. */
 const FAULTS: readonly ButtonCommand['type'][] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
@@ -70,7 +71,7 @@ function press(cluster: Cluster, { label, commands }: Button): UserMove[] {
   const begin = (actions: Action[]): UserMove => ({
     step: cluster.frame().header.step,
     actions,
-    button: { label, earlier: [...moves] },
+    button: { label, earlier: [...moves], withWholePress },
   });
   let skipsSettling = false;
   for (const command of commands) {

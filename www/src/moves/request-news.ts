@@ -4,7 +4,7 @@ import { ROLE, STATUS } from '../engine/frame.js';
 import type { FrameServer, OperationView } from '../model/index.js';
 import { isRuleOn } from '../model/majority.js';
 import { isStale } from '../model/stale-reads.js';
-import { Changes, clientTimeoutMs, stateBefore, type UserMove } from './changes.js';
+import { clientTimeoutMs, stateBefore, type UserMove } from './changes.js';
 import { describeLeadership, describeState, describeStepDown, findObstacle } from './cluster-news.js';
 import { isUp } from './connectivity.js';
 import { describeMembership } from './membership-news.js';
@@ -26,40 +26,7 @@ export function describeRequests(now: Situation): Narration | null {
   return second ? describeTwoRequests(now, first, second) : describeOneRequest(now, first);
 }
 
-/** Describes the requests that a press made before its current move. Writes with the same result share a sentence. */
-export function describeEarlierRequests(now: Situation): { sentences: (string | undefined)[]; isProblem: boolean } {
-  const { run, words, moves } = now;
-  const requests = moves.slice(0, -1).flatMap((move, i) =>
-    requestsOf(now, move).map((request) => {
-      const { operation, answer } = request;
-      // The entry was not in any log before the press, so compare with the logs just after the request.
-      const dropped = new Changes(run, stateBefore(run, moves[i + 1] as UserMove)).dropped(now.network.leader);
-      const isDropped = answer !== 'refused' && dropped.some(({ id }) => id === operation.id);
-      const reason = answer === 'refused' ? explainEarlierRefusal(now, move, request.server) : undefined;
-      const outlook = answer === 'unanswered' && operation.kind !== 'get' ? describeOutlook(now, operation) : undefined;
-      return { ...request, isDropped, detail: reason ?? outlook };
-    }),
-  );
-  const sentences = requests.flatMap((request) => {
-    const { operation, answer, server, isDropped, detail } = request;
-    if (operation.kind === 'get')
-      return now.join(
-        describeAnswer(now, request),
-        detail,
-        server && isStaleRead(now, operation) && words.staleAnswer(now.name(server)),
-      );
-    const alike = requests
-      .filter((one) => one.operation.kind !== 'get' && one.answer === answer && one.isDropped === isDropped)
-      .filter((one) => isDropped || one.detail === detail)
-      .map((one) => one.operation);
-    const entries = now.entries(alike);
-    if (isDropped) return (answer === 'confirmed' ? words.lost : words.overwritten)(entries, alike.length);
-    return detail === words.tookEffect(entries) ? detail : [words.write(entries, answer), detail];
-  });
-  return { sentences, isProblem: requests.some(({ operation }) => isFailedOrStale(now, operation)) };
-}
-
-function requestsOf(now: Situation, move: UserMove): Request[] {
+export function requestsOf(now: Situation, move: UserMove): Request[] {
   if (!move.actions.some((action) => 'client' in action)) return [];
   const since = stateBefore(now.run, move).operations;
   return now.run.history({ since, limit: move.actions.length }).map((operation, i) => {
@@ -89,21 +56,15 @@ function describeOneRequest(now: Situation, request: Request): Narration {
   return { move: describeAnswer(now, request), result, isProblem: isFailedOrStale(now, request.operation) };
 }
 
-function describeAnswer(now: Situation, { operation, answer }: Request): string {
+export function describeAnswer(now: Situation, { operation, answer }: Request): string {
   const { words } = now;
   const { kind, key, value } = operation;
   if (kind !== 'get') return words.write(now.entries([operation]), answer);
   return answer === 'confirmed' ? words.readValue(key, value || words.unset) : words.read(key, answer);
 }
 
-const leadersBefore = ({ run }: Situation, move: UserMove): FrameServer[] =>
+export const leadersBefore = ({ run }: Situation, move: UserMove): FrameServer[] =>
   stateBefore(run, move).servers.filter(({ status, role }) => status !== STATUS.crashed && role === ROLE.leader);
-
-function explainEarlierRefusal(now: Situation, move: UserMove, asked: FrameServer | undefined): string | undefined {
-  const leaders = leadersBefore(now, move);
-  if (leaders.length === 0) return now.words.hadNoLeader;
-  return asked && !leaders.some(({ id }) => id === asked.id) ? now.words.didNotLead(now.name(asked)) : undefined;
-}
 
 function explainAnswer(now: Situation, { operation, answer, server }: Request): string | undefined {
   const { network, words } = now;
@@ -148,7 +109,7 @@ function describeRefusal(now: Situation, asked: FrameServer | undefined): string
 }
 
 /** Says whether a write that got no answer has taken effect, still may, or will be overwritten. */
-function describeOutlook(now: Situation, write: OperationView): string | undefined {
+export function describeOutlook(now: Situation, write: OperationView): string | undefined {
   const { network, words, changes } = now;
   const { leader } = network;
   const copies = changes.copiesOf(write);
@@ -196,10 +157,10 @@ function classifyAnswer({ run }: Situation, { kind, outcome, server, calledMs, r
   return Math.round((returnedMs ?? 0) - calledMs) >= clientTimeoutMs(run) ? 'unanswered' : 'refused';
 }
 
-const isFailedOrStale = (now: Situation, operation: OperationView): boolean =>
+export const isFailedOrStale = (now: Situation, operation: OperationView): boolean =>
   (operation.outcome ?? 'ok') !== 'ok' || isStaleRead(now, operation);
 
-function isStaleRead({ run }: Situation, read: OperationView): boolean {
+export function isStaleRead({ run }: Situation, read: OperationView): boolean {
   const since = Math.max(0, read.id - EARLIER_OPERATIONS);
   return read.kind === 'get' && isStale(read, run.history({ since, limit: EARLIER_OPERATIONS + LATER_OPERATIONS }));
 }
