@@ -85,7 +85,8 @@ export class TourView extends View {
     adopt(this.root, css);
     const { signal } = this.#watched;
     const follow = () => this.#follow();
-    addEventListener('scroll', follow, { capture: true, passive: true, signal });
+    for (const root of [window, this.#scope()])
+      root.addEventListener('scroll', follow, { capture: true, passive: true, signal });
     addEventListener('resize', follow, { signal });
     const sizes = new ResizeObserver(follow);
     sizes.observe(this.#room());
@@ -109,7 +110,10 @@ export class TourView extends View {
     const { y, height } = this.#seen();
     const hidden = [this.#keptClear(), target].find((element) => {
       const box = element?.getBoundingClientRect();
-      return box && (box.top < y || box.bottom > y + height);
+      // In one column, the views scroll between the title and the actions. Otherwise that box has no size.
+      const scroller = element?.closest('.workspace')?.getBoundingClientRect();
+      const { top, bottom } = scroller?.height ? scroller : { top: y, bottom: y + height };
+      return box && (box.top < Math.max(y, top) || box.bottom > Math.min(y + height, bottom));
     });
     const block = hidden === target ? 'center' : 'start';
     hidden?.scrollIntoView({ block, behavior: this.#state.still ? 'instant' : 'smooth' });
