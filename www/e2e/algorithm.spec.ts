@@ -109,7 +109,14 @@ test('the Sandbox runs until a rule decides, says when it does not, and has the 
   await decided(element).getByRole('switch').click();
   await expect.poll(() => text(decided(element))).toContain('commitIndex 0 → 2');
   await expect.poll(() => text(element.locator('[data-step-rule="commitOwnTerm"]'))).toContain('Switched off');
-  await expect.poll(() => element.locator('.headline .modified').isVisible()).toBe(true);
+  await expect
+    .poll(() =>
+      element
+        .getByTitle(/^This run/)
+        .filter({ hasText: 'Modified Raft' })
+        .isVisible(),
+    )
+    .toBe(true);
 
   await page.keyboard.press('c');
   await expect.poll(() => text(element.locator('.this-step'))).toContain('belongs to the simulator');

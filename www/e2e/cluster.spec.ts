@@ -264,6 +264,7 @@ for (const width of [1280, 360]) {
 
 test('on a stage that is scaled down, a drag still joins and parts the servers that it points at', async () => {
   await open('#servers=5&seed=11', { reducedMotion: 'reduce', viewport: { width: 240, height: 900 } });
+  await element.locator('.stage').evaluate(({ style }) => style.setProperty('max-inline-size', '220px'));
   const scale = () => element.locator('svg.ring').evaluate((ring: SVGSVGElement) => ring.getScreenCTM()?.a);
   await expect.poll(scale).toBeLessThan(0.8);
   const { x, y } = await centre(3);

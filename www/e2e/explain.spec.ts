@@ -181,7 +181,14 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
     .poll(() => fields('[data-kept="memory"]'))
     .toContainEqual(expect.stringMatching(/index 2, term \d not on disk/));
   await expect.poll(() => fields('[data-kept="disk"]')).toContain('last log entryindex 1');
-  await expect.poll(() => element.locator('.inspector tbody tr').count()).toBe(4);
+  await expect
+    .poll(() =>
+      element
+        .getByRole('row', { name: /^nextIndex/ })
+        .getByRole('cell')
+        .count(),
+    )
+    .toBe(4);
 
   await openPanel(element, 'messages');
   await element.locator('.message-row .route', { hasText: 'with 1 entry' }).first().click();

@@ -16,7 +16,9 @@ declare global {
 export function installProbes(): void {
   /** Enough for the script of any document. */
   const STEPS = 60;
-  const BAD = 'img,iframe,object,embed,base,style,body script,[data-hostile],[srcdoc],a[href^="javascript:" i]';
+  /** The first page, which is in the same document, has pictures of its own. */
+  const BAD =
+    'img:not(.landing img),iframe,object,embed,base,style,body script,[data-hostile],[srcdoc],a[href^="javascript:" i]';
 
   function came(): string[] {
     const { noted, hostile } = globalThis as unknown as { noted: string[]; hostile?: number };

@@ -23,7 +23,7 @@ async function open(path: string): Promise<void> {
 
 const rules = () => element.evaluate((node: Element) => node.cluster?.rules() ?? []);
 const rulesOff = async () => (await rules()).flatMap(({ name, on }) => (on ? [] : [name]));
-const mark = () => element.locator('.headline .modified');
+const mark = () => element.getByTitle(/^This run/).filter({ hasText: 'Modified Raft' });
 const rule = (name: string) => element.locator(`[data-rule="${name}"]`);
 
 async function link(): Promise<string> {
