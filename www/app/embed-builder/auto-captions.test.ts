@@ -195,7 +195,7 @@ test.each(['on', 'off'])(
   },
 );
 
-testSample(scenarioNames())('captions do not change the run of %s', async (scenario) => {
+test.each(scenarioNames())('captions do not change the run of %s', { tags: 'full' }, async (scenario) => {
   const run = await open({ scenario });
   run.runScript();
   const { figure, texts } = await post(run);

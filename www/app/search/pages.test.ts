@@ -24,7 +24,7 @@ test.each([
   expect(queries.filter((query) => search(query).entries[0]?.id !== id)).toEqual([]);
 });
 
-test('no page displaces a lesson that is asked for in its own words', () => {
+test('no page displaces a lesson that is asked for in its own words', { tags: 'full' }, () => {
   const queries = entries.flatMap(({ title, topics, keywords, phrasings }) => [
     title.en,
     title.zh,

@@ -58,7 +58,9 @@ describe('the saved output of site generators', () => {
     },
   );
 
-  test('Expressive Code keeps the title, and the styles and scripts of its other blocks', async () => {
+  test('Expressive Code keeps the title, and the styles and scripts of its other blocks', {
+    tags: 'full',
+  }, async () => {
     const { figures, notes, document, bytes } = await bake(saved('expressive-code'));
     expect(notes).toEqual([]);
     expect(figures.map(({ attribs }) => attribs.source)).toEqual([source, 'scenario figure-8']);
@@ -329,7 +331,7 @@ describe('the files of a page', () => {
     expect([figures.length, notes]).toEqual([1, [expect.stringMatching(/^engine .*20s/)]]);
   });
 
-  test('of many recordings, the smaller ones go into the page', async () => {
+  test('of many recordings, the smaller ones go into the page', { tags: 'full' }, async () => {
     const blocks = Array.from({ length: 32 }, (_, at) => fence(`servers 1\n> ${at}`));
     const { figures, generated } = await bake(HEAD + blocks.join(''));
     expect(figures.filter(({ attribs }) => attribs.recorded?.startsWith('data:application/gzip;'))).toHaveLength(2);

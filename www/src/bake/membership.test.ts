@@ -55,7 +55,7 @@ test('the voter table speaks Chinese, and uses the names of the servers', async 
   expect([count(texts, '广州'), count(texts, '深圳')].map((times) => times > 1)).toEqual([true, true]);
 });
 
-test('with 25 servers the voter table has its counts', async () => {
+test('with 25 servers the voter table has its counts', { tags: 'full' }, async () => {
   const texts = await textsOf('show ring; servers 25; elect S1; crash S2; change S1 S2 S3 nowait');
   expect(texts).toEqual(expect.arrayContaining(['25 voters · reaches 24, needs 13', '3 voters · reaches 2, needs 2']));
 });

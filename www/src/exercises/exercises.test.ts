@@ -68,8 +68,10 @@ async function expectFairSets(seeds: number, version: Version) {
   expect(different).toBeGreaterThan(0.95);
 }
 
-test.for(VERSIONS)('20 seeds of version %i: every answer is decided and right, and guessing does not pay', (version) =>
-  expectFairSets(20, version),
+test.for(VERSIONS)(
+  '20 seeds of version %i: every answer is decided and right, and guessing does not pay',
+  { tags: 'full' },
+  (version) => expectFairSets(20, version),
 );
 
 test.for(VERSIONS)('1,000 seeds of version %i: the same', { tags: 'nightly' }, (version) =>

@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { fixture, type Release } from '../testing/examples.js';
+import { describeSample } from '../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
 import { replay } from './replay.js';
@@ -11,7 +12,7 @@ import type { Failure, Trial } from './types.js';
 
 const wordsOf = (failure: Failure | null) => `${failure?.text.en} ${failure?.hint?.en}`;
 
-describe.each(BUGS)('$id of stage $stage', ({ id, stage, says }) => {
+describeSample(BUGS)('$id of stage $stage', ({ id, stage, says }) => {
   const source = plantedBug(id);
 
   test('fails strictly, says why and where, and replays', () => {

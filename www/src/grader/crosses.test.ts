@@ -1,6 +1,7 @@
 // No safe style hides a planted bug from the tests.
 
 import { expect, test } from 'vitest';
+import { testSample } from '../testing/sample.js';
 import { BUGS, type Bug, SAFE_BUGS } from './testing/bugs.js';
 import { SAFE_CROSSES, UNSAFE_CROSSES } from './testing/cross-results.js';
 import { cross, SAFE_STYLES, type SafeStyle, survives } from './testing/crosses.js';
@@ -22,7 +23,7 @@ function expectOnlySafeSurvivors(style: SafeStyle, bugs: Bug[]): void {
   expect(survivors.map(({ id }) => id)).toEqual(pairs.map(({ id }) => id).filter(isSafe));
 }
 
-test.each([
+testSample([
   ['sends and stores one entry at a time', ['commits-past-the-request', 'overwrites-without-truncating']],
   ['compacts only a log of at least three entries', ['snapshot-never-sent', 'empty-log-votes-as-if-new']],
   ['moves by one entry per heartbeat, back or forward', ['late-refusal-backs-into-the-snapshot']],

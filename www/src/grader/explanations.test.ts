@@ -84,7 +84,7 @@ describe('the line of a lost entry', () => {
     expect(lineOf(source, failureOf(source, 2))).toContain('// here');
   });
 
-  test('is unknown after very many writes', () => {
+  test('is unknown after very many writes', { tags: 'full' }, () => {
     const source = withWrite(
       'for (let i = 0; i < 50_000; i++) { this.log.push(0); this.log.pop(); }\nthis.log.length = prevLogIndex;',
     );
@@ -261,7 +261,7 @@ describe('a commit without a majority', () => {
   test.each([
     ['of an even number of servers', median('(a, b) => a - b', 'all.length')],
     ['of indexes sorted as text', median('', '(all.length - 1)')],
-  ])('gives the facts for a wrong median %s', (_, source) => {
+  ])('gives the facts for a wrong median %s', { tags: 'full' }, (_, source) => {
     const { code, text, hint, values } = grade(source, { stage: 2, trials: 100 }).failure ?? expect.unreachable();
     expect(code).toBe('commitMinority');
     expect(text.en).toMatch(/raised commitIndex to \d+.*Acknowledged in this term: S\d (nothing|up to index \d+), /);

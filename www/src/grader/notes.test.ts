@@ -1,6 +1,7 @@
 // The grader judges what a node does: any way of keeping time passes, and a safe departure from the paper is a note.
 
 import { describe, expect, test } from 'vitest';
+import { describeSample } from '../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
 import { plantedBug } from './testing/bugs.js';
@@ -28,7 +29,7 @@ describe.each(Object.entries(CLOCKS))('a node that %s', (_, clock) => {
   });
 });
 
-describe.each(DEPARTURES)('a node that $name', ({ source, stage, notes: codes }) => {
+describeSample(DEPARTURES)('a node that $name', ({ source, stage, notes: codes }) => {
   test(`passes with the notes [${codes}]`, () => {
     for (const { text, invariant } of expectNotes(source, stage, 2, codes)) {
       expect(text.en).toMatch(/Figure (2|13)|§\d|paper/);

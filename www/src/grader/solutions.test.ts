@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { describeSample } from '../testing/sample.js';
 import { grade } from './grade.js';
 import { STAGES, STARTER, solution } from './testing/sources.js';
 import { VARIANTS } from './testing/variants.js';
@@ -31,7 +32,7 @@ describe.each(STAGES)('the solution of stage %i', (stage) => {
   test('passes 1,000 trials', FULL, () => expectPass(solution(stage), stage, 1_000));
 });
 
-describe.each(VARIANTS)('a node that $name', ({ from, source }) => {
+describeSample(VARIANTS)('a node that $name', ({ from, source }) => {
   test('passes', () => {
     for (const stage of new Set<Stage>([from, 4])) expectPass(source(stage), stage, 2);
   });

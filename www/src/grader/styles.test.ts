@@ -78,7 +78,7 @@ describe('a node that compacts late', () => {
     ['only after 30 entries', [compactsAfter(30)]],
     ['only after 3 entries, which it takes one at a time', [compactsAfter(3), SENDS_ONE, TAKES_ONE]],
     ['at every fourth call', [['onCompact', '{', '{ this.calls = (this.calls ?? 0) + 1; if (this.calls % 4) return;']]],
-  ])('finishes every test if it does so %s', (_, edits) => {
+  ])('finishes every test if it does so %s', { tags: 'full' }, (_, edits) => {
     expect(gradeWith(4, ...edits)).toMatchObject({ failure: null, incomplete: [] });
   });
 

@@ -71,7 +71,7 @@ test('every event, message, hindrance and violation of every scenario is said in
   expect([...new Set(problems)]).toEqual([]);
 });
 
-test('every claim of every scenario is said in Chinese with the same numbers', async () => {
+test('every claim of every scenario is said in Chinese with the same numbers', { tags: 'full' }, async () => {
   const problems: string[] = [];
   const kinds = new Set<string>();
   for (const file of FILES) {

@@ -93,7 +93,10 @@ test('the store offers a run that can only be read neither actions nor the tools
   Object.defineProperty(cluster, 'abilities', { value: new Set<Ability>(['raft', 'events']) });
   const { store, events } = storeWith(cluster);
   expect([store.run, store.cluster, store.state.tab]).toEqual([cluster, null, 'diagram']);
-  expect([tabsOf(cluster, 'sandbox'), tabsOf(cluster, 'lab')]).toEqual([['inspect', 'events'], ['diagram']]);
+  expect([tabsOf(cluster, 'sandbox'), tabsOf(cluster, 'lab')]).toEqual([
+    ['inspect', 'events', 'spacetime'],
+    ['diagram'],
+  ]);
   const saved = cluster.save();
   COMMANDS.act(store, { type: 'crash', server: 1 });
   COMMANDS.fork(store, undefined);

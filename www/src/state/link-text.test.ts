@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../engine/link.js';
 import { Cluster } from '../engine.js';
 import { openCluster } from '../testing/open-cluster.js';
+import { testSample } from '../testing/sample.js';
 import { LONG_LINK } from './addresses.js';
 import { linkToRun, recordingIn } from './link-text.js';
 import { scenarioNames } from './scenarios.js';
@@ -18,7 +19,7 @@ async function played(scenario: string, rule?: 'on' | 'off'): Promise<Cluster> {
 }
 
 describe('links to runs of built-in scenarios', () => {
-  test.each(scenarioNames())('%s: are short, and open as the same run with the same words', async (name) => {
+  testSample(scenarioNames())('%s: are short, and open as the same run with the same words', async (name) => {
     const cluster = await played(name);
     const link = await linkToRun(cluster.save());
     expect(link.length + AROUND).toBeLessThan(LONG_LINK);

@@ -1,4 +1,4 @@
-import { test } from 'vitest';
+import { describe, test } from 'vitest';
 
 const STRIDE = 5;
 
@@ -14,5 +14,13 @@ export function testSample(cases: readonly unknown[]): Define<unknown[]> {
       // Vitest would number every table of one case as 0.
       test.each([one])(name.replaceAll('%#', String(index)), { tags }, run);
     }
+  };
+}
+
+/** The same for `describe.each`. */
+export function describeSample<Case>(cases: readonly Case[]): (name: string, define: (one: Case) => void) => void {
+  return (name, define) => {
+    for (const [index, one] of cases.entries())
+      describe.each([one])(name, { tags: index % STRIDE === 0 ? [] : ['full'] }, () => define(one));
   };
 }

@@ -210,7 +210,7 @@ describe('the guard', () => {
     expect([codeAfter(10), codeAfter(tooMany)]).toEqual(['noState', 'endlessLoop']);
   });
 
-  test('gives each call its own bytes, and keeps the operands', () => {
+  test('gives each call its own bytes, and keeps the operands', { tags: 'full' }, () => {
     const fill = '(memory.fill (i32.const 40000) (i32.const 7) (i32.const 25000))';
     const gigabytes = `(i32.store (i32.const 0) (i32.const 100000))
       (loop $again ${fill}

@@ -9,6 +9,7 @@ import { explainStep } from '../../model/algorithm/explain.js';
 import { ALGORITHM_RULES, type RuleId, switchThatChanges } from '../../model/algorithm/rules.js';
 import type { Applied } from '../../model/algorithm/types.js';
 import type { RuleName } from '../../model/index.js';
+import { testSample } from '../../testing/sample.js';
 import { changeOf, sentenceOf } from './wording.js';
 
 /** These belong to the software around the node, so no rule of the panel depends on them. */
@@ -70,7 +71,7 @@ test.each(RULE_NAMES)('each rule that %s changes has its own sentence in both la
   }
 });
 
-test.each(cases)('without $name, no step of $id shows its rules as passed or done', async ({ name, id, rules }) => {
+testSample(cases)('without $name, no step of $id shows its rules as passed or done', async ({ name, id, rules }) => {
   using cluster = await without(name, id);
   const shown: Applied[] = [];
   for (let step = 0; step < MAX_STEPS && cluster.step(); step++) shown.push(...explainStep(cluster).applied);

@@ -1,7 +1,7 @@
 // A figure of a built-in scenario plays a recording that has few events. Its drawings must be those of the engine.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { parseHighlight, targetsOf } from '../../model/highlight.js';
 import type { Lesson } from '../../model/lesson.js';
@@ -9,6 +9,7 @@ import { recordFigure } from '../../record-figure.js';
 import { RecordedRun } from '../../recorded/recorded-run.js';
 import { scenarioNames } from '../../state/scenarios.js';
 import { atLessonStep } from '../../testing/lesson-step.js';
+import { testSample } from '../../testing/sample.js';
 import { DRAWINGS } from './registry.js';
 
 const drawingsIn = (highlight = '') => targetsOf(parseHighlight(highlight), 'drawing');
@@ -25,7 +26,7 @@ const RUNS = scenarioNames()
   )
   .filter(([, , highlights]) => highlights.some((highlight) => drawingsIn(highlight).length > 0));
 
-test.each([
+testSample([
   ['figure-8', 'main', ['copies', 'vote:S5', 'copies:#2', 'vote', 'vote:S5>S2']] as const,
   ['joint-consensus', 'main', ['', '', 'copies', 'copies:#4']] as const,
   ...RUNS,

@@ -47,7 +47,7 @@ const said = (cluster: Cluster) =>
     .filter(({ kind }) => kind === 'acted')
     .map(({ text }) => text);
 
-test('every action of every scenario is described in the words of the engine', async () => {
+test('every action of every scenario is described in the words of the engine', { tags: 'full' }, async () => {
   const kinds = new Set<string>();
   for (const file of readdirSync(SCENARIOS)) {
     if (file === 'expected-hashes.json' || OTHER_DESIGNS.has(file)) continue;
