@@ -273,7 +273,7 @@ test('"Debug this" steps into its event, and shows that step until it resumes', 
   await expect(evaluate(paused, 'event.id')).resolves.toBe(id);
   const link = `Source: ${site.url}${await evaluate(paused, 'source')}\n`;
   await expect.poll(() => logged).toContainEqual(expect.stringContaining(link));
-  const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.dock').innerText`);
+  const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.main').innerText`);
   expect(shown).toMatch(new RegExp(`Debugging step ${step}\\..*F11.*F10.*F8`));
   expect(shown).toContain(`step ${step} of`);
   await cdp.send('Debugger.resume');

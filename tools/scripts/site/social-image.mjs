@@ -31,7 +31,9 @@ export async function screenshotSocialImage(browser, url) {
  */
 export async function showPartition(page, url) {
   await page.goto(`${url}#servers=5&seed=1&preset=paper`);
-  await page.waitForFunction('window.raft?.tick && raft.cluster');
+  await page.waitForFunction(
+    () => document.querySelector('raft-playground')?.cluster && 'tick' in Reflect.get(window, 'raft'),
+  );
   await page.evaluate('void raft.tick(400)');
   for (const name of ['Write', 'Write', 'Write', 'Partition']) {
     await page.getByRole('button', { name, exact: true }).click();

@@ -15,7 +15,9 @@ export function followUp(run: Run, markers: readonly Marker[], t: Strings): stri
   if (write?.outcome !== 'ok') return '';
   if (!other) return t.toolbar.nowCrash(t.serverName(leader.id));
   if (other.type !== 'crash' || other.server !== write.server) return '';
-  // The crashed leader's last commit covers the write, and ends with an entry of its own term.
-  const commit = entryHistory(run).commits.findLast(({ server }) => server === write.server);
-  return commit && entryIn(run, leader.id, commit.data.to)?.term === commit.term ? t.toolbar.survived : '';
+  // The crashed leader's last commit covers the write. A log that has that entry has all earlier ones too.
+  const history = entryHistory(run);
+  const commit = history.commits.findLast(({ server }) => server === other.server);
+  const entry = commit && history.entryAt(commit.step, other.server, commit.data.to);
+  return entry && entryIn(run, leader.id, entry.index)?.term === entry.term ? t.toolbar.survived : '';
 }
