@@ -2,10 +2,10 @@ import { describe, test } from 'vitest';
 
 const STRIDE = 5;
 
-type Define<Args extends readonly unknown[]> = (name: string, run: (...args: Args) => void | Promise<void>) => void;
+type Define<Args extends unknown[]> = (name: string, run: (...args: Args) => void | Promise<void>) => void;
 
 /** Like `test.each`, but `npm test` runs only the first case and every fifth after it. The others get the tag `full`. */
-export function testSample<Row extends readonly unknown[] | [unknown]>(cases: readonly Row[]): Define<Row>;
+export function testSample<Row extends readonly unknown[] | [unknown]>(cases: readonly Row[]): Define<[...Row]>;
 export function testSample<Case>(cases: readonly Case[]): Define<[Case]>;
 export function testSample(cases: readonly unknown[]): Define<unknown[]> {
   return (name, run) => {
