@@ -47,6 +47,8 @@ async function toPng({ width, height, background, marks }: Drawing): Promise<Blo
   const pen = canvas.getContext('2d');
   if (!pen) throw new Error('this browser cannot draw a PNG');
   pen.scale(PICTURE_SCALE, PICTURE_SCALE);
+  // Otherwise letters are placed at whole pixels before they are scaled, which spaces them unevenly.
+  pen.textRendering = 'geometricPrecision';
   pen.fillStyle = background;
   pen.fillRect(0, 0, width, height);
   paint(pen, marks);
