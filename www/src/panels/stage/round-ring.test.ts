@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { randomOf } from '../../grader/random.js';
-import { type Geometry, lane, layOut, type Point, serverPosition } from './geometry.js';
+import { FOOTER, type Geometry, lane, layOut, type Point, serverPosition } from './geometry.js';
 import { layOutRoundRing } from './round-ring.js';
 import { MIN_FONT } from './spots.js';
 import { tableHeight } from './voters/room.js';
@@ -77,13 +77,15 @@ test('a partition stops only the messages to another side', () => {
 });
 
 test.each([3, 5, 7, 9])('on a laptop, %i servers form a round ring that is clear of the voter table', (count) => {
-  for (const rows of [0, 3]) {
-    const { places, width, radius, beside = 0, scale } = ring([ids(count)], LAPTOP, tableHeight(rows));
+  for (const rows of [0, 3, 4]) {
+    const { places, width, height, radius, beside = 0, scale } = ring([ids(count)], LAPTOP, tableHeight(rows));
     const xs = [...places.values()].map(({ x }) => x);
     const ys = [...places.values()].map(({ y }) => y);
     expect((Math.max(...xs) - Math.min(...xs)) / (Math.max(...ys) - Math.min(...ys))).toBeLessThanOrEqual(1.6);
     expect(beside > 0).toBe(rows > 0);
-    expect(Math.max(...xs) + radius).toBeLessThan(width - beside);
+    // The table stands in the lower right corner, above the buttons.
+    const top = height - 2 * FOOTER - tableHeight(rows);
+    for (const { x, y } of places.values()) expect(x + radius).toBeLessThan(y + radius < top ? width : width - beside);
     expect(MIN_FONT * scale).toBeCloseTo(12);
   }
 });
