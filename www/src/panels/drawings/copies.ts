@@ -12,6 +12,7 @@ import {
   type ServerView,
   termTint,
 } from '../../model/index.js';
+import { latestEvents } from '../../model/latest-events.js';
 import { countVoters, isRuleOn, quorumSize } from '../../model/majority.js';
 import styles from './copies.css?inline';
 import type { Drawing, Pointer, ViewContext } from './drawing.js';
@@ -155,7 +156,7 @@ const isMinority = ({ stored, unsynced, missing }: Count): boolean =>
 /** The configuration that counts the copies: the current one, unless the entry was committed before that was appended. */
 function configurationFor(run: Run, server: number, index: number): ServerView['configuration'] {
   let { configuration } = run.inspect(server);
-  for (const change of run.lastEvents({ server, kinds: ['configurationChanged'], limit: CHANGES })) {
+  for (const change of latestEvents(run, { server, kinds: ['configurationChanged'], limit: CHANGES })) {
     if (change.kind !== 'configurationChanged' || change.data.index <= index || change.step === 0) break;
     if (run.at(change.step).inspect(server).commitIndex < index) break;
     ({ configuration } = run.at(change.step - 1).inspect(server));

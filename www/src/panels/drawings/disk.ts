@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { can, type Run, type RunState } from '../../engine/run.js';
+import { latestEvents } from '../../model/latest-events.js';
 import styles from './disk.css?inline';
 import { type Drawing, isRecent, type Pointer } from './drawing.js';
 import { type Tone, verdict } from './parts.js';
@@ -51,7 +52,7 @@ function missingFrom(disk: Persistent, memory: Persistent): Field[] {
 
 /** The step of the server's last crash, if it is still down or has just restarted. */
 function recentCrash(run: Run, server: number): number | undefined {
-  const [last, previous] = run.lastEvents({ server, kinds: ['crashed', 'restarted'], limit: 2 });
+  const [last, previous] = latestEvents(run, { server, kinds: ['crashed', 'restarted'], limit: 2 });
   if (last?.kind !== 'restarted') return last?.step;
   return isRecent(run, last) ? previous?.step : undefined;
 }
@@ -59,7 +60,7 @@ function recentCrash(run: Run, server: number): number | undefined {
 /** Without a server, it is the one that last crashed or restarted. */
 export function diskFacts(run: Run, at: Pick<Pointer, 'server'>): DiskFacts | null {
   if (!can(run, 'raft')) return null;
-  const server = at.server ?? run.lastEvents({ kinds: ['crashed', 'restarted'] })[0]?.server;
+  const server = at.server ?? latestEvents(run, { kinds: ['crashed', 'restarted'] })[0]?.server;
   if (!server || server > run.frame().servers.length) return null;
   const disk = { ...run.details(server).onDisk };
   const memory = run.inspect(server).status === 'crashed' ? null : memoryOf(run, server);

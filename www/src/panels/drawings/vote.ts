@@ -4,6 +4,7 @@ import { html } from 'lit';
 import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
+import { latestEvents } from '../../model/latest-events.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
@@ -62,8 +63,8 @@ export function voteFacts(run: Run, at: Pointer): VoteFacts | null {
 }
 
 function latestAnswer(run: Run, { server, to, event }: Pointer): Answer | undefined {
-  const answers = run
-    .lastEvents({ kinds: ['voteGranted', 'voteDenied'], limit: ANSWERS, ...(event && { until: event + 1 }) })
+  const query = { kinds: ['voteGranted', 'voteDenied'], limit: ANSWERS } as const;
+  const answers = (event ? run.lastEvents({ ...query, until: event + 1 }) : latestEvents(run, query))
     .filter(isAnswer)
     .filter((one) => one.data.candidate === (server ?? one.data.candidate) && one.server === (to ?? one.server));
   const [latest] = answers;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine.js';
-import { type Comparable, firstConflict, referenceOf } from './log-conflicts.js';
+import { atLessonStep } from '../../testing/lesson-step.js';
+import { type Comparable, firstConflict, hasLogMatching, referenceOf } from './log-conflicts.js';
 
 /** Servers in the order of their ids, which run, follow and vote unless said otherwise. */
 const servers = (...all: Partial<FrameServer>[]) =>
@@ -89,4 +90,16 @@ test('of 100,000 entries few are asked for', () => {
 
 test('without the property that logs match, an early difference is found though the ends agree', () => {
   expect(firstConflict(log([1, 2, 3]), log([1, 9, 3]), 3, false)).toBe(2);
+});
+
+test.each([
+  ['preVote', true],
+  ['checkQuorum', true],
+  ['readIndex', true],
+  ['consistencyCheck', false],
+  ['persistVote', false],
+] as const)('without %s, Log Matching can be relied on: %s', async (rule, expected) => {
+  const run = await atLessonStep({ scenario: 'first-election' }, 1);
+  run.act({ type: 'setRule', rule, on: false });
+  expect(hasLogMatching(run)).toBe(expected);
 });

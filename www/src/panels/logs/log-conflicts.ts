@@ -1,5 +1,8 @@
 import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine/frame.js';
+import type { RunState } from '../../engine/run.js';
+import type { RuleName } from '../../model/index.js';
 import { isQuorum } from '../../model/majority.js';
+import { isSafetyRule } from '../../model/rules.js';
 
 /**
  * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one
@@ -24,6 +27,19 @@ export interface Comparable {
   first: number;
   last: number;
   termAt(index: number): number | undefined;
+}
+
+/** The safety rules that protect commits or reads. Log Matching does not depend on them. */
+const UNRELATED_RULES: readonly RuleName[] = ['electionRestriction', 'commitCurrentTermOnly', 'readIndex'];
+
+/** Whether Log Matching (§5.3) can be relied on: nothing was violated, and every rule that it needs is on. */
+export function hasLogMatching(run: RunState): boolean {
+  const { rulesOff, violations } = run.frame().header;
+  if (violations > 0) return false;
+  if (rulesOff === 0) return true;
+  const off = run.rules().filter(({ on }) => !on);
+  // A design other than Raft does not list its rules.
+  return off.length > 0 && off.every(({ name }) => !isSafetyRule(name) || UNRELATED_RULES.includes(name));
 }
 
 /** How many entries are looked at one by one, where a rule that keeps the logs alike is off. */
