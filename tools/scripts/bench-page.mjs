@@ -1,4 +1,5 @@
-// The built site in headless Chromium: the first load, and under two loads the frame rate and how soon a click is answered.
+// The built site in headless Chromium: the first load, and under two loads the frame rate, the elements that a frame restyles,
+// and how soon a click is answered.
 
 import { loadavg } from 'node:os';
 import { chromium } from 'playwright-core';
@@ -9,6 +10,7 @@ import { filesOf } from './checks/first-load.mjs';
 
 const PLAYED_MS = 5_000;
 const CLICKS = 5;
+const TRACED_FRAMES = 60;
 
 const SERVERS = 9;
 const STEPS = 10_000;
@@ -31,6 +33,7 @@ function clusterWith(messages) {
 /** What is clicked while the busy cluster plays. */
 const BUTTONS = {
   'play or pause': '[data-do="play"]',
+  step: '[data-do="step"]',
   write: '[data-do="write"]',
   'Rules tab': '[data-panel="rules"]',
   'Inspect tab': '[data-panel="inspect"]',
@@ -121,6 +124,29 @@ async function frames(page, load) {
   );
 }
 
+/**
+ * Counts the elements whose style Chromium recalculates during playback. Tracing slows the page, so nothing is timed here.
+ *
+ * @param {import('playwright-core').Browser} browser @param {import('playwright-core').Page} page
+ */
+async function restyles(browser, page) {
+  await browser.startTracing(page, { categories: ['devtools.timeline'] });
+  await page.evaluate(async (frames) => {
+    const element = document.querySelector('raft-playground');
+    element.play();
+    console.timeStamp('frames');
+    for (let i = 0; i < frames; i++) await new Promise(requestAnimationFrame);
+    console.timeStamp('frames');
+  }, TRACED_FRAMES);
+  /** @type {{ name: string, ts: number, args: { elementCount?: number, data?: { message?: string } } }[]} */
+  const events = JSON.parse(String(await browser.stopTracing())).traceEvents;
+  const [start, end] = events.filter(({ args }) => args?.data?.message === 'frames');
+  const elements = events
+    .filter(({ name, ts }) => name === 'UpdateLayoutTree' && ts >= start.ts && ts <= end.ts)
+    .reduce((sum, { args }) => sum + (args.elementCount ?? 0), 0);
+  console.log(`A frame restyles ${(elements / TRACED_FRAMES).toFixed(0)} elements on average.`);
+}
+
 /** From the click until the frame after it has been painted. @param {import('playwright-core').Page} page */
 async function clicks(page) {
   console.log('\n| click | median ms | worst ms |\n|---|---|---|');
@@ -157,6 +183,7 @@ main(async () => {
     await firstLoad(page, site.url);
     for (const load of LOADS) {
       await frames(page, load);
+      await restyles(browser, page);
       await clicks(page);
     }
   } finally {
