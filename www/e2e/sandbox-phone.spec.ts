@@ -77,3 +77,20 @@ test('"Solved" stays in view when the replay reaches the deciding moment', async
   for (const part of ['.win .verdict-title', '.current-goal'])
     await expect.poll(() => isInView(page.locator(part))).toBe(true);
 });
+
+test.each([SANDBOX, 'embed-builder.html', 'build.html'])(
+  'no field of %s is so small that iOS zooms in',
+  async (path) => {
+    const { page } = await site.visit(path, PHONE);
+    if (path === SANDBOX) {
+      const element = await ready(page);
+      await element.getByRole('button', { name: 'More', exact: true }).click();
+      await element.locator('[data-sheet="request"]').click();
+    }
+    await page.locator('.write input, .cm-content').first().waitFor({ state: 'attached' });
+    const sizes = await page
+      .locator('input, select, textarea, [contenteditable]')
+      .evaluateAll((fields) => fields.map((field) => getComputedStyle(field).fontSize));
+    expect(new Set(sizes)).toEqual(new Set(['16px']));
+  },
+);

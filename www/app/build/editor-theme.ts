@@ -63,6 +63,8 @@ const LAYOUT = EditorView.theme({
     color: 'var(--raft-ink)',
     fontSize: 'var(--_text-xs)',
   },
+  // As in scale.css, which does not reach the editor's shadow root.
+  '@media (pointer: coarse)': { '.cm-scroller, .cm-textfield': { fontSize: '16px' } },
 });
 
 export const THEME: Extension = [syntaxHighlighting(SYNTAX), LAYOUT];
