@@ -26,7 +26,7 @@ import { Workbench } from '../state/workbench.js';
 import type { Mount, PanelContext } from '../ui/panel.js';
 import { adopt } from '../ui/sheet.js';
 import { fullFigureLook } from './application.js';
-import { runFrame } from './figure-frame.js';
+import { runFrame, viewClasses } from './figure-frame.js';
 import { PANELS } from './lazy-panels.js';
 import type { FrameProps, Kit, Look } from './look.js';
 import { Playground, type PlaygroundOptions } from './playground.js';
@@ -189,7 +189,7 @@ class ChallengeShell {
           <div class="task" tabindex="0">${board ? task(board) : nothing}</div>
           <div class="challenge-stage" .style=${stageSizeStyle(session?.run.frame().header.servers ?? 0)}>
             ${board ? goalTrack(board) : nothing}
-            <div class="runs"><div class="run">${runFrame(props, figure)}</div></div>
+            <div class="runs ${viewClasses(figure)}"><div class="run">${runFrame(props, figure)}</div></div>
             <div class="dock">
               <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${hasRun ? state.notice.text : ''}</p>
               <div part="toolbar" data-slot="controls"></div>

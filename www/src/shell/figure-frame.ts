@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../i18n/index.js';
 import { type FigureOptions, viewsIn } from '../model/figure.js';
 import type { MainView } from '../model/main-view.js';
+import { isLoadFailure } from '../state/failure.js';
 import type { UiState } from '../state/ui-state.js';
 import type { FrameProps } from './look.js';
 import type { PanelName } from './registry.js';
@@ -33,10 +34,11 @@ export function figureFrame(
   const { state, lacks, dispatch } = props;
   const hasRun = props.run !== null;
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
+  const canRetry = state.fatal && isLoadFailure(state.fatal.error);
   // In a figure without controls, a click toggles playback, so that the user can still stop the animation.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
   return html`
-    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag}>
+    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status} ${canRetry ? 'can-retry' : ''}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag}>
       <div class="main">
         <div class="runs" @click=${toggle}>
           <div class="run">${views(props, figure)}</div>
@@ -64,12 +66,23 @@ export function banner({ banner }: UiState, t: CoreStrings): TemplateResult | ty
   return html`<p class="mode-banner">${t.words(text)}${action ? html`<button type="button" class="small" @click=${action.run}>${t.words(action.text)}</button>` : nothing}</p>`;
 }
 
+/** Classes that say which views a figure has besides the ring. */
+export function viewClasses({ show }: FigureOptions): string {
+  const views = viewsIn(show).filter((view) => view !== 'ring' && view !== 'caption');
+  const classes = [
+    views.includes('logs') && 'has-logs',
+    views.includes('algorithm') && 'has-algorithm',
+    views.some((view) => view !== 'logs') && 'has-other-view',
+  ];
+  return classes.filter(Boolean).join(' ');
+}
+
 /** The views of one run. A figure that compares two runs has this twice. */
 export function runFrame(props: FrameProps, figure: FigureOptions): TemplateResult {
   const view = (name: keyof typeof VIEW_PANELS) => viewFrame(name, props, figure);
   return html`
     <div class="run-status" data-slot="status"></div>
-    <div class="views">
+    <div class="views ${viewClasses(figure)}">
       <div class="pair">${view('ring')}${view('logs')}</div>
       ${view('diagram')}${view('sequence')}${view('history')}${view('metrics')}${view('algorithm')}
     </div>

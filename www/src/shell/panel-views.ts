@@ -13,6 +13,8 @@ import type { RenderScheduler, TaskHandle } from './scheduler.js';
 
 /** These panels hide themselves when they are closed, so they are updated even while they are not visible. */
 const OVERLAYS: ReadonlySet<PanelName> = new Set(['help', 'tour']);
+/** The classes of a frame that also decide the size of its container. */
+const FRAME_KINDS = ['full', 'figure', 'tabbed', 'challenge'];
 
 /** Draws the frame of a `Look` for one store, and mounts the visible panels. Their commands bubble up to a `Shell`. */
 export class PanelViews {
@@ -45,6 +47,8 @@ export class PanelViews {
     this.container.className = 'shell';
     parent.replaceChildren(this.container);
     this.#render();
+    for (const kind of FRAME_KINDS)
+      if (this.container.firstElementChild?.classList.contains(kind)) this.container.classList.add(`has-${kind}`);
     this.#frameTask = this.addTask(() => this.#drawFrame(), true);
   }
 

@@ -15,6 +15,7 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
   const { store, t, root } = context;
   const labels = moveLabels(t);
   adopt(root, css);
+  root.closest('.main')?.classList.add('has-moves');
   const inView = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     inView.disconnect();
