@@ -5,6 +5,8 @@ export class ProblemError extends Error {
   readonly problem: Problem;
   /** The learner's line, then its callers. */
   readonly lines: readonly number[];
+  /** Not a getter, which the `line` that JavaScriptCore gives every error would hide. */
+  readonly line: number | null;
   readonly blame: Partial<Blame>;
 
   constructor(problem: Problem, lines: readonly number[] = [], blame: Partial<Blame> = {}) {
@@ -12,11 +14,8 @@ export class ProblemError extends Error {
     this.name = 'ProblemError';
     this.problem = problem;
     this.lines = lines;
+    this.line = lines[0] ?? null;
     this.blame = blame;
-  }
-
-  get line(): number | null {
-    return this.lines[0] ?? null;
   }
 }
 

@@ -114,6 +114,26 @@ test('recursion that never overflows the stack is stopped too', () => {
   expect(error).toMatchObject({ code: 'endlessRecursion', line: 3 });
 });
 
+test('so is the recursion of an arrow function with an expression body', () => {
+  const error = thrownBy(() => run('const f = (n) => n && f(n - 1) + f(n - 1)\nf(99)'));
+  expect(error).toMatchObject({ code: 'endlessRecursion', line: 3 });
+});
+
+test('an endless loop is not blamed on the arrow function in it', () => {
+  const error = thrownBy(() => run('const log = Array(60).fill(0)\nwhile (true)\nlog.some((entry) => entry)'));
+  expect(error).toMatchObject({ code: 'endlessLoop', line: 4 });
+});
+
+test.each([
+  ['return Array(2e6).fill(1).reduce((a, b) => a + b)', 2e6],
+  ['return (() => ({ a: 1 }))()', { a: 1 }],
+  ['return ((a) => (b) => (a++, a + b))(1)(2)', 4],
+  ['let a; return (() => a ??= null ?? 3)()', 3],
+  ['let a = 1; const f = () => a++\n[a] = [5]\nreturn f()', 5],
+])('the guard leaves the result of %j', (code, result) => {
+  expect(run(code)).toEqual(result);
+});
+
 test('the guard counts each call separately', () => {
   const { program, node } = start(inHandler('let n = 0; while (n < 600000) n++; return n'));
   for (let call = 0; call < 3; call++) {

@@ -22,6 +22,11 @@ export const BULK_URL = 'raft://grader/trials.js';
 
 /** Loop iterations and function calls in one call of a handler. A count, since a clock cannot tell a breakpoint from a hang. */
 const MAX_STEPS = 1_000_000;
+/**
+ * Calls of arrow functions with an expression body between two steps. They are not steps, since correct code makes many, in
+ * `filter` for example. They need a limit because tail calls never overflow the stack in JavaScriptCore.
+ */
+const MAX_ARROW_CALLS = 50_000_000;
 /** Lines that one call may print. */
 const MAX_LINES = 200;
 
@@ -32,6 +37,7 @@ export function loadProgram(source: string, { debuggable = false }: { debuggable
   const { body, names, exportLine, handlerLines } = rewrite(source, debuggable);
   const replaced = [...names].filter(isReplaced);
   let steps = 0;
+  let arrowCalls = 0;
   let printed = 0;
   let pausing = false;
   let raised: SourceError | null = null;
@@ -43,6 +49,7 @@ export function loadProgram(source: string, { debuggable = false }: { debuggable
     throw raised;
   };
   const call = (line: number) => {
+    arrowCalls = 0;
     if (++steps <= MAX_STEPS) return;
     if (raised) throw raised;
     // The loops inside the endless one ran more often than it did, and those around it did not advance.
@@ -53,6 +60,9 @@ export function loadProgram(source: string, { debuggable = false }: { debuggable
     if (steps > MAX_STEPS / 2) iterations.set(line, (iterations.get(line) ?? 0) + 1);
     call(line);
   };
+  const arrow = (line: number) => {
+    if (++arrowCalls > MAX_ARROW_CALLS) raise(new SourceError('endlessRecursion', '', line));
+  };
   const pause = () => {
     const wanted = pausing;
     pausing = false;
@@ -61,6 +71,7 @@ export function loadProgram(source: string, { debuggable = false }: { debuggable
   const beginCall = (withPause = false) => {
     if (steps > MAX_STEPS / 2) iterations.clear();
     steps = 0;
+    arrowCalls = 0;
     printed = 0;
     pausing = withPause;
     raised = null;
@@ -68,7 +79,7 @@ export function loadProgram(source: string, { debuggable = false }: { debuggable
 
   // The inner function lets the file declare a name that is also a replaced global.
   const evaluate = compile(`(${replaced})=>()=>{${body}}\n//# sourceURL=${debuggable ? DEBUG_URL : BULK_URL}`);
-  const withGlobals = evaluate(loop, call, pause);
+  const withGlobals = evaluate(loop, call, arrow, pause);
 
   return {
     instantiate(env) {
@@ -111,7 +122,7 @@ type Compiled = (...guards: unknown[]) => (...globals: unknown[]) => () => unkno
 function compile(code: string): Compiled {
   try {
     // biome-ignore lint/security/noGlobalEval: running the learner's code is the purpose of this file.
-    return globalThis.eval(`'use strict';($loop,$call,$pause)=>${code}`);
+    return globalThis.eval(`'use strict';($loop,$call,$$arrow,$pause)=>${code}`);
   } catch (error) {
     // The parser knows syntax that an older engine does not.
     throw error instanceof SyntaxError ? new SourceError('syntax', error.message) : error;

@@ -5,7 +5,7 @@ import { full } from 'acorn-walk';
 import { SourceError, type SourceErrorCode } from './errors.js';
 
 export interface Rewritten {
-  /** Statements that end by returning the default export. They call `$loop(line)`, and `$call(line)` or `$pause()`. */
+  /** Statements that end by returning the default export. They call `$loop(line)`, and either `$pause()` or `$call(line)` and `$$arrow(line)`. */
   body: string;
   /** The identifiers that the source reads. */
   names: Set<string>;
@@ -57,7 +57,10 @@ export function rewrite(file: string, debuggable: boolean): Rewritten {
       case 'ArrowFunctionExpression':
         if (node.async) throw errorAt(node, 'async', 'async');
         // The learner reads the debuggable copy, so it has as few insertions as possible.
-        if (!debuggable && node.body.type === 'BlockStatement') insert(node.body.start + 1, `$call(${lineOf(node)});`);
+        if (debuggable) break;
+        if (node.body.type === 'BlockStatement') insert(node.body.start + 1, `$call(${lineOf(node)});`);
+        // Only a prefix: a closing bracket could join the next line to a statement that has no semicolon.
+        else insert(node.body.start, `$$arrow(${lineOf(node)})?0:`);
         break;
       case 'ClassBody':
         for (const [name, line] of handlersOf(node)) handlerLines.set(name, line);
