@@ -593,6 +593,29 @@ test('without storage everything works, and nothing is said', async () => {
   expect(errors).toEqual([]);
 });
 
+test.each(['open', 'read'])(
+  'if storage does not answer a request to %s, the page says so and keeps the run',
+  async (stalled) => {
+    await open();
+    await advance(element, 900);
+    const before = await position(element);
+    await page.addInitScript((stalled) => {
+      if (sessionStorage.getItem('has stalled')) return;
+      sessionStorage.setItem('has stalled', 'yes');
+      const unanswered = () => Object.setPrototypeOf(new EventTarget(), IDBOpenDBRequest.prototype);
+      if (stalled === 'open') IDBFactory.prototype.open = unanswered;
+      else IDBObjectStore.prototype.get = unanswered;
+    }, stalled);
+    await reload();
+    await element.getByRole('status').filter({ hasText: 'Your last run could not be restored' }).waitFor();
+    await expect.poll(() => position(element)).toMatchObject({ step: 0 });
+    await advance(element, 200);
+    await reload();
+    await expect.poll(() => position(element)).toEqual(before);
+    expect(problems).toEqual([]);
+  },
+);
+
 test('old sessions are dropped', async () => {
   await open();
   await page.evaluate(

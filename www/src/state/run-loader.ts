@@ -152,6 +152,7 @@ export class RunLoader {
     const { stack } = this.#store.state;
     const top = stack.at(-1);
     if (hasBegun && top) this.#store.set({ stack: stack.with(-1, { ...top, replacedBy: 'restart' }) });
+    if (hasBegun) this.workbench?.stack.sessions?.warnIfUnread();
     return hasBegun;
   }
 

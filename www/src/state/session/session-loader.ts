@@ -30,6 +30,8 @@ export class SessionLoader {
   #storage: SessionStore | null = null;
   /** An author's draft that was stored with another run and has not been restored yet. */
   #draft: AuthorNotes | null = null;
+  /** Storage has not answered, so the stored session stays as it is and no other is stored. */
+  #isUnread = false;
   /** Runs that the user has been told are too long to be stored. */
   readonly #warned = new WeakSet<Run>();
 
@@ -48,6 +50,11 @@ export class SessionLoader {
       this.unrestored = { name, source, isRetrying: false };
       throw error;
     }
+  }
+
+  /** Tells the user if the stored session could not be read. Opening a run clears notices, so call this afterwards. */
+  warnIfUnread(): void {
+    if (this.#isUnread && this.#store.run) this.#sayAboutSession('notRestored');
   }
 
   /** Schedules a write of the session. */
@@ -80,18 +87,28 @@ export class SessionLoader {
     });
   }
 
+  async #take(): Promise<Session | null> {
+    try {
+      return (await (await this.#openingStorage)?.take()) ?? null;
+    } catch {
+      this.#isUnread = true;
+      this.warnIfUnread();
+      return null;
+    }
+  }
+
   /** The stored session, if it should be restored in place of this source. */
   async #readStoredSession(source: Source): Promise<Session | null> {
     // A tab that has stored nothing yet need not wait.
     if (readTab() === null || isFollowedLink(source)) return null;
-    const session = await (await this.#openingStorage)?.take();
+    const session = await this.#take();
     return session?.origin === originKey(source) ? session : null;
   }
 
   /** The author's draft that this tab stored with another run. Call it before the first write. */
   async #readStoredDraft(): Promise<AuthorNotes | null> {
     if (readTab() === null) return null;
-    const { author } = (await (await this.#openingStorage)?.take()) ?? {};
+    const { author } = (await this.#take()) ?? {};
     return author && (author.draft !== null || author.text !== null) ? author : null;
   }
 
@@ -109,7 +126,7 @@ export class SessionLoader {
     return session;
   }
 
-  #sayAboutSession(what: 'tooLongToKeep' | 'leftTooLongToKeep' | 'restarted'): void {
+  #sayAboutSession(what: 'tooLongToKeep' | 'leftTooLongToKeep' | 'restarted' | 'notRestored'): void {
     void this.#store.report(withPanelWords(this.#store.t).then(({ share }) => share[what]));
   }
 

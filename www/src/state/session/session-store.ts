@@ -15,7 +15,7 @@ const MAX_DELAY_MS = 2_000;
 const COOLDOWN_FACTOR = 20;
 const MAX_COOLDOWN_MS = 10_000;
 /** If IndexedDB does not answer within this time, nothing is stored. */
-const OPEN_TIMEOUT_MS = 4_000;
+const TIMEOUT_MS = 4_000;
 /** After a reload, the previous page may still hold the tab's lock for this long. */
 const HANDOVER_MS = 400;
 /**
@@ -35,6 +35,16 @@ interface Schema extends DBSchema {
   sessions: { key: string; value: Stored; indexes: { at: number } };
 }
 
+/** IndexedDB has not answered. In WebKit, a transaction that is frozen in the page cache blocks all later ones. */
+class StorageTimeoutError extends Error {}
+
+function withTimeout<T>(request: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new StorageTimeoutError()), TIMEOUT_MS);
+    void request.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
 /**
  * Stores the session of one playground in one browser tab, in IndexedDB.
  *
@@ -44,6 +54,8 @@ export class SessionStore {
   /** `null`: the browser has dropped the connection, as it does when storage fails or is cleared. */
   #db: IDBPDatabase<Schema> | null = null;
   #isDisposed = false;
+  /** A session may be stored that has not been read. It is neither overwritten nor deleted. */
+  #hasUnread = false;
   readonly #key: string;
   readonly #inheritedKey: string;
   readonly #read: () => Session | null;
@@ -64,16 +76,19 @@ export class SessionStore {
 
   /**
    * `name` tells the playgrounds of a page apart, and `read` returns the session to store. Resolves to `null` if
-   * storage is unavailable.
+   * storage is unavailable. If it does not answer, the store writes nothing and `take` rejects.
    */
   static async open(name: string, read: () => Session | null): Promise<SessionStore | null> {
     try {
-      const { own, cameFrom } = await claimTabId();
+      const { own, cameFrom, isNew } = await claimTabId();
       const key = (id: string) => `${id} ${location.pathname} ${name}`;
       const storage = new SessionStore(key(own), key(cameFrom), read);
-      if (!(await storage.#connect().catch(() => false))) {
+      storage.#hasUnread = !isNew;
+      try {
+        await storage.#connect();
+      } catch (error) {
         storage.dispose();
-        return null;
+        return error instanceof StorageTimeoutError ? storage : null;
       }
       void storage.#dropOld().catch(() => {});
       return storage;
@@ -82,16 +97,35 @@ export class SessionStore {
     }
   }
 
-  /** The stored session of this tab, or of the tab that it was duplicated from. */
+  /**
+   * The stored session of this tab, or of the tab that it was duplicated from. Rejects if it cannot be read now, and then
+   * leaves it for the next page load.
+   */
   async take(): Promise<Session | null> {
+    const stored = await withTimeout(this.#get()).catch((error: unknown) => {
+      const isLostForGood = error instanceof DOMException && error.name === 'NotReadableError';
+      if (isLostForGood || !this.#hasUnread) return undefined;
+      this.dispose();
+      throw error;
+    });
+    if (this.#hasUnread) this.scheduleSave();
+    this.#hasUnread = false;
     try {
-      const own = await this.#db?.get('sessions', this.#key);
-      const stored = own ?? (await this.#db?.get('sessions', this.#inheritedKey));
       if (stored?.author && stored.draft) stored.author.draft = JSON.parse(stored.draft);
       return stored ?? null;
     } catch {
       return null;
     }
+  }
+
+  async #get(): Promise<Stored | undefined> {
+    if (!this.#db) throw new Error('the database is not open');
+    const reading = this.#db.transaction('sessions');
+    const own = reading.store.get(this.#key);
+    const inherited = this.#inheritedKey === this.#key ? own : reading.store.get(this.#inheritedKey);
+    reading.commit();
+    const [first, second] = await Promise.all([own, inherited, reading.done]);
+    return first ?? second;
   }
 
   /** Schedules a write. */
@@ -107,7 +141,7 @@ export class SessionStore {
   async forget(): Promise<void> {
     this.#latest = null;
     this.#cancelScheduledSave();
-    await this.#db?.delete('sessions', this.#key).catch(() => {});
+    if (!this.#hasUnread) await this.#db?.delete('sessions', this.#key).catch(() => {});
   }
 
   dispose(): void {
@@ -116,6 +150,7 @@ export class SessionStore {
     for (const type of UNLOAD_EVENTS) removeEventListener(type, this.#onLeave);
     document.removeEventListener('visibilitychange', this.#onHide);
     this.#db?.close();
+    this.#db = null;
   }
 
   /** Opens the database, and resolves to whether that succeeded. */
@@ -127,10 +162,12 @@ export class SessionStore {
         this.#reconnect(MAX_DELAY_MS);
       },
     });
-    const db = await Promise.race([database, new Promise<null>((done) => setTimeout(done, OPEN_TIMEOUT_MS, null))]);
-    // Close a connection that opens after the timeout.
-    if (!db) void database.then((late) => late.close());
-    if (this.#isDisposed) db?.close();
+    const db = await withTimeout(database).catch((error: unknown) => {
+      // Close a connection that opens after the timeout.
+      database.then((late) => late.close()).catch(() => {});
+      throw error;
+    });
+    if (this.#isDisposed) db.close();
     else this.#db = db;
     return this.#db !== null;
   }
@@ -159,7 +196,7 @@ export class SessionStore {
   /** Runs synchronously up to the commit, because the page may be unloading. */
   #write(): void {
     this.#cancelScheduledSave();
-    if (!this.#db) return;
+    if (!this.#db || this.#hasUnread) return;
     const start = performance.now();
     try {
       const session = this.#read();
@@ -194,20 +231,26 @@ export class SessionStore {
     await this.#put(session);
   }
 
+  /** Uses no cursor, because its transaction would stay open if the user left the page meanwhile. */
   async #dropOld(): Promise<void> {
-    const change = this.#db?.transaction('sessions', 'readwrite');
-    if (!change) return;
-    let kept = 0;
-    for (
-      let cursor = await change.store.index('at').openCursor(null, 'prev');
-      cursor;
-      cursor = await cursor.continue()
-    ) {
-      const isOwn = cursor.value.key === this.#key || cursor.value.key === this.#inheritedKey;
-      const isOld = Date.now() - cursor.value.at > MAX_AGE_MS;
-      if (!isOwn && (isOld || ++kept > MAX_SESSIONS)) await cursor.delete();
-    }
-    await change.done;
+    if (!this.#db) return;
+    const reading = this.#db.transaction('sessions');
+    const byAge = reading.store.index('at');
+    const keys = Promise.all([
+      byAge.getAllKeys(),
+      byAge.getAllKeys(IDBKeyRange.lowerBound(Date.now() - MAX_AGE_MS)),
+      reading.done,
+    ]);
+    reading.commit();
+    const [all, recent] = await keys;
+    const isOther = (key: string) => key !== this.#key && key !== this.#inheritedKey;
+    const kept = recent.filter(isOther).slice(-MAX_SESSIONS);
+    const dropped = all.filter((key) => isOther(key) && !kept.includes(key));
+    if (dropped.length === 0 || !this.#db) return;
+    const change = this.#db.transaction('sessions', 'readwrite');
+    const deletions = dropped.map((key) => change.store.delete(key));
+    change.commit();
+    await Promise.all([...deletions, change.done]);
   }
 }
 
@@ -220,21 +263,28 @@ function serializeDraft({ author }: Session): Partial<Stored> {
   return { author: { ...author, draft: null }, draft };
 }
 
-let tabIds: Promise<{ own: string; cameFrom: string }> | undefined;
+interface TabIds {
+  own: string;
+  cameFrom: string;
+  /** The tab had no id, so it has no stored session. */
+  isNew: boolean;
+}
+
+let tabIds: Promise<TabIds> | undefined;
 
 /**
  * Gets the id of this tab. A duplicated tab inherits the id of the original, and takes a new one if the original is
  * still open. `cameFrom` is the inherited id.
  */
-function claimTabId(): Promise<{ own: string; cameFrom: string }> {
+function claimTabId(): Promise<TabIds> {
   tabIds ??= (async () => {
     const before = readTab();
-    if (before !== null && (await lockTabId(before))) return { own: before, cameFrom: before };
+    if (before !== null && (await lockTabId(before))) return { own: before, cameFrom: before, isNew: false };
     // `randomUUID` is available only on HTTPS pages.
     const own = [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(36)).join('-');
     await lockTabId(own);
     writeTab(own);
-    return { own, cameFrom: before ?? own };
+    return { own, cameFrom: before ?? own, isNew: before === null };
   })();
   return tabIds;
 }
