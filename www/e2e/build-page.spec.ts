@@ -12,6 +12,7 @@ import { testsOf } from '../src/grader/tests.js';
 import type { Failure } from '../src/grader/types.js';
 import { faults } from './axe.js';
 import { chooseFile, openBuild, openCode, runTests, shownCode } from './build-page.js';
+import { selectedText } from './element.js';
 import { useSite } from './harness.js';
 import { chooseLanguage } from './site-bar.js';
 
@@ -301,6 +302,13 @@ test('the worked solution is shown beside the own code, which comes back also af
   await page.click('#adopt');
   await page.reload();
   await expect.poll(() => shownCode(page)).toBe(MINE);
+});
+
+test('without a clipboard, the link is shown and selected', async () => {
+  const { page } = await openBuild(site);
+  await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  await button(page, 'Share').click();
+  await expect.poll(() => selectedText(page.getByRole('textbox', { name: 'Link' }))).toMatch(/^http.*#/);
 });
 
 test('code from a link is shown, runs only after a click, and replaces nothing', async () => {

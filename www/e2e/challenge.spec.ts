@@ -6,6 +6,7 @@ import { encodeMoves, type Move } from '../src/challenge/index.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import type { PlaygroundEvents } from '../src/state/run-monitor.js';
 import { faults } from './axe.js';
+import { selectedText } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 import { tap } from './pointing.js';
 
@@ -245,4 +246,12 @@ test('the moves outlast a change of language, and the element can become another
   await element.evaluate((node) => node.setAttribute('challenge', 'elect-s3'));
   await expect.poll(() => change(page)).toMatchObject({ id: 'elect-s3' });
   expect(problems).toEqual([]);
+});
+
+test('without a clipboard, the link is shown and selected', async () => {
+  const { page } = await open('challenge="lose-a-write"');
+  await click(page, 'Crash S1');
+  await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  await button(page, 'Copy link').click();
+  await expect.poll(() => selectedText(page.getByRole('textbox', { name: 'Copy this link' }))).toMatch(/^http.*#/);
 });

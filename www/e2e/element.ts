@@ -94,6 +94,12 @@ export const isInView = (part: Locator): Promise<boolean> =>
     return [top + 1, bottom - 1].every((y) => node.contains(root.elementFromPoint(x + width / 2, y)));
   });
 
+/** What Ctrl+C would copy from a field. */
+export const selectedText = (field: Locator): Promise<string> =>
+  field.evaluate((node: HTMLInputElement) =>
+    node.matches(':focus') ? node.value.slice(node.selectionStart ?? 0, node.selectionEnd ?? 0) : '',
+  );
+
 /** The panel that can be seen. */
 export const shownPanel = (element: Locator): Locator => element.locator('.panel:not([hidden])');
 

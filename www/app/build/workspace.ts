@@ -3,6 +3,7 @@
 import STARTER from '../../../build/starter.js?raw';
 import { isWasm, MAX_MODULE_MB } from '../../src/grader/module/limits.js';
 import type { Source, Stage, Trial } from '../../src/grader/types.js';
+import { copyText } from '../../src/util/clipboard.js';
 import { readText } from '../../src/util/decode.js';
 import { download } from '../../src/util/download.js';
 import { hashOf, packCode, unpackCode } from './address.js';
@@ -31,6 +32,8 @@ export interface Notice {
   text(t: Strings): string;
   isError?: boolean;
   link?: string;
+  /** The clipboard has refused the link. */
+  isUncopied?: boolean;
   undo?(): void;
 }
 
@@ -145,13 +148,11 @@ export class Workspace {
 
   async share(stage: Stage): Promise<void> {
     if (isTooLarge(this.#text)) return this.#refuse((t) => t.tooLargeToShare(MAX_KB));
-    const link = new URL(location.pathname + hashOf(stage, await packCode(this.#text)), location.href).href;
-    try {
-      await navigator.clipboard.writeText(link);
-      this.notify({ text: (t) => t.linkCopied, link });
-    } catch {
-      this.notify({ text: (t) => t.copyLink, link });
-    }
+    const link = packCode(this.#text).then(
+      (code) => new URL(location.pathname + hashOf(stage, code), location.href).href,
+    );
+    const isCopied = await copyText(link);
+    this.notify({ text: (t) => (isCopied ? t.linkCopied : t.copyLink), link: await link, isUncopied: !isCopied });
   }
 
   /** Reads the file of the module again. */

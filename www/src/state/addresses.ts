@@ -3,6 +3,7 @@ import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import { displayOf, withDisplayLink } from '../model/display.js';
 import { selectionText } from '../model/selection.js';
+import { copyText } from '../util/clipboard.js';
 import { rulesEverOff } from './modified.js';
 import type { Store } from './store.js';
 
@@ -34,19 +35,20 @@ export function addressWith(link: string, isModified: boolean, home: URL | null)
   return new URL(hash, isHere ? location.href : home).href;
 }
 
-/** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. */
-export async function copyAddress(address: string, t: PanelStrings, store: Store): Promise<string> {
-  if (address.length > MAX_LINK) throw new Error(t.share.linkTooLong(address.length, MAX_LINK));
-  await copy(address, t, store);
-  return address.length > LONG_LINK ? t.share.copiedLong(address.length) : t.linkCopied;
+/** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. Call it before any `await`. */
+export async function copyAddress(address: string | Promise<string>, t: PanelStrings, store: Store): Promise<string> {
+  const checked = Promise.resolve(address).then((link) => {
+    if (link.length > MAX_LINK) throw new Error(t.share.linkTooLong(link.length, MAX_LINK));
+    return link;
+  });
+  await copy(checked, t, store);
+  const { length } = await checked;
+  return length > LONG_LINK ? t.share.copiedLong(length) : t.linkCopied;
 }
 
-/** A page without a secure connection has no clipboard, and a frame may not be allowed to use it. The text is then shown. */
-export async function copy(text: string, t: PanelStrings, store: Store): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
-    store.set({ uncopied: text });
-    throw new Error(t.share.noClipboard);
-  }
+/** If the clipboard refuses the text, shows it and throws. Call it before any `await`. */
+export async function copy(text: string | Promise<string>, t: PanelStrings, store: Store): Promise<void> {
+  if (await copyText(text)) return;
+  store.set({ uncopied: await text });
+  throw new Error(t.share.noClipboard);
 }

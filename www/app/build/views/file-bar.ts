@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
+import { selectOnce } from '../../../src/ui/select-once.js';
 import type { Version } from '../code-store.js';
 import { chooseModule } from '../open-module.js';
 import type { Page } from '../page.js';
@@ -133,7 +134,7 @@ export function banners(page: Page): TemplateResult {
       notice
         ? html`<div class="banner message ${notice.isError ? 'error' : ''}">
           <p>${notice.text(t)}</p>
-          ${notice.link ? html`<input readonly aria-label=${t.link} .value=${notice.link} @focus=${select} />` : nothing}
+          ${notice.link ? html`<input readonly aria-label=${t.link} .value=${notice.link} @focus=${select} ${notice.isUncopied ? selectOnce(notice) : nothing} />` : nothing}
           ${notice.undo ? html`<button type="button" @click=${notice.undo}>${t.undo}</button>` : nothing}
           <button type="button" @click=${dismiss}>${t.dismiss}</button>
         </div>`

@@ -16,6 +16,7 @@ import type { Source } from '../../state/source.js';
 import type { Store } from '../../state/store.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { buildStory, pacedRun } from '../../state/story/story.js';
+import { copyText } from '../../util/clipboard.js';
 import { boundedRun } from './bounded-run.js';
 import { invitationTo, linkedMoves, linkedScore, linkName, linkTo, loadChallenge } from './source.js';
 import { moveText } from './text.js';
@@ -235,12 +236,7 @@ export class ChallengeSession {
   }
 
   async #copy(kind: 'moves' | 'invitation', url: string): Promise<void> {
-    let isOnClipboard = true;
-    try {
-      await navigator.clipboard.writeText(url);
-    } catch {
-      isOnClipboard = false;
-    }
+    const isOnClipboard = await copyText(url);
     this.#set({ copied: { kind, url, isOnClipboard } });
   }
 

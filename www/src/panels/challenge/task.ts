@@ -9,6 +9,7 @@ import {
   type PlayedMove,
   scoreOf,
 } from '../../challenge/index.js';
+import { selectOnce } from '../../ui/select-once.js';
 import type { Board } from './board.js';
 
 const SIGNS: Record<PartStatus, string> = { met: '✓', current: '○', open: '○', failed: '✕' };
@@ -75,7 +76,8 @@ export function copiedLink({ session, words }: Board, kind: 'moves' | 'invitatio
   const { copied } = session.state;
   if (copied?.kind !== kind) return nothing;
   return html`<p class="callout copied"><label>${copied.isOnClipboard ? words.linkCopied : words.copyByHand} ${words.linkHolds[kind]}
-    <input type="text" readonly .value=${copied.url} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} /></label></p>`;
+    <input type="text" readonly .value=${copied.url} @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
+      ${copied.isOnClipboard ? nothing : selectOnce(copied)} /></label></p>`;
 }
 
 export function tools({ session, words, button }: Board): TemplateResult {

@@ -29,6 +29,7 @@ export const mount: Mount = (context) => {
   let exporting: ExportFormat | null = null;
 
   const address = (cluster: Cluster) => addressOf(cluster, store);
+  const embedOf = (link: string) => embedHtml(hashOf(link), 'full', store.state.home);
   const recording = (cluster: Cluster) =>
     new Blob([store.workbench.branches.save(cluster)], { type: 'application/json' });
 
@@ -80,9 +81,9 @@ export const mount: Mount = (context) => {
   async function handle(command: ShareCommand, cluster: Cluster): Promise<string> {
     switch (command.do) {
       case 'link':
-        return copyAddress(await address(cluster), t, store);
+        return copyAddress(address(cluster), t, store);
       case 'embed':
-        await copy(embedHtml(hashOf(await address(cluster)), 'full', store.state.home), t, store);
+        await copy(address(cluster).then(embedOf), t, store);
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));
@@ -103,7 +104,7 @@ export const mount: Mount = (context) => {
         link,
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
-        embed: link === null ? null : embedHtml(hashOf(link), 'full', store.state.home),
+        embed: link === null ? null : embedOf(link),
         builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home) : null,
         isOnSite: window === window.top && link?.split('#')[0] === location.href.split('#')[0],
         formats: EXPORT_FORMATS,

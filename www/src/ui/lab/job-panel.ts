@@ -67,9 +67,10 @@ function isTake(command: { do: string }): command is TakeCommand {
 async function exportScenario({ as, scenario }: TakeCommand, { store, t }: PanelContext): Promise<string> {
   const isModified = beginsModified(scenario, store.summary.rules);
   if (as === 'link') {
-    const cluster = await Cluster.fromScenario(scenario);
-    const link = await cluster.link().finally(() => cluster.dispose());
-    return copyAddress(addressWith(link, isModified, store.state.home), t, store);
+    const address = Cluster.fromScenario(scenario)
+      .then((cluster) => cluster.link().finally(() => cluster.dispose()))
+      .then((link) => addressWith(link, isModified, store.state.home));
+    return copyAddress(address, t, store);
   }
   const name = fileName(scenario.id, isModified, 'json');
   download(new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }), name);
