@@ -68,6 +68,16 @@ export default defineConfig({
       {
         cacheDir: '../node_modules/.vite',
         test: {
+          name: 'webkit',
+          root: 'www',
+          include: ['e2e/webkit/*.test.ts'],
+          sequence: { groupOrder: 4 },
+          ...TIME_LIMITS,
+        },
+      },
+      {
+        cacheDir: '../node_modules/.vite',
+        test: {
           name: 'package',
           root: 'www',
           include: ['consumers/*.spec.ts'],

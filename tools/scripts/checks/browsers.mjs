@@ -84,3 +84,15 @@ export function ensureBrowser(name) {
     note('installed');
   });
 }
+
+/** WebKitGTK's WebDriver server, and a display for it, since it has no headless mode. */
+export function ensureWebKit() {
+  const isInstalled = () => ask('WebKitWebDriver', ['--help']) !== undefined && ask('Xvfb', ['-help']) !== undefined;
+  return step('WebKitGTK', async (note) => {
+    if (isInstalled()) return note('ready');
+    if (canInstall()) await aptInstall(['webkit2gtk-driver', 'xvfb']);
+    if (!isInstalled())
+      throw new Missing('This group needs WebKitWebDriver and Xvfb: on Debian, install webkit2gtk-driver and xvfb.');
+    note('installed');
+  });
+}

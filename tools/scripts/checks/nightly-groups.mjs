@@ -7,7 +7,7 @@ import { run } from '../build/run.mjs';
 import { setUp } from '../build/setup.mjs';
 import { buildSite } from '../build/site.mjs';
 import { Missing } from '../build/step.mjs';
-import { ensureBrowser } from './browsers.mjs';
+import { ensureBrowser, ensureWebKit } from './browsers.mjs';
 import { buildRaftSim, sweeps } from './rust-checks.mjs';
 import { vitest } from './web-checks.mjs';
 
@@ -26,6 +26,11 @@ export const NIGHTLY_GROUPS = {
     await buildFor('firefox');
     await buildRaftSim(false);
     return vitest('e2e-firefox', 'not quick and not chromium', args);
+  },
+  async webkit(args) {
+    await ensureWebKit();
+    await build();
+    return vitest('webkit', 'nightly', args);
   },
   async readable(args) {
     await buildFor('chromium');
@@ -76,10 +81,14 @@ function inConsumers(...files) {
   };
 }
 
-/** @param {import('./browsers.mjs').BrowserName} browser */
-async function buildFor(browser) {
+async function build() {
   await setUp({ quick: true });
   await buildSite();
   await buildPackage();
+}
+
+/** @param {import('./browsers.mjs').BrowserName} browser */
+async function buildFor(browser) {
+  await build();
   await ensureBrowser(browser);
 }

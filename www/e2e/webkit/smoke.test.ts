@@ -1,0 +1,126 @@
+// One path through each main page in WebKitGTK, with the places where WebKit differs from the other engines.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { serveSite } from '../../../tools/scripts/build/site.mjs';
+import { fiveMinutesPath } from '../../../tools/scripts/site/page.mjs';
+import { hashOf, packCode, parseHash, unpackCode } from '../../app/build/address.js';
+import { STARTER, solution } from '../../src/grader/testing/sources.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { useWebKit } from './driver.js';
+
+const PAGES = {
+  'post.html': `<!doctype html><script type="module" src="raft-playground.js"></script>
+    <link rel="stylesheet" href="raft-playground.css"><span data-raft-highlight="S1">S1</span>
+    <raft-playground challenge="lose-a-write"></raft-playground>`,
+  // The browser's window cannot be this narrow.
+  'phone.html': '<!doctype html><iframe src="./#lab" width="390" height="664"></iframe>',
+};
+const SERVER = '[part~="node"]';
+
+describe('in WebKit', { tags: 'nightly' }, () => {
+  let home = '';
+  beforeAll(async () => {
+    const site = await serveSite({ port: 0, pages: PAGES });
+    home = site.url;
+    return site.close;
+  });
+  const browser = useWebKit();
+
+  const open = (path: string) => browser.open(home + path);
+  const text = (selector: string) => browser.read(selector, (node) => node.innerText);
+  const underline = (selector: string) =>
+    browser.read(selector, (node) => {
+      const style = getComputedStyle(node);
+      return `${style.textDecorationStyle} ${style.textDecorationLine}`;
+    });
+
+  test('on the first page, a click crashes the leader and another is elected', async () => {
+    await open('');
+    await browser.click(`${SERVER}[data-server="1"]`);
+    await expect.poll(() => text('[part="caption"]')).toMatch(/new leader/);
+  });
+
+  test('the Sandbox copies a link to its run, and restores the run after a reload', async () => {
+    const stateHash = () => browser.read('#playground', (node: RaftPlayground) => node.cluster?.stateHash());
+    await open('#servers=5&seed=11');
+    await expect.poll(stateHash).toBeTruthy();
+    await browser.read('#playground', (node: RaftPlayground) => {
+      node.pause();
+      node.cluster?.advance(900);
+      node.refresh();
+    });
+    const hash = await stateHash();
+    await browser.click('button', 'Share');
+    await browser.click('[data-do="copy-link"]');
+    await expect.poll(() => text('.notice')).toBe('Link copied.');
+    const link = await browser.paste();
+    expect(link).toContain('#v1:');
+
+    await browser.reload();
+    await expect.poll(stateHash).toBe(hash);
+    await browser.open('about:blank');
+    await browser.open(link);
+    await expect.poll(stateHash).toBe(hash);
+  });
+
+  test('at the width of a phone, the Lab and the menu do not scroll sideways', async () => {
+    await open('phone.html');
+    const overflows = ({ contentDocument: page }: HTMLIFrameElement) => {
+      const menu = page?.querySelector<HTMLDetailsElement>('.site-bar details');
+      const lab = page?.querySelector('#playground')?.shadowRoot?.querySelector('.playground[data-layout="lab"]');
+      if (!menu || !lab || !page?.querySelector('[slot="picker"] option')) return null;
+      menu.open = true;
+      return [page?.documentElement, menu.querySelector('div')].map((box) => box && box.scrollWidth - box.clientWidth);
+    };
+    await expect.poll(() => browser.read('iframe', overflows)).toEqual([0, 0]);
+  });
+
+  test('a lesson underlines its glossary links, and plays to its next step', async () => {
+    const step = () => browser.read('[layout="lesson"]', (node: RaftPlayground) => node.cluster?.frame().header.step);
+    await open('learn/split-brain.html');
+    await expect.poll(() => underline('a.term')).toBe('dotted underline');
+    await expect.poll(step).toBeTypeOf('number');
+    const first = Number(await step());
+    await browser.click('.controls > .next');
+    await expect.poll(step).toBeGreaterThan(first);
+  });
+
+  test('a post underlines its prose, and its challenge lists a move on one line', async () => {
+    await open('post.html');
+    await expect.poll(() => underline('[data-raft-highlight]')).toBe('dotted underline');
+    await browser.click('button', 'Crash S1');
+    const height = (selector: string) => browser.read(`.played-moves ${selector}`, (node) => node.offsetHeight);
+    await expect.poll(() => height('.number + span')).toBe(await height('.number'));
+  });
+
+  test('a baked figure can be played', async () => {
+    await open(fiveMinutesPath('en'));
+    await browser.read('#one-server[baked]', (node) => node.scrollIntoView());
+    await browser.click(`${SERVER}[data-server="1"]`);
+    await expect.poll(() => text('[part="caption"]')).toMatch(/only server is down/);
+  });
+
+  test.each([
+    ['a correct node', solution(1), /Stage 1 passed/],
+    ['a syntax error', '\n\nexport default class { ) }', /Syntax error.*line 3/is],
+    [
+      'endless tail calls',
+      'export default class { constructor() {\nconst f = () => f(); f() } }',
+      /calls itself without end.*line 2/is,
+    ],
+  ])('the grader reports %s', async (_, source, verdict) => {
+    await open(`build.html?trials=5${hashOf(1, await packCode(source))}`);
+    await expect.poll(() => text('.preview')).toContain('from a link');
+    await browser.click('#test');
+    await expect.poll(() => text('.result')).toMatch(verdict);
+  });
+
+  test('the Build page copies a link to the code', async () => {
+    await open('build.html');
+    await expect.poll(() => text('.cm-content')).not.toBe('');
+    await browser.click('button', 'Share');
+    await expect.poll(() => text('.banner.message')).toContain('The link is copied');
+    const { code } = parseHash(new URL(await browser.paste()).hash);
+    await expect(unpackCode(code ?? '')).resolves.toBe(STARTER);
+  });
+});
