@@ -88,6 +88,7 @@ describe('installed', () => {
     // Only the service worker has these.
     expect(licenses).toMatch(/\nworkbox-core .*\nworkbox-routing /s);
     expect(licenses).toContain('SIL OPEN FONT LICENSE');
+    expect(licenses).toMatch(/© .* Adobe .* Reserved Font Name ‘Source’/);
     expect(licenses).not.toContain('\nclap ');
   });
 });

@@ -2,6 +2,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withoutReservedName } from './font-names.mjs';
 import { at, generated } from './paths.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
@@ -10,6 +11,7 @@ const INTER = '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 const SERIF = '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
 const SERIF_ITALIC = '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
 
+const LICENSE_URL_ID = 14;
 const WEIGHTS = { min: 400, max: 700 };
 const FOR_TEXT = ['kern', 'liga'];
 
@@ -42,7 +44,12 @@ function charactersOfPages() {
 
 export const buildFonts = () =>
   step('fonts', async (note) => {
-    const print = fingerprint([...WORDS, 'tools/scripts/build/fonts.mjs', 'package-lock.json']);
+    const print = fingerprint([
+      ...WORDS,
+      'tools/scripts/build/fonts.mjs',
+      'tools/scripts/build/font-names.mjs',
+      'package-lock.json',
+    ]);
     const folder = join(generated, 'fonts');
     const output = (name) => join(folder, `${name}.woff2`);
     if (isCurrent('fonts', print, Object.keys(FONTS).map(output))) return note('ready');
@@ -53,11 +60,13 @@ export const buildFonts = () =>
     await rebuild('fonts', print, async () => {
       for (const [name, { file, wght, features, only = /./u }] of Object.entries(FONTS)) {
         const text = characters.filter((character) => only.test(character)).join('');
-        const font = await subsetFont(readFileSync(at('node_modules', file)), text, {
+        const renamed = await withoutReservedName(readFileSync(at('node_modules', file)));
+        const font = await subsetFont(renamed, text, {
           targetFormat: 'woff2',
           variationAxes: { wght },
           keepFeatures: features,
           noHinting: true,
+          preserveNameIds: [LICENSE_URL_ID],
         });
         writeFileSync(output(name), font);
         bytes += font.length;

@@ -30,7 +30,7 @@ export const buildPackage = () =>
       await writeLightScript();
       // It imports an npm package, which a fresh clone has only after the set-up.
       const { writeLicenses } = await import('./package/licenses.mjs');
-      writeLicenses();
+      await writeLicenses();
       await writeDeclarations(await writeManifest());
       writeContents();
     });

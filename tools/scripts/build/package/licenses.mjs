@@ -2,8 +2,9 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parse } from 'smol-toml';
+import { readFontNames } from '../font-names.mjs';
 import { at, dist, root } from '../paths.mjs';
 import { MODULES } from '../wasm.mjs';
 
@@ -11,7 +12,7 @@ import { MODULES } from '../wasm.mjs';
 
 const RULE = '='.repeat(80);
 
-export function writeLicenses() {
+export async function writeLicenses() {
   /** @type {Map<string, string[]>} Many components share a text. */
   const users = new Map();
   for (const { name, version, license, folder } of [npmPackage(root), ...npmPackages(), ...crates()]) {
@@ -19,19 +20,34 @@ export function writeLicenses() {
       (entry) => entry.isFile() && /^(licen[cs]e|copying|copyright|notice|unlicense)/i.test(entry.name),
     );
     const texts = files.map(({ name }) => readFileSync(join(folder, name), 'utf8').replaceAll('\r', '').trim());
+    if (isFont(name)) texts[0] = `${await fontCopyright(folder)}\n\n${texts[0]}`;
     if (texts.length === 0) texts.push('Published without a licence file. The licence is named above.');
     for (const text of texts) users.set(text, [...(users.get(text) ?? []), `${name} ${version} (${license})`]);
   }
   const sections = [...users].map(([text, names]) => `${RULE}\n${names.join('\n')}\n${RULE}\n\n${text}\n`);
   const intro = `The licences of raft-playground and of the npm packages, fonts and Rust crates that it is built from.
-The wasm modules also contain parts of the Rust standard library (MIT OR Apache-2.0, copyright The Rust Project Contributors).\n`;
+The wasm modules also contain parts of the Rust standard library (MIT OR Apache-2.0, copyright The Rust Project Contributors).
+The site's font Rafter Serif 4 is a renamed subset of Adobe's Source Serif 4.\n`;
   writeFileSync(join(dist, 'raft-playground-licenses.txt'), [intro, ...sections].join('\n'));
+}
+
+/** @param {string} name The name of an npm package. */
+const isFont = (name) => name.startsWith('@fontsource');
+
+/**
+ * The notice inside a package's font. The package's licence file may name only the distributor.
+ *
+ * @param {string} folder
+ */
+async function fontCopyright(folder) {
+  const font = readFileSync(join(folder, 'files', `${basename(folder)}-latin-wght-normal.woff2`));
+  return (await readFontNames(font)).copyright;
 }
 
 /** The packages that the source maps name, and the fonts. */
 function npmPackages() {
   const { devDependencies } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
-  const fonts = Object.keys(devDependencies).filter((name) => name.startsWith('@fontsource'));
+  const fonts = Object.keys(devDependencies).filter(isFont);
   const folders = new Set(fonts.map((name) => `node_modules/${name}`));
   for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.js.map')) continue;
