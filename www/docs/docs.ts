@@ -1,6 +1,7 @@
 // The script of the manual's pages: the search dialog. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
+import { shortcutKey } from '../src/util/shortcut-key.js';
 import type { Hit } from './search.js';
 
 const dialog = document.querySelector('#search-dialog') as HTMLDialogElement;
@@ -13,7 +14,8 @@ let loading: Promise<(query: string) => Hit[]> | undefined;
 document.querySelector('#open-search')?.addEventListener('click', open);
 addEventListener('keydown', (event) => {
   const isTyping = (event.composedPath()[0] as Element).matches?.('input, textarea, select, [contenteditable]');
-  const isShortcut = event.ctrlKey || event.metaKey ? event.key === 'k' : event.key === '/' && !isTyping;
+  const key = shortcutKey(event);
+  const isShortcut = event.ctrlKey || event.metaKey ? key === 'k' : [key, event.key].includes('/') && !isTyping;
   if (!isShortcut || dialog.open) return;
   event.preventDefault();
   open();

@@ -202,3 +202,41 @@ test('when the focused control is removed, the focus moves to one beside it', as
   await expect.poll(focus).toMatch(/^\d$/);
   expect(problems).toEqual([]);
 });
+
+/** Sends the focused element a key press of another layout, and returns whether the page used it. */
+function pressKey(on: Page, init: Pick<KeyboardEventInit, 'key' | 'code' | 'ctrlKey'>): Promise<boolean> {
+  return on.evaluate((init) => {
+    const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement ?? document.body;
+    return !target.dispatchEvent(
+      new KeyboardEvent('keydown', { ...init, bubbles: true, composed: true, cancelable: true }),
+    );
+  }, init);
+}
+
+test.for([
+  { layout: 'Russian', c: { key: 'с', code: 'KeyC' }, w: { key: 'ц', code: 'KeyW' }, z: { key: 'я', code: 'KeyZ' } },
+  { layout: 'AZERTY', c: { key: 'c', code: 'KeyC' }, w: { key: 'w', code: 'KeyZ' }, z: { key: 'z', code: 'KeyW' } },
+])('crash, undo and write work with the $layout layout', async ({ c, w, z }) => {
+  const state = () =>
+    element.evaluate(({ cluster }: HTMLElementTagNameMap['raft-playground']) => [
+      cluster?.inspect(2).status,
+      cluster?.history().length,
+    ]);
+  await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(80));
+  await page.keyboard.press('2');
+  await pressKey(page, c);
+  await expect.poll(state).toEqual(['crashed', 0]);
+  await pressKey(page, { ...z, ctrlKey: true });
+  await expect.poll(state).toEqual(['up', 0]);
+  await pressKey(page, w);
+  await expect.poll(state).toEqual(['up', 1]);
+  expect(problems).toEqual([]);
+});
+
+test('the shortcuts of the manual and of the Build page work with the Russian layout', async () => {
+  const manual = (await site.visit('docs/index.html')).page;
+  await expect.poll(() => pressKey(manual, { key: 'л', code: 'KeyK', ctrlKey: true })).toBe(true);
+  await manual.getByRole('dialog').waitFor();
+  const build = (await site.visit('build.html')).page;
+  await expect.poll(() => pressKey(build, { key: 'ы', code: 'KeyS', ctrlKey: true })).toBe(true);
+});

@@ -3,6 +3,7 @@
 import courses from 'build-briefs';
 import { html, render } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { shortcutKey } from '../../src/util/shortcut-key.js';
 import { dismissLikeMenu, startSiteBar } from '../bar.js';
 import { dropped } from './open-module.js';
 import { Page } from './page.js';
@@ -43,7 +44,7 @@ function followTests(): void {
 }
 
 function onKey(event: KeyboardEvent): void {
-  if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
+  if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(shortcutKey(event))) return;
   // The code is saved already, and the browser would offer to save the page.
   event.preventDefault();
   if (event.key === 'Enter') void page.test();

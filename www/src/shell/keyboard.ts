@@ -1,5 +1,6 @@
 import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
+import { shortcutKey } from '../util/shortcut-key.js';
 
 /** The state that determines what a key does. */
 export interface KeyContext {
@@ -26,7 +27,7 @@ export interface Press {
 export function readKeyPress(event: KeyboardEvent): Press | null {
   if (event.defaultPrevented || event.altKey) return null;
   const target = event.composedPath()[0];
-  const key = event.key.toLowerCase();
+  const key = shortcutKey(event).toLowerCase();
   if (target instanceof HTMLElement && controlUsesKey(target, key)) return null;
   const focused = target instanceof SVGElement ? Number(target.dataset.server ?? 0) : 0;
   return { key, isShifted: event.shiftKey, isCommand: event.ctrlKey || event.metaKey, focused };

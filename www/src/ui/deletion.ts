@@ -1,5 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../i18n/index.js';
+import { shortcutKey } from '../util/shortcut-key.js';
 
 /** Names the last deletion and offers Undo. Its styles are in `deletion.css`. */
 export function deletion(
@@ -13,5 +14,5 @@ export function deletion(
 
 /** Whether a key press is Ctrl+Z or ⌘Z. */
 export function isUndo(event: KeyboardEvent): boolean {
-  return (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'z';
+  return (event.ctrlKey || event.metaKey) && !event.shiftKey && shortcutKey(event).toLowerCase() === 'z';
 }

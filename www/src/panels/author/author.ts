@@ -5,6 +5,7 @@ import type { Condition, Scenario, Words } from '../../model/index.js';
 import type { Problem, RunFailure } from '../../model/scenario-problem.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { shortcutKey } from '../../util/shortcut-key.js';
 import css from './author.css?inline';
 import { type Exports, exportSection } from './export-section.js';
 import { linesOf, type Row, stepList, textOf } from './steps.js';
@@ -259,7 +260,7 @@ export class AuthorView extends PanelView {
 
   #onKey(event: KeyboardEvent): void {
     const isUndo =
-      event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
+      shortcutKey(event).toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
     const target = event.target as HTMLElement;
     // During a recording, Ctrl+Z undoes actions on the run instead.
     if (!isUndo || this.#state?.isRecording || target.closest('input, textarea, .author-code')) return;

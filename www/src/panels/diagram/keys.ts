@@ -1,3 +1,4 @@
+import { shortcutKey } from '../../util/shortcut-key.js';
 import type { Direction } from './walk.js';
 
 export type KeyCommand =
@@ -21,7 +22,9 @@ const WALKS: Record<string, Direction> = {
 };
 
 /** The diagram's command for a key. `null` leaves the key to the playground. */
-export function commandFor({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): KeyCommand | null {
+export function commandFor(event: KeyboardEvent): KeyCommand | null {
+  const { shiftKey, altKey, ctrlKey, metaKey } = event;
+  const key = shortcutKey(event);
   if (altKey || ctrlKey || metaKey) return null;
   if (shiftKey && (key === 'ArrowLeft' || key === 'ArrowRight'))
     return { name: 'pan', by: key === 'ArrowLeft' ? -PAN : PAN };

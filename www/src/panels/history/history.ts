@@ -7,6 +7,7 @@ import { pointerIn, screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
+import { shortcutKey } from '../../util/shortcut-key.js';
 import { AXIS_HEIGHT, axis, FILE_AXIS_HEIGHT, fileAxis, marksInView, type WorldMark, worldMarks } from './axis.js';
 import { bars, FULL_SIZES, orderPath, type Scene, type Sizes, sizesFor, tops } from './bars.js';
 import { defaultSpan, isCrowded, violationSpan } from './default-span.js';
@@ -367,9 +368,9 @@ export class HistoryView extends WideView {
     } else if (event.key === 'Enter' || event.key === ' ') {
       this.#active = id;
       this.#seek(event.shiftKey ? (op.returnedMs ?? op.calledMs) : op.calledMs);
-    } else if (event.key === '+' || event.key === '=' || event.key === '-') {
-      this.#zoom(event.key === '-' ? ZOOM : 1 / ZOOM, op.calledMs);
-    } else if (event.key === '0') {
+    } else if (['+', '=', '-'].includes(shortcutKey(event))) {
+      this.#zoom(shortcutKey(event) === '-' ? ZOOM : 1 / ZOOM, op.calledMs);
+    } else if (shortcutKey(event) === '0') {
       this.#zoomAll();
     } else return;
     event.preventDefault();

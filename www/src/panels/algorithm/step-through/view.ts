@@ -4,6 +4,7 @@ import { sourceOf } from '../../../model/algorithm/source.js';
 import type { Applied, Explanation } from '../../../model/algorithm/types.js';
 import { adopt } from '../../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../../ui/view.js';
+import { shortcutKey } from '../../../util/shortcut-key.js';
 import { changeOf, sentenceOf, titleOf, valuesOf, type Wording } from '../wording.js';
 import { Cursor, type Move } from './cursor.js';
 import { callStack } from './navigation.js';
@@ -64,7 +65,7 @@ export class StepThroughView extends PanelView {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     // The page behind the dialog may have keys of its own.
     event.stopPropagation();
-    const move = BUTTONS.flat().find((name) => KEYS[name] === event.key.toUpperCase());
+    const move = BUTTONS.flat().find((name) => KEYS[name] === shortcutKey(event).toUpperCase());
     if (move) this.#move(move);
     else if (event.key === 'Escape') this.#props.onClose();
     else if (event.key === 'Tab') this.#moveFocus(event.shiftKey ? -1 : 1);
