@@ -187,8 +187,8 @@ test.for(RELEASES.slice(6))('a playable figure that %s baked takes each move, an
   expect(problems).toEqual([]);
 });
 
-test('the buttons of a figure that a66137fe baked run their actions', async () => {
-  const { page, problems, moments, caption } = await visitBaked('a66137fe/baked-playable/buttons.html', dist, {
+test.for(RELEASES.slice(7))('the buttons of a figure that %s baked run their actions', async (release) => {
+  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/buttons.html`, dist, {
     reducedMotion: 'reduce',
   });
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -209,6 +209,40 @@ test('the buttons of a figure that a66137fe baked run their actions', async () =
   await expect.poll(async () => (await servers())?.slice(0, 3)).toEqual([2, 'crashed', 'crashed']);
   expect(problems).toEqual([]);
 });
+
+test('the buttons of a figure that 53a2d8c0 baked wait for a leader, and for a time', async () => {
+  const { page, problems, caption } = await visitBaked('53a2d8c0/baked-playable/wait.html', dist, {
+    reducedMotion: 'reduce',
+  });
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const view = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.view());
+  const commits = async () =>
+    (await view())?.servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex));
+  await press('Fail over');
+  await expect.poll(caption).toContain('y = 9');
+  await expect.poll(commits).toEqual(['crashed', 4, 4]);
+  await press('Reset');
+  await expect.poll(caption).toContain('S1 leads. Press a button.');
+  await press('重启');
+  await expect.poll(commits).toEqual([3, 3, 3]);
+  await expect.poll(async () => (await view())?.timeMs).toBeGreaterThan(3000);
+  expect(problems).toEqual([]);
+});
+
+test.for(['made', 'edited'])(
+  'a run that 53a2d8c0 put in a post has its captions at their steps: as %s',
+  async (state) => {
+    const { address, moments } = JSON.parse(fixture('53a2d8c0', 'embed-page.json'))[state];
+    const { page, problems } = await site.visit(address);
+    const shown = () =>
+      page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+    // Only an edited address contains its captions. The page words the others.
+    await expect
+      .poll(shown)
+      .toEqual(moments.map(([step, text]: [number, string]) => [step, state === 'edited' ? text : expect.any(String)]));
+    expect(problems).toEqual([]);
+  },
+);
 
 test('an address of the Embed page of a66137fe keeps its title, and its captions at their steps', async () => {
   const { address, moments } = JSON.parse(fixture('a66137fe', 'embed-page.json'));

@@ -61,10 +61,13 @@ test.each([
 const failuresOf = (release: Release) =>
   Object.entries<{ trial: Trial; code: string; hash: string }>(JSON.parse(fixture(release, 'failures.json')));
 
-test.for(['d11af528', 'd829e1a7', 'a66137fe'] as const)('a failure or note of %s keeps its hash', (release) => {
-  for (const [id, { trial, code, hash }] of failuresOf(release))
-    expect.soft(replay(plantedBug(id), trial).failure, id).toMatchObject({ code, hash });
-});
+test.for(['d11af528', 'd829e1a7', 'a66137fe', '53a2d8c0'] as const)(
+  'a failure or note of %s keeps its hash',
+  (release) => {
+    for (const [id, { trial, code, hash }] of failuresOf(release))
+      expect.soft(replay(plantedBug(id), trial).failure, id).toMatchObject({ code, hash });
+  },
+);
 
 test('a failure or note of 0.1.3 keeps its hash', { tags: 'full' }, () => {
   for (const [id, { trial, code, hash }] of failuresOf('e11a81e3')) {

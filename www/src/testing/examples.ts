@@ -12,6 +12,7 @@ export const RELEASES = [
   'd829e1a7',
   'e370c1df',
   'a66137fe',
+  '53a2d8c0',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
