@@ -69,20 +69,33 @@ test('in one column, a sheet leaves every log in view', async () => {
   }
 });
 
-test("a violation's headline is in view at every size", async () => {
+test("a violation's headline is in view in two columns and on a phone", async () => {
   await open(1366, 660, '#scenario=figure-8&rule=off');
   await element.evaluate((node: RaftPlayground) => node.cluster?.runUntil({ type: 'violation' }));
   const headline = element.locator('.violation-card').getByRole('heading').first();
   for (const [width, height] of [
     [1366, 660],
-    [810, 660],
     [1366, 360],
-    [844, 330],
     [390, 664],
   ] as const) {
     await page.setViewportSize({ width, height });
     await expect.poll(() => isInView(headline), { message: `${width} × ${height}` }).toBe(true);
   }
+});
+
+test.each([
+  [844, 330, ['.sentence']],
+  [810, 660, ['.sentence', '.logs table', '.tabs']],
+])('at %i × %i a violation covers nothing, and its badge leads to its card', async (width, height, parts) => {
+  await open(width, height, '#scenario=figure-8&rule=off');
+  await advance(5500);
+  const badge = element.locator('.top').getByRole('button', { name: /State Machine Safety/ });
+  const headline = element.locator('.violation-card').getByRole('heading').first();
+  await headline.waitFor();
+  for (const part of [badge, ...parts.map((selector) => element.locator(selector))])
+    await expect.poll(() => isInView(part), { message: String(part) }).toBe(true);
+  await badge.click();
+  await expect.poll(() => isInView(headline)).toBe(true);
 });
 
 test("the transport's menus close on Escape and on a click elsewhere, and show the time on a phone", async () => {

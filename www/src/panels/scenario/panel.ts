@@ -1,5 +1,6 @@
 import { MEMBER } from '../../engine/frame.js';
 import type { Strings } from '../../i18n/index.js';
+import { mainViolation } from '../../model/invariants.js';
 import { lessonFor } from '../../state/lessons.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { ScenarioView } from './scenario.js';
@@ -9,10 +10,13 @@ export function mount(context: PanelContext<Strings>): RunPanel {
   const view = new ScenarioView(context);
   return {
     update(run) {
-      const { scenario, rules, rulesOff } = context.store.summary;
+      const { scenario, rules, rulesOff, violations } = context.store.summary;
       const { servers } = run.frame();
       const hasNoVote = (id: number) => !((servers[id - 1]?.member ?? 0) & MEMBER.voter);
+      const { t } = context;
+      const main = mainViolation(violations, scenario.breaks);
       view.update({
+        violation: main ? t.figure.violated(t.invariantName(main.invariant, main.name), main.invariant) : '',
         joining: context.store.state.goal?.voters.filter(hasNoVote) ?? [],
         lesson: lessonFor(run),
         expectations: run.expectations(),

@@ -6,7 +6,7 @@ import { type Frame, type FrameMessage, KIND_NAMES } from '../../model/index.js'
 import type { DesignLabels } from '../../model/stage-facts.js';
 import type { MessageFilter } from './at-rest.js';
 import type { DrawnLabel, LabelContext } from './drawn-label.js';
-import { type Geometry, lane, type Point } from './geometry.js';
+import { type Geometry, lane, type Point, WIDE } from './geometry.js';
 import { countText } from './message-mark.js';
 import { type Box, distanceTo, IMPORTANCE, type Label } from './placement.js';
 import { around, baseline, type Measure, MIN_FONT, sizeOf } from './spots.js';
@@ -104,7 +104,7 @@ export function layOutFlights(state: FlightsState, geometry: Geometry, measure: 
       highlighted,
       name: design?.message(message.id) ?? null,
       named: design
-        ? messages.length <= MAX_NAMED_BASELINE && geometry.isWide
+        ? messages.length <= MAX_NAMED_BASELINE && (geometry.isWide || geometry.width * geometry.scale >= WIDE)
         : highlighted && highlightedMessages.length <= MAX_NAMED,
       routed: offered.length <= MAX_ROUTED && offered.includes(message),
     };
