@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { serveSite } from '../../../tools/scripts/build/site.mjs';
 import { fiveMinutesPath } from '../../../tools/scripts/site/page.mjs';
 import { hashOf, packCode, parseHash, unpackCode } from '../../app/build/address.js';
-import { STARTER, solution } from '../../src/grader/testing/sources.js';
+import { edited, STARTER, solution } from '../../src/grader/testing/sources.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { useWebKit } from './driver.js';
 
@@ -13,7 +13,7 @@ const PAGES = {
     <link rel="stylesheet" href="raft-playground.css"><span data-raft-highlight="S1">S1</span>
     <raft-playground challenge="lose-a-write"></raft-playground>`,
   // The browser's window cannot be this narrow.
-  'phone.html': '<!doctype html><iframe src="./#lab" width="390" height="664"></iframe>',
+  'phone.html': '<!doctype html><iframe src="./#scenario=figure-8&lab" width="390" height="664"></iframe>',
 };
 const SERVER = '[part~="node"]';
 
@@ -70,9 +70,11 @@ describe('in WebKit', { tags: 'nightly' }, () => {
       const lab = page?.querySelector('#playground')?.shadowRoot?.querySelector('.playground[data-layout="lab"]');
       if (!menu || !lab || !page?.querySelector('[slot="picker"] option')) return null;
       menu.open = true;
-      return [page?.documentElement, menu.querySelector('div')].map((box) => box && box.scrollWidth - box.clientWidth);
+      return [page.documentElement, lab, lab.querySelector('.main'), menu.querySelector('div')].map(
+        (box) => box && box.scrollWidth - box.clientWidth,
+      );
     };
-    await expect.poll(() => browser.read('iframe', overflows)).toEqual([0, 0]);
+    await expect.poll(() => browser.read('iframe', overflows)).toEqual([0, 0, 0, 0]);
   });
 
   test('a lesson underlines its glossary links, and plays to its next step', async () => {
@@ -105,7 +107,7 @@ describe('in WebKit', { tags: 'nightly' }, () => {
     ['a syntax error', '\n\nexport default class { ) }', /Syntax error.*line 3/is],
     [
       'endless tail calls',
-      'export default class { constructor() {\nconst f = () => f(); f() } }',
+      `\nconst f = () => f();\n${edited(solution(1), [['onMessage', '{', "{ if (this.role === 'leader') f();"]])}`,
       /calls itself without end.*line 2/is,
     ],
   ])('the grader reports %s', async (_, source, verdict) => {
