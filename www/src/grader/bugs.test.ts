@@ -12,7 +12,7 @@ import type { Failure, Trial } from './types.js';
 
 const wordsOf = (failure: Failure | null) => `${failure?.text.en} ${failure?.hint?.en}`;
 
-describeSample(BUGS)('$id of stage $stage', ({ id, stage, says }) => {
+describeSample(BUGS, 'stage')('$id of stage $stage', ({ id, stage, says }) => {
   const source = plantedBug(id);
 
   test('fails strictly, says why and where, and replays', () => {

@@ -29,7 +29,7 @@ describe.each(Object.entries(CLOCKS))('a node that %s', (_, clock) => {
   });
 });
 
-describeSample(DEPARTURES)('a node that $name', ({ source, stage, notes: codes }) => {
+describeSample(DEPARTURES, 'stage')('a node that $name', ({ source, stage, notes: codes }) => {
   test(`passes with the notes [${codes}]`, () => {
     for (const { text, invariant } of expectNotes(source, stage, 2, codes)) {
       expect(text.en).toMatch(/Figure (2|13)|§\d|paper/);

@@ -32,7 +32,7 @@ describe.each(STAGES)('the solution of stage %i', (stage) => {
   test('passes 1,000 trials', FULL, () => expectPass(solution(stage), stage, 1_000));
 });
 
-describeSample(VARIANTS)('a node that $name', ({ from, source }) => {
+describeSample(VARIANTS, 'from')('a node that $name', ({ from, source }) => {
   test('passes', () => {
     for (const stage of new Set<Stage>([from, 4])) expectPass(source(stage), stage, 2);
   });

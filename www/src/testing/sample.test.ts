@@ -23,3 +23,8 @@ test.for([
   expect(sizes.map((_, column) => new Set(sample.map((row) => row?.[column])).size)).toEqual(sizes);
   expect(sample).toHaveLength(Math.max(...sizes));
 });
+
+test('the sample of a list has every value of a named dimension', () => {
+  const cases = [1, 1, 2, 2, 3, 3, 4].map((stage, id) => ({ id, stage }));
+  expect(sampledIndexes(cases, 'stage')).toEqual([0, 5, 2, 6]);
+});

@@ -18,20 +18,32 @@ export function testSample(cases: readonly unknown[]): Define<unknown[]> {
   };
 }
 
-/** The same for `describe.each`. */
-export function describeSample<Case>(cases: readonly Case[]): (name: string, define: (one: Case) => void) => void {
-  const sample = sampledIndexes(cases);
+/** The same for `describe.each`. The sample has a case for each value of the field `dimension`. */
+export function describeSample<Case>(
+  cases: readonly Case[],
+  dimension?: keyof Case,
+): (name: string, define: (one: Case) => void) => void {
+  const sample = sampledIndexes(cases, dimension);
   return (name, define) => {
     for (const [index, one] of cases.entries())
       describe.each([one])(name, { tags: sample.includes(index) ? [] : ['full'] }, () => define(one));
   };
 }
 
+/** The sample of a table, and the first case of each value of `dimension` that it lacks. */
+export function sampledIndexes<Case>(cases: readonly Case[], dimension?: keyof Case): number[] {
+  const sample = strideOrDiagonal(cases);
+  if (dimension === undefined) return sample;
+  for (const [index, one] of cases.entries())
+    if (!sample.some((i) => cases[i]?.[dimension] === one[dimension])) sample.push(index);
+  return sample;
+}
+
 /**
  * The first case and every fifth after it. In a cross product, such as sizes × seeds, a stride can meet the same size every time.
  * Its sample is the diagonal, which has every value of each dimension.
  */
-export function sampledIndexes(cases: readonly unknown[]): number[] {
+function strideOrDiagonal(cases: readonly unknown[]): number[] {
   const rows = cases.map((one): unknown[] => (typeof one === 'object' && one ? Object.values(one) : [one]));
   const dimensions = (rows[0] ?? []).map((_, column) => [...new Set(rows.map((row) => row[column]))]);
   const sizes = dimensions.map(({ length }) => length).filter((size) => size > 1);
