@@ -138,7 +138,7 @@ test('on a phone, baked buttons wrap, seven servers fit the screen, and none jum
   expect(moves[0]?.bottom).toBeLessThan(664);
   await figure.getByRole('button', { name: 'Replace four servers' }).click();
   const caption = figure.locator('[part="caption"]');
-  await expect.poll(() => caption.textContent()).toContain('have a vote now');
+  await expect.poll(() => caption.textContent()).toContain('have replaced');
   await expect.poll(() => caption.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
 
   await page.route('**/*.js', (route) => route.abort());

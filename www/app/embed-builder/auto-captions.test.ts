@@ -73,6 +73,9 @@ async function randomRun(seed: number): Promise<Cluster> {
   return run;
 }
 
+/** These runs have an action between simultaneous events, which a script cannot repeat. */
+const DIVERGING_SEEDS = [160];
+
 testSample(Array.from({ length: 200 }, (_, i) => i + 1))(
   'the figure of random run %i has its events, or a warning',
   async (seed) => {
@@ -83,6 +86,7 @@ testSample(Array.from({ length: 200 }, (_, i) => i + 1))(
     const events = eventsOf(run);
     const isSame = eventsOf(replay).slice(0, events.length).join() === events.join();
     expect(figure?.divergenceMs === null).toBe(isSame);
+    expect(isSame).toBe(!DIVERGING_SEEDS.includes(seed));
     if (!isSame) return;
     expect(countActions(replay)).toBe(countActions(run));
     expect(moments.map(({ text }) => text.en)).toEqual(captions.map(({ text }) => text));
@@ -140,9 +144,11 @@ test('a write to a leader that was cut off does not hide the election', async ()
   ]);
   run.client('A').put('x', '1');
   run.advance(900);
-  expect((await post(run)).texts.at(-1)).toBe(
-    `The client is still waiting. 2 of 5 servers have a copy. S${leaderOf(run.frame())?.id} is the new leader.`,
-  );
+  expect((await post(run)).texts.slice(3)).toEqual([
+    'The client is still waiting. 2 of 5 servers have a copy.',
+    'S4 is the new leader. S2 still thinks it leads, but has no majority.',
+    'S4 leads, and S1 and S5 have the same log. The client of x = 1 is still waiting.',
+  ]);
 });
 
 test('a run without an action tells of its election', async () => {
@@ -161,19 +167,104 @@ test('a hundred actions and Auto traffic are all played, but not all captioned',
   }
   const { texts, omitted, figure } = await post(run);
   expect(omitted).toEqual(['traffic', 'laterMoves']);
-  expect(texts).toHaveLength(13);
+  expect(texts.filter((text) => text.startsWith('A client writes'))).toHaveLength(24);
   expect(texts.join()).not.toContain('x =');
   expect(figure?.divergenceMs).toBeNull();
 });
 
-test.each([false, true])('the requests of a membership change are one move (joint: %s)', async (joint) => {
+test.each([false, true])('each request of a membership change is told at its own step (joint: %s)', async (joint) => {
   const [run, operator] = [await sandbox(), new Operator()];
   while (operator.act(run, false, { voters: joint ? [2, 3, 4, 5, 6, 7] : [6], joint })) run.advance(10);
   run.advance(100);
-  expect((await post(run)).texts.slice(1)).toEqual([
-    `The leader is asked to ${joint ? 'replace S1 with S6 and S7' : 'add S6'}.`,
-    expect.stringContaining('a vote now'),
-  ]);
+  const { captions, texts } = await post(run);
+  const asked = captions.filter(({ text }) => text.startsWith('The leader is asked to'));
+  expect(asked.map(({ text }) => /asked to ([^.]*)/.exec(text)?.[1])).toEqual(
+    joint
+      ? ['add S6 as a learner', 'add S7 as a learner', 'replace S1 with S6 and S7']
+      : ['add S6 as a learner', 'give S6 a vote'],
+  );
+  expect(asked.at(-1)?.step).toBe(run.lastEvents({ kinds: ['acted'] })[0]?.step);
+  expect(texts.join()).toContain(joint ? 'S6 and S7 have replaced S1.' : 'S6 has a vote now.');
+});
+
+test('reads of two keys are two moves', async () => {
+  const run = await sandbox();
+  run.act({ type: 'clientRead', client: 'A', key: 'x', server: 2 });
+  run.act({ type: 'clientRead', client: 'B', key: 'y', server: 3 });
+  run.advance(200);
+  expect((await post(run)).texts.slice(1).join('|')).toMatch(
+    /^A client reads x\.\|A client reads y\.\|The read of x returns.*\|The read of y returns/,
+  );
+});
+
+test('the answer to a request is told after a later move', async () => {
+  const run = await sandbox();
+  run.client('A').put('x', '1');
+  run.advance(15);
+  run.crash(1);
+  run.advance(200);
+  expect((await post(run)).texts.join('|')).toMatch(/S1 crashes.*\|The write x = 1 is confirmed\./);
+});
+
+test('a follower that returns from a partition deposes the leader, and each cause is told when it happens', async () => {
+  const run = await open({ servers: 3, seed: 1, preset: 'paper' });
+  run.advance(500);
+  run.partition([[3], [1, 2]]);
+  for (const value of ['1', '2']) {
+    run.client('A').put('x', value);
+    run.advance(500);
+  }
+  run.heal();
+  run.advance(1_500);
+  const { captions, texts } = await post(run);
+  const stepOf = (part: string) => captions.find(({ text }) => text.includes(part))?.step;
+  const steps = (kind: 'returned' | 'becomeCandidate' | 'becomeFollower', server?: number) =>
+    run.lastEvents({ kinds: [kind], limit: 100, ...(server && { server }) }).map(({ step }) => step);
+  expect([stepOf('x = 2 is confirmed'), stepOf('x = 1 is confirmed')]).toEqual(steps('returned'));
+  expect(steps('becomeCandidate', 3)).toContain(stepOf('S3 cannot reach a majority, so its election fails.'));
+  expect(steps('becomeFollower', 2)).toContain(stepOf('makes S2 step down'));
+  expect(texts.join('|')).toMatch(/heals.*\|S3 has raised its term in \d elections.*is the new leader/);
+  expect((await post(run, 'zh')).texts.join()).toMatch(/S3 联系不上多数派，选举失败.*迫使 S2 退位/);
+});
+
+test('a split vote is told before the next election', async () => {
+  const run = await sandbox();
+  run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
+  for (const server of [1, 2]) run.crash(server);
+  for (const server of [3, 4]) run.act({ type: 'timeout', server });
+  run.advance(900);
+  const split = (await post(run)).captions.find(({ text }) =>
+    text.includes('S3 and S4 split the vote, and nobody won'),
+  );
+  run.seek(split?.step ?? 0);
+  expect([3, 4].map((id) => run.inspect(id).role)).toEqual(['candidate', 'candidate']);
+});
+
+test.each<[Action[], string, string]>([
+  [[{ type: 'transferLeadership', target: 3 }], 'S2 steps down for its successor.', '让位给继任者'],
+  [[{ type: 'changeMembership', remove: 2 }], 'S2 is no longer a voter, and steps down.', '已不是投票成员'],
+  [
+    [
+      { type: 'setRule', rule: 'checkQuorum', on: true },
+      { type: 'partition', groups: [[1, 3, 4, 5]] },
+    ],
+    'S2 has not heard from a majority, and steps down.',
+    '收不到多数派的响应',
+  ],
+  [
+    [
+      { type: 'setRule', rule: 'voteStickiness', on: false },
+      { type: 'timeout', server: 3 },
+    ],
+    'S2 learns of a higher term from S3, and steps down.',
+    '从 S3 得知更高的任期',
+  ],
+])('after %j, a post says why the leader steps down', async (actions, english, chinese) => {
+  const run = await sandbox();
+  for (const action of actions) run.act(action);
+  run.advance(900);
+  expect((await post(run)).texts.join()).toContain(english);
+  expect((await post(run, 'zh')).texts.join()).toContain(chinese);
 });
 
 test.each(['on', 'off'])(

@@ -14,20 +14,14 @@ export function recordedMoves(run: Cluster): { moves: UserMove[]; hasTraffic: bo
     )
     .reverse();
   const own = all.filter(({ action }) => !('client' in action && action.client === TRAFFIC_CLIENT));
-  const promotions = new Set<Action>();
   const moves: UserMove[] = [];
   for (const { step, action } of own) {
-    // Adding learners and giving them votes is one move, which the promotion describes.
-    const promotion =
-      'addLearner' in action
-        ? own.find((one) => one.step > step && promotes(one.action, action.addLearner))?.action
-        : undefined;
-    if (promotions.has(promotion ?? action)) continue;
-    if (promotion) promotions.add(promotion);
     const last = moves.at(-1);
     if (last && last.step + last.actions.length === step && isPartOf(last, action))
       last.actions = [...last.actions, action];
-    else moves.push({ step, actions: [promotion ?? action] });
+    // Add server repeats a request until the leader accepts it.
+    else if (last && isSameChange(last, action) && withRefusal(run, last).refused) last.step = step;
+    else moves.push({ step, actions: [action] });
   }
   return { moves, hasTraffic: own.length < all.length };
 }
@@ -38,12 +32,13 @@ export function withRefusal(run: Cluster, move: UserMove): UserMove {
   return refusal ? { ...move, refused: refusal.data.reason.type } : move;
 }
 
-const promotes = (action: Action, server: number): boolean =>
-  'addVoter' in action ? action.addVoter === server : 'voters' in action && action.voters.includes(server);
+const isSameChange = ({ actions }: UserMove, action: Action): boolean =>
+  action.type === 'changeMembership' && JSON.stringify(actions) === JSON.stringify([action]);
 
-/** One press takes a snapshot on every server, or sends a request to each of two leaders. */
+/** One press takes a snapshot on every server, or sends a request for one key to each of two leaders. */
 function isPartOf({ actions: [first, second] }: UserMove, action: Action): boolean {
   if (first?.type !== action.type || !('server' in first && 'server' in action) || first.server === action.server)
     return false;
-  return action.type === 'snapshot' || ('client' in action && !second);
+  if (action.type !== 'clientWrite' && action.type !== 'clientRead') return action.type === 'snapshot';
+  return !second && 'key' in first && first.key === action.key;
 }

@@ -2,22 +2,23 @@
 
 import { isJoint, isMember, isVoter } from '../model/configurations.js';
 import { hasSameVoters } from '../model/membership.js';
-import { isCandidate, isUp } from './connectivity.js';
+import { isCandidate, isUp } from '../model/reach/connectivity.js';
 import { describeUnreached } from './link-news.js';
+import { type Sentence, say } from './sentences.js';
 import type { Situation } from './situation.js';
 
 /**
- * Describes how the membership has changed since the move, or a change that is in progress. `undefined` if there is
- * nothing to say. If `isBlocked`, only a change in progress is described, because the caption already says which voters
+ * Describes how the membership has changed since the move, or a change that is in progress.
+ * If `isBlocked`, only a change in progress is described, because the caption already says which voters
  * are missing.
  */
-export function describeMembership(now: Situation, isBlocked = false): string | undefined {
+export function describeMembership(now: Situation, isBlocked = false): Sentence[] {
   const { network, words, before } = now;
   const { configuration, membership } = network;
-  if (isBlocked) return describePendingChange(now);
+  if (isBlocked) return say('membership', describePendingChange(now));
   const unaware = describeUnawareOfRemoval(now);
   const open = describePendingChange(now);
-  if (open) return now.join(open, unaware);
+  if (open) return [...say('membership', open), ...say('detail', unaware)];
 
   const { servers } = now.run.frame();
   const removed = servers.filter(
@@ -30,21 +31,23 @@ export function describeMembership(now: Situation, isBlocked = false): string | 
   const [demoted = [], joining = []] = [true, false].map((voted) =>
     learners.filter(({ id }) => isVoter(before.configuration, id) === voted),
   );
-  const learning = joining.filter((server) => network.leader && !describeUnreached(now, [server]));
+  const learning = joining.filter((server) => network.leader && describeUnreached(now, [server]).length === 0);
   const waiting = joining.filter((server) => !learning.includes(server));
   const hasNewVoters =
     !hasSameVoters(configuration, before.configuration) && hasSameVoters(configuration, membership.agreed);
-  const news = now.join(
-    removed.length > 0 && words.removed(now.names(removed), removed.length),
-    hasNewVoters && added.length > 0 && words.votes(now.names(added), added.length),
+  const isPromoted = hasNewVoters && added.length > 0;
+  const isReplaced = isPromoted && removed.length > 0;
+  const changes = say(
+    'membership',
+    isReplaced && words.replaced(now.names(removed), now.names(added), added.length),
+    !isReplaced && removed.length > 0 && words.removed(now.names(removed), removed.length),
+    !isReplaced && isPromoted && words.votes(now.names(added), added.length),
     demoted.length > 0 && words.demoted(now.names(demoted), demoted.length),
     learning.length > 0 && words.learning(now.names(learning), learning.length),
     waiting.length > 0 && !now.move.refused && words.noVoteYet(now.names(waiting), waiting.length),
-    describeUnreached(now, waiting),
-    hasNewVoters && words.needs(network.tally(network.voters)),
-    unaware,
   );
-  return news || undefined;
+  const needs = hasNewVoters && words.needs(network.tally(network.voters));
+  return [...changes, ...say('detail', ...describeUnreached(now, waiting), unaware, needs)];
 }
 
 /** Describes a joint configuration, or a change that a running leader has appended but not committed. */

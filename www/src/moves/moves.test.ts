@@ -42,11 +42,11 @@ test.each([
   ['servers 5', 'write', /^Write x = 2: confirmed\. 5 of 5 servers have a copy\.$/],
   ['servers 5', '2 3 1 write', /^Write x = 2: refused\. Only 2 of 5 servers are up, and 3 .* Restart one more\.$/],
   ['servers 5', '2 3 4 write', /^Write x = 2: no answer\. Only 2 of 5 .* It may still take effect\.$/],
-  ['servers 5', '2 3 4 write 4', /x = 2 got no answer, but took effect\.$/],
+  ['servers 5', '2 3 4 write 4', /x = 2 got no answer, but took effect\. S4 follows S1/],
   ['servers 5', '2 3 4 read', /^Read x: no answer\. Only 2 of 5/],
   ['servers 5', 'partition', /^You cut off S1 and S2\. S\d is the new leader\. S1 still thinks it leads/],
   ['servers 5', 'partition write heal', /S1 steps down\. x = 2 was never confirmed, and is overwritten\.$/],
-  ['servers 5', 'partition write snapshot heal', /x = 2 was never confirmed, and is overwritten\.$/],
+  ['servers 5', 'partition write snapshot heal', /x = 2 was never confirmed, and is overwritten\. .* its snapshot\.$/],
   [
     'servers 5',
     '2 partition',
@@ -61,8 +61,12 @@ test.each([
   ['servers 5', 'snapshot', / All five servers replaced/],
   ['rule majority off', '3 4 5 write 1 2 3 4', /S\d is the new leader, but lacks a confirmed write: x = 2\.$/],
   ['rule read-index off', 'partition write read', /S1 answered 1, which is stale\. S\d answered 3\.$/],
-  ['rule majority off', 'partition write heal', /A confirmed write is lost: x = 2\.$/],
-  ['servers 4\nrule majority off', 'partition write snapshot heal', /A confirmed write is lost: x = 2\.$/],
+  ['rule majority off', 'partition write heal', /A confirmed write is lost: x = 2\. S1 steps down\.$/],
+  [
+    'servers 4\nrule majority off',
+    'partition write snapshot heal',
+    /A confirmed write is lost: x = 2\. S1 steps down\.$/,
+  ],
 ])('with %j, the caption after "%s" says what happened', async (settings, words, expected) => {
   const cluster = await played({ text: `${settings}\n${STORY}` });
   const moves = words.split(' ').map((word) => makeMove(cluster, requestOf(cluster, word)));

@@ -2,18 +2,23 @@
 
 import type { Run } from '../engine/run.js';
 import type { Action } from '../model/index.js';
-import { captureState, changesNothing, stateBefore, type UserMove } from './changes.js';
-import { describeCompaction, describeProgress, describeState, describeStepDown } from './cluster-news.js';
-import { isCandidate } from './connectivity.js';
+import { isCandidate } from '../model/reach/connectivity.js';
+import { describeCompaction, describeProgress, describeState } from './cluster-news.js';
+import { describeForcedElection, describeStepDown } from './election-news.js';
 import { describeUnreached } from './link-news.js';
-import { describeRequests } from './request-news.js';
-import { type Names, type Narration, Situation } from './situation.js';
+import { describeRequests, requestsOf } from './request-news.js';
+import { pickSentences, say } from './sentences.js';
+import { type Names, type News, Situation } from './situation.js';
+import { changesNothing, type UserMove } from './user-move.js';
 import { GUARANTEES } from './words.js';
+import { describeLostWrites } from './write-news.js';
 
-export type { Narration, UserMove };
+export type { UserMove };
 
-/** The answers to a forced election are looked for among this many events after it. */
-const ELECTION_EVENTS = 1_000;
+export interface Narration extends News {
+  /** The most important of `sentences`. */
+  result: string;
+}
 
 /**
  * Describes the result of a move at the current step. The run must be on the move's branch. Returns `null` if that step
@@ -22,21 +27,30 @@ const ELECTION_EVENTS = 1_000;
  */
 export function narrate(run: Run, move: UserMove, t: Names, offersHeal = true, offersRestart = true): Narration | null {
   if (run.frame().header.step <= move.step) return null;
-  const now = new Situation(run, move, stateBefore(run, move.button?.earlier[0] ?? move), t, offersHeal, offersRestart);
+  const now = new Situation(run, move, t, offersHeal, offersRestart);
   const [action] = move.actions;
-  const narration = action && 'client' in action ? describeRequests(now) : describeMove(now);
-  return narration && withBrokenGuarantee(now, move.button?.withWholePress(now, narration) ?? narration);
+  const news = action && 'client' in action ? describeRequests(now) : describeMove(now);
+  return news && finish(now, move.button?.withWholePress(now, news) ?? news);
 }
 
-/** Describes the cluster when there is no move to report on. */
-export function describeCluster(run: Run, t: Names, offersHeal = true, offersRestart = true): Narration {
-  return describeState(
-    new Situation(run, { step: 0, actions: [] }, captureState(run), t, offersHeal, offersRestart),
-    '',
-  );
+/** Describes the cluster when there is no move to report on, and what has happened to it after the step `since`. */
+export function describeCluster(
+  run: Run,
+  t: Names,
+  offersHeal = true,
+  offersRestart = true,
+  since = run.frame().header.step,
+): Narration {
+  const now = new Situation(run, { step: since, actions: [] }, t, offersHeal, offersRestart);
+  return finish(now, describeState(now, ''));
 }
 
-function describeMove(now: Situation): Narration | null {
+function finish(now: Situation, news: News): Narration {
+  const all = withBrokenGuarantee(now, news);
+  return { ...all, result: pickSentences(all.sentences).join(now.words.space) };
+}
+
+function describeMove(now: Situation): News | null {
   const { words } = now;
   const { actions, button, refused } = now.move;
   // For a button, take the last action, because its partition may begin by healing an earlier one.
@@ -46,31 +60,25 @@ function describeMove(now: Situation): Narration | null {
   if (now.move.wait) return describeState(now, move);
   if (refused || !action) {
     const isIdle = changesNothing(now.move);
-    const promoted = refused === 'notCaughtUp' && action && 'addVoter' in action && now.server(action.addVoter);
-    const notAdded = promoted && !now.network.members.includes(promoted) && words.notAdded(now.name(promoted));
-    const reason = isIdle ? words.nothingChanged : notAdded || words.refusal(refused);
     const state = describeState(now, move);
-    return { move, result: now.join(reason, state.result), isProblem: state.isProblem || !isIdle };
+    const reason = say('answer', isIdle ? words.nothingChanged : explainRefusal(now, action));
+    return { move, sentences: [...reason, ...state.sentences], isProblem: state.isProblem || !isIdle };
   }
-  if (action.type === 'snapshot') return { move, result: describeCompaction(now), isProblem: false };
+  if (action.type === 'snapshot')
+    return { move, sentences: say('snapshot', describeCompaction(now)), isProblem: false };
   const state = describeState(now, move, describeTarget(now, action));
   if (action.type !== 'timeout' || button) return state;
-  return { ...state, result: now.join(describeIgnoredCandidate(now, action.server), state.result) };
+  return { ...state, sentences: [...say('elections', describeForcedElection(now, action.server)), ...state.sentences] };
 }
 
-/** Names the followers that turned away the election which the user forced, because they still had a leader. */
-function describeIgnoredCandidate(now: Situation, candidate: number): string | undefined {
-  const { events: since, servers } = now.before;
-  const term = (servers[candidate - 1]?.term ?? 0) + 1;
-  const denials = now.run
-    .lastEvents({ since, until: since + ELECTION_EVENTS, limit: ELECTION_EVENTS, kinds: ['voteDenied'] })
-    .flatMap(({ kind, data, server }) => (kind === 'voteDenied' ? { ...data, server } : []))
-    .filter((one) => one.candidate === candidate && one.term === term && one.reason.type === 'leaderAlive');
-  const followers = servers.filter(
-    ({ id, leader }) => leader !== 0 && leader !== id && denials.some(({ server }) => server === id),
-  );
-  const isPreVote = denials.some(({ preVote }) => preVote);
-  return followers.length > 0 ? now.words.turnedAway(now.names(followers), followers.length, isPreVote) : undefined;
+function explainRefusal(now: Situation, action: Action | undefined): string {
+  const { words, network, before } = now;
+  const { refused } = now.move;
+  if (refused !== 'notCaughtUp' || !action || !('addVoter' in action)) return words.refusal(refused);
+  const server = now.server(action.addVoter);
+  if (!network.members.includes(server)) return words.notAdded(now.name(server));
+  const isSilent = before.configuration.learners.includes(server.id) && describeUnreached(now, [server]).length > 0;
+  return isSilent ? words.silentLearner(now.name(server)) : words.refusal(refused);
 }
 
 function describeNewVoters(now: Situation, voters: readonly number[]): string {
@@ -103,7 +111,9 @@ function describeAction(now: Situation, action: Action): string | undefined {
       if ('voters' in action) return describeNewVoters(now, action.voters);
       if ('remove' in action) return words.remove(now.name(action.remove));
       if ('demote' in action) return words.demote(now.name(action.demote));
-      return words.add(now.name('addVoter' in action ? action.addVoter : action.addLearner));
+      if ('addLearner' in action) return words.addLearner(now.name(action.addLearner));
+      const isLearner = now.before.configuration.learners.includes(action.addVoter);
+      return (isLearner ? words.promote : words.add)(now.name(action.addVoter));
     }
     default:
       return undefined;
@@ -111,18 +121,21 @@ function describeAction(now: Situation, action: Action): string | undefined {
 }
 
 /** Describes the state of the server that the action was aimed at. */
-function describeTarget(now: Situation, action: Action): string | undefined {
+function describeTarget(now: Situation, action: Action): string[] {
   const { words } = now;
+  const { leader } = now.network;
   if (action.type === 'timeout' && isCandidate(now.server(action.server)))
-    return words.askForVotes(now.name(action.server), 1);
+    return [words.askForVotes(now.name(action.server), 1)];
   if (action.type === 'restart' || action.type === 'resume' || action.type === 'timeout')
     return describeProgress(now, action.server);
-  if (action.type === 'transferLeadership')
-    return now.network.leader && words.notHandedOver(now.name(now.network.leader));
-  if (action.type !== 'cut' && action.type !== 'mend') return undefined;
-  const { leader } = now.network;
+  if (action.type === 'transferLeadership' && leader && leader.id !== action.target) {
+    const isAborted = now.since('transferAborted').some(({ server }) => server === leader.id);
+    return [(isAborted ? words.transferAborted : words.notHandedOver)(now.name(leader))];
+  }
+  if (action.type !== 'cut' && action.type !== 'mend') return [];
   const follower = leader?.id === action.a ? action.b : leader?.id === action.b ? action.a : undefined;
-  return describeUnreached(now) ?? (follower ? describeProgress(now, follower) : undefined);
+  const unreached = describeUnreached(now);
+  return unreached.length === 0 && follower ? describeProgress(now, follower) : unreached;
 }
 
 function describePartition(now: Situation, groups: number[][]): string {
@@ -133,31 +146,22 @@ function describePartition(now: Situation, groups: number[][]): string {
   return smaller && isTwoSided ? now.words.partition(now.names(smaller)) : now.words.split;
 }
 
-/**
- * Adds the safety violations since the move to a narration. A lost write replaces the result, and any other violation
- * is appended to it.
- */
-function withBrokenGuarantee(now: Situation, narration: Narration): Narration {
-  const { run, words, changes, before } = now;
-  const { leader } = now.network;
-  if (run.frame().header.violations === 0) return narration;
-  const withResult = (...sentences: (string | undefined)[]) => ({
-    ...narration,
-    result: now.join(...sentences),
-    isProblem: true,
-  });
-  const lost = changes.dropped(leader).filter(({ outcome }) => outcome === 'ok');
-  if (lost.length > 0) return withResult(describeStepDown(now), words.lost(now.entries(lost), lost.length));
-  const lacked = leader && now.isNew(leader) ? changes.confirmedWithout(leader) : [];
-  if (leader && lacked.length > 0)
-    return withResult(words.newLeaderWithout(now.name(leader), now.entries(lacked), lacked.length));
-  const broken = run
-    .violations()
-    .slice(before.violations)
-    .map(({ invariant }) => invariant)
-    // I29 is a stale read, which the sentence about the read already reports.
-    .filter((invariant) => invariant !== 'I29' || !narration.isProblem);
-  if (broken.length === 0) return narration;
-  const [kind = 'other'] = GUARANTEES.find(([, invariants]) => invariants.some((one) => broken.includes(one))) ?? [];
-  return withResult(narration.result, words.broken[kind]);
+/** Adds the safety violations since the move. A lost write replaces the other news. */
+function withBrokenGuarantee(now: Situation, news: News): News {
+  const { run, words } = now;
+  if (run.frame().header.violations === 0) return news;
+  const lost = describeLostWrites(now);
+  if (lost) return { ...news, sentences: [...say('violation', lost), ...describeStepDown(now)], isProblem: true };
+  // I29 is a stale read, which the sentence about that read already reports.
+  const isReadTold = requestsOf(now, now.move).some(({ isStale }) => isStale);
+  const broken = now.since('violation').filter(({ invariant }) => invariant !== 'I29' || !isReadTold);
+  if (broken.length === 0) return news;
+  const isBroken = (id: string): boolean => broken.some(({ invariant }) => invariant === id);
+  const cause = broken.some(({ hasLyingDisk }) => hasLyingDisk)
+    ? 'lyingDisk'
+    : now.lacksSafetyRule
+      ? 'ruleOff'
+      : 'other';
+  const [kind = cause] = GUARANTEES.find(([, invariants]) => invariants.some(isBroken)) ?? [];
+  return { ...news, sentences: [...say('violation', words.broken[kind]), ...news.sentences], isProblem: true };
 }

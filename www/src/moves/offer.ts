@@ -4,7 +4,7 @@ import type { Cluster } from '../engine/cluster.js';
 import { MEMBER, STATUS } from '../engine/frame.js';
 import { type Action, type Frame, type FrameServer, isSpare, leaderOf } from '../model/index.js';
 import { hasMajorityRule } from '../model/majority.js';
-import { isUp } from './connectivity.js';
+import { isUp } from '../model/reach/connectivity.js';
 
 export type ServerMove = 'crash' | 'restart' | 'resume';
 export type ButtonMove = 'write' | 'read' | 'partition' | 'heal' | 'snapshot';

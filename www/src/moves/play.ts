@@ -5,15 +5,17 @@ import { RaftError } from '../engine/error.js';
 import { MESSAGE_KIND } from '../engine/frame.js';
 import { isMember, isVoter } from '../model/configurations.js';
 import type { Action, FrameServer, Scenario } from '../model/index.js';
+import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from '../model/reach/connectivity.js';
 import { recentOperations } from '../model/requests.js';
-import { clientTimeoutMs, recentEntries, type UserMove } from './changes.js';
-import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from './connectivity.js';
 import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
+import type { UserMove } from './user-move.js';
 
 /** A cluster gets this many of its longest election timeouts to settle. */
 const MAX_TIMEOUTS = 3;
 const DEFAULT_LONGEST_TIMEOUT_MS = 300;
+const DEFAULT_CLIENT_TIMEOUT_MS = 2_000;
 const MAX_STEPS = 10_000;
+const RECENT_ENTRIES = 64;
 
 /** The last key that the script writes or reads, or else `x`. A write without a value is a label and does not count. */
 export function findScriptKey({ script = [] }: Scenario): string {
@@ -76,8 +78,9 @@ function nextValue(cluster: Cluster, key: string): number {
   const asked = cluster
     .history({ limit: 1_000_000 })
     .flatMap((one) => (one.key === key && !(one.outcome === 'fail' && one.server === null) ? one.value : []));
-  const logged = recentEntries(cluster)
-    .flat()
+  const logged = cluster
+    .frame()
+    .servers.flatMap(({ id, lastIndex }) => cluster.log(id, Math.max(1, lastIndex - RECENT_ENTRIES)).entries)
     .flatMap(({ text }) => (text.startsWith(`${key}=`) ? text.slice(key.length + 1) : []));
   const numbers = [...asked, ...logged].map(Number).filter((number) => Number.isInteger(number) && number < 1e15);
   return numbers.reduce((highest, number) => Math.max(highest, number), 0) + 1;
@@ -85,6 +88,9 @@ function nextValue(cluster: Cluster, key: string): number {
 
 export const longestTimeoutMs = ({ experiment }: Cluster): number =>
   experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
+
+const clientTimeoutMs = ({ experiment }: Cluster): number =>
+  experiment.cluster.clients?.timeoutMs ?? DEFAULT_CLIENT_TIMEOUT_MS;
 
 /** Runs the cluster until it has settled. Returns `false` if it has not settled by the deadline. */
 export function settle(cluster: Cluster): boolean {

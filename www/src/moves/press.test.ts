@@ -39,20 +39,16 @@ test.each<[string, string[], RegExp]>([
   [THREE, ['add S4 as learner'], /^S4 gets a copy of the log, and has no vote yet\.$/],
   [THREE, ['add S4 as learner', 'write x = 1'], /^Write x = 1: confirmed\. 3 of 3 voters have a copy\.$/],
   [THREE, ['add S4', 'add S4'], /^Nothing changed\. S1 still leads, and reaches 4 of 4 servers\.$/],
-  [
-    THREE,
-    ['remove leader'],
-    /^S1 steps down\. S\d is the new leader\. S1 is removed\. A write now needs 2 of 2 voters\.$/,
-  ],
+  [THREE, ['remove leader'], /^S1 is removed\. S\d is the new leader\. A write now needs 2 of 2 voters\.$/],
   [THREE, ['demote S3'], /^S3 keeps the log, without a vote\. A write now needs 2 of 2 voters\.$/],
   [
     THREE,
     ['change S3 S4 S5'],
-    /S1 and S2 are removed\. S4 and S5 have a vote now\. A write now needs 2 of 3 voters\.$/,
+    /S4 and S5 have replaced S1 and S2\. S\d is the new leader\. A write now needs 2 of 3 voters\.$/,
   ],
   [THREE, ['remove S3; timeout S3'], /S3 does not know that it was removed, and asks for votes\.$/],
-  [THREE, ['crash S2; remove S3'], /^Only 1 of 2 voters is up, .* The change is not confirmed yet\.$/],
-  [THREE, ['crash S2; remove S3', 'add S4'], /^The leader must first confirm the last change\./],
+  [THREE, ['crash S2; remove S3'], /^Only 1 of 2 voters is up, .* The change is not complete yet\.$/],
+  [THREE, ['crash S2; remove S3', 'add S4'], /^The leader must first complete the last change\./],
   [THREE, ['crash S4; add S4'], /^A new server gets a vote only once it has caught up\./],
   [THREE, ['crash S1 S2', 'remove S3'], /^There was no leader to ask\. Only 1 of 3 servers is up/],
   ['servers 1 / elect S1', ['remove leader'], /^One voter must remain\./],
@@ -65,13 +61,24 @@ test.each<[string, string[], RegExp]>([
   [THREE, ['cut S3 -> S1'], /^S3 cannot reach the leader, S1\.$/],
   [FIVE, ['cut S1 S2; cut S1 S3'], /^The leader, S1, cannot reach S2 and S3\.$/],
   [FIVE, [PARTIAL], /^The leader, S1, cannot reach S4\.$/],
-  [FIVE, [`${PARTIAL}; wait 3s`], /^Leadership keeps changing: \d+ elections so far\./],
+  [FIVE, [`${PARTIAL}; wait 3s`], /^Leadership keeps changing: \d+ elections since this press\./],
   [
     `rule pre-vote on / ${FIVE}`,
     [`${PARTIAL}; wait 3s`],
     /^S4 asked for pre-votes, but started no election\. S1 still leads.* cannot reach S4\.$/,
   ],
-  [`rule check-quorum on / ${FIVE}`, ['crash S2 S3 S4; wait 2s'], /none had a winner\. S1 steps down\. Only 2 of 5/],
+  [
+    `rule check-quorum on / ${FIVE}`,
+    ['crash S2 S3 S4; wait 2s'],
+    /^S1 steps down\. .* none had a winner\. Only 2 of 5/,
+  ],
+  [THREE, ['crash S1; restart S1; wait 1s'], /^S1 crashed, and restarted as a follower\. S2 is the new leader\.$/],
+  [THREE, ['isolate S3; timeout S3; wait 50ms'], /^S3 started an election\. S1 still leads/],
+  [
+    'servers 5 / timeouts 150ms 300ms / rule pre-vote on / elect S4 / write x = 1',
+    ['crash S5; cut S4 S1; cut S4 S3; wait 3s'],
+    /started no election\. S4 has no majority, and nobody can replace it[^.]*\.( Press Heal\.)?$/,
+  ],
   [THREE, ['wait 1s'], /^No election has started\. S1 still leads/],
   [THREE, ['wait for leader'], /^No election has started\. S1 still leads/],
   [THREE, ['isolate leader; wait for leader'], /^S\d is the new leader\. S1 still thinks it leads/],
@@ -87,11 +94,11 @@ test.each<[string, string[], RegExp]>([
     ['write x = 1 to S2; crash S3'],
     /^Write x = 1: refused\. S2 was not the leader\. S1 still leads, and reaches 2 of 3/,
   ],
-  [THREE, ['isolate leader; write x = 2; heal'], /^x = 2 was never confirmed, and is overwritten\. S1 steps down\./],
+  [THREE, ['isolate leader; write x = 2; heal'], /^S1 steps down\. x = 2 was never confirmed, and is overwritten\./],
   [
     THREE,
     ['crash S2 S3; write x = 1; snapshot S1'],
-    /^Write x = 1: no answer\. It may still take effect\. Only 1 of 3 .* with a snapshot\.$/,
+    /^Write x = 1: no answer\. It may still take effect\. Only 1 of 3 [^.]*\.$/,
   ],
   [THREE, ['crash S2 S3; write x = 1; restart S2; snapshot S1'], /^x = 1 got no answer, but took effect\./],
   [THREE, ['write x = 1; write y = 2; crash S2'], /^Write x = 1 and y = 2: confirmed\. S1 still leads/],
@@ -116,7 +123,7 @@ test.each<[string, string[], RegExp]>([
   [
     'servers 4 / rule majority off / elect S1 / partition S1 S2 | S3 S4 / elect S3 / write x = 1 to S1',
     ['heal; write y = 2'],
-    /A confirmed write is lost: x = 1\.$/,
+    /A confirmed write is lost: x = 1\. S1 steps down\.$/,
   ],
 ])('in %j, the caption after %j says what happened', async (text, buttons, expected) => {
   const { cluster, press } = await figure(text, buttons);
@@ -286,7 +293,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [/(?:Every|The only) (?:old |new )?voter is down/g, () => !leaders.some(({ id }) => hasQuorum(String(id)))],
     [/old voters and of the new/g, () => servers.some(({ configuration }) => configuration.joint)],
     [
-      /change is not confirmed/g,
+      /change is not complete/g,
       () =>
         leaders.some(({ id, commitIndex }) =>
           cluster.log(id, commitIndex + 1).entries.some(({ kind }) => kind === 'configuration'),
@@ -313,7 +320,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [/Write [^:]+: (?:refused|no answer)/g, () => cluster.history().at(-1)?.outcome !== 'ok'],
     [/S(\d) follows S(\d)/g, (id, leader) => view(id).leader === Number(leader)],
     [/: confirmed/g, () => cluster.history().at(-1)?.outcome === 'ok'],
-    [/stale|lost|broken|both lead,|\bterm|commit|no-op|undefined|NaN|\. *$(?<!\S\.)|^$| $/g, () => false],
+    [/stale|lost|broken|both lead,|\bterm|no-op|undefined|NaN|\. *$(?<!\S\.)|^$| $/g, () => false],
   ];
   const broken = claims.flatMap(([pattern, holds]) =>
     [...caption.matchAll(pattern)].flatMap(([claim, ...found]) => (holds(...found) ? [] : claim)),

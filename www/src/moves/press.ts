@@ -5,6 +5,7 @@ import type { Cluster } from '../engine/cluster.js';
 import { ROLE, STATUS } from '../engine/frame.js';
 import { isMember } from '../model/configurations.js';
 import type { Action, FrameServer } from '../model/index.js';
+import { Connectivity, isUp } from '../model/reach/connectivity.js';
 import {
   type LinkAction,
   linkAction,
@@ -16,11 +17,10 @@ import type { Server } from '../text-form/line.js';
 import { parse } from '../text-form/parse.js';
 import type { Button, ButtonCommand, SimpleWait } from '../text-form/script.js';
 import { MAX_ELECTIONS } from '../text-form/timing.js';
-import { changesNothing, type UserMove } from './changes.js';
-import { Connectivity, isUp } from './connectivity.js';
 import { canCompact } from './offer.js';
 import { attempt, longestTimeoutMs, settle } from './play.js';
 import { withWholePress } from './press-news.js';
+import { changesNothing, type UserMove } from './user-move.js';
 
 /** As in a script, the next command follows one of these at once, without waiting for the cluster to settle. */
 const FAULTS: readonly ButtonCommand['type'][] = ['crash', 'pause', 'cut', 'partition', 'isolate'];

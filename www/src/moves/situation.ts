@@ -1,18 +1,27 @@
-// The facts from which the sentences about a move are made: the current step, and the cluster before the move.
+// The facts from which the sentences about a move are made: the current step, and the milestones that led to it.
 
-import { ROLE, STATUS } from '../engine/frame.js';
 import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
-import { type Action, type FrameServer, isSpare, type OperationView } from '../model/index.js';
+import { type Action, type FrameServer, isSpare } from '../model/index.js';
+import {
+  type Call,
+  type Milestone,
+  type Milestones,
+  type MilestoneType,
+  milestonesAround,
+} from '../model/milestones/index.js';
+import { Reach } from '../model/reach/reach.js';
+import { isSafetyRule } from '../model/rules.js';
 import { languageIn } from '../util/language.js';
-import { Changes, type StateBeforeMove, type UserMove } from './changes.js';
-import { Connectivity } from './connectivity.js';
+import type { Sentence } from './sentences.js';
+import { type StateBeforeMove, stateBefore, type UserMove } from './user-move.js';
 import { en, zh } from './words.js';
 
-export interface Narration {
+/** Everything that there is to say about a move. */
+export interface News {
   /** What the user did, and for a request its answer. */
   move: string;
-  result: string;
+  sentences: Sentence[];
   /** A request has failed, the cluster cannot work, or it has broken a guarantee. */
   isProblem: boolean;
 }
@@ -20,6 +29,8 @@ export interface Narration {
 export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
   /** Sentences that replace the usual ones. */
   moveWords?: Partial<typeof en>;
+  /** A client whose requests are not told. */
+  ignoredClient?: string;
 };
 
 export class Situation {
@@ -34,21 +45,24 @@ export class Situation {
   readonly offersHeal: boolean;
   readonly offersRestart: boolean;
   readonly words: typeof en;
-  readonly network: Connectivity;
-  readonly changes: Changes;
+  readonly network: Reach;
+  readonly milestones: Milestones;
+  readonly #firstStep: number;
   readonly #t: Names;
 
-  constructor(run: Run, move: UserMove, before: StateBeforeMove, t: Names, offersHeal: boolean, offersRestart = true) {
+  constructor(run: Run, move: UserMove, t: Names, offersHeal: boolean, offersRestart: boolean) {
+    const first = move.button?.earlier[0] ?? move;
     this.run = run;
     this.move = move;
     this.moves = [...(move.button?.earlier ?? []), move];
     this.actions = this.moves.flatMap(({ actions }) => actions);
-    this.before = before;
+    this.before = stateBefore(run, first);
     this.offersHeal = offersHeal;
     this.offersRestart = offersRestart;
     this.words = { ...{ en, zh }[languageIn(t.tag)], ...t.moveWords };
-    this.network = new Connectivity(run);
-    this.changes = new Changes(run, before);
+    this.network = new Reach(run);
+    this.milestones = milestonesAround(run, first.step);
+    this.#firstStep = first.step;
     this.#t = t;
   }
 
@@ -62,13 +76,30 @@ export class Situation {
     return this.moves.some(({ wait }) => wait) || this.actions.some(({ type }) => type === 'cut' || type === 'mend');
   }
 
-  get earlierLeaders(): FrameServer[] {
-    return this.before.servers.filter(({ status, role }) => status !== STATUS.crashed && role === ROLE.leader);
+  get lacksSafetyRule(): boolean {
+    return this.run.frame().header.rulesOff > 0 && this.run.rules().some(({ name, on }) => !on && isSafetyRule(name));
+  }
+
+  /** Whether Raft's guarantees hold, so that a sentence may rely on them. */
+  get isSafe(): boolean {
+    return this.run.frame().header.violations === 0 && !this.lacksSafetyRule;
+  }
+
+  /** The milestones of one type since the move, or since the press that it is part of. */
+  since<T extends MilestoneType>(type: T): Milestone<T>[] {
+    const isIgnored = (one: Milestone): boolean => 'call' in one && one.call.client === this.#t.ignoredClient;
+    return this.milestones.of(type, this.#firstStep).filter((one) => !isIgnored(one as Milestone));
+  }
+
+  /** What the client was told. `undefined` while it waits, also for the answer to a repeated request. */
+  replyTo(call: Call): Milestone<'answered'> | undefined {
+    const called = this.milestones.of('called').findLast((one) => one.call === call);
+    return called && this.milestones.of('answered', called.step - 1).find((one) => one.call === call);
   }
 
   /** Whether this leader was elected after the move. */
   isNew(leader: FrameServer): boolean {
-    return !this.earlierLeaders.some(({ id, term }) => id === leader.id && term === leader.term);
+    return this.since('elected').some(({ server, term }) => server === leader.id && term === leader.term);
   }
 
   server(id: number): FrameServer {
@@ -86,12 +117,11 @@ export class Situation {
     return this.words.servers(names, names.length === drawn.length);
   }
 
-  entries(writes: readonly OperationView[]): string {
-    const texts = writes.map(({ key, value }) => (this.#t.isLabel(key, value) ? key : `${key} = ${value}`));
+  entries(writes: readonly Call[]): string {
+    const texts = writes.map((call) => {
+      if (call.kind !== 'put') return `“${this.words.command(call)}”`;
+      return this.#t.isLabel(call.key, call.value) ? call.key : `${call.key} = ${call.value}`;
+    });
     return this.words.writes([...new Set(texts)]);
-  }
-
-  join(...sentences: (string | false | undefined)[]): string {
-    return [...new Set(sentences)].filter(Boolean).join(this.words.space);
   }
 }

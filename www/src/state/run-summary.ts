@@ -1,8 +1,8 @@
 import type { Run } from '../engine/run.js';
 import type { Marker, OperationView, RuleView, Scenario, ViolationView } from '../model/index.js';
+import { LinkHistory } from '../model/reach/link-history.js';
 import { type RingFacts, usualQuality } from '../model/stage-facts.js';
 import { Cache } from '../util/cache.js';
-import { LinkHistory } from './link-history.js';
 import { markersOf } from './marker-feed.js';
 import { ruleSwitchedOff, rulesEverOff, rulesEverOffOnBranch } from './modified.js';
 import type { QuorumFinder } from './quorum-finder.js';

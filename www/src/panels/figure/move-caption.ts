@@ -2,7 +2,7 @@ import { html, nothing, render } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { isSpare } from '../../model/index.js';
-import { isUp } from '../../moves/connectivity.js';
+import { isUp } from '../../model/reach/connectivity.js';
 import { moveLabels } from '../../moves/labels.js';
 import type { ReaderMoves } from '../../state/reader-moves.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';

@@ -6,7 +6,7 @@ import { hasBit, isJoint, isVoter } from '../../../model/configurations.js';
 import type { Frame, FrameServer } from '../../../model/index.js';
 import { countVoters, hasMajorityRule } from '../../../model/majority.js';
 import type { ClusterMembership } from '../../../model/membership.js';
-import { exchangeMessages } from '../../../moves/connectivity.js';
+import { exchangeMessages } from '../../../model/reach/connectivity.js';
 import { countsVoters, type VoterGroup } from './room.js';
 
 /** One set of voters. */

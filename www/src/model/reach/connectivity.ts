@@ -1,11 +1,11 @@
 // Which servers are up, which of them can reach each other, and who can therefore lead. It needs no engine.
 
-import { ROLE, STATUS } from '../engine/frame.js';
-import type { RunState } from '../engine/run.js';
-import { type Configuration, isMember, isVoter } from '../model/configurations.js';
-import { type Frame, type FrameServer, isSpare } from '../model/index.js';
-import { hasMajorityRule, isRuleOn, weakestCount } from '../model/majority.js';
-import { type ClusterMembership, readMembership } from '../model/membership.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
+import type { RunState } from '../../engine/run.js';
+import { type Configuration, isMember, isVoter } from '../configurations.js';
+import { type Frame, type FrameServer, isSpare } from '../index.js';
+import { hasMajorityRule, isRuleOn, weakestCount } from '../majority.js';
+import { type ClusterMembership, readMembership } from '../membership.js';
 
 export const isUp = ({ status }: FrameServer): boolean => status === STATUS.up;
 export const isCandidate = ({ role }: FrameServer): boolean => role === ROLE.candidate || role === ROLE.preCandidate;
@@ -33,6 +33,10 @@ const compareLogs = (a: FrameServer, b: FrameServer): number => a.lastTerm - b.l
 export interface QuorumRules {
   needsMajority: boolean;
   comparesLogs: boolean;
+  /** Replaces the default, in which only a cut or held link stops messages. */
+  carries?: (from: number, to: number) => boolean;
+  /** Whether a leader's quorum leaves out the servers in a later term, which reject its messages. */
+  comparesTerms?: boolean;
 }
 
 export const quorumRulesOf = (run: RunState): QuorumRules => ({
@@ -40,7 +44,10 @@ export const quorumRulesOf = (run: RunState): QuorumRules => ({
   comparesLogs: isRuleOn(run, 'electionRestriction'),
 });
 
-/** Who can reach whom at one step of a run. Create a new one after the run has moved to another step. */
+/**
+ * Who can reach whom at one step of a run. Create a new one after the run has moved to another step. Its default answers
+ * decide where a move stops, so they must stay as released. Sentences ask `Reach`, which knows more.
+ */
 export class Connectivity {
   readonly membership: ClusterMembership;
   /**
@@ -65,7 +72,11 @@ export class Connectivity {
     this.#rules = rules;
     this.membership = readMembership(run);
     this.leaders = servers.filter((one) => isUp(one) && one.role === ROLE.leader).sort((a, b) => b.term - a.term);
-    this.leader = this.leaders.find((leader) => this.hasQuorum(leader));
+    this.leader = this.leaders.find((leader) => {
+      const followers = this.reachedBy(leader).filter(({ term }) => !rules.comparesTerms || term <= leader.term);
+      const { have, need } = this.tally(followers, this.configurationOf(leader));
+      return have >= need;
+    });
     const running = servers.filter(isUp).sort((a, b) => compareLogs(b, a));
     // Ignore servers with an outdated configuration: they may have been removed, or may not know of a new voter.
     const isCurrent = ({ id }: FrameServer) => this.membership.servers[id - 1]?.isOutdated === false;
@@ -83,9 +94,17 @@ export class Connectivity {
     return this.membership.servers[id - 1]?.configuration ?? this.membership.agreed;
   }
 
+  carries(from: number, to: number): boolean {
+    return this.#rules.carries?.(from, to) ?? carriesMessages(this.#frame, from, to);
+  }
+
+  exchanges(a: number, b: number): boolean {
+    return this.carries(a, b) && this.carries(b, a);
+  }
+
   /** The running servers that exchange messages with a server in both directions, itself included. */
   reachedBy({ id }: FrameServer): FrameServer[] {
-    return this.#frame.servers.filter((one) => isUp(one) && !isSpare(one) && exchangeMessages(this.#frame, id, one.id));
+    return this.#frame.servers.filter((one) => isUp(one) && !isSpare(one) && this.exchanges(id, one.id));
   }
 
   /** The running voters that a server reaches only through another one. A clean partition has none. */

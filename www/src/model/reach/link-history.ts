@@ -1,5 +1,5 @@
-import type { Marker } from '../model/index.js';
-import { directionKey, isSpecial, type LinkQualities, type LinkQuality } from '../model/stage-facts.js';
+import type { Marker } from '../index.js';
+import { directionKey, isSpecial, type LinkQualities, type LinkQuality } from '../stage-facts.js';
 
 /** A change to the latency or loss rate of links. */
 interface Change {

@@ -1,8 +1,8 @@
 // How links carry messages at a moment follows from what was done to them before it.
 
 import { afterEach, expect, test } from 'vitest';
-import { Cluster } from '../engine.js';
-import { qualityOf, usualQuality } from '../model/stage-facts.js';
+import { Cluster } from '../../engine.js';
+import { qualityOf, usualQuality } from '../stage-facts.js';
 import { LinkHistory } from './link-history.js';
 
 let cluster: Cluster;

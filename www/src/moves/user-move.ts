@@ -1,0 +1,70 @@
+// Defines a user's move, and the cluster just before it.
+
+import type { Refusal } from '../catalog/types.js';
+import type { Run } from '../engine/run.js';
+import type { Configuration } from '../model/configurations.js';
+import type { Action, FrameServer } from '../model/index.js';
+import { Reach } from '../model/reach/reach.js';
+import { stateAt } from '../model/step-events.js';
+import type { News, Situation } from './situation.js';
+
+/** One or more actions of the same type that the user has made at once. */
+export interface UserMove {
+  /** The step before the first action. */
+  step: number;
+  actions: readonly Action[];
+  /** The step at which a figure stopped waiting for the cluster to settle. */
+  unsettledAt?: number;
+  /** Why the engine refused the actions, if it did. */
+  refused?: Refusal['type'];
+  /** Set if the move is part of a press of an author's button. `earlier` are the moves of that press before this one. */
+  button?: {
+    label: string;
+    earlier: readonly UserMove[];
+    /** It comes with the move, so that only a figure with buttons downloads it. */
+    withWholePress(now: Situation, current: News): News;
+  };
+  /** What a button waits for. Such a move has no actions. */
+  wait?: 'time' | 'leader';
+}
+
+const NO_EFFECT: readonly UserMove['refused'][] = [
+  'nothingToChange',
+  'notAMember',
+  'alreadyLeader',
+  'alreadyCompacted',
+];
+
+/** Whether the move had no effect, because the cluster was already in the requested state. */
+export const changesNothing = ({ actions, refused }: UserMove): boolean =>
+  refused ? NO_EFFECT.includes(refused) : actions.length === 0;
+
+/** The cluster just before a move. */
+export interface StateBeforeMove {
+  events: number;
+  configuration: Configuration;
+  /** Whether there was a leader that could reach a quorum. */
+  couldWork: boolean;
+  servers: FrameServer[];
+}
+
+const earlierStates = new WeakMap<UserMove, StateBeforeMove>();
+
+/** The run must be on the move's branch. The result is cached. */
+export function stateBefore(run: Run, move: UserMove): StateBeforeMove {
+  const state = earlierStates.get(move) ?? captureState(run, move.step);
+  earlierStates.set(move, state);
+  return state;
+}
+
+function captureState(run: Run, step: number): StateBeforeMove {
+  const state = stateAt(run, step);
+  const { header, servers } = state.frame();
+  const { configuration, leader } = new Reach(run, state);
+  return {
+    events: header.events,
+    configuration,
+    couldWork: Boolean(leader),
+    servers: servers.map((one) => ({ ...one })),
+  };
+}
