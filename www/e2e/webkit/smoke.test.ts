@@ -68,7 +68,9 @@ describe('in WebKit', { tags: 'nightly' }, () => {
     const overflows = ({ contentDocument: page }: HTMLIFrameElement) => {
       const menu = page?.querySelector<HTMLDetailsElement>('.site-bar details');
       const lab = page?.querySelector('#playground')?.shadowRoot?.querySelector('.playground[data-layout="lab"]');
-      if (!menu || !lab || !page?.querySelector('[slot="picker"] option')) return null;
+      const title = lab?.querySelector('.has-picker .headline')?.textContent;
+      const chosen = page?.querySelector<HTMLSelectElement>('#experiments')?.value;
+      if (!page || !menu || !lab || !title?.includes('Figure 8') || chosen !== 'scenario=figure-8') return null;
       menu.open = true;
       return [page.documentElement, lab, lab.querySelector('.main'), menu.querySelector('div')].map(
         (box) => box && box.scrollWidth - box.clientWidth,
