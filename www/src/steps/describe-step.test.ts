@@ -8,7 +8,7 @@ import { withNames } from '../i18n/named.js';
 import { zh } from '../i18n/zh/index.js';
 import { displayOf } from '../model/display.js';
 import { leaderOf } from '../model/index.js';
-import { isVisibleStep } from '../model/step-events.js';
+import { eventsOfStep, isVisibleStep } from '../model/step-events.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
 import { describeStep } from './describe-step.js';
@@ -85,6 +85,29 @@ const CLAIMS = [
   claim(/^S(\d) crashes/, 'crashed', () => []),
 ];
 
+/** Checks a sentence against the events of its step, and returns the patterns that it matches. */
+function checkClaims(sentence: string, events: EventView[]): RegExp[] {
+  return CLAIMS.flatMap(({ pattern, numbersIn }) => {
+    const said = pattern.exec(sentence)?.slice(1).map(Number);
+    if (said) expect(numbersIn(events), sentence).toContainEqual(said);
+    return said ? [pattern] : [];
+  });
+}
+
+test('every claim matches a sentence, so that a new wording cannot switch its check off', async () => {
+  const unmatched = new Set(CLAIMS.map(({ pattern }) => pattern));
+  const text = 'servers 3\nelect S1\ncrash S3\nwrite x = 1\nwrite x = 2\nsnapshot S1\nrestart S3\nwait 1s';
+  for (const source of [{ scenario: 'figure-7' }, { scenario: 'figure-8' }, { text }]) {
+    using cluster = await openCluster(source);
+    cluster.runScript();
+    const last = cluster.frame().header.step;
+    for (let step = 1; step <= last; step++)
+      for (const pattern of checkClaims(describeStep(cluster, step, en), eventsOfStep(cluster, step)))
+        unmatched.delete(pattern);
+  }
+  expect([...unmatched]).toEqual([]);
+});
+
 /** For each server, the votes of its campaign and the indexes acknowledged to it as leader, from the events alone. */
 class Support {
   readonly #known = new Map<number | null, Map<number, number>>();
@@ -131,16 +154,13 @@ testSample([null, ...RULE_NAMES].map((rule, seed) => ({ rule, seed })))(
       if (isVisibleStep(cluster, step)) expect(sentence).not.toContain('Nothing changes');
       else expect(events.filter(({ kind }) => !kind.startsWith('electionTimeout'))).toEqual([]);
       expect(numbersOf(describeStep(cluster, step, zh)), sentence).toEqual(numbersOf(sentence));
-      for (const { pattern, numbersIn } of CLAIMS) {
-        const said = pattern.exec(sentence)?.slice(1).map(Number);
-        if (said) expect(numbersIn(events), sentence).toContainEqual(said);
-      }
+      checkClaims(sentence, events);
       const counts = sentence.match(/\d of \d(?= (voters|old|new))/g);
       if (!counts) continue;
       const index = Number(/entr\w+ (?:\d+–)?(\d+)/.exec(sentence)?.[1]) || undefined;
       expect(counts, sentence).toEqual(support.counts(cluster, Number(sentence[1]), index));
       const isMajority = counts.every((count) => 2 * Number(count[0]) > Number(count.at(-1)));
-      if (rule !== 'majority') expect(isMajority, sentence).toBe(sentence.includes('commits'));
+      if (rule !== 'majority') expect(isMajority, sentence).toBe(/^S\d commits/.test(sentence));
       checked++;
     }
     // Without random timeouts, there may never be a leader.

@@ -1,11 +1,13 @@
 // Says in one sentence who did what in a step, and why. Import it on demand: figures must not download it.
 
 import type { Run } from '../engine/run.js';
+import { mainViolation } from '../model/invariants.js';
 import { languageIn } from '../util/language.js';
+import { describePrompt, describeSetting } from './actions.js';
 import { describeElection, describeNewTerm } from './elections.js';
 import { describeFault } from './faults.js';
 import { describeMembership } from './membership.js';
-import { type Phrase, say } from './phrases.js';
+import { joinSentences, type Phrase, say } from './phrases.js';
 import { describeRequest } from './reads.js';
 import { describeAcknowledgement, describeReplication } from './replication.js';
 import { describeIgnored, describeRoutine } from './routine.js';
@@ -33,13 +35,35 @@ export function describeStep(run: Run, number: number, t: StepStrings): string {
   return sentence[languageIn(t.tag)];
 }
 
-function sentenceOf(step: Step): Phrase {
+const sentenceOf = (step: Step): Phrase => joinSentences(describeEvents(step), describeViolation(step));
+
+function describeEvents(step: Step): Phrase {
+  const action = step.find('acted');
   return (
     describeFault(step) ??
+    describeSettingAndResponse(step) ??
     describeServer(step) ??
-    step.quote('refused', 'returned', 'snapshotBegun', 'duplicated', ...step.events.map(({ kind }) => kind)) ??
+    step.quote('refused', 'returned', 'snapshotBegun', 'duplicated') ??
+    (action && describePrompt(step, action)) ??
+    step.quote(...step.events.map(({ kind }) => kind)) ??
     say('Nothing changes in this step.', '这一步没有任何变化。')
   );
+}
+
+function describeSettingAndResponse(step: Step): Phrase | undefined {
+  const action = step.find('acted');
+  const setting = action && describeSetting(step, action);
+  if (!setting) return undefined;
+  const isOneServer = step.events.every(({ server }) => !server || server === step.id);
+  return joinSentences(setting, isOneServer ? describeServer(step) : undefined);
+}
+
+function describeViolation(step: Step): Phrase | undefined {
+  const violations = step.all('violated').filter((one) => one.invariant !== null);
+  const main = mainViolation(violations, undefined);
+  if (!main) return undefined;
+  const name = step.t.invariantName(main.invariant, main.name);
+  return say(`This violates “${name}”.`, `这违反了“${name}”。`);
 }
 
 function describeServer(step: Step): Phrase | undefined {

@@ -1,12 +1,10 @@
-// Sentences about crashes, pauses and faults of the network.
+// Sentences about crashes, pauses and lost messages.
 
 import type { LossReason } from '../catalog/types.js';
-import { isSpareIn } from '../model/spares.js';
 import { messageNoun, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
-export const describeFault = (step: Step): Phrase | undefined =>
-  serverFault(step) ?? linkFault(step) ?? lostMessage(step);
+export const describeFault = (step: Step): Phrase | undefined => serverFault(step) ?? lostMessage(step);
 
 function serverFault(step: Step): Phrase | undefined {
   const { me } = step;
@@ -33,28 +31,9 @@ function serverFault(step: Step): Phrase | undefined {
   );
 }
 
-function linkFault(step: Step): Phrase | undefined {
-  const action = step.find('acted');
-  if (action?.type === 'heal') return say('The network heals.', '网络恢复。');
-  if (action?.type === 'partition') return partition(step, action.groups);
-  if (action?.type !== 'cut' && action?.type !== 'mend') return undefined;
-  const link = `${step.name(action.a)} ${action.oneWay ? '→' : '↔'} ${step.name(action.b)}`;
-  return action.type === 'cut'
-    ? say(`The link ${link} is cut.`, `链路 ${link} 断开。`)
-    : say(`The link ${link} is reconnected.`, `链路 ${link} 恢复。`);
-}
-
-function partition(step: Step, groups: number[][]): Phrase {
-  const frame = step.after.frame();
-  // A server that is in no group is isolated.
-  const all = [...groups, ...frame.servers.filter(({ id }) => !groups.flat().includes(id)).map(({ id }) => [id])];
-  const drawn = all.map((side) => side.filter((id) => !isSpareIn(frame, id))).filter(({ length }) => length > 0);
-  const sides = (drawn.length > 1 ? drawn : all).map((side) => side.map((id) => step.name(id)));
-  const list = (comma: string) => sides.flatMap((side) => side.join(comma) || []).join(' | ');
-  return say(`The network is partitioned: ${list(', ')}.`, `发生网络分区：${list('、')}。`);
-}
-
 function lostMessage(step: Step): Phrase | undefined {
+  const action = step.find('acted');
+  if (action && !('message' in action)) return undefined;
   const [lost, ...others] = step.all('lost');
   if (!lost || others.length > 0 || step.events.some(({ kind }) => kind !== 'lost' && kind !== 'acted'))
     return undefined;

@@ -1,6 +1,7 @@
 // The parts that sentences of several subjects share.
 
 import type { MessageData } from '../catalog/types.js';
+import { exactMs } from '../engine/wording/notation.js';
 import type { VoterCount } from '../model/majority.js';
 import type { Language } from '../util/language.js';
 
@@ -10,6 +11,12 @@ export type Phrase = Record<Language, string>;
 export const say = (en: string, zh: string): Phrase => ({ en, zh });
 
 export const NOTHING = say('', '');
+
+export const joinSentences = (first: Phrase, second: Phrase | undefined): Phrase =>
+  second ? say(`${first.en} ${second.en}`, first.zh + second.zh) : first;
+
+export const timeRange = (minMs: number, maxMs = minMs): string =>
+  minMs === maxMs ? exactMs(minMs) : `${Number(minMs.toFixed(3))}–${exactMs(maxMs)}`;
 
 export const entries = ({ first, last }: { first: number; last: number }): Phrase =>
   first === last ? say(`entry ${first}`, `条目 ${first}`) : say(`entries ${first}–${last}`, `条目 ${first}–${last}`);

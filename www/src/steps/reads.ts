@@ -28,7 +28,7 @@ function confirmedRead(step: Step): Phrase | undefined {
 
 function startedRead(step: Step): Phrase | undefined {
   const { me, message, sent } = step;
-  const asked = step.find('asked');
+  const asked = step.find('asked') ?? step.find('called') ?? step.find('resent');
   const isRead = message?.kind === 'ReadIndex' || (asked?.client != null && asked.ask === 'get');
   if (!isRead || !step.isOn('readIndex')) return undefined;
   if (sent.some(({ kind }) => kind === 'AppendEntries'))

@@ -21,7 +21,7 @@ function truncation(step: Step): Phrase | undefined {
     );
   return say(
     `${subject.en} replaces its log from entry ${first} on: it conflicts with leader ${from}’s.`,
-    `${subject.zh}从条目 ${first} 起截断并覆盖日志：与 Leader ${from} 的冲突。`,
+    `${subject.zh}从条目 ${first} 起截断并覆盖日志：与 Leader ${from} 的日志冲突。`,
   );
 }
 
@@ -142,7 +142,7 @@ export function describeAcknowledgement(step: Step): Phrase | undefined {
           `${me} hears from ${from}, and sends it entries that it has not confirmed.`,
           `${me} 收到 ${from} 的响应，补发它尚未确认的条目。`,
         )
-      : say(`${me} gets ${from}’s reply, which confirms no new entry.`, `${me} 收到 ${from} 的响应，复制进度不变。`);
+      : redundantReply(step);
   const hears = say(`${me} hears that ${from} has entry ${index}`, `${me} 得知 ${from} 已有条目 ${index}`);
   if (index <= step.server.commitIndex)
     return say(`${hears.en}, which is already committed.`, `${hears.zh}，该条目此前已提交。`);
@@ -150,4 +150,15 @@ export function describeAcknowledgement(step: Step): Phrase | undefined {
     return say(`${hears.en}, but a learner’s copy does not count.`, `${hears.zh}，但 Learner 的副本不计数。`);
   const count = knownCopies(step, index);
   return say(`${hears.en}: that makes ${count.en} so far.`, `${hears.zh}，继续等待（${count.zh}）。`);
+}
+
+function redundantReply(step: Step): Phrase {
+  const { me, from } = step;
+  const request = step.findRequest();
+  return request?.kind === 'AppendEntries' && request.entries === 0
+    ? say(`${me} gets ${from}’s reply to a heartbeat.`, `${me} 收到 ${from} 对心跳的响应。`)
+    : say(
+        `${me} gets ${from}’s reply, and learns nothing new about its log.`,
+        `${me} 收到 ${from} 的响应，复制进度不变。`,
+      );
 }

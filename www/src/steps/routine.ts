@@ -9,7 +9,11 @@ export function describeIgnored(step: Step): Phrase | undefined {
   if (!reason || !message) return undefined;
   const isVote = message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply';
   const reasons: Partial<Record<typeof reason, Phrase>> = {
-    staleTerm: say(`it is from the earlier term ${message.term}`, `它来自旧任期 ${message.term}`),
+    // A granted pre-vote carries the proposed term, which the receiver may be in by now.
+    staleTerm:
+      message.kind === 'PreVoteReply'
+        ? say('it is late, and answers an earlier pre-vote', '它来得太晚，对应的是之前的预投票')
+        : say(`it is from the earlier term ${message.term}`, `它来自旧任期 ${message.term}`),
     notAsked:
       isVote && step.isLeader
         ? say('it has already won', '自己已经当选')

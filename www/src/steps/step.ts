@@ -6,15 +6,17 @@ import type { Run, RunState } from '../engine/run.js';
 import type { Strings } from '../i18n/index.js';
 import type { EventView, FrameServer } from '../model/index.js';
 import { countVoters, isRuleOn } from '../model/majority.js';
-import { isSpareIn, withoutSpares } from '../model/spares.js';
+import { Reach } from '../model/reach/reach.js';
 import { eventsOfStep, isBookkeeping, stateAt } from '../model/step-events.js';
 import { shorten } from '../util/shorten.js';
 import { type Phrase, say, voterCounts } from './phrases.js';
 
-export type StepStrings = Pick<Strings, 'tag' | 'serverName' | 'happened'>;
+export type StepStrings = Pick<Strings, 'tag' | 'serverName' | 'happened' | 'ruleName' | 'invariantName'>;
 
 /** A longer list of servers is replaced by their number. */
 const MAX_NAMES = 3;
+/** How many causes are searched for the request behind a reply. */
+const MAX_CAUSES = 6;
 /** The fields of events that hold a user's text. */
 const USER_TEXTS = ['client', 'key', 'value', 'expected', 'result', 'command'];
 
@@ -33,10 +35,12 @@ export class Step {
   /** The sender's `matchIndex` before the step, if a leader receives the message. */
   readonly earlierMatch: number;
   readonly after: RunState;
-  readonly #t: StepStrings;
+  readonly t: StepStrings;
+  readonly #run: Run;
 
   constructor(run: Run, number: number, t: StepStrings) {
-    this.#t = t;
+    this.t = t;
+    this.#run = run;
     this.events = eventsOfStep(run, number).filter((event) => !isBookkeeping(event));
     this.message = this.find('delivered');
     this.sent = this.all('sent');
@@ -73,12 +77,27 @@ export class Step {
     return this.all(kind).at(-1);
   }
 
+  /** The message whose delivery caused the one that is received. */
+  findRequest(): MessageData | undefined {
+    let event = this.events.find(({ kind }) => kind === 'delivered');
+    for (let i = 0; i < MAX_CAUSES && event?.cause != null; i++) {
+      const since: number = event.cause;
+      event = this.after.events({ since, limit: 1 }).find(({ id }) => id === since);
+      if (event?.kind === 'delivered') return event.data;
+    }
+    return undefined;
+  }
+
+  readReach(): Reach {
+    return new Reach(this.#run, this.after);
+  }
+
   isOn(rule: string): boolean {
     return isRuleOn(this.after, rule);
   }
 
   name(server: number): string {
-    return this.#t.serverName(server);
+    return this.t.serverName(server);
   }
 
   names(servers: readonly number[]): Phrase {
@@ -96,11 +115,11 @@ export class Step {
   quote(...kinds: EventView['kind'][]): Phrase | undefined {
     const [event] = kinds.flatMap((kind) => this.events.filter((one) => one.kind === kind));
     if (!event) return undefined;
-    const isHidden = (server: number) => isSpareIn(this.after.frame(), server);
-    const fields = Object.entries(event.kind === 'acted' ? withoutSpares(event.data, isHidden) : event.data).map(
-      ([key, value]) => [key, typeof value === 'string' && USER_TEXTS.includes(key) ? shorten(value) : value],
-    );
-    const text = this.#t.happened({ ...event, data: Object.fromEntries(fields) }).replace(/[.。]$/, '');
+    const fields = Object.entries(event.data).map(([key, value]) => [
+      key,
+      typeof value === 'string' && USER_TEXTS.includes(key) ? shorten(value) : value,
+    ]);
+    const text = this.t.happened({ ...event, data: Object.fromEntries(fields) }).replace(/[.。]$/, '');
     const startsWithName = text.startsWith(`${this.me} `);
     return say(`${startsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`, `${text}。`);
   }

@@ -229,7 +229,7 @@ function answered(data: Exclude<EventData['returned'], { client: null }>): strin
   if (ask === 'sync') return outcome === 'ok' ? `${who} 已与 Leader 同步` : `${who} 未能与 Leader 同步`;
   if (ask === 'get') {
     if (outcome !== 'ok') return `${who} 读取 ${key} 失败`;
-    return result === null ? `${who} 读到 ${key} 不存在` : `${who} 读到 ${key} = ${result}`;
+    return result === null ? `${who} 读取 ${key}：不存在` : `${who} 读到 ${key} = ${result}`;
   }
   if (outcome === 'unknown') return `${who} 未收到响应：对 ${key} 的写入可能已生效，也可能没有`;
   if (outcome === 'fail') return `${who} 对 ${key} 的写入被拒绝`;

@@ -6,6 +6,7 @@ import { type Configuration, isMember, isVoter } from '../configurations.js';
 import { type Frame, type FrameServer, isSpare } from '../index.js';
 import { hasMajorityRule, isRuleOn, weakestCount } from '../majority.js';
 import { type ClusterMembership, readMembership } from '../membership.js';
+import { carriesMessages } from './links.js';
 
 export const isUp = ({ status }: FrameServer): boolean => status === STATUS.up;
 export const isCandidate = ({ role }: FrameServer): boolean => role === ROLE.candidate || role === ROLE.preCandidate;
@@ -18,13 +19,6 @@ export interface Tally {
   /** The noun that a sentence uses for them. It is `servers` if every server on screen is a voter. */
   of: 'servers' | 'voters' | 'old' | 'new';
 }
-
-export const carriesMessages = (frame: Frame, from: number, to: number): boolean =>
-  from === to || (!frame.cut(from, to) && !frame.link(from, to)?.held);
-
-/** Whether the link between two servers carries messages in both directions. */
-export const exchangeMessages = (frame: Frame, a: number, b: number): boolean =>
-  carriesMessages(frame, a, b) && carriesMessages(frame, b, a);
 
 /** Positive if the first log is more up to date (§5.4.1). */
 const compareLogs = (a: FrameServer, b: FrameServer): number => a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex;

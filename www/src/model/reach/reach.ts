@@ -3,9 +3,13 @@
 import type { Run, RunState } from '../../engine/run.js';
 import { isMember } from '../configurations.js';
 import type { FrameServer } from '../index.js';
-import { isRuleOn } from '../majority.js';
-import { Connectivity, carriesMessages, isUp, quorumRulesOf } from './connectivity.js';
+import { isQuorum, isRuleOn } from '../majority.js';
+import { Connectivity, isUp, quorumRulesOf } from './connectivity.js';
+import { canFollow, carriesMessages, exchangeMessages, type LinkTest } from './links.js';
 import { totalLossAt } from './total-loss.js';
+
+/** Why two servers exchange no messages. `lost`: their link loses every message. */
+export type LinkFault = 'cut' | 'held' | 'lost';
 
 export class Reach extends Connectivity {
   /** Whether the loss rate of a link is 100%. */
@@ -20,6 +24,33 @@ export class Reach extends Connectivity {
     super(state, { ...quorumRulesOf(state), carries, comparesTerms: true });
     this.losesAll = losesAll;
     this.#state = state;
+  }
+
+  linkFault(a: number, b: number): LinkFault | undefined {
+    if (this.exchanges(a, b)) return undefined;
+    const frame = this.#state.frame();
+    if (frame.cut(a, b) || frame.cut(b, a)) return 'cut';
+    return exchangeMessages(frame, a, b) ? 'lost' : 'held';
+  }
+
+  canFollow(leader: FrameServer, server: number): boolean {
+    return canFollow(this.#state.frame(), this.losesAll, leader, server);
+  }
+
+  /** The groups into which cut and held links divide `servers`. */
+  sides(servers: readonly FrameServer[]): FrameServer[][] {
+    const frame = this.#state.frame();
+    return connectedGroups(servers, (a, b) => exchangeMessages(frame, a, b));
+  }
+
+  /** The same for links that are cut in both directions, as by a partition. */
+  sidesOfCuts(servers: readonly FrameServer[]): FrameServer[][] {
+    const frame = this.#state.frame();
+    return connectedGroups(servers, (a, b) => !frame.cut(a, b) || !frame.cut(b, a));
+  }
+
+  isMajority(side: readonly FrameServer[]): boolean {
+    return isQuorum(this.configuration, (id) => side.some((server) => server.id === id));
   }
 
   /** The members that get a leader's messages, but reject them because of its term. */
@@ -50,4 +81,19 @@ export class Reach extends Connectivity {
       );
     return this.#state.frame().servers.some(canSucceed) ? undefined : leader;
   }
+}
+
+/** The groups and their servers keep the order of `servers`. */
+function connectedGroups(servers: readonly FrameServer[], isLinked: LinkTest): FrameServer[][] {
+  const left = new Set(servers);
+  const groups: FrameServer[][] = [];
+  for (const first of left) {
+    const group = new Set([first]);
+    for (const member of group) {
+      left.delete(member);
+      for (const other of left) if (isLinked(member.id, other.id)) group.add(other);
+    }
+    groups.push(servers.filter((server) => group.has(server)));
+  }
+  return groups;
 }

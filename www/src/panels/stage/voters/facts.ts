@@ -1,19 +1,20 @@
 // Computes the content of the voter table for one step.
 
-import { ROLE, STATUS } from '../../../engine/frame.js';
-import type { RunState } from '../../../engine/run.js';
+import { ROLE } from '../../../engine/frame.js';
+import type { Run } from '../../../engine/run.js';
 import { hasBit, isJoint, isVoter } from '../../../model/configurations.js';
-import type { Frame, FrameServer } from '../../../model/index.js';
+import type { FrameServer } from '../../../model/index.js';
 import { countVoters, hasMajorityRule } from '../../../model/majority.js';
 import type { ClusterMembership } from '../../../model/membership.js';
-import { exchangeMessages } from '../../../model/reach/connectivity.js';
+import { canFollow } from '../../../model/reach/links.js';
+import { totalLossAt } from '../../../model/reach/total-loss.js';
 import { countsVoters, type VoterGroup } from './room.js';
 
 /** One set of voters. */
 export interface VoterRow {
   /** The leader or candidate that counts them, or else all followers that use them. */
   owners: number[];
-  /** What is counted: the voters that a leader reaches, or a candidate's votes. Followers count nothing. */
+  /** What is counted: the voters that a leader reaches and that accept its term, or a candidate's votes. Followers count nothing. */
   counts: 'reach' | 'votes' | null;
   of: 'all' | 'old' | 'new';
   voters: readonly number[];
@@ -36,36 +37,40 @@ export interface VoterFacts {
   needsMajority: boolean;
 }
 
-export function voterFacts(run: RunState, membership: ClusterMembership, groups: readonly VoterGroup[]): VoterFacts {
+type Follows = (leader: FrameServer, voter: number) => boolean;
+
+export function voterFacts(run: Run, membership: ClusterMembership, groups: readonly VoterGroup[]): VoterFacts {
   const frame = run.frame();
   const needsMajority = frame.header.rulesOff === 0 || hasMajorityRule(run);
-  const rows = groups.map((group) => chooseRows(frame, group, needsMajority));
-  return { heading: findHeading(frame, membership, groups, rows), groups: rows, needsMajority };
+  const losesAll = totalLossAt(run, frame.header.step);
+  const follows: Follows = (leader, voter) => canFollow(frame, losesAll, leader, voter);
+  const rows = groups.map((group) => chooseRows(follows, group, needsMajority));
+  return { heading: findHeading(membership, groups, rows), groups: rows, needsMajority };
 }
+
+const hasQuorum = (rows: VoterRow[]): boolean => rows.every(({ counted, needed }) => counted.length >= needed);
 
 /**
  * A group's rows are counted for its first server if that has a quorum, and otherwise for a leader or candidate of a
  * later term.
  */
-function chooseRows(frame: Frame, group: VoterGroup, needsMajority: boolean): VoterRow[] {
+function chooseRows(follows: Follows, group: VoterGroup, needsMajority: boolean): VoterRow[] {
   const [first] = group.servers;
-  const rows = buildRows(frame, group, first, needsMajority);
-  if (rows.every(({ counted, needed }) => counted.length >= needed)) return rows;
+  const rows = buildRows(follows, group, first, needsMajority);
+  if (hasQuorum(rows)) return rows;
   const latest = group.servers.find((server) => countsVoters(server) && server.term > first.term);
-  return latest ? buildRows(frame, group, latest, needsMajority) : rows;
+  return latest ? buildRows(follows, group, latest, needsMajority) : rows;
 }
 
 function buildRows(
-  frame: Frame,
+  follows: Follows,
   { configuration, servers }: VoterGroup,
   owner: FrameServer,
   needsMajority: boolean,
 ): VoterRow[] {
   const counts = !countsVoters(owner) ? null : owner.role === ROLE.leader ? 'reach' : 'votes';
   const isCounted = (id: number) =>
-    counts === 'reach'
-      ? frame.servers[id - 1]?.status === STATUS.up && exchangeMessages(frame, owner.id, id)
-      : counts === 'votes' && hasBit(owner.votesGranted, id);
+    counts === 'reach' ? follows(owner, id) : counts === 'votes' && hasBit(owner.votesGranted, id);
   return countVoters(configuration, isCounted, needsMajority).map(({ of, voters, need }) => ({
     owners: counts ? [owner.id] : servers.map(({ id }) => id).sort((a, b) => a - b),
     counts,
@@ -76,18 +81,8 @@ function buildRows(
   }));
 }
 
-function findHeading(
-  frame: Frame,
-  { servers }: ClusterMembership,
-  groups: readonly VoterGroup[],
-  rows: VoterRow[][],
-): VoterHeading {
-  const termOf = (id = 0) => frame.servers[id - 1]?.term ?? 0;
-  // A voter in a later term rejects the leader even if it is reachable, so it does not count towards a quorum.
-  const quorums = rows.flatMap((own) => {
-    const sets = own.map(({ counted, owners }) => counted.filter((id) => termOf(id) <= termOf(owners[0])));
-    return own.every(({ needed }, i) => (sets[i]?.length ?? 0) >= needed) ? [sets.flat()] : [];
-  });
+function findHeading({ servers }: ClusterMembership, groups: readonly VoterGroup[], rows: VoterRow[][]): VoterHeading {
+  const quorums = rows.filter(hasQuorum).map((own) => own.flatMap(({ counted }) => counted));
   if (quorums.some((a) => quorums.some((b) => !a.some((id) => b.includes(id))))) return { kind: 'disjoint' };
 
   for (const { configuration, servers: own } of groups) {

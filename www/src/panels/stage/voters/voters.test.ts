@@ -131,7 +131,10 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
         const owner = at(views, at(row.owners, 0) - 1);
         const voters = row.of === 'old' ? owner.configuration.votersOutgoing : owner.configuration.voters;
         const reaches = (id: number) =>
-          at(views, id - 1).status === 'up' && !frame.cut(owner.id, id) && !frame.cut(id, owner.id);
+          at(views, id - 1).status === 'up' &&
+          at(views, id - 1).currentTerm <= owner.currentTerm &&
+          !frame.cut(owner.id, id) &&
+          !frame.cut(id, owner.id);
         const hasVoted = (id: number) => at(frame.servers, owner.id - 1).votesGranted & (1 << (id - 1));
         const counted = owner.role === 'follower' ? [] : voters.filter(owner.role === 'leader' ? reaches : hasVoted);
         expect(row).toMatchObject({ voters, counted, needed: Math.floor(voters.length / 2) + 1 });
@@ -210,4 +213,13 @@ test.each([
     expect(at(boxes, 0).text).toMatch(/\+1 row|另有 1 行/);
     expect(alternative).toContain(t.serverName(8));
   }
+});
+
+test('a leader reaches nobody over links that lose every message', async () => {
+  using cluster = await Cluster.create({ servers: 3, spares: 3, seed: 1 });
+  cluster.advance(1_000);
+  const counted = () => drawn(cluster).tables[1].groups[0]?.[0]?.counted;
+  expect(counted()).toHaveLength(3);
+  cluster.act({ type: 'setLoss', permille: 1000 });
+  expect(counted()).toHaveLength(1);
 });
