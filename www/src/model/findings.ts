@@ -1,11 +1,9 @@
 import type { ExtraTimeoutCause } from './extra-timeouts.js';
 import type { ReadBlock } from './index.js';
+import type { LinkFault } from './reach/reach.js';
 
-/**
- * Why a server does not count towards a majority. `lost`: its link loses every message; `disk`: its write is pending;
- * `underway`: its reply has not arrived yet.
- */
-export type Absence = 'crashed' | 'paused' | 'cut' | 'held' | 'lost' | 'disk' | 'underway';
+/** Why a server does not count towards a majority. `disk`: its write is pending; `underway`: its reply has not arrived yet. */
+export type Absence = 'crashed' | 'paused' | LinkFault | 'laterTerm' | 'disk' | 'underway';
 
 export interface Missing {
   server: number;
@@ -32,6 +30,8 @@ export type Finding =
   | { kind: 'nobodyUp'; missing: Missing[] }
   /** No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. */
   | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean }
+  /** Too few voters can follow the leader, although enough of them reach each other. */
+  | { kind: 'minorityLeader'; leader: number; have: number; need: number; missing: Missing[]; isIrreplaceable: boolean }
   | { kind: 'partitioned'; sides: Side[] }
   | { kind: 'oneWay'; from: number; to: number }
   /** The highest loss rate between running servers, and the directions that have it. `null` stands for all. */
@@ -53,5 +53,7 @@ export type Finding =
   | UnknownCommit
   | { kind: 'transferring'; leader: number; target: number; match: number; last: number }
   | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock }
+  /** The leader has nothing left to commit, but requests are unanswered. */
+  | { kind: 'clientsWait'; leader: number; clients: string[] }
   | { kind: 'idle'; leader: number; term: number }
   | { kind: 'nothingScheduled' };

@@ -28,6 +28,8 @@ export function findingInEnglish(found: Finding): string {
       return `No server is up: ${missing(found.missing)}.`;
     case 'noQuorum':
       return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.`;
+    case 'minorityLeader':
+      return `Leader S${found.leader} has no majority: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isIrreplaceable ? ' Nobody can replace it: it does not step down, and servers that still hear it refuse to vote.' : ''}`;
     case 'partitioned':
       return `The network is partitioned: ${found.sides.map(({ servers, enough }) => `${list(servers)} ${enough ? '(a majority)' : '(no majority)'}`).join('; ')}.`;
     case 'oneWay':
@@ -58,6 +60,8 @@ export function findingInEnglish(found: Finding): string {
       return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} is known to have ${found.match} of ${found.last} entries.`;
     case 'readWaits':
       return `${englishBlock.read(found.server, found.block)}.`;
+    case 'clientsWait':
+      return `Leader S${found.leader} has committed all its entries, but ${found.clients.length === 1 ? `client ${found.clients[0]} is` : `${found.clients.length} clients are`} still waiting for a reply.`;
     case 'idle':
       return `S${found.leader} is the leader of term ${found.term}, and all its entries are committed. The cluster is waiting for a client request.`;
     case 'nothingScheduled':
@@ -80,6 +84,7 @@ const WHY: Record<Absence, string> = {
   cut: 'unreachable',
   held: 'link held',
   lost: 'messages lost',
+  laterTerm: 'in a later term',
   disk: 'writing to disk',
   underway: 'no reply yet',
 };

@@ -28,6 +28,8 @@ export function findingInChinese(found: Finding): string {
       return `没有节点在运行：${missing(found.missing)}。`;
     case 'noQuorum':
       return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。`;
+    case 'minorityLeader':
+      return `Leader S${found.leader} 凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
     case 'partitioned':
       return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
     case 'oneWay':
@@ -58,6 +60,8 @@ export function findingInChinese(found: Finding): string {
       return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。已确认 S${found.target} 复制到索引 ${found.match}，日志到 ${found.last}。`;
     case 'readWaits':
       return `${chineseBlock.read(found.server, found.block)}。`;
+    case 'clientsWait':
+      return `Leader S${found.leader} 的日志都已提交，但${found.clients.length === 1 ? `客户端 ${found.clients[0]} ` : `有 ${found.clients.length} 个客户端`}仍在等待响应。`;
     case 'idle':
       return `S${found.leader} 是任期 ${found.term} 的 Leader，它的日志都已提交。集群在等待客户端请求。`;
     case 'nothingScheduled':
@@ -80,6 +84,7 @@ const WHY: Record<Absence, string> = {
   cut: '不可达',
   held: '链路已暂扣',
   lost: '消息全部丢失',
+  laterTerm: '任期更高',
   disk: '正在写盘',
   underway: '尚未响应',
 };

@@ -129,7 +129,7 @@ export class ExplainView extends PanelView {
   #stalls({ scene, home, markers, chain, subject }: ExplainState): TemplateResult {
     const { t } = this;
     const found = findings(scene);
-    const isIdle = found.every(({ kind }) => kind === 'idle');
+    const isIdle = found[0]?.kind === 'idle';
     return html`
       <section class="stalls" aria-label=${t.clusterNow}>
         ${chain || subject?.kind === 'link' ? html`<h3>${t.clusterNow}</h3>` : nothing}

@@ -122,7 +122,7 @@ test('a leader that cannot commit counts as the engine does', async () => {
     `cannot commit entry ${found?.index} yet: it is stored on ${found?.have} of the ${found?.need} voters needed`,
   );
   expect(said.split('; ')[1]).toBe(`not acknowledged by ${[b, c, d].map((server) => `S${server}`).join(', ')}`);
-  expect(found && stops(found)).toBe(true);
+  expect(findings(scene()).filter(stops)).toMatchObject([{ kind: 'noQuorum' }]);
   expect(a).toBeGreaterThan(0);
 });
 

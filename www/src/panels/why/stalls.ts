@@ -2,7 +2,7 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { type Configuration, hasBit, isJoint, isMember, isVoter } from '../../model/configurations.js';
+import { hasBit, isJoint, isVoter } from '../../model/configurations.js';
 import { currentExtraTimeout } from '../../model/extra-timeouts.js';
 import type { Finding, Missing } from '../../model/findings.js';
 import {
@@ -15,13 +15,15 @@ import {
   type ServerView,
 } from '../../model/index.js';
 import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/majority.js';
+import { isUp } from '../../model/reach/connectivity.js';
+import { Reach } from '../../model/reach/reach.js';
+import { TOTAL_LOSS } from '../../model/reach/total-loss.js';
+import { recentOperations } from '../../model/requests.js';
 import { type LinkQualities, qualityOf } from '../../model/stage-facts.js';
 import { unknownCommit } from '../../model/unknown-commit.js';
 
 /** The number of a leader's uncommitted entries that are examined. */
 const MAX_WAITING = 48;
-/** The loss rate, in permille, at which no message arrives. */
-const TOTAL_LOSS = 1000;
 
 export interface Scene {
   run: Run;
@@ -31,11 +33,19 @@ export interface Scene {
   /** Whether the majority rule is on. */
   majority: boolean;
   links: LinkQualities;
+  reach: Reach;
 }
 
 export function readScene(run: Run, links: LinkQualities): Scene {
   const frame = run.frame();
-  return { run, frame, servers: frame.servers.map(({ id }) => run.inspect(id)), majority: hasMajorityRule(run), links };
+  return {
+    run,
+    frame,
+    servers: frame.servers.map(({ id }) => run.inspect(id)),
+    majority: hasMajorityRule(run),
+    links,
+    reach: new Reach(run),
+  };
 }
 
 /** All obstacles, the most serious first. If there is none, what the cluster is waiting for. */
@@ -43,10 +53,11 @@ export function findings(scene: Scene): Finding[] {
   const { frame } = scene;
   const servers = frame.servers.filter((server) => server.status !== STATUS.up || !isSpare(server));
   const up = servers.filter(({ status }) => status === STATUS.up);
-  if (up.length === 0) return [{ kind: 'nobodyUp', missing: servers.map((server) => missing(scene, server, 0)) }];
-  const leader = leaderOf(up);
+  if (up.length === 0)
+    return [{ kind: 'nobodyUp', missing: servers.map((server) => missing(scene, server.id, server)) }];
+  const [leader] = scene.reach.leaders;
   const found = [
-    ...quorum(scene, up, leader),
+    ...(noQuorum(scene, up, leader) ?? minorityLeader(scene, leader)),
     ...network(scene, up),
     ...losses(scene, up),
     ...otherLeaders(frame, leader),
@@ -57,8 +68,7 @@ export function findings(scene: Scene): Finding[] {
   ];
   const isClear = found.every((one) => one.kind === 'lossy' && one.permille < TOTAL_LOSS);
   if (frame.header.nextTimeMs < 0) found.push({ kind: 'nothingScheduled' });
-  else if (isClear && leader && leader.commitIndex >= leader.lastIndex)
-    found.push({ kind: 'idle', leader: leader.id, term: leader.term });
+  else if (isClear && leader && leader.commitIndex >= leader.lastIndex) found.push(idleOrWaiting(scene, leader));
   return found;
 }
 
@@ -73,10 +83,8 @@ export function stops(finding: Finding): boolean {
       return !finding.hasOwnEntry;
     case 'unknownCommit':
       return finding.awaits === 'newEntry';
-    case 'notCommitted':
-      return (
-        finding.have + finding.missing.filter(({ why }) => why === 'underway' || why === 'disk').length < finding.need
-      );
+    case 'minorityLeader':
+      return finding.isIrreplaceable;
     default:
       return false;
   }
@@ -108,6 +116,7 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
   const cut = () => acted(({ type }) => type === 'partition' || type === 'cut');
   switch (finding.kind) {
     case 'nobodyUp':
+    case 'minorityLeader':
     case 'noQuorum': {
       const steps = finding.missing.map(({ server, why }) => {
         if (why === 'crashed') return last((marker) => marker.kind === 'fault' && marker.server === server);
@@ -140,70 +149,46 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
 
 // ---------------------------------------------------------------- connectivity
 
-/** Whether a link is neither cut nor held, in both directions. */
-function isLinked(frame: Frame, a: number, b: number): boolean {
-  if (a === b) return true;
-  const open = (from: number, to: number) => {
-    const link = frame.link(from, to);
-    return link !== undefined && link.cut === 0 && link.held === 0;
+/** Why a server does not count for `hub`. If it is up and connected, that can only be its term. */
+function missing({ frame, reach }: Scene, server: number, hub: FrameServer): Missing {
+  const status = frame.servers[server - 1]?.status;
+  if (status !== STATUS.up) return { server, why: status === STATUS.paused ? 'paused' : 'crashed' };
+  return { server, why: reach.linkFault(hub.id, server) ?? 'laterTerm' };
+}
+
+function noQuorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | undefined): Finding[] | undefined {
+  const { reach, majority } = scene;
+  const { configuration } = reach;
+  if (reach.leader || configuration.voters.length === 0) return undefined;
+  const lackAt = (hub: FrameServer) => {
+    const reached = reach.reachedBy(hub).map(({ id }) => id);
+    const { voters, have, need } = weakestCount(configuration, (id) => reached.includes(id), majority);
+    return { hub, have, need, lack: need - have, lacking: voters.filter((id) => !reached.includes(id)) };
   };
-  return open(a, b) && open(b, a);
-}
-
-/** Whether messages can pass in both directions. */
-function reach({ frame, links }: Scene, a: number, b: number): boolean {
-  const loss = Math.max(qualityOf(links, a, b).lossPermille, qualityOf(links, b, a).lossPermille);
-  return a === b || (isLinked(frame, a, b) && loss < TOTAL_LOSS);
-}
-
-function missing({ frame }: Scene, server: FrameServer, hub: number): Missing {
-  if (server.status === STATUS.crashed) return { server: server.id, why: 'crashed' };
-  if (server.status === STATUS.paused) return { server: server.id, why: 'paused' };
-  const cut = hub > 0 && (frame.cut(server.id, hub) || frame.cut(hub, server.id));
-  return { server: server.id, why: cut ? 'cut' : isLinked(frame, hub, server.id) ? 'lost' : 'held' };
-}
-
-function configurationOf({ servers }: Scene, of: FrameServer | undefined): Configuration {
-  return servers.find(({ id }) => id === of?.id)?.configuration ?? { voters: [], votersOutgoing: [], learners: [] };
-}
-
-/** The server most likely to have the latest configuration. */
-function bestInformed(up: readonly FrameServer[], leader: FrameServer | undefined): FrameServer | undefined {
-  return leader ?? [...up].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)[0];
-}
-
-function quorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | undefined): Finding[] {
-  const configuration = configurationOf(scene, bestInformed(up, leader));
-  if (!scene.majority || configuration.voters.length === 0) return [];
-  const { frame } = scene;
-  const lackAt = (hub: number) => {
-    const isReached = (id: number) => frame.servers[id - 1]?.status === STATUS.up && reach(scene, hub, id);
-    const { voters, have, need } = weakestCount(configuration, isReached);
-    return { hub, have, need, lack: need - have, lacking: voters.filter((id) => !isReached(id)) };
-  };
-  const hubs = up.filter(({ id }) => isVoter(configuration, id));
-  const best = (hubs.length > 0 ? hubs : up)
-    .map(({ id }) => lackAt(id))
-    .sort((a, b) => a.lack - b.lack || Number(b.hub === leader?.id) - Number(a.hub === leader?.id))[0];
-  if (!best || best.lack <= 0) return [];
-  const lacking = best.lacking.map((id) => missing(scene, frame.servers[id - 1] as FrameServer, best.hub));
+  const hubs = reach.voters.filter(isUp);
+  const [best] = (hubs.length > 0 ? hubs : up)
+    .map(lackAt)
+    .sort((a, b) => a.lack - b.lack || Number(b.hub.id === leader?.id) - Number(a.hub.id === leader?.id));
+  if (!best || best.lack <= 0) return undefined;
+  const lacking = best.lacking.map((id) => missing(scene, id, best.hub));
   return [{ kind: 'noQuorum', have: best.have, need: best.need, missing: lacking, joint: isJoint(configuration) }];
 }
 
-function network(scene: Scene, up: readonly FrameServer[]): Finding[] {
-  const { frame } = scene;
+function minorityLeader(scene: Scene, leader: FrameServer | undefined): Finding[] {
+  if (!leader) return [];
+  const { reach, majority } = scene;
+  const follows = (id: number) => reach.canFollow(leader, id);
+  const { voters, have, need } = weakestCount(reach.configurationOf(leader), follows, majority);
+  if (have >= need || voters.length === 0) return [];
+  const lacking = voters.filter((id) => !follows(id)).map((id) => missing(scene, id, leader));
+  const isIrreplaceable = reach.irreplaceableLeader === leader;
+  return [{ kind: 'minorityLeader', leader: leader.id, have, need, missing: lacking, isIrreplaceable }];
+}
+
+function network({ frame, reach }: Scene, up: readonly FrameServer[]): Finding[] {
   const found: Finding[] = [];
-  const groups: number[][] = [];
-  for (const { id } of up) {
-    const joined = groups.filter((group) => group.some((other) => isLinked(frame, id, other)));
-    const merged = [...joined.flat(), id].sort((a, b) => a - b);
-    groups.splice(0, groups.length, ...groups.filter((group) => !joined.includes(group)), merged);
-  }
-  if (groups.length > 1) {
-    const configuration = configurationOf(scene, bestInformed(up, leaderOf(up)));
-    const sides = groups
-      .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
-      .map((servers) => ({ servers, enough: isQuorum(configuration, (id) => servers.includes(id)) }));
+  const sides = reach.sides(up).map((side) => ({ servers: side.map(({ id }) => id), enough: reach.isMajority(side) }));
+  if (sides.length > 1) {
     found.push({ kind: 'partitioned', sides });
   } else {
     for (const a of up)
@@ -233,10 +218,6 @@ function heldBack(frame: Frame): FrameMessage[] {
 
 // ---------------------------------------------------------------- leadership
 
-function leaderOf(up: readonly FrameServer[]): FrameServer | undefined {
-  return up.filter(({ role }) => role === ROLE.leader).sort((a, b) => b.term - a.term)[0];
-}
-
 function otherLeaders(frame: Frame, leader: FrameServer | undefined): Finding[] {
   return frame.servers
     .filter(({ id, role, status }) => role === ROLE.leader && status !== STATUS.crashed && id !== leader?.id)
@@ -255,7 +236,7 @@ function campaigns(scene: Scene, up: readonly FrameServer[], afterTerm = 0): Fin
     const term = pre ? server.term + 1 : server.term;
     if ((!pre && server.role !== ROLE.candidate) || term <= afterTerm) return [];
     const hasVoted = (id: number) => hasBit(server.votesGranted, id);
-    const { have, need } = weakestCount(configurationOf(scene, server), hasVoted, scene.majority);
+    const { have, need } = weakestCount(scene.reach.configurationOf(server), hasVoted, scene.majority);
     return [{ kind: 'electing', server: server.id, term, have, need, pre }];
   });
 }
@@ -263,7 +244,7 @@ function campaigns(scene: Scene, up: readonly FrameServer[], afterTerm = 0): Fin
 /** The servers that may end a leader's term. */
 function challengers(scene: Scene, up: readonly FrameServer[], leader: FrameServer): Finding[] {
   const found = campaigns(scene, up, leader.term);
-  const later = up.find(({ id, term }) => term > leader.term && isMember(configurationOf(scene, leader), id));
+  const [later] = scene.reach.inLaterTerm(leader);
   if (later && isRuleOn(scene.run, 'stepDownOnHigherTerm'))
     found.push({ kind: 'laterTerm', server: later.id, term: later.term, leader: leader.id });
   return found;
@@ -275,7 +256,7 @@ function election(scene: Scene, up: readonly FrameServer[]): Finding[] {
   const next = up
     .filter(({ timerKind }) => timerKind === ELECTION_TIMER)
     // A non-voter has a timer too, but ignores it.
-    .filter((server) => isVoter(configurationOf(scene, server), server.id))
+    .filter((server) => isVoter(scene.reach.configurationOf(server), server.id))
     .sort((a, b) => a.timerRemainingMs - b.timerRemainingMs)[0];
   return next ? [{ kind: 'leaderless', next: next.id, ms: next.timerRemainingMs }] : [];
 }
@@ -292,7 +273,7 @@ function extraTimeouts(scene: Scene, up: readonly FrameServer[]): Finding[] {
 /** Goes through the entries after the leader's commitIndex: those committed, those on a majority, and the next. */
 function commit(scene: Scene, leader: FrameServer): Finding[] {
   const { run, frame, majority } = scene;
-  const configuration = configurationOf(scene, leader);
+  const configuration = scene.reach.configurationOf(leader);
   const ownIndex = isRuleOn(run, 'persistLog') ? leader.durableIndex : leader.lastIndex;
   const holds = (index: number) => (id: number) =>
     (id === leader.id ? ownIndex : frame.progress(leader.id, id).matchIndex) >= index;
@@ -316,7 +297,7 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {
   const server = scene.frame.servers[id - 1] as FrameServer;
-  if (server.status !== STATUS.up || !reach(scene, leader.id, id)) return missing(scene, server, leader.id);
+  if (!scene.reach.canFollow(leader, id)) return missing(scene, id, leader);
   return { server: id, why: server.lastIndex >= index && server.durableIndex < index ? 'disk' : 'underway' };
 }
 
@@ -331,6 +312,12 @@ function reads({ servers }: Scene): Finding[] {
   return servers.flatMap(({ id, waitingReads, readBlock }): Finding[] =>
     readBlock === null ? [] : [{ kind: 'readWaits', server: id, reads: waitingReads, block: readBlock }],
   );
+}
+
+function idleOrWaiting({ run }: Scene, { id: leader, term }: FrameServer): Finding {
+  const pending = recentOperations(run).filter(({ outcome }) => outcome === null);
+  const clients = [...new Set(pending.map(({ client }) => client))];
+  return clients.length > 0 ? { kind: 'clientsWait', leader, clients } : { kind: 'idle', leader, term };
 }
 
 /** Numbers of a frame, as in `engine/frame.ts`. */
