@@ -26,7 +26,7 @@ export class BakedFiles {
   #folder;
   /** The light script if it serves all pages, and otherwise the whole one. A router keeps one script for all pages. */
   #build;
-  #parts;
+  #filesOf;
   /** @type {string[]} */
   #names;
   /** @type {Map<string, number>} */
@@ -36,25 +36,25 @@ export class BakedFiles {
    * A folder that has the engine or a whole `copy` keeps it, and gets the new version of that too, because an old one would not
    * fit the new script.
    *
+   * @param {typeof import('../www/src/bake/index.js')} baker
    * @param {string} dist
    * @param {string} folder The folder for figures.
    * @param {PagePlan[]} pages
    * @param {boolean} withEngine
    */
-  constructor(dist, folder, pages, withEngine) {
+  constructor({ chooseFiles }, dist, folder, pages, withEngine) {
     const record = readRecord(folder);
     /** @type {(name: string) => boolean} */
     const has = (name) => name in record && existsSync(join(folder, name));
     const needed = new Set(pages.flatMap(({ script, parts }) => (script === 'other' ? [] : ['script', ...parts])));
     if (withEngine || has(WORKSHOP) || has('embed.html')) needed.add('engine');
-    const light = join(dist, 'light');
-    const lightParts = partsIn(light);
+    const chosen = chooseFiles([...needed], { light: partsIn(join(dist, 'light')), whole: partsIn(dist) });
     this.hasEngine = needed.has('engine');
     this.#dist = dist;
     this.#folder = folder;
-    this.#build = [...needed].every((part) => part in lightParts) ? light : dist;
-    this.#parts = partsIn(this.#build);
-    this.#names = [...needed].flatMap((part) => [...this.#filesOf(part), ...this.#filesOf(`on-demand:${part}`)]);
+    this.#build = join(dist, chosen.folder);
+    this.#filesOf = chosen.filesOf;
+    this.#names = chosen.names;
     if (has('embed.html')) this.#names.push(...copiedNames(dist));
   }
 
@@ -88,11 +88,6 @@ export class BakedFiles {
     /** @type {(names: string[]) => number} */
     const sum = (names) => [...new Set(names)].reduce((bytes, name) => bytes + this.#sizeOf(name), 0);
     return { first: sum(script), all: sum([...script, ...loaded]) };
-  }
-
-  /** @param {string} part */
-  #filesOf(part) {
-    return [...(this.#parts[part] ?? []), ...(part === 'play' ? [ENGINE] : [])];
   }
 
   /** @param {string} name */

@@ -57,6 +57,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
     await log.attempt(path, async () => {
       const bytes = site.read(path);
       if (!bytes) throw new Error('this page cannot be read');
+      for (const note of baker.localAddresses(bytes)) log.note(path, note);
       const plan = await baker.planPage(path, bytes, { folder, read: (one) => site.read(one) });
       for (const note of plan?.notes.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)) ?? []) log.note(path, note);
       if (plan && plan.baked.length + plan.leftAlone > 0) plans.set(path, plan);
@@ -68,7 +69,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
 
   const generated = baker.generatedFiles(all);
   site.checkWritable(`${folder}/${baker.SHEET}`);
-  const packaged = new BakedFiles(fileURLToPath(DIST), join(site.root, folder), all, engine);
+  const packaged = new BakedFiles(baker, fileURLToPath(DIST), join(site.root, folder), all, engine);
   const { hasEngine, scriptImports } = packaged;
   const changed = packaged
     .plan(generated)

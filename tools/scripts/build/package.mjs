@@ -27,10 +27,10 @@ export const buildPackage = () =>
     await rebuild('package', print, async () => {
       writeBundlerModules();
       await writeBaker();
-      await writeLightScript();
+      const lightModules = await writeLightScript();
       // It imports an npm package, which a fresh clone has only after the set-up.
       const { writeLicenses } = await import('./package/licenses.mjs');
-      await writeLicenses();
+      await writeLicenses(lightModules);
       await writeDeclarations(await writeManifest());
       writeContents();
     });

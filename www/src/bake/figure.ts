@@ -1,36 +1,24 @@
 // Decides what becomes of one block or element, and which files it needs.
 
-import { figureOf, playsRecorded } from '../element/attributes.js';
-import { can } from '../engine/run.js';
+import { figureOf } from '../element/attributes.js';
 import type { Attributes } from '../markdown/markup.js';
 import { checkAllow } from '../model/allow.js';
-import { displayOf } from '../model/display.js';
-import { type FigureOptions, viewsIn } from '../model/figure.js';
-import { captionHighlights, DRAWING_NAMES, parseHighlight, reveals, targetsOf } from '../model/highlight.js';
-import { timeIn } from '../model/story.js';
-import { mostRows } from '../panels/stage/voters/room.js';
-import type { RecordedRun } from '../recorded/recorded-run.js';
-import { drawingHost } from '../shell/figure-frame.js';
-import { canServeFigure } from '../state/recording-in-figure.js';
-import { buttonsIn, changeMembership } from '../text-form/button-line.js';
 import { withLineEndAdvice } from '../text-form/line-ends.js';
 import { optionsIn } from '../text-form/options.js';
 import { type Language, languageIn } from '../util/language.js';
 import { type Found, isOptedOut, OPT_OUT } from './find.js';
+import { firstViewOf } from './first-view.js';
 import { closest } from './html.js';
-import { posterOf } from './poster/poster.js';
-import { asElement, NeedsEngine, ownRuns, record, runsIn } from './recording.js';
+import { hasDrawing, type Needs, NeedsEngine, needsOf, optionsOf } from './needs.js';
+import { asElement, ownRuns, record, runsIn } from './recording.js';
 import type { Addresses, Part } from './site.js';
-import { hasEntries, SIZE, sizeOf } from './size.js';
+import { hasEntries, SIZE } from './size.js';
 
 const WITHOUT_LOGS = 'ring caption';
 
-export interface Outcome {
+export interface Outcome extends Needs {
   /** Undefined if the figure is left alone. */
   baked?: { attributes: Attributes; recording: string; poster: string };
-  parts: Part[];
-  /** Why it needs the engine, if it does. */
-  engine?: string | undefined;
 }
 
 /** `prose` is what the text around the figure asks of it. A figure with a mistake throws. */
@@ -59,18 +47,13 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     const recording = await record({ ...withSource(attributes), ...quorums }, addresses);
     const runs = runsIn(recording);
     const figure = optionsOf(attributes);
-    const needs = needsOf(runs, attributes, prose, language);
-    const buttons = buttonsIn(script?.text ?? '');
-    if (buttons.length > 0) needs.parts.push('buttons');
-    const hasDrawing = needs.parts.some((part) => part.startsWith('drawing:'));
+    const needs = needsOf(runs, withSource(attributes), prose, language);
     const hasDefaultViews = isBlock && figure.allow === null && !('show' in optionsIn(script?.text ?? ''));
     // A drawing is shown in the room of the logs.
-    if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing && !hasEntries(runs))
+    if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing(needs.parts) && !hasEntries(runs))
       return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
-    if (!('height' in given))
-      attributes[SIZE] = sizeOf(runsIn(recording), figure, attributes.highlight ?? '', hasDrawing, language, buttons);
-    const poster = posterOf(runs, figure, attributes.highlight ?? '', language, changeMembership(buttons));
-    return { ...needs, baked: { attributes, recording, poster } };
+    const { size, poster } = firstViewOf(recording, withSource(attributes), needs.parts, language);
+    return { ...needs, baked: { attributes: { ...attributes, ...size }, recording, poster } };
   } catch (error) {
     if (error instanceof NeedsEngine) return { parts: [], engine: error.message };
     throw withLineEndAdvice(error, script?.text ?? '');
@@ -86,55 +69,9 @@ async function leaveRecorded(
   try {
     optionsOf(attributes);
     const { parts, engine } = needsOf(await ownRuns(attributes, addresses), attributes, prose, language);
-    if (buttonsIn(attributes.source ?? '').length > 0) parts.push('buttons');
     return { parts: attributes.recorded?.trim() ? parts : [...parts, `built-in:${attributes.scenario}`], engine };
   } catch (error) {
     const parts: Part[] = attributes.recorded?.trim() ? [] : [`built-in:${attributes.scenario}`];
     return { parts, engine: error instanceof NeedsEngine ? error.message : 'its recording cannot be played' };
   }
-}
-
-/** Throws unless a recording can serve a figure with these attributes. */
-function optionsOf(attributes: Attributes): FigureOptions {
-  const element = asElement({ ...attributes, recorded: '' });
-  const figure = figureOf(element);
-  if (!figure) throw new NeedsEngine('it is the whole Sandbox');
-  if (playsRecorded(element)) return figure;
-  const view = viewsIn(figure.show).find((name) => name === 'metrics' || name === 'algorithm');
-  throw new NeedsEngine(view ? `it shows ${view}` : `it has ${figure.isLesson ? 'layout="lesson"' : '"keep"'}`);
-}
-
-function needsOf(runs: RecordedRun[], attributes: Attributes, prose: string[], language: Language): Outcome {
-  const figure = optionsOf(attributes);
-  if (!runs.every((run) => canServeFigure(run, figure)))
-    throw new NeedsEngine('its run has no end, or lacks what one of its views shows');
-  const highlight = runs.flatMap((run) => [
-    ...parseHighlight(attributes.highlight ?? '', displayOf(run).names),
-    ...captionHighlights(displayOf(run)).flat(),
-    ...run.moments.flatMap((moment) => moment.highlight ?? []),
-  ]);
-  const drawings = DRAWING_NAMES.filter(
-    (name) =>
-      targetsOf(highlight, 'drawing').some((target) => target.name === name) ||
-      prose.some((word) => word.split(':')[0] === name),
-  );
-  const views = viewsIn(figure.show).filter((view) => view === 'diagram' || view === 'sequence' || view === 'history');
-  const hasEvents = runs.every((run) => can(run, 'events'));
-  const parts: Part[] = ['figure', `words:${language}`, ...views];
-  if (views.includes('history')) parts.push(`application:${language}`);
-  if (figure.allow !== null) parts.push('play');
-  if (viewsIn(figure.show).includes('ring')) {
-    const isAsked = reveals(highlight, 'configuration');
-    parts.push('ring');
-    if (runs.some((run) => mostRows(run, null, isAsked) > 0)) parts.push('voters');
-  }
-  if (drawingHost(figure.show)) parts.push(...drawings.map((name) => `drawing:${name}` as const));
-  // The key Q shows them too.
-  if (hasEvents) parts.push('quorums');
-
-  const { endTimeMs } = (runs[0] as RecordedRun).frame().header;
-  const late = prose.find((word) => (timeIn(word) ?? 0) > endTimeMs);
-  if (late) return { parts, engine: `a link leads to ${late}, after the end of its run` };
-  const lacksQuorums = !hasEvents && (reveals(highlight, 'quorums') || prose.includes('quorums'));
-  return { parts, engine: lacksQuorums ? 'its recording lacks the quorums' : undefined };
 }

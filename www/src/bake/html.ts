@@ -4,8 +4,8 @@ import * as css from 'css-select';
 import { type AnyNode, type Document, type Element, isTag, type ParentNode } from 'domhandler';
 import { parse, type Token } from 'parse5';
 import { adapter } from 'parse5-htmlparser2-tree-adapter';
-import type { Attributes } from '../markdown/markup.js';
-import { escapeMarkup } from '../util/escape.js';
+
+export { escaped, startTag } from './tags.js';
 
 export const parseHtml = (text: string, { locations = true } = {}): Document =>
   parse(text, { treeAdapter: adapter, sourceCodeLocationInfo: locations });
@@ -32,10 +32,3 @@ export const closest = (node: AnyNode | null, selector: string): Element | undef
 /** Undefined for an element that the parser has supplied, such as a missing `head`. */
 export const locationOf = (node: AnyNode | null | undefined): Token.ElementLocation | undefined =>
   (node?.sourceCodeLocation as Token.ElementLocation | null | undefined) ?? undefined;
-
-export const escaped = (text: string): string => escapeMarkup(text, '\r\n');
-
-export function startTag(name: string, attributes: Attributes): string {
-  const written = Object.entries(attributes).map(([key, value]) => (value ? ` ${key}="${escaped(value)}"` : ` ${key}`));
-  return `<${name}${written.join('')}>`;
-}

@@ -6,6 +6,8 @@ export { recordLabRun } from '../go-lab/record.js';
 export { picturesOf } from './block-pictures.js';
 export { type Appearance, blocksIn, locate, warningsOf } from './blocks.js';
 export { isFeedWithBlock } from './feed.js';
+export { localAddresses } from './local-addresses.js';
+export { chooseFiles } from './package-files.js';
 export { type PagePlan, planPage } from './page.js';
 export { type PreviewSection, previewer } from './preview.js';
 export type { Note, Part, Site } from './site.js';

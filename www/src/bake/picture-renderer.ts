@@ -5,8 +5,11 @@ import { captionNumbers, documentOf, type Layout, layoutsOf, type RecordedFigure
 import { PictureError, type PictureProblem } from './picture-problems.js';
 import type { OnProgress } from './poster/sequence.js';
 
+// The Embed page takes these from here too, because this module has its own copy of the views' code: see vite.config.ts.
+export { chooseFiles } from './package-files.js';
 export { pictureAttributes } from './picture-input.js';
 export { describeProblem, PictureError, type PictureProblem } from './picture-problems.js';
+export { bakeStandalone } from './standalone.js';
 
 const MAX_PANELS = 12;
 /** No view can be read in a narrower picture. Some need more. */

@@ -9,18 +9,14 @@ import { DATA_URL, sourceKey } from '../recorded/figure-file.js';
 import type { RecordedRun } from '../recorded/recorded-run.js';
 import { hasOnlyOptions } from '../text-form/options.js';
 import { decodeText } from '../util/decode.js';
+import { MAX_STEPS, NeedsEngine } from './needs.js';
 import { asElement, runsIn } from './picture-input.js';
 import type { Addresses } from './site.js';
 
 export { asElement, runsIn };
 
-/** A longer recording would take the page too long to read. */
-const MAX_STEPS = 5_000;
 /** The limit of the package's own recordings. */
 const MAX_BUILT_IN_STEPS = 1_000;
-
-/** No recording can serve a figure. The message says why, in words that follow "because". */
-export class NeedsEngine extends Error {}
 
 /** A site shows the same figure on a post, on its lists of posts and on a page for printing. */
 const recordings = new Map<string, Promise<string>>();

@@ -20,10 +20,12 @@ const FOR_PAGES = [
 
 const FOR_ENGINE = ['raft-playground.js', 'raft_wasm_bg.wasm', 'raft_workshop_bg.wasm'];
 
+/** Without the recordings of the built-in scenarios, which are parts of their own. */
+export const engineFiles = () => withImports(FOR_ENGINE).filter((name) => !name.startsWith('assets/played-'));
+
 export function writeContents() {
   const parts = JSON.parse(readFileSync(join(dist, BAKED_FILES), 'utf8'));
-  // The recordings of the built-in scenarios are parts of their own.
-  parts.engine = withImports(FOR_ENGINE).filter((name) => !name.startsWith('assets/played-'));
+  parts.engine = engineFiles();
   writeFileSync(join(dist, BAKED_FILES), JSON.stringify(parts));
   writeFileSync(join(dist, 'copied-files.json'), `${JSON.stringify(withImports(FOR_PAGES), null, 2)}\n`);
 }

@@ -2,33 +2,66 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, isAbsolute, join, relative } from 'node:path';
 import { parse } from 'smol-toml';
 import { readFontNames } from '../font-names.mjs';
 import { at, dist, root } from '../paths.mjs';
 import { MODULES } from '../wasm.mjs';
+import { engineFiles } from './contents.mjs';
 
 /** @typedef {{ name: string, version: string, license: string, folder: string }} Component */
 
 const RULE = '='.repeat(80);
 
-export async function writeLicenses() {
+const RUST =
+  'The wasm modules also contain parts of the Rust standard library (MIT OR Apache-2.0, copyright The Rust Project Contributors).';
+/** The Embed page puts this file into a figure that it saves as HTML. Each of the two scripts has one. */
+const FOR_FIGURE = 'figure-licenses.txt';
+
+/** @param {string[]} lightModules The paths of the modules in dist/light/. */
+export async function writeLicenses(lightModules) {
+  const { devDependencies } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
+  const fonts = Object.keys(devDependencies)
+    .filter(isFont)
+    .map((name) => `node_modules/${name}/`);
+  const sources = sourcesOf(readdirSync(dist, { recursive: true, encoding: 'utf8' }));
+  const rust = crates();
+  const intro = `The licences of raft-playground and of the npm packages, fonts and Rust crates that it is built from.
+${RUST}
+The site's font Rafter Serif 4 is a renamed subset of Adobe's Source Serif 4.\n`;
+  writeFileSync(
+    join(dist, 'raft-playground-licenses.txt'),
+    await textOf(intro, [...npmPackages([...fonts, ...sources]), ...rust]),
+  );
+
+  const about = 'The licences of the software that plays this figure.\n';
+  const whole = [...npmPackages(sourcesOf(engineFiles())), ...rust];
+  writeFileSync(join(dist, FOR_FIGURE), await textOf(`${about}${RUST}\n`, whole, { prefersMit: true }));
+  writeFileSync(join(dist, 'light', FOR_FIGURE), await textOf(about, npmPackages(lightModules), { prefersMit: true }));
+}
+
+/**
+ * `prefersMit` leaves out the long Apache text of a component that offers both licences.
+ *
+ * @param {string} intro
+ * @param {Component[]} components
+ */
+async function textOf(intro, components, { prefersMit = false } = {}) {
   /** @type {Map<string, string[]>} Many components share a text. */
   const users = new Map();
-  for (const { name, version, license, folder } of [npmPackage(root), ...npmPackages(), ...crates()]) {
+  for (const { name, version, license, folder } of [npmPackage(root), ...components]) {
     const files = readdirSync(folder, { withFileTypes: true }).filter(
       (entry) => entry.isFile() && /^(licen[cs]e|copying|copyright|notice|unlicense)/i.test(entry.name),
     );
-    const texts = files.map(({ name }) => readFileSync(join(folder, name), 'utf8').replaceAll('\r', '').trim());
+    const usesMit = prefersMit && /MIT OR | OR MIT/.test(license) && files.some(({ name }) => /mit/i.test(name));
+    const texts = files
+      .filter(({ name }) => !(usesMit && /apache/i.test(name)))
+      .map(({ name }) => readFileSync(join(folder, name), 'utf8').replaceAll('\r', '').trim());
     if (isFont(name)) texts[0] = `${await fontCopyright(folder)}\n\n${texts[0]}`;
     if (texts.length === 0) texts.push('Published without a licence file. The licence is named above.');
     for (const text of texts) users.set(text, [...(users.get(text) ?? []), `${name} ${version} (${license})`]);
   }
-  const sections = [...users].map(([text, names]) => `${RULE}\n${names.join('\n')}\n${RULE}\n\n${text}\n`);
-  const intro = `The licences of raft-playground and of the npm packages, fonts and Rust crates that it is built from.
-The wasm modules also contain parts of the Rust standard library (MIT OR Apache-2.0, copyright The Rust Project Contributors).
-The site's font Rafter Serif 4 is a renamed subset of Adobe's Source Serif 4.\n`;
-  writeFileSync(join(dist, 'raft-playground-licenses.txt'), [intro, ...sections].join('\n'));
+  return [intro, ...[...users].map(([text, names]) => `${RULE}\n${names.join('\n')}\n${RULE}\n\n${text}\n`)].join('\n');
 }
 
 /** @param {string} name The name of an npm package. */
@@ -44,18 +77,21 @@ async function fontCopyright(folder) {
   return (await readFontNames(font)).copyright;
 }
 
-/** The packages that the source maps name, and the fonts. */
-function npmPackages() {
-  const { devDependencies } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
-  const fonts = Object.keys(devDependencies).filter(isFont);
-  const folders = new Set(fonts.map((name) => `node_modules/${name}`));
-  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
-    if (!file.endsWith('.js.map')) continue;
-    for (const source of JSON.parse(readFileSync(join(dist, file), 'utf8')).sources) {
-      const [folder] = source.match(/(node_modules\/(@[^/]+\/)?[^/]+\/)+/) ?? [];
-      if (folder) folders.add(folder);
-    }
-  }
+/**
+ * The modules that the source maps of these files name.
+ *
+ * @param {string[]} files Relative to dist/.
+ * @returns {string[]}
+ */
+function sourcesOf(files) {
+  const maps = files.filter((file) => file.endsWith('.js')).map((file) => join(dist, `${file}.map`));
+  return maps.filter(existsSync).flatMap((map) => JSON.parse(readFileSync(map, 'utf8')).sources);
+}
+
+/** The packages that hold these modules. @param {string[]} modules */
+function npmPackages(modules) {
+  const inProject = modules.map((path) => (isAbsolute(path) ? relative(root, path) : path).replaceAll('\\', '/'));
+  const folders = new Set(inProject.flatMap((path) => path.match(/(node_modules\/(@[^/]+\/)?[^/]+\/)+/)?.[0] ?? []));
   return [...folders].sort().map((folder) => npmPackage(at(folder)));
 }
 

@@ -40,10 +40,11 @@ function onlyLightParts() {
   };
 }
 
+/** @returns {Promise<string[]>} The paths of the modules that it holds. */
 export async function writeLightScript() {
   const { build } = await import('vite');
   const parts = { ...LIGHT_PARTS, 'on-demand:script': [ABSENT, FENCES] };
-  await build({
+  const result = await build({
     configFile: false,
     logLevel: 'error',
     publicDir: false,
@@ -72,4 +73,6 @@ export async function writeLightScript() {
       },
     },
   });
+  const files = 'output' in result ? result.output : [];
+  return files.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
 }

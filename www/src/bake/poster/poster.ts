@@ -5,7 +5,7 @@ import type { FigureOptions } from '../../model/figure.js';
 import type { RecordedRun } from '../../recorded/recorded-run.js';
 import { isRightToLeft } from '../../ui/figure/direction.js';
 import type { Language } from '../../util/language.js';
-import { escaped } from '../html.js';
+import { escaped } from '../tags.js';
 import { stillOf } from './moment.js';
 import { ringRoom } from './ring-room.js';
 import { hasSequence, sequencePoster } from './sequence.js';

@@ -60,7 +60,9 @@ function withDefaults(rules: string): string {
 
 /** Turns `light-dark(…)` into a colour that `--dark` of poster.css chooses. Many dark themes set no `color-scheme`. */
 function byTextColour(token: string): string {
-  const [light = [], dark = []] = (token.match(/(?<=#)\w{6}/g) ?? []).map((hex) => [...Buffer.from(hex, 'hex')]);
+  const [light = [], dark = []] = (token.match(/(?<=#)\w{6}/g) ?? []).map((hex) =>
+    [0, 2, 4].map((at) => Number.parseInt(hex.slice(at, at + 2), 16)),
+  );
   const channels = light.map((value, at) => `calc(${value} - ${value - (dark[at] ?? value)}*var(--dark))`);
   return `rgb(from currentColor ${channels.join(' ')}/1)`;
 }
