@@ -7,11 +7,13 @@ import type { Scenario } from '../../src/model/index.js';
 import { scenarioJson } from '../../src/state/scenarios.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
+import { onThemeChange } from './appearance.js';
 import type { Omission } from './auto-captions.js';
 import { addressOf, type BuiltFigure, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
 import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
+import { FileBar } from './html-file/bar.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
@@ -30,6 +32,12 @@ const preview = new Preview(draw);
 const textBox = new TextBox(type, (line) => preview.follow(line));
 const picture = new PictureSection(preview, draw);
 const film = new FilmSection();
+const fileBar = new FileBar({
+  preview,
+  address: () => addressOf(choices, firstExample()),
+  open: openFile,
+  onChange: draw,
+});
 const output: Output = {
   format: 'html',
   poster: 'inline',
@@ -73,6 +81,13 @@ function openExample(text: string): void {
   writeAddress();
   if (text !== (choices.text ?? firstExample())) history.pushState(null, '');
   change({ text, textOptions: {} });
+}
+
+/** Back returns to the figure that the file replaces. */
+function openFile(hash: string): void {
+  writeAddress();
+  history.pushState(null, '');
+  openAddress({ search: '', hash });
 }
 
 /** Back returns to the captions. */
@@ -161,6 +176,7 @@ function draw(): void {
         <div class="output" ?hidden=${tab !== 'code'}>
           ${outputView({
             t,
+            language,
             linkText: STRINGS[figureLanguage].linkText,
             title: title?.[figureLanguage] ?? title?.en ?? '',
             figure,
@@ -168,6 +184,7 @@ function draw(): void {
             output,
             change: changeOutput,
             showPicture: () => openTab('picture'),
+            downloadFile: () => void fileBar.download(language),
           })}
         </div>
         ${tab === 'film' ? film.view({ language, figure: preview.status === 'ready' ? figure : null, width: width === 'blog' ? 680 : 360 }) : nothing}
@@ -176,18 +193,22 @@ function draw(): void {
           ${preview.box}
           ${segmented('width', t.width, t.widths, width, resize)}
         </div>
-      </section>`,
+      </section>
+      ${fileBar.view(language)}`,
     root,
   );
   // CodeMirror must not compete with the downloads of the first figure.
   if (choices.source === 'text' && preview.status !== 'loading') void textBox.upgrade();
 }
 
-addEventListener('hashchange', () => {
-  const opened = choicesFor(location);
+function openAddress(address: Pick<Location, 'search' | 'hash'>): void {
+  const opened = choicesFor(address);
   omitted = [];
   change({ ...opened, text: opened.text ?? choices.text });
-});
+}
+
+addEventListener('hashchange', () => openAddress(location));
+onThemeChange(draw);
 startSiteBar(async (chosen, _, isWanted) => {
   language = chosen;
   document.title = STRINGS[chosen].pageTitle;

@@ -3,9 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { download } from '../../src/util/download.js';
 import { fileName } from '../../src/util/file-name.js';
+import type { Language } from '../../src/util/language.js';
+import { appearanceOf } from './appearance.js';
 import type { BuiltFigure } from './choices.js';
 import { checkbox, segmented, select } from './fields.js';
 import { nameOf } from './file-names.js';
+import { STRINGS as PUBLISHING } from './html-file/strings.js';
 import type { Preview } from './preview.js';
 import { dataUrl, type Format, snippet } from './snippets.js';
 import type { Strings } from './strings.js';
@@ -21,6 +24,7 @@ export interface Output {
 
 export interface OutputContext {
   t: Strings;
+  language: Language;
   /** In the language of the figure. */
   linkText: string;
   title: string;
@@ -29,12 +33,16 @@ export interface OutputContext {
   output: Output;
   change(change: Partial<Output>): void;
   showPicture(): void;
+  downloadFile(): void;
 }
 
 const LOCAL = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])[:/]/;
+/** A browser takes a host's name without a scheme for a folder. */
+const BARE_HOST = /^(localhost|\d+(\.\d+){3}|([\p{L}\d-]+\.)+\p{L}{2,})(:\d+)?\//u;
 
 export function outputView({
   t,
+  language,
   linkText,
   title,
   figure,
@@ -42,8 +50,10 @@ export function outputView({
   output,
   change,
   showPicture,
+  downloadFile,
 }: OutputContext): TemplateResult {
   const { format, notice } = output;
+  const advice = PUBLISHING[language];
   const loaded = preview.status === 'ready' ? preview.loaded : null;
   const posterKind = format === 'html' ? output.poster : format === 'image' ? 'file' : 'none';
   const posterName = fileName(nameOf(figure, loaded?.scenario), false, 'svg');
@@ -61,6 +71,7 @@ export function outputView({
           poster,
           recorded,
           height: loaded.height,
+          appearance: appearanceOf(figure, language),
         })
       : '';
 
@@ -78,10 +89,11 @@ export function outputView({
   return html`
     ${segmented('format', t.code, t.formats, format, (format) => change({ format }))}
     <p class="quiet">${t.about[format]}</p>
+    ${LOCAL.test(site) ? warning(advice.local, advice.downloadInstead, downloadFile, !loaded) : nothing}
     <textarea id="code" readonly wrap=${posterKind === 'inline' ? 'off' : 'soft'} spellcheck="false" aria-label=${t.code} .value=${code}
       placeholder=${preview.status === 'failed' ? t.broken : ''}></textarea>
     <div class="actions">
-      <button type="button" class="primary" data-do="copy" ?disabled=${code === ''} @click=${copy}>${t.copy}</button>
+      <button type="button" data-do="copy" ?disabled=${code === ''} @click=${copy}>${t.copy}</button>
       ${format === 'image' ? html`<button type="button" data-do="show-picture" @click=${showPicture}>${t.showPicture}</button>` : nothing}
       ${format === 'html' && posterKind === 'file' ? html`<button type="button" data-do="save-poster" ?disabled=${!loaded} @click=${savePoster}>${t.savePoster}</button>` : nothing}
       <span class="quiet" role="status">${notice && t[notice]}</span>
@@ -96,6 +108,15 @@ export function outputView({
           @input=${(event: Event) => change({ site: (event.target as HTMLInputElement).value })} />
       </div>
     </details>
+    ${BARE_HOST.test(site) ? warning(advice.bareHost(`https://${site}`), advice.addHttps, () => change({ site: `https://${site}` })) : nothing}
     ${format === 'html' || format === 'markdown' ? html`<p class="quiet">${t.otherOrigin}</p>` : nothing}
-    ${LOCAL.test(site) ? html`<p class="quiet">${t.local}</p>` : nothing}`;
+    <p class="quiet">${format === 'image' ? nothing : advice.hugoDropsHtml} ${advice.onlyPictures}</p>`;
+}
+
+function warning(message: string, remedy: string, apply: () => void, isDisabled = false): TemplateResult {
+  return html`
+    <div class="code-warning" role="status">
+      <p>${message}</p>
+      <button type="button" ?disabled=${isDisabled} @click=${apply}>${remedy}</button>
+    </div>`;
 }

@@ -3,7 +3,8 @@
 import { escapeAttribute } from '../../src/state/embedding.js';
 import { isTextForm } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
-import { formatFigure } from '../embed/figure.js';
+import { FOLLOW_PAGE, formatFigure } from '../embed/figure.js';
+import type { Appearance } from './appearance.js';
 import type { BuiltFigure } from './choices.js';
 
 export const FORMATS = ['html', 'iframe', 'markdown', 'image'] as const;
@@ -25,6 +26,8 @@ export interface Embedding {
   recorded: string | null;
   /** In pixels, in a blog column. */
   height: number;
+  /** Of the preview. A frame cannot inherit it from a post. */
+  appearance?: Appearance;
 }
 
 /** The attributes that a fenced block has no line for. */
@@ -41,20 +44,25 @@ export function dataUrl(svg: string): string {
 function html(embedding: Embedding): string {
   const { site, poster, alt, linkText } = embedding;
   return [
-    tag('link', { rel: 'stylesheet', href: `${site}raft-playground.css` }),
+    voidTag('link', { rel: 'stylesheet', href: `${site}raft-playground.css` }),
     scriptTag(site),
     startTag(embedding),
-    ...(poster === null ? [] : [`  ${tag('img', { src: poster, alt })}`]),
+    ...(poster === null ? [] : [`  ${voidTag('img', { src: poster, alt })}`]),
     `  ${tag('a', { href: pageOf(embedding) })}${escapeAttribute(linkText)}</a>`,
     '</raft-playground>',
   ].join('\n');
 }
 
+/** It has no `style`, which must be an object in MDX. */
+export function frameTag(src: string, title: string, height: number): string {
+  return `${tag('iframe', { src, title, width: '100%', height: String(height), frameBorder: '0', loading: 'lazy' })}</iframe>`;
+}
+
 function iframe(embedding: Embedding): string {
-  const { title, height, site } = embedding;
-  const size = { width: '100%', height: String(height), style: 'border: 0', loading: 'lazy' };
+  const { figure, title, height, site, appearance } = embedding;
+  const colours = appearance && !figure.attributes.theme ? { theme: appearance.theme, [FOLLOW_PAGE]: '' } : {};
   return [
-    `${tag('iframe', { src: pageOf(embedding), title, ...size })}</iframe>`,
+    frameTag(pageOf(embedding, colours), title, height),
     `${tag('script', { async: '', src: `${site}embed-resize.js` })}</script>`,
   ].join('\n');
 }
@@ -88,16 +96,21 @@ function startTag({ figure: { attributes, script }, recorded }: Embedding): stri
 }
 
 /** An address names only the recordings of the site. One of its own would make it several times as long. */
-function pageOf({ site, figure, recorded }: Embedding): string {
+function pageOf({ site, figure, recorded, appearance }: Embedding, options: Record<string, string> = {}): string {
   // `embed.html` reports these two as unknown options. They come from lines of the text, which it gets anyway.
   const { id: _id, loading: _loading, ...known } = figure.attributes;
-  const attributes = { ...known, ...(recorded === '' && { recorded }) };
+  const lang = appearance && appearance.lang !== 'en' && { lang: appearance.lang };
+  const attributes = { ...known, ...lang, ...options, ...(recorded === '' && { recorded }) };
   const shown = figure.link ? { attributes: { ...attributes, src: figure.link } } : { ...figure, attributes };
   return `${site}embed.html${formatFigure(shown)}`;
 }
 
 const scriptTag = (site: string): string =>
   `${tag('script', { type: 'module', src: `${site}raft-playground.js` })}</script>`;
+
+/** MDX needs the slash. */
+const voidTag = (name: string, attributes: Record<string, string>): string =>
+  tag(name, attributes).replace(/>$/, ' />');
 
 /** It stays on one line, because Markdown ends a block of HTML at an empty one. */
 function tag(name: string, attributes: Record<string, string>): string {

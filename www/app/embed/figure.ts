@@ -13,7 +13,9 @@ export interface Figure {
 
 /** The attributes that choose a run. */
 export const RUN_OPTIONS = ['scenario', 'variant', 'rule', 'src', 'servers', 'seed', 'preset'];
-const FLAGS = ['loop', 'autoplay', 'compare'];
+/** An option of `embed.html` alone: the colours that `embed-resize.js` reports win over `theme`. */
+export const FOLLOW_PAGE = 'follow-page';
+const FLAGS = ['loop', 'autoplay', 'compare', FOLLOW_PAGE];
 /** `home` is not among them: whoever writes an address must not choose where this site's links lead. */
 const OPTIONS = [
   ...[...RUN_OPTIONS, ...FLAGS, 'script', 'source', 'recorded', 'show', 'start', 'end', 'rest', 'highlight'],

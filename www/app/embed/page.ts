@@ -3,7 +3,8 @@
 import '../../src/raft-playground.js';
 import { optionsIn } from '../../src/text-form/options.js';
 import { followElements } from '../console.js';
-import { createFigure, parseFigure } from './figure.js';
+import { createFigure, FOLLOW_PAGE, parseFigure } from './figure.js';
+import { mirrorColours, type PageColours } from './page-colours.js';
 
 /** A frame shorter than this scrolls instead of squeezing the figure. */
 const MIN_HEIGHT = 240;
@@ -14,6 +15,7 @@ let element: HTMLElement | undefined;
 /** The height that the address asks for. */
 let ownHeight: string | undefined;
 let reported = 0;
+let pageColours: PageColours | undefined;
 
 /** A folder that holds only the files for figures has no Sandbox to link to, and says so in this file. */
 const home: Promise<string> = fetch('home.json')
@@ -33,8 +35,15 @@ function show(): void {
   element?.remove();
   element = createFigure({ ...figure, attributes: { ...attributes, home: '' } });
   void home.then((url) => element?.setAttribute('home', url));
+  updateColours();
   main.append(element);
   updateHeight();
+}
+
+function updateColours(): void {
+  const colours = element?.hasAttribute(FOLLOW_PAGE) ? pageColours : undefined;
+  mirrorColours(main, colours);
+  if (colours) element?.removeAttribute('theme');
 }
 
 /** Reports the height that the figure wants, and shrinks the figure while the frame is shorter than that. */
@@ -62,4 +71,8 @@ addEventListener('resize', updateHeight);
 new ResizeObserver(() => requestAnimationFrame(updateHeight)).observe(main);
 addEventListener('message', ({ source, data }) => {
   if (source === parent && data?.type === 'raft-playground:measure') report(reported);
+  if (source === parent && data?.type === 'raft-playground:colours') {
+    pageColours = data;
+    updateColours();
+  }
 });

@@ -1,0 +1,118 @@
+// The bar that saves the figure as one HTML file, and reopens such a file.
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { failureOf } from '../../../src/engine/error.js';
+import { download } from '../../../src/util/download.js';
+import { fileName } from '../../../src/util/file-name.js';
+import { type Language, languageIn } from '../../../src/util/language.js';
+import { appearanceOf } from '../appearance.js';
+import { nameOf } from '../file-names.js';
+import type { Preview } from '../preview.js';
+import { dataUrl } from '../snippets.js';
+import { addressIn, FigureFileError } from './format.js';
+import { NextSteps } from './next-steps.js';
+import { STRINGS, type Strings } from './strings.js';
+
+/** A frame of another origin keeps its height on a phone, where the views are stacked. */
+const SPARE_HEIGHT = 60;
+
+export interface FileBarHost {
+  preview: Preview;
+  /** The hash that describes the work on the page. */
+  address(): string | null;
+  open(address: string): void;
+  onChange(): void;
+}
+
+export class FileBar {
+  readonly #host: FileBarHost;
+  readonly #picker = Object.assign(document.createElement('input'), {
+    type: 'file',
+    accept: '.html,.htm',
+    hidden: true,
+  });
+  readonly #nextSteps = new NextSteps();
+  #isPacking = false;
+  /** It is shown until the work on the page has another address. */
+  #notice: { text(t: Strings): string; isError: boolean; address: string | null } | null = null;
+
+  constructor(host: FileBarHost) {
+    this.#host = host;
+    this.#picker.addEventListener('change', () => {
+      void this.#open([...(this.#picker.files ?? [])]);
+      this.#picker.value = '';
+    });
+    const onDrag = (event: DragEvent) => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      const files = [...event.dataTransfer.files];
+      // The editor inserts a text file itself.
+      const isInEditor = event.target instanceof Element && event.target.closest('.cm-content');
+      if (isInEditor && files.length > 0 && files.every(({ name }) => /\.(txt|raft|md|json)$/i.test(name))) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (event.type === 'drop') void this.#open(files);
+    };
+    for (const type of ['dragover', 'drop'] as const) addEventListener(type, onDrag, { capture: true });
+  }
+
+  view(language: Language): TemplateResult {
+    const t = STRINGS[language];
+    const { status, loaded } = this.#host.preview;
+    if (this.#notice && this.#notice.address !== this.#host.address()) this.#notice = null;
+    const notice = this.#notice;
+    return html`
+      <div class="file-bar">
+        <p role="status" class=${notice?.isError ? 'error' : ''}>${notice?.text(t) ?? nothing}</p>
+        <button type="button" class="primary" ?disabled=${status !== 'ready' || !loaded} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
+        <button type="button" title=${t.aboutOpen} @click=${() => this.#picker.click()}>${t.open}</button>
+        ${this.#picker}
+      </div>
+      ${this.#nextSteps.dialog}`;
+  }
+
+  async download(language: Language): Promise<void> {
+    const { figure, loaded } = this.#host.preview;
+    const address = this.#host.address();
+    if (this.#isPacking || !figure || !loaded || address === null) return;
+    const appearance = appearanceOf(figure, language);
+    const title = loaded.scenario.title[languageIn(appearance.lang)] ?? loaded.scenario.title.en;
+    const name = fileName(nameOf(figure, loaded.scenario), false, 'html');
+    this.#isPacking = true;
+    this.#notice = null;
+    this.#host.onChange();
+    try {
+      const { packFigure } = await import('./packer.js').catch((cause) => {
+        throw new FigureFileError('missingParts', { cause });
+      });
+      const image = { src: dataUrl(loaded.poster), alt: loaded.caption ?? title };
+      const file = await packFigure({ figure, appearance, title, address, image });
+      download(file, name);
+      const height = loaded.height + ('height' in figure.attributes ? 0 : SPARE_HEIGHT);
+      this.#nextSteps.show({ name, title, height, bytes: file.size }, STRINGS[language]);
+    } catch (error) {
+      this.#say((t) => t.notSaved(reasonOf(error, t)), true);
+    }
+    this.#isPacking = false;
+    this.#host.onChange();
+  }
+
+  async #open([file, ...others]: File[]): Promise<void> {
+    if (!file) return;
+    this.#nextSteps.dialog.close();
+    try {
+      if (others.length > 0) throw new FigureFileError('severalFiles');
+      this.#host.open(await addressIn(file));
+      this.#say((t) => t.opened(file.name), false);
+    } catch (error) {
+      this.#say((t) => t.notOpened(file.name, reasonOf(error, t)), true);
+    }
+  }
+
+  #say(text: (t: Strings) => string, isError: boolean): void {
+    this.#notice = { text, isError, address: this.#host.address() };
+    this.#host.onChange();
+  }
+}
+
+const reasonOf = (error: unknown, t: Strings): string =>
+  error instanceof FigureFileError ? t.problems[error.problem] : failureOf(error).message;

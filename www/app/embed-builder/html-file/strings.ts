@@ -1,0 +1,93 @@
+// The words about publishing: the HTML file, and the advice beside the code.
+
+import type { Language } from '../../../src/util/language.js';
+import type { FileProblem } from './format.js';
+
+const en = {
+  download: 'Download as one HTML file',
+  packing: 'Packing the file…',
+  open: 'Open a file',
+  aboutOpen: 'Edit an HTML file that you downloaded here. You can also drop it on this page.',
+  opened: (name: string): string => `Opened ${name}. Your browser’s Back button returns to the previous figure.`,
+  notOpened: (name: string, reason: string): string => `${name} was not opened. ${reason}`,
+  notSaved: (reason: string): string => `The file could not be made. ${reason}`,
+  problems: {
+    notOurs: 'It is not an HTML file that was downloaded from this page.',
+    cutShort: 'It is incomplete or damaged. Try another copy.',
+    tooLarge: 'It is larger than 16 MB.',
+    newer: 'It needs a newer version of the playground.',
+    unreadable: 'The browser cannot read it.',
+    severalFiles: 'Drop one file at a time.',
+    missingParts:
+      'Its scripts are not available. If you are offline, reconnect and reload. After “npm start”, wait until it reports the package. “npm run dev” does not build them.',
+    outdatedParts: 'This site has been updated. Reload the page, and try again.',
+    otherFile:
+      'This figure loads its run from another file. Open that file in the Sandbox, then choose Share and “Put this run in a post”.',
+    notFigure: 'It cannot hold the Sandbox or a lesson. Remove the option “controls” or “layout”.',
+  } satisfies Record<FileProblem, string>,
+  saved: (name: string, size: string): string => `Downloaded ${name} (${size})`,
+  aboutFile: 'The file holds the whole figure, and plays after a double click. To edit it later, drop it on this page.',
+  upload: 'Upload the file to your site, into the same folder as your post’s page.',
+  paste: 'Paste this into the post. If the file has another folder or name, change src.',
+  hugo: 'With Hugo, follow these steps instead',
+  hugoFolder: 'Put the file into static/.',
+  hugoShortcode: 'Save this as layouts/shortcodes/raft.html, once for all figures.',
+  hugoLine: 'Write this line in the post.',
+  close: 'Close',
+  copy: 'Copy',
+  copied: 'Copied.',
+  notCopied: 'The clipboard is not available. The code is selected, so you can copy it by hand.',
+  onlyPictures: 'GitHub, dev.to and Medium take only a picture: save a PNG or a GIF for them.',
+  hugoDropsHtml: 'Hugo drops HTML from a post unless hugo.toml has “unsafe = true” under [markup.goldmark.renderer].',
+  local:
+    'This code points at your computer, so it will not work for readers. Publish one HTML file, or enter your host’s address in the options below.',
+  downloadInstead: 'Download the file',
+  bareHost: (url: string): string =>
+    `Did you mean ${url}? Without https://, the address is a path relative to your post.`,
+  addHttps: 'Add https://',
+};
+
+export type Strings = typeof en;
+
+const zh: Strings = {
+  download: '下载为单个 HTML 文件',
+  packing: '正在打包…',
+  open: '打开文件',
+  aboutOpen: '继续编辑从本页下载的 HTML 文件，也可以直接把文件拖进来。',
+  opened: (name) => `已打开 ${name}。点浏览器的“后退”可以回到之前的图。`,
+  notOpened: (name, reason) => `无法打开 ${name}。${reason}`,
+  notSaved: (reason) => `无法生成文件。${reason}`,
+  problems: {
+    notOurs: '它不是从本页下载的 HTML 文件。',
+    cutShort: '文件不完整或已损坏，请换一份副本。',
+    tooLarge: '文件超过了 16 MB。',
+    newer: '它由更新的版本生成，请先升级。',
+    unreadable: '浏览器读取失败。',
+    severalFiles: '一次只能拖入一个文件。',
+    missingParts:
+      '缺少所需的脚本。如果处于离线状态，请联网后刷新；如果刚运行 npm start，请等它输出 package 一行；npm run dev 不会构建这些脚本。',
+    outdatedParts: '网站已更新，请刷新页面后重试。',
+    otherFile: '这张图的运行来自另一个文件。请先在沙盒中打开该文件，再点“分享”里的“把这次运行放进文章”。',
+    notFigure: '不支持打包整个沙盒或课程，请去掉 controls 或 layout 选项。',
+  },
+  saved: (name, size) => `已下载 ${name}（${size}）`,
+  aboutFile: '整张交互图都在这个文件里，双击即可播放。以后想修改，把它拖回本页即可。',
+  upload: '把文件上传到你的网站，与文章页面放在同一目录。',
+  paste: '把这行代码粘贴到文章中。如果目录或文件名不同，请修改 src。',
+  hugo: '使用 Hugo 时，请改按以下步骤操作',
+  hugoFolder: '把文件放进 static/ 目录。',
+  hugoShortcode: '把以下内容保存为 layouts/shortcodes/raft.html，所有图共用一份。',
+  hugoLine: '在文章中写入这一行。',
+  close: '关闭',
+  copy: '复制',
+  copied: '已复制。',
+  notCopied: '无法使用剪贴板。代码已选中，请手动复制。',
+  onlyPictures: 'GitHub、dev.to 和 Medium 只能放图片，请导出 PNG 或 GIF。',
+  hugoDropsHtml: 'Hugo 默认会丢弃文章中的 HTML，需要在 hugo.toml 的 [markup.goldmark.renderer] 下设置 unsafe = true。',
+  local: '这段代码指向本机地址，读者无法访问。请改为发布单个 HTML 文件，或在下方选项中填写部署后的地址。',
+  downloadInstead: '下载文件',
+  bareHost: (url) => `是否想输入 ${url}？不带 https:// 的地址会被当作相对于文章的路径。`,
+  addHttps: '补上 https://',
+};
+
+export const STRINGS: Record<Language, Strings> = { en, zh };
