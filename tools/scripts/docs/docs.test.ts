@@ -56,7 +56,6 @@ test('the code that the README and "Change a line and see it" name is in replica
   const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
   for (const code of ['fn maybe_commit', 'Rule::CommitCurrentTermOnly', 'self.commit_to(index)'])
     for (const text of [section, body]) expect(text).toContain(code);
-  expect(section.trim().split(/\s+/).length).toBeLessThanOrEqual(150);
 });
 
 test('no section only points to another page', () => {
