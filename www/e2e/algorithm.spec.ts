@@ -32,17 +32,12 @@ async function openElement(attributes: Record<string, string>) {
 async function debugging(page: Page): Promise<() => Promise<string>> {
   const cdp = await page.context().newCDPSession(page);
   const { pauseAfter, evaluate } = await attachDebugger(cdp);
-  let isConfirmed = false;
   return async () => {
-    let paused = await pauseAfter(() =>
+    const paused = await pauseAfter(() =>
       page.locator('.algorithm-view').getByRole('button', { name: 'Debug this' }).click(),
     );
-    // The first pause only confirms that there is a debugger, by the time that it takes.
-    if (!isConfirmed) {
-      await evaluate(paused, 'for (const end = performance.now() + 2; performance.now() < end; );');
-      paused = await pauseAfter(() => cdp.send('Debugger.resume'));
-    }
-    isConfirmed = true;
+    // The page recognises a debugger by the time that the pause takes.
+    await evaluate(paused, 'for (const end = performance.now() + 2; performance.now() < end; );');
     const source = await evaluate(paused, 'source');
     await cdp.send('Debugger.resume');
     await page.locator('.notice', { hasText: 'repeated in the debug engine' }).waitFor();

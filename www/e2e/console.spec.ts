@@ -91,19 +91,16 @@ test('among several figures, raft is the one that was clicked', async () => {
   expect(problems).toEqual([]);
 });
 
-test('"Debug this" asks for the developer tools before it downloads anything', async () => {
+test('"Debug this" asks for the developer tools if they are closed', async () => {
   const { page, problems } = await open(SANDBOX);
-  const requests: string[] = [];
-  page.on('request', (request) => requests.push(request.url()));
   await page.evaluate(() => raft.run(1000));
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByRole('button', { name: 'Debug this' }).first().click();
   await page.locator('.notice', { hasText: 'press “Debug this” again' }).waitFor();
-  expect(requests.filter((url) => /raft_debug|debug-glue/.test(url))).toEqual([]);
   expect(problems).toEqual([]);
 });
 
-test('"Debug this" on a lesson pauses with the input at hand, and confirms the debugger once', {
+test('"Debug this" on a lesson pauses once, with the input at hand, also after debugRun', {
   tags: 'chromium',
 }, async () => {
   const { page, problems } = await open('learn/election-restriction.html#step=4');
@@ -122,13 +119,13 @@ test('"Debug this" on a lesson pauses with the input at hand, and confirms the d
   const debug = () => page.locator('.algorithm [data-do="debug"]').click();
   const done = page.getByText('repeated in the debug engine').filter({ visible: true }).first();
 
-  await pauseAfter(debug);
-  await expect(pauseAfter(resume).then(inputAt)).resolves.toBe('RequestVote');
+  await page.evaluate(() => raft.debugRun().then(() => raft.debugRun(false)));
+  await expect(pauseAfter(debug).then(inputAt)).resolves.toBe('RequestVote');
   await resume();
   await done.waitFor();
-  await expect(pauseAfter(debug).then(inputAt)).resolves.toBe('RequestVote');
   await cdp.send('Debugger.disable');
-  await done.waitFor();
+  await debug();
+  await page.getByText('press “Debug this” again').filter({ visible: true }).first().waitFor();
   expect(problems).toEqual([]);
 });
 
@@ -164,6 +161,9 @@ test('a missing debug engine is an error, a missing map a warning, and both name
     host.statuses['raft_debug_bg.wasm'] = status;
     await expect(stepIntoVote(page)).rejects.toThrow(/missing at http.*raft_debug_bg\.wasm: run .*copy DIR --debug/);
   }
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await page.getByRole('button', { name: 'Debug this' }).first().click();
+  await page.locator('.notice', { hasText: 'debug engine is missing' }).waitFor();
   host.statuses = {};
   await expect(stepIntoVote(page)).resolves.toBe('voteGranted');
   expect(warnings).toContainEqual(expect.stringMatching(/raft_debug_bg\.wasm\.map is missing.*--debug/));

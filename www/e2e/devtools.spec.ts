@@ -256,9 +256,9 @@ test('a step that gives no node any input pauses before it starts', { tags: 'chr
   await cdp.send('Debugger.disable');
 });
 
-test('"Debug this" steps into its event, and shows that step until it resumes', { tags }, async () => {
+test('"Debug this" and Step out stop at the deciding line, and the page shows that step', { tags }, async () => {
   const { page, problems, cdp } = await open();
-  const { pauseAfter, evaluate } = await attachDebugger(cdp);
+  const { pauseAfter, evaluate, rangeOf } = await attachDebugger(cdp);
   const { id, step } = await electAndFind(page, 'becomeLeader');
   const position = () => page.evaluate(() => [raft.cluster.frame().header.timeMs, raft.cluster.stateHash()]);
   await page.evaluate(() => raft.run(100));
@@ -267,15 +267,17 @@ test('"Debug this" steps into its event, and shows that step until it resumes', 
   page.on('console', (message) => logged.push(message.text()));
   await page.getByRole('tab', { name: 'Events' }).click();
   const row = page.locator('.events .event', { has: page.locator(`[data-event="${id}"]`) });
-  // The first pause only confirms that there is a debugger.
-  await pauseAfter(() => row.getByRole('button', { name: 'Debug this' }).click());
-  const paused = await pauseAfter(() => cdp.send('Debugger.resume'));
+  const paused = await pauseAfter(() => row.getByRole('button', { name: 'Debug this' }).click());
   await expect(evaluate(paused, 'event.id')).resolves.toBe(id);
   const link = `Source: ${site.url}${await evaluate(paused, 'source')}\n`;
   await expect.poll(() => logged).toContainEqual(expect.stringContaining(link));
   const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.main').innerText`);
-  expect(shown).toMatch(new RegExp(`Debugging step ${step}\\..*F11.*F10.*F8`));
+  expect(shown).toMatch(new RegExp(`Debugging step ${step}\\..*Shift\\+F11.*F10.*F8`));
   expect(shown).toContain(`step ${step} of`);
+  const inRust = await pauseAfter(() => cdp.send('Debugger.stepOut'));
+  const ranges = await mappedRanges(site.url);
+  expect(rangeOf(inRust, ranges)?.text).toBe('if answered(self, true) {');
+  await expect(evaluate(inRust, '[granted, pre_vote, raft.node().role]')).resolves.toEqual([true, false, 'candidate']);
   await cdp.send('Debugger.resume');
   await expect
     .poll(() => page.locator('.notice').innerText())

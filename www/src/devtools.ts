@@ -11,7 +11,7 @@ export type { BreakOn } from './devtools/break-on.js';
 export type { RaftConsole } from './devtools/console.js';
 export type { NodeInput } from './devtools/handler-calls.js';
 export type { ConsoleServer, WithServers } from './devtools/servers.js';
-export type { NodeVariables, SteppedInto } from './devtools/step-into.js';
+export type { NodeVariables, StepIntoOptions, SteppedInto } from './devtools/step-into.js';
 export type { Change, ClusterState, InFlightMessage, LogEntry, RaftEvent, ServerState } from './devtools/values.js';
 export type { SourceLine } from './model/algorithm/source.js';
 

@@ -77,8 +77,8 @@ fn debug_module_around(script: &str) -> Result<String> {
          {CREATE}export async function createGlue(module, hooks) {{\n\
          const unused = {{ pause() {{}}, handled() {{}}, enter() {{}}, argument() {{}}, refresh() {{}}, variable() {{}}, leave() {{}} }};\n\
          {script}\n\
-         const {{ tracing, calls, pauseAt, refreshing }} = await {GLOBAL}({{ module_or_path: module }});\n\
-         return {{ ...{GLOBAL}, tracing, calls, pauseAt, refreshing }};\n\
+         const {{ tracing, calls, pauseAt, refreshing, stopping }} = await {GLOBAL}({{ module_or_path: module }});\n\
+         return {{ ...{GLOBAL}, tracing, calls, pauseAt, refreshing, stopping }};\n\
          }}\n"
     ))
 }

@@ -13,6 +13,9 @@
 //!
 //! The arguments can be read only once the prologue has stored them. So a `nop` follows the first refresh, and has column 0 of
 //! the `fn` line, where a debugger puts a breakpoint on that line. The prologue has a later column, and step into stops there.
+//!
+//! Wherever control can enter a line, the code is `if stopping { pause(); nop }`. JavaScript sets that exported global in the
+//! refresh for the line, and clears it in `pause`. Stepping out of `pause` then stops at the `nop`, before the line has run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,8 +31,9 @@ use crate::source_map::{Columns, Lines, Sources, is_breakable};
 use crate::variables::{self, Variable};
 
 const SWITCH: &str = "refreshing";
+const STOP: &str = "stopping";
 
-/// Declares the imports and the global. This shifts the indices of functions, so it comes before the module is emitted.
+/// Declares the imports and the globals. This shifts the indices of functions, so it comes before the module is emitted.
 pub(crate) fn declare(module: &mut walrus::Module) {
     use walrus::ValType::{I32, Ref};
     let imports: [(&str, &[_], &[_]); 5] = [
@@ -43,8 +47,10 @@ pub(crate) fn declare(module: &mut walrus::Module) {
         let signature = module.types.add(parameters, results);
         module.add_import_func("debugger", name, signature);
     }
-    let global = module.globals.add_local(I32, true, false, ConstExpr::Value(walrus::ir::Value::I32(0)));
-    module.exports.add(SWITCH, global);
+    for name in [SWITCH, STOP] {
+        let global = module.globals.add_local(I32, true, false, ConstExpr::Value(walrus::ir::Value::I32(0)));
+        module.exports.add(name, global);
+    }
 }
 
 #[derive(Default)]
@@ -170,6 +176,9 @@ impl<'a> Writer<'a> {
             if at != first && self.lines.contains_key(&self.address(at)) {
                 starts.push((self.code.len(), self.address(at)));
             }
+            if at > first && self.can_enter_line(at) {
+                self.write_stop()?;
+            }
             let (operator, offset) = self.operators[at].clone();
             self.write_branch(at, &operator, &labels)?;
             let end = self.operators.get(at + 1).map_or(self.function.body.range().end, |next| next.1);
@@ -213,6 +222,19 @@ impl<'a> Writer<'a> {
             sink.i32_const(base as i32).local_get(base).call(self.import("argument")?);
         }
         self.code.extend(self.if_refreshing(&code));
+        Ok(())
+    }
+
+    /// Whether the instruction starts a line, or is the target of a branch, which can lead into the middle of one.
+    fn can_enter_line(&self, at: usize) -> bool {
+        let mut labels = self.operators[..at].iter().rev().map(|it| &it.0).take_while(|it| !is_breakable(it));
+        let is_target = is_breakable(&self.operators[at].0) && labels.any(|it| !matches!(it, Operator::Block { .. }));
+        is_target || self.lines.contains_key(&self.address(at))
+    }
+
+    fn write_stop(&mut self) -> Result<()> {
+        let (stopping, pause) = (self.module.exports[STOP], self.import("pause")?);
+        InstructionSink::new(&mut self.code).global_get(stopping).if_(BlockType::Empty).call(pause).nop().end();
         Ok(())
     }
 

@@ -17,7 +17,7 @@ import { ManualDeliveryWatch } from './manual-delivery.js';
 import { steppedInput, steppedNode, warnIfPaused } from './paused-step.js';
 import { type ConsoleServer, readServer, readServers, type WithServers, withServerIds } from './servers.js';
 import { describePlace, source } from './source.js';
-import { type NodeVariables, type SteppedInto, stepInto } from './step-into.js';
+import { type NodeVariables, type StepIntoOptions, type SteppedInto, stepInto } from './step-into.js';
 import type { DebugTarget } from './target.js';
 import { Tracks } from './tracks.js';
 import { type Change, ClusterState, type InFlightMessage, LogEntry, RaftEvent, type ServerState } from './values.js';
@@ -93,8 +93,11 @@ export interface RaftConsole {
   breakOff(id?: number): void;
   /** Lists all breakpoints. */
   breakpoints(): ListedBreakpoint[];
-  /** Repeats the step of an event in a debug build of the engine, and pauses the debugger before its handler. The run does not change. */
-  stepInto(event: EventRef): Promise<SteppedInto>;
+  /**
+   * Repeats the step of an event in a debug build of the engine, and pauses the debugger before its handler, or with
+   * `{ at: 'line' }` at the line that decided. The run does not change.
+   */
+  stepInto(event: EventRef, options?: StepIntoOptions): Promise<SteppedInto>;
   /** While the debugger is paused in Rust: the node of the step's server, or of another one. */
   node(server?: ConsoleServer): NodeVariables | undefined;
   /** While the debugger is paused in Rust: the message, timer or request being handled. Throws at any other time. */
@@ -255,10 +258,13 @@ export function createConsole(target: DebugTarget): RaftConsole {
       target.refresh();
     },
     breakpoints: () => breakpoints().list(cluster()),
-    async stepInto(event) {
+    async stepInto(event, options) {
       causeChain(cluster(), event);
+      // `events.map(raft.stepInto)` passes an index.
+      const given = typeof options === 'number' ? {} : (options ?? {});
+      const { at = 'handler' } = is.object({ at: is.oneOf('handler', 'line') })(given, 'options');
       target.pause();
-      return stepInto(cluster(), event);
+      return stepInto(cluster(), event, { at });
     },
     node: (server) => steppedNode(server === undefined ? undefined : shapes.server(id(server), 'server')),
     input: steppedInput,

@@ -37,7 +37,10 @@ const HELP: Record<keyof RaftConsole, [example: string, description: string]> = 
   ],
   breakpoints: ['raft.breakpoints()', 'All breakpoints, including those of the panel.'],
   breakOff: ['raft.breakOff()', 'Remove a breakpoint by its id, or all that breakOn has set.'],
-  stepInto: ["await raft.stepInto(raft.last('voteGranted'))", 'Repeat the step of an event in the Rust source.'],
+  stepInto: [
+    "await raft.stepInto(raft.last('voteGranted'))",
+    "Repeat the step of an event in Rust. { at: 'line' } stops where it was decided.",
+  ],
   node: ['raft.node()', 'Watch expression at a pause in Rust: the node being stepped.'],
   input: ['raft.input()', 'Watch expression at a pause in Rust: the message, timer or request being handled.'],
   tracks: ['raft.tracks(true)', 'Draw servers and clients in the Performance panel.'],

@@ -4,7 +4,7 @@ import { arriving } from '../engine/load.js';
 import { replay } from '../engine/replay.js';
 import { type EventView, RaftError } from '../engine.js';
 import type { Glue, Simulation } from '../generated/glue.js';
-import { debugModules } from './debug-module.js';
+import { type DebugModules, debugModules } from './debug-module.js';
 import { callOf, type HandlerCall, parseCalls } from './handler-calls.js';
 import { Frames, type ReaderOptions } from './reader/frames.js';
 
@@ -22,6 +22,15 @@ export interface DebugGlue extends Pick<Glue, 'Replaying'> {
   calls: WebAssembly.Global;
   pauseAt: WebAssembly.Global;
   refreshing: WebAssembly.Global;
+  stopping: WebAssembly.Global;
+}
+
+/** A run that has been replayed up to a step. The step can be prepared from it several times. */
+export interface ReplayedStep {
+  modules: DebugModules;
+  /** The engine's memory before the step. */
+  before: Uint8Array;
+  calls: HandlerCall[];
 }
 
 export interface PreparedStep {
@@ -38,7 +47,7 @@ export interface PreparedStep {
 export interface StepOptions extends ReaderOptions {
   /** A debugger's breakpoints are hit only in the mapped module. */
   module: 'mapped' | 'unmapped';
-  /** Gives the function that the engine calls directly before the handler of the event. */
+  /** Gives the function that the engine calls directly before the handler of the event, and at `Frames.stop`. */
   beforeHandler(call: HandlerCall | undefined): () => void;
   afterHandler?(): void;
 }
@@ -53,16 +62,11 @@ export function copyMemory(bytes: Uint8Array, memory: WebAssembly.Memory): void 
 }
 
 /** The replay runs in an instance of the unmapped module, where it hits no breakpoint. */
-export async function prepareStep(
-  recording: string,
-  event: Pick<EventView, 'id' | 'kind' | 'step'>,
-  options: StepOptions,
-): Promise<PreparedStep> {
+export async function replayStep(recording: string, event: Pick<EventView, 'id' | 'step'>): Promise<ReplayedStep> {
   if (event.step === 0) throw new RaftError('invalidArgument', `event ${event.id} happened before the first step`);
   // The modules first: their download can be tried again, but a browser remembers a failed import until the page is reloaded.
   const modules = await debugModules();
-  const { createGlue } = await arriving(import('../generated/debug-glue.js'));
-  const replayer = (await createGlue(modules.unmapped)) as DebugGlue;
+  const replayer = await instantiate(modules.unmapped);
   const simulation = await replay(replayer.Replaying.create(false), recording);
   simulation.seek(event.step - 1);
   replayer.debugSelect(simulation);
@@ -70,13 +74,24 @@ export async function prepareStep(
 
   replayer.tracing.value = 1;
   replayer.debugStep();
-  const calls = parseCalls(replayer.debugCalls());
-  const call = callOf(calls, event);
+  return { modules, before, calls: parseCalls(replayer.debugCalls()) };
+}
 
+async function instantiate(module: WebAssembly.Module, hooks?: object): Promise<DebugGlue> {
+  const { createGlue } = await arriving(import('../generated/debug-glue.js'));
+  return (await createGlue(module, hooks)) as DebugGlue;
+}
+
+export async function prepareStep(
+  { modules, before, calls }: ReplayedStep,
+  event: Pick<EventView, 'id' | 'kind'>,
+  options: StepOptions,
+): Promise<PreparedStep> {
+  const call = callOf(calls, event);
   const frames = modules.variables && new Frames(modules.variables, options);
   const hooks = { ...frames?.imports, pause: options.beforeHandler(call) };
   if (options.afterHandler) Object.assign(hooks, { handled: options.afterHandler });
-  const engine = (await createGlue(modules[options.module], hooks)) as DebugGlue;
+  const engine = await instantiate(modules[options.module], hooks);
   const memory = engine.debugMemory();
   copyMemory(before, memory);
   if (frames) frames.memory = memory;

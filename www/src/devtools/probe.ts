@@ -1,19 +1,19 @@
-// Finds out whether the developer tools are open. No API tells, but a `debugger` statement takes time only if they are.
+// Finds out whether the developer tools are open, and what their debugger can do.
 
-/** Above the resolution of `performance.now()`, and below the time that any debugger needs to pause and resume. */
-const MIN_PAUSE_MS = 1.5;
+import { pauseTimer } from './reader/pause-timer.js';
 
-let hasPaused = false;
-
-/** Pauses the debugger, unless it has done so before on this page. Returns whether it has ever paused. */
+/** Pauses the debugger, unless the last timed pause has shown that it is open. Returns whether it is. */
 export function confirmDebugger(): boolean {
-  if (hasPaused) return true;
-  const start = performance.now();
+  if (pauseTimer.hasPaused) return true;
+  pauseTimer.start();
   // biome-ignore lint/suspicious/noDebugger: the pause is what is measured
-  debugger; // Resume (F8) to download the debug engine. This pause only confirms that the debugger is open.
-  hasPaused = performance.now() - start > MIN_PAUSE_MS;
-  return hasPaused;
+  debugger; // Resume (F8). This pause only confirms that the debugger is open.
+  pauseTimer.stop();
+  return pauseTimer.hasPaused;
 }
+
+/** Only V8's debugger is known to step out of JavaScript to a line of Rust. No other engine has `console.createTask`. */
+export const canStepOutToRust = (): boolean => 'createTask' in console && !isFirefox();
 
 /** Its debugger steps through wasm by instruction, and does not name the locals. */
 export const isFirefox = (): boolean => /\bFirefox\//.test(globalThis.navigator?.userAgent ?? '');

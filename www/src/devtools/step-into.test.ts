@@ -65,7 +65,7 @@ test('the pause names each line that the Algorithm panel can show for an event',
         checked.add(`${event.id} ${event.step} ${place}`);
         const { file, line } = sourceOf(place);
         info.mockClear();
-        await stepInto(cluster, event.id, place);
+        await stepInto(cluster, event.id, { place });
         expect(info.mock.lastCall?.[1], selected.kind).toContain(
           `Source: ${new URL(`../generated/${file}`, import.meta.url)}:${line}\n`,
         );

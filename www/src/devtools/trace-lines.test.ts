@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type EventKind, type EventView } from '../engine.js';
 import { debugModules } from './debug-module.js';
-import { prepareStep } from './prepare-step.js';
+import { prepareStep, replayStep } from './prepare-step.js';
 import { Frames } from './reader/frames.js';
 import { withRustGlobals } from './reader/globals.js';
 import { stepInto } from './step-into.js';
@@ -75,7 +75,8 @@ test('`self` agrees with `raft.node()` at each line of a handler', { tags }, asy
     const setRefreshing = (value: number) => () => {
       engine.refreshing.value = value;
     };
-    const { engine, memory } = await prepareStep(cluster.save(), first(cluster, kind), {
+    const event = first(cluster, kind);
+    const { engine, memory } = await prepareStep(await replayStep(cluster.save(), event), event, {
       module: 'unmapped',
       beforeHandler: () => setRefreshing(1),
       afterHandler: setRefreshing(0),

@@ -1,10 +1,9 @@
 // Repeats one step in the debug engine without a debugger, and notes each line that one server runs, with its variables.
 
 import { type Cluster, type EventView, RaftError } from '../engine.js';
-import { debugModules } from './debug-module.js';
 import type { HandlerCall } from './handler-calls.js';
 import { causeChain, type EventRef } from './history.js';
-import { prepareStep } from './prepare-step.js';
+import { prepareStep, type ReplayedStep, replayStep } from './prepare-step.js';
 import type { FunctionInfo, Layout } from './reader/table.js';
 import type { Fields, Value } from './rust-value.js';
 
@@ -56,13 +55,33 @@ interface TraceOptions {
 
 export async function traceLines(cluster: Cluster, ref: EventRef, options: TraceOptions = {}): Promise<LineTrace> {
   const causes = causeChain(cluster, ref);
-  const event = causes.at(-1) as EventView;
+  const replayed = await replayStep(cluster.save(), causes.at(-1) as EventView);
   const lines: TracedLine[] = [];
   let isCut = false;
+  await followLines(replayed, causes, options, (line) => {
+    isCut = lines.length === MAX_LINES;
+    if (!isCut) lines.push(line);
+    return !isCut;
+  });
+  return { lines, isCut, sources: await replayed.modules.sources() };
+}
+
+/**
+ * Reports each line that a server runs, from the input of the last of `causes` on, with its value of `Frames.refreshes`.
+ * `onLine` returns whether to go on.
+ */
+export async function followLines(
+  replayed: ReplayedStep,
+  causes: EventView[],
+  options: TraceOptions,
+  onLine: (line: TracedLine, refresh: number) => boolean,
+): Promise<void> {
+  const event = causes.at(-1) as EventView;
+  let last: TracedLine | undefined;
   let isCompacting = false;
   /** The simulator's current call of raft-core. */
   let outermost = { call: -1, isTraced: false };
-  const { engine, frames, calls, call } = await prepareStep(cluster.save(), event, {
+  const { engine, frames, calls, call } = await prepareStep(replayed, event, {
     module: 'unmapped',
     marker: options.marker,
     beforeHandler: () => () => {
@@ -73,20 +92,10 @@ export async function traceLines(cluster: Cluster, ref: EventRef, options: Trace
       const depth = (frames?.stack.length ?? 1) - 1;
       const named = () => Object.fromEntries(info.names.map((name, slot) => [name, values[slot] ?? null]));
       if (depth === 0 && call !== outermost.call) outermost = { call, isTraced: isTraced(info.name, named()) };
-      const last = lines.at(-1);
       if (!outermost.isTraced || (last?.call === call && last.line === line)) return;
-      isCut = lines.length === MAX_LINES;
-      if (isCut) engine.refreshing.value = 0;
-      else
-        lines.push({
-          file,
-          line,
-          name: info.name,
-          call,
-          depth,
-          values: named(),
-          owners: ownersOf(info, frames?.table.types ?? []),
-        });
+      const owners = ownersOf(info, frames?.table.types ?? []);
+      last = { file, line, name: info.name, call, depth, values: named(), owners };
+      if (!onLine(last, frames?.refreshes ?? 0)) engine.refreshing.value = 0;
     },
   });
   if (!frames)
@@ -111,7 +120,6 @@ export async function traceLines(cluster: Cluster, ref: EventRef, options: Trace
   awaitCompaction();
   engine.refreshing.value = 1;
   engine.debugStep();
-  return { lines, isCut, sources: await (await debugModules()).sources() };
 }
 
 function ownersOf({ variables }: FunctionInfo, types: Layout[]): string[] {

@@ -10,33 +10,25 @@ import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;
 
-/** The command of the "Debug this" button. */
+/** The command of every "Debug this" button. Given a step instead of an event, it stops at the rule that decided that step. */
 export const debug = paused(
   needing('cluster', ({ store, run }, target: Commands['debug']) => void store.report(repeatStep(store, run, target))),
 );
 
-async function repeatStep(store: Store, run: Cluster, { event, place }: Commands['debug']): Promise<string> {
-  const [{ confirmDebugger, isFirefox }, t] = await Promise.all([
-    loadModule(import('../devtools/probe.js')),
-    withPanelWords(store.t),
-  ]);
-  if (!confirmDebugger()) return t.debugNeedsTools;
+async function repeatStep(store: Store, run: Cluster, target: Commands['debug']): Promise<string> {
+  const t = await withPanelWords(store.t);
   store.say(t.debugLoading);
-  const [{ stepInto }, { debugModules }, { eventOf }] = await loadModule(
-    Promise.all([
-      import('../devtools/step-into.js'),
-      import('../devtools/debug-module.js'),
-      import('../devtools/source.js'),
-    ]),
-  );
-  await debugModules();
-  const { step } = eventOf(run, event);
+  const { prepareDebugThis } = await loadModule(import('../devtools/debug-this.js'));
+  const prepared = await prepareDebugThis(run, target);
+  if (!prepared) return t.debugNoEvent;
+  if (store.cluster !== run) return '';
+  const { step, pause } = prepared;
   const goBack = showStep(store, run, step);
   try {
-    store.say(isFirefox() ? t.debugInFirefox : t.debugPaused(step));
+    store.say({ line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause]);
     // Let the page draw first, because it cannot while the debugger has paused it.
     await waitForPaint();
-    await stepInto(run, event, place);
+    if (!prepared.run()) return t.debugNeedsTools;
   } finally {
     goBack();
   }

@@ -57,7 +57,7 @@ export class StageShell extends Shell {
         session.undo();
         return true;
       case 'debug': {
-        const call = session.callAt(run.explain(detail).at(-1)?.step ?? -1);
+        const call = session.callAt('step' in detail ? detail.step : (run.explain(detail).at(-1)?.step ?? -1));
         if (call) void session.debug(call);
         else store.say(words.noCall);
         return true;

@@ -36,6 +36,10 @@ export class Frames {
   readonly table: VariableTable;
   /** Set before the first refresh. The instance, which has the memory, needs `imports` first. */
   memory!: WebAssembly.Memory;
+  /** How many refreshes there have been. The number identifies one visit of a line in every repetition of a step. */
+  refreshes = 0;
+  /** The engine's `stopping` global is set in the refresh with this number. */
+  stop: { refresh: number; stopping: WebAssembly.Global } | undefined;
   readonly #options: ReaderOptions;
   readonly #marker: number;
   readonly #decoder: Decoder;
@@ -74,6 +78,7 @@ export class Frames {
         frame.borrowed = inScope.filter(({ type }) => this.table.types[type]?.name.startsWith('&mut '));
         if (frame.borrowed.length > 0) this.#updateCallers(memory);
       }
+      if (++this.refreshes === this.stop?.refresh) this.stop.stopping.value = 1;
       this.#options.onLine?.(frame, file, line);
     },
     variable: (slot: number): Value => this.stack.at(-1)?.values[slot] ?? null,

@@ -99,6 +99,16 @@ export function decisionOf(
   return null;
 }
 
+/**
+ * The event that tells which visit of a rule's line is meant: the rule's own, or for a check that passed, the one that it led to.
+ * Otherwise it is the input.
+ */
+export function eventOfRule({ applied, event }: Explanation, rule: Applied | null): number | undefined {
+  const hasPassed = rule?.outcome === 'passed' || rule?.outcome === 'off';
+  const acted = hasPassed ? applied.slice(applied.indexOf(rule)).find((it) => it.event !== null) : rule;
+  return acted?.event ?? event?.id;
+}
+
 /** Whether the node certainly ran, even if it reported nothing. */
 const hasNodeRun = ({ input }: Handling) => input.type === 'message' || input.type === 'disk';
 
@@ -156,13 +166,14 @@ function buildExplanation({ step, server, input, trigger, events }: Handling, ro
  * Converts a row to its public form. Every row passes through here, so a rule that a switch has changed is always
  * reported as `off` instead of `passed` or `done`.
  */
-function toApplied(step: RecordedStep, { rule, outcome, place, values }: Row): Applied {
+function toApplied(step: RecordedStep, { rule, outcome, place, values, events }: Row): Applied {
   const changedBy = switchThatChanges(rule, (name) => step.isOff(name));
   const isOff = changedBy !== null && (outcome === 'passed' || outcome === 'done');
   return {
     rule,
     outcome: isOff ? 'off' : outcome,
     place: hasLine(place) ? place : null,
+    event: events[0]?.id ?? null,
     values: values(),
     changedBy,
   } as Applied;

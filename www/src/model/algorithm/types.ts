@@ -13,6 +13,8 @@ export type Applied = {
     outcome: Outcome;
     values: RuleValues[R] | null;
     place: Place | null;
+    /** The id of the first event that the rule decided. */
+    event: number | null;
     /** The switch that was off in this step and changed the rule. */
     changedBy: RuleName | null;
   };

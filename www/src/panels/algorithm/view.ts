@@ -2,6 +2,7 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { AlgorithmWords } from '../../i18n/en/algorithm.js';
+import { eventOfRule } from '../../model/algorithm/explain.js';
 import {
   ALGORITHM_RULES,
   RULE_GROUPS,
@@ -132,7 +133,7 @@ export class AlgorithmView extends PanelView {
     return html`
       <div class="actions">
         <button type="button" class="small" data-do="step-through" @click=${() => this.#actions.stepThrough(explanation, event.id, chosen)}>${this.#wording.words.stepThrough}</button>
-        <button type="button" class="small" data-do="debug" @click=${() => this.emit('debug', { event: event.id, place })}>${this.t.debugThis}</button>
+        <button type="button" class="small" data-do="debug" @click=${() => this.emit('debug', { event: eventOfRule(explanation, chosen) ?? event.id, place })}>${this.t.debugThis}</button>
       </div>`;
   }
 
