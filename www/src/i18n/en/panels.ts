@@ -31,7 +31,7 @@ export const panelWords = {
   debugLoading: 'Loading the debug engine…',
   debugNoEvent: 'This step has no event to debug.',
   debugAtLine: (step: number) =>
-    `Debugging step ${step}. In the developer tools, press Shift+F11 (Step out) to reach the line that decided. F10 runs a line, and F8 resumes. The page shows the state after the step.`,
+    `Debugging step ${step}. The page shows the state after it. Press Shift+F11 (Step out) to reach the line that decided. F10 runs it, and F8 resumes.`,
   debugPaused: (step: number) =>
     `Debugging step ${step}. The page shows the state after it. In the developer tools, F11 steps into a call, F10 steps over a line, and F8 resumes.`,
   debugDone: (step: number) => `Step ${step} was repeated in the debug engine.`,

@@ -32,7 +32,7 @@ export const panelWords: PanelWords = {
   debugLoading: '正在加载调试版引擎…',
   debugNoEvent: '这一步没有可调试的事件。',
   debugAtLine: (step) =>
-    `正在调试第 ${step} 步。在开发者工具中按 Shift+F11（跳出），即可停在做出决定的那行代码；F10 单步跳过，F8 继续运行。页面显示的是这一步执行完之后的状态。`,
+    `正在调试第 ${step} 步，页面显示的是执行后的状态。按 Shift+F11（跳出）即可停在做出决定的那行代码，F10 执行该行，F8 继续运行。`,
   debugPaused: (step) =>
     `正在调试第 ${step} 步，页面显示的是这一步执行完之后的状态。在开发者工具中按 F11 进入函数，F10 单步跳过，F8 继续运行。`,
   debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。`,
