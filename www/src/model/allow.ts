@@ -1,6 +1,7 @@
 // The attribute and option line `allow`: the moves that a user can make in a figure.
 
 import { errorsOf } from '../engine/error.js';
+import { withReason } from '../engine/failure.js';
 import { closestName } from '../engine/spelling.js';
 
 export const ALLOW_WORDS = ['crash', 'write', 'read', 'partition', 'snapshot', 'buttons'] as const;
@@ -18,6 +19,9 @@ export const ALLOW = {
     'invalidScenario',
     'allow cannot be used with this recorded run, because the engine cannot continue it',
   ],
+  buttonNeedsView: ['invalidScenario', 'button needs the views ring and caption; add {views} to show'],
+  buttonWithCompare: ['invalidScenario', 'button cannot be used with compare, because a press changes only one run'],
+  buttonWithControls: ['invalidScenario', 'button cannot be used with {option}, which has its own actions'],
 } as const;
 
 export const allowError = errorsOf(ALLOW);
@@ -62,13 +66,18 @@ export function checkAllow(attribute: (name: string) => string | null | undefine
   if (value === undefined) return;
   parseAllow(value);
   const details = { option: 'allow' };
-  if (read('compare') !== undefined) throw allowError('allowWithCompare', {}, details);
+  // A `button` line implies this value, so its author may never have written `allow`.
+  const refusal = (why: 'WithCompare' | 'WithControls' | 'NeedsView', args = {}) =>
+    value === 'buttons'
+      ? withReason(`allow${why}`, allowError(`button${why}`, args as never, details))
+      : allowError(`allow${why}`, args as never, details);
+  if (read('compare') !== undefined) throw refusal('WithCompare');
   const option =
     (read('challenge') !== undefined && 'challenge') ||
     (read('layout') === 'lesson' && 'layout="lesson"') ||
     (!['none', 'mini', undefined].includes(read('controls')) && 'controls="full"');
-  if (option) throw allowError('allowWithControls', { option }, details);
+  if (option) throw refusal('WithControls', { option });
   const shown = read('show')?.split(/\s+/);
   const missing = ['ring', 'caption'].filter((view) => shown && !shown.includes(view));
-  if (missing.length > 0) throw allowError('allowNeedsView', { views: missing.join(' ') }, details);
+  if (missing.length > 0) throw refusal('NeedsView', { views: missing.join(' ') });
 }

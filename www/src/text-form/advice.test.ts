@@ -161,3 +161,43 @@ test('a run that is too long is refused at the line that passes the limit, in on
   const perWait = (await stepsOf(2)) - (await stepsOf(1));
   expect(line).toBe(1 + Math.ceil(1_000_000 / perWait));
 });
+
+test.each([
+  ['servers 3', 'disconnect S1 from S3', 'cut S1 S3'],
+  ['servers Ann "Node 2"', 'Disconnect Ann from "Node 2" # why', 'cut Ann "Node 2"'],
+  ['servers 3', 'prevote on', 'rule pre-vote on'],
+  ['servers 3', 'check-quorum: off', 'rule check-quorum off'],
+  ['servers 3', 'disable PreVote', 'rule pre-vote off'],
+])('after %s, the suggestion for %s is %s', (servers, line, meant) => {
+  expect(() => parse(`${servers}\n${line}`)).toThrow(`did you mean "${meant}"`);
+  expect(parse(`${servers}\n${meant}`).statements).toHaveLength(1);
+});
+
+test.each(['disconnect S1', 'disconnect S1 from all'])('the suggestion for %s is isolate', (line) => {
+  expect(() => parse(line)).toThrow('did you mean "isolate"');
+});
+
+test.each(['compare pre-vote', 'show logs', 'controls full'])(
+  'the error for a button with %s names it',
+  async (line) => {
+    const failure = failureOf(await open(`button "A": heal; ${line}`).catch((error: unknown) => error));
+    expect(failure.message).toMatch(/^line 1: button /);
+    expect(chineseError(failure)).toMatch(/^第 1 行：button /);
+    expect(failure.reason).toMatch(/^allow/);
+  },
+);
+
+test.each([
+  ['cut S1 S3; wait 3s', 'elect S1', true],
+  ['crash leader; wait 2s', 'elect S1', true],
+  ['cut S1 S3; wait 3s', 'elect S1\ntimeouts 150ms 300ms', false],
+  ['cut S1 S3; wait 3s', 'wait for leader', false],
+  ['cut S1 S3; wait 7s', 'elect S1', false],
+  ['cut S1 S3; wait 200ms; heal', 'elect S1', false],
+  ['crash S3; wait 3s', 'elect S1', false],
+  ['crash S1; wait 1s; wait for leader', 'elect S1', false],
+])('the button %j with %j gets a warning about long timeouts: %s', (commands, script, warns) => {
+  const { warnings = [] } = parse(`servers 3\nbutton "Cut": ${commands}\n${script}`);
+  const warning = expect.stringMatching(/^line 2: .*"elect" .* 3s to 6s.*"timeouts .*"wait for leader"/);
+  expect(warnings).toEqual(warns ? [warning] : []);
+});

@@ -2,7 +2,7 @@
 
 import { failureOf, type RaftError } from '../engine/error.js';
 import { BUTTON_EXAMPLE } from './buttons.js';
-import { type Line, nearest, reworded } from './line.js';
+import { type Line, nearest, RULES, reworded } from './line.js';
 import { readServers } from './names.js';
 import { readAdd, readChange, readOneMember } from './read-membership.js';
 import { readMessages, readWait } from './read-wait.js';
@@ -180,7 +180,23 @@ function unknownCommand(line: Line): RaftError {
   const reason = near ? 'noSuchCommand' : 'notCommandOrCaption';
   const isWait = name === 'delay' && /^([\d.]+ ?[a-z]*)?$/.test(remaining.slice(1).join(' '));
   if (ONLY_IN_JSON.includes(name) && !isWait) return reworded({ reason }, line.error('needsJson', { word }));
-  return line.error(reason, { word, suggestion: CORRECTIONS.has(name) ? CORRECTIONS.get(name) : near });
+  return line.error(reason, {
+    word,
+    suggestion: meantLine(line) ?? (CORRECTIONS.has(name) ? CORRECTIONS.get(name) : near),
+  });
+}
+
+/** The whole line to suggest, if this one disconnects two servers from each other, or begins with the name of a rule. */
+function meantLine(line: Line): string | undefined {
+  const { next, remaining, tokens } = line;
+  const [, a = '', between = '', b = ''] = tokens.map(({ word }) => word);
+  const isPair = [a, b].every((word) => /^(leader$|["“'‘「])/i.test(word) || line.idOf(word) !== undefined);
+  if (next === 'disconnect' && remaining.length === 4 && /^from$/i.test(between) && isPair) return `cut ${a} ${b}`;
+  const [, verb, name, value] =
+    /^(enable|disable)?(.*?)(on|off|true|false)?$/.exec(remaining.join('').replace(/[-_=]/g, '')) ?? [];
+  // A rule's own name may end in "on".
+  const rule = [...RULES.keys()].find((one) => [name, `${name}${value}`].includes(one.replaceAll('-', '')));
+  return rule && `rule ${rule} ${verb === 'disable' || value === 'off' || value === 'false' ? 'off' : 'on'}`;
 }
 
 /** An option whose value may be empty or have any signs. */

@@ -23,6 +23,12 @@ export function initialRules({ statements }: Script): Extract<Statement, { type:
 const addedBy = (one: Command): Server[] =>
   one.type === 'change' ? one.servers : one.type === 'add' || one.type === 'addLearner' ? [one.server] : [];
 
+/** The last line that chooses a leader or a candidate, unless the text also waits for an election. It makes the timeouts long. */
+export function leaderChoice(statements: readonly Statement[]): Statement | undefined {
+  if (statements.some(({ type }) => type === 'waitForLeader')) return undefined;
+  return statements.findLast(({ type }) => type === 'elect' || type === 'timeout' || type === 'splitVote');
+}
+
 /** The scenario without its script. */
 export function outline(script: Script): Scenario {
   const { settings, statements } = script;
@@ -30,8 +36,7 @@ export function outline(script: Script): Scenario {
   const { servers = logged.length > 0 ? Math.min(Math.max(1, ...logged), MAX_SERVERS) : DEFAULT_SERVERS } = settings;
   const { seed = 1, compare, title } = settings;
   const has = (type: Statement['type']) => statements.some((one) => one.type === type);
-  const choosesLeaders = (has('elect') || has('timeout') || has('splitVote')) && !has('waitForLeader');
-  const timeouts = settings.timeouts ?? (choosesLeaders ? LONG_TIMEOUTS_MS : TIMEOUTS_MS);
+  const timeouts = settings.timeouts ?? (leaderChoice(statements) ? LONG_TIMEOUTS_MS : TIMEOUTS_MS);
 
   let total = servers;
   // Buttons can be pressed in any order.

@@ -14,7 +14,7 @@ import { optionLines } from './option-lines.js';
 import { optionsIn } from './options.js';
 import { textError } from './reasons.js';
 import type { Command, Script, Settings } from './script.js';
-import { joinedTerms, optionWarnings, rangeWarnings, warningsOf, wrappedCaptions } from './warnings.js';
+import { joinedTerms, optionWarnings, rangeWarnings, shortWaits, warningsOf, wrappedCaptions } from './warnings.js';
 
 export const MAX_CHARACTERS = 20_000;
 export const MAX_LINES = 200;
@@ -63,6 +63,7 @@ function readScript(text: string): Script {
     ...optionWarnings(lines),
     ...wrappedCaptions(script.statements),
     ...wrappedButtons(text, script),
+    ...shortWaits(script),
   );
   const joined = joinedTerms(script.statements);
   if (joined)
@@ -92,7 +93,7 @@ function checkAllowLines(text: string, button?: number): void {
   } catch (error) {
     const failure = failureOf(error);
     const culprit = lines.find(({ value }) => allowWordsIn(value).includes(Object(failure.details).word));
-    throw inLine(culprit?.line ?? first, failure, failure.args?.word ?? 'allow');
+    throw inLine(culprit?.line ?? first, failure, failure.args?.word ?? (lines.length > 0 ? 'allow' : 'button'));
   }
 }
 
