@@ -1,9 +1,10 @@
-import { html, svg, type TemplateResult } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { CoreStrings } from '../i18n/index.js';
 import type { Marker } from '../model/index.js';
 import { endOf, momentAt, type Position, placeOf, type Story } from '../model/story.js';
 import { termStarts } from '../model/terms.js';
+import { icon } from './icons.js';
 import { dispatch } from './view.js';
 
 export interface TrackProps {
@@ -16,7 +17,7 @@ export interface TrackProps {
   markers: readonly Marker[];
 }
 
-/** Captions beyond this many have no mark. */
+/** With more captions than this, two buttons take the place of their marks. */
 const MAX_MARKS = 14;
 /** The least distance between two marks, as a part of the track. On a phone that is one mark's width. */
 const GAP = 0.115;
@@ -42,7 +43,11 @@ export function storyTrack({ t, root, story, header, markers }: TrackProps): Tem
     event.preventDefault();
     dispatch(root, 'step', steps * (event.shiftKey ? 10 : 1));
   };
+  const isLong = story !== null && story.stops.length > MAX_MARKS;
+  const skip = (direction: 1 | -1, label: string) =>
+    html`<button type="button" class="icon-button ghost skip-caption" title=${label} aria-label=${label} @click=${() => dispatch(root, 'mark', direction)}>${icon(direction > 0 ? 'forward' : 'back')}</button>`;
   return html`
+    ${isLong ? [skip(-1, t.figure.previous), skip(1, t.figure.next)] : nothing}
     <div class="story-track ${stops.length > 8 ? 'crowded' : ''}">
       <svg aria-hidden="true">
         ${starts.map(({ term, x }, i) => svg`<rect class="term-${term % 8}" x="${x}%" width="${Math.max(0, (starts[i + 1]?.x ?? 100) - x)}%" y="12" height="8"></rect>`)}
@@ -55,6 +60,7 @@ export function storyTrack({ t, root, story, header, markers }: TrackProps): Tem
           html`<button type="button" class="moment" data-moment=${number} .style=${`left: ${100 * (spread[i + 1] ?? 0)}%`} title=${t.words(text)}
             aria-label=${t.figure.moment(number)} aria-current=${number === current?.number ? 'step' : 'false'} @click=${() => dispatch(root, 'moment', String(number))}>${number}</button>`,
       )}
+      ${isLong && current ? html`<span class="moment" aria-current="step" .style=${`left: ${percent(header)}%`}>${current.number}</span>` : nothing}
     </div>
   `;
 }

@@ -6,6 +6,8 @@ export const figure = {
   open: 'Open',
   openHint: 'Open this moment in the Sandbox',
   earlier: 'Earlier:',
+  previous: 'Previous caption',
+  next: 'Next caption',
   variant: 'Variant',
   moment: (number: number): string => `Step ${number}`,
   withRule: (on: boolean, rule: string): string => `${on ? 'On' : 'Off'}: ${rule}`,

@@ -6,6 +6,8 @@ export const figure: typeof english = {
   open: '打开',
   openHint: '在沙盒中打开这一时刻',
   earlier: '此前：',
+  previous: '上一条说明',
+  next: '下一条说明',
   variant: '变体',
   moment: (number) => `第 ${number} 步`,
   withRule: (on, rule) => `${on ? '开启' : '关闭'}：${rule}`,
