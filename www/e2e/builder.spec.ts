@@ -151,6 +151,12 @@ test('a run that is put in a post confirms its write, and then tells of the cras
 
   await page.goBack();
   await expect.poll(async () => position(await ready(page))).toMatchObject({ hash, step });
+  await element.evaluate(({ cluster }: RaftPlayground) => cluster?.restart(2));
+  const postLink = element.getByRole('link', { name: 'Put this run in a post' });
+  if (!(await postLink.isVisible())) await press('Share');
+  await postLink.click();
+  await expect.poll(() => captions.last().inputValue()).toContain('S2 restarts');
+  await expect.poll(() => captions.first().inputValue()).toBe('S2 <b>leads</b>.');
   expect([...problems, ...exceptForeign(post.problems)]).toEqual([]);
 });
 
@@ -162,7 +168,7 @@ test('by default the figure and its poster rest on a telling moment, also with a
 });
 
 /** Opens the builder with a run of two seconds, in which S1 crashes after one. */
-async function withRun() {
+async function withRun(options = '') {
   const sandbox = await site.visit('#servers=3&seed=5', { reducedMotion: 'reduce' });
   const link = await (await ready(sandbox.page)).evaluate(({ cluster }: RaftPlayground) => {
     cluster?.advance(1000);
@@ -171,7 +177,7 @@ async function withRun() {
     return cluster?.link();
   });
   await sandbox.page.close();
-  return (await site.visit(`embed-builder.html${link}`, CLIPBOARD)).page;
+  return (await site.visit(`embed-builder.html${link}${options}`, CLIPBOARD)).page;
 }
 
 test('a run from the Sandbox plays from the beginning', async () => {
@@ -254,6 +260,79 @@ test('a run from the Sandbox has a picture', async () => {
   await choose(builder, 'tab', 'picture');
   const { bytes } = await savedFile(builder.locator('[data-picture="svg"]'));
   expect(String(bytes)).toContain('>Crashed<');
+});
+
+test('the preview follows a caption that is added, moved or placed', async () => {
+  const page = await withRun('&captions=auto');
+  const figure = page.locator('raft-playground:not(.loading)');
+  const settled = () => page.locator('.result[data-status="ready"]').waitFor();
+  const goTo = async (moment: string) => {
+    await settled();
+    await figure.evaluate((node: RaftPlayground, to) => node.goTo(to), moment);
+  };
+  const expectShown = async (text: string, ms: number) => {
+    await settled();
+    await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe(text);
+    await expect.poll(async () => Math.round((await position(figure)).timeMs)).toBe(ms);
+    await expect.poll(() => page.getByRole('textbox', { name: `Caption at ${ms} ms` }).inputValue()).toBe(text);
+  };
+  await goTo('1900ms');
+  await page.getByRole('button', { name: 'Add a caption' }).click();
+  await page.keyboard.type('Mine.');
+  await expectShown('Mine.', 1900);
+  await goTo('900ms');
+  await page.getByRole('button', { name: 'Move the caption at 1900 ms' }).click();
+  await expectShown('Mine.', 900);
+
+  await page.goto(`${page.url()}&unplaced=Old.`);
+  const unplaced = page.getByRole('group', { name: 'Captions that no longer fit' });
+  await unplaced.waitFor();
+  await goTo('950ms');
+  await unplaced.getByRole('button', { name: 'Place' }).click();
+  await expectShown('Old.', 950);
+  await unplaced.waitFor({ state: 'detached' });
+});
+
+test('readers can be allowed to play, or the form says why not', async () => {
+  const page = await withRun('&captions=auto');
+  const moves = page.getByRole('group', { name: 'Let readers play' });
+  await expect.poll(() => code(page)).not.toBe('');
+  for (const name of ['Write', 'Crash']) await moves.getByRole('checkbox', { name }).check();
+  await expect.poll(() => code(page)).toContain('allow="crash write"');
+  await page.locator('raft-playground').getByRole('button', { name: 'Write' }).waitFor();
+  await page.goto(`${site.url}embed-builder.html#scenario=figure-8&compare`);
+  await moves.getByText('cannot play a comparison').waitFor();
+  await expect.poll(() => moves.getByRole('checkbox', { disabled: true }).count()).toBe(5);
+});
+
+test('the picture of a post is named after its title, and shows its most important caption', async () => {
+  const page = await withRun('&title=A+crash&caption=900ms+Calm.&caption=1500ms+Boom.&start=1&rest=none');
+  await choose(page, 'tab', 'picture');
+  const { name, bytes } = await savedFile(page.locator('[data-picture="svg"]'));
+  expect(name).toBe('A-crash.svg');
+  expect(String(bytes)).toContain('Boom.');
+});
+
+test('on a phone, a post with 70 captions has its preview first, and each caption within reach', async () => {
+  const captions = Array.from({ length: 70 }, (_, i) => `&caption=${300 + 20 * i}ms+Text+${i + 1}.`);
+  const page = await withRun(`${captions.join('')}&start=1&rest=none`);
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = page.locator('raft-playground:not(.loading)');
+  for (const [name, text] of [
+    ['Next', 'Text 2.'],
+    ['Next', 'Text 3.'],
+    ['Previous', 'Text 2.'],
+  ]) {
+    await figure.getByRole('button', { name: `${name} caption` }).click();
+    await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe(text);
+  }
+  const top = async (one: Locator) => (await one.boundingBox())?.y ?? Number.NaN;
+  const slider = figure.getByRole('slider');
+  const below = async (one: Locator) => (await top(one)) - (await top(slider));
+  await expect.poll(() => below(page.getByRole('textbox', { name: 'Title' }))).toBeGreaterThan(0);
+  await expect.poll(() => below(page.getByRole('button', { name: 'Add a caption' }))).toBeLessThan(664);
+  await expect.poll(async () => (await slider.boundingBox())?.width).toBeGreaterThan(110);
+  await expect.poll(() => faults(page)).toEqual([]);
 });
 
 test('it works by keyboard', async () => {

@@ -99,6 +99,19 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
   expect(problems).toEqual([]);
 });
 
+test('the GIF of a captioned run is named after its title, and has a caption in every frame', async () => {
+  const { page } = await site.visit(
+    'embed-builder.html#servers=3&title=A+vote&caption=100ms+Calm.&caption=400ms+Elected.&start=1&speed=4',
+  );
+  await page.locator('[name="tab"][value="film"]').check();
+  const texts = await watchTexts(page);
+  const { name, bytes } = await saved(button(page, 'gif'));
+  expect(name).toBe('A-vote.gif');
+  await expect(texts()).resolves.toContain('Earlier:');
+  const frames = await decodeGif(page, bytes);
+  expect(frames.filter(({ caption }) => caption === 0)).toEqual([]);
+});
+
 test('a long Chinese caption is wrapped and shown whole, in the chosen theme and width', async () => {
   const caption = `${'新的领导者覆盖了“未提交”的日志条目，'.repeat(9)}${'w'.repeat(70)}。`;
   const script = `servers 3\nelect S1\n> ${caption}`;

@@ -1,7 +1,8 @@
 // The title and the captions that the user gives a run from the Sandbox.
 
 import { can } from '../../src/engine/run.js';
-import type { Cluster } from '../../src/engine.js';
+import type { Cluster, ScriptStep } from '../../src/engine.js';
+import type { Words } from '../../src/model/index.js';
 import { titled } from '../../src/panels/author/draft.js';
 import { linkTo } from '../../src/panels/author/dry-run.js';
 import { write } from '../../src/panels/author/script-writer.js';
@@ -12,6 +13,8 @@ export interface Caption {
   timeMs: number;
   /** Several steps can share a time. Default: the last of them. */
   step?: number;
+  /** It takes the place of the script's caption with this number, and so keeps that line's timing. */
+  replaces?: number;
   text: string;
 }
 
@@ -23,6 +26,12 @@ export interface Annotations {
   until?: number;
   /** The page has yet to write the captions. */
   isPending?: boolean;
+  /** `captions` also lists those of the run's script, so one that is missing has been removed. */
+  isComplete?: boolean;
+  /** Texts that the user wrote for steps that this run does not have. The figure leaves them out. */
+  unplaced?: string[];
+  /** The link had server names, labels or highlights, which a scenario cannot hold. */
+  hadDisplay?: boolean;
 }
 
 /** A run as a scenario whose script repeats the user's actions, with the captions between them. */
@@ -33,7 +42,22 @@ export interface AnnotatedScenario {
   link: string;
   /** From this time on, its events differ from the run's. */
   divergenceMs: number | null;
+  /** The user's title. It may be empty. */
+  title: string;
+  /** The numbers of the captions that are new lines. Each takes a step that the run does not have. */
+  addedCaptions: number[];
 }
+
+/** Compares captions by their position in the run. */
+export const byPosition = (a: Omit<Caption, 'text'>, b: Omit<Caption, 'text'>): number =>
+  (a.step === undefined || b.step === undefined ? 0 : a.step - b.step) || a.timeMs - b.timeMs;
+
+/** The step of the run that corresponds to a step of its annotated scenario, which has these `moments`. */
+export const stepInRun = (
+  step: number,
+  moments: readonly { number: number; step: number }[],
+  addedCaptions: readonly number[] = [],
+): number => step - moments.filter((one) => one.step <= step && addedCaptions.includes(one.number)).length;
 
 export const isBlank = ({ title, captions }: Annotations): boolean =>
   [title, ...captions.map(({ text }) => text)].every((text) => text.trim() === '');
@@ -42,25 +66,49 @@ export const isBlank = ({ title, captions }: Annotations): boolean =>
 export function parseAnnotations(hash: string): Annotations {
   const options = new URLSearchParams(hash.slice(1));
   const captions = options.getAll('caption').flatMap((value) => {
-    const [, time, step, text = ''] = /^(\d{1,9}(?:\.\d+)?)ms(?:-step(\d{1,9}))? (.*)$/s.exec(value) ?? [];
-    return time ? [{ timeMs: Number(time), ...(step && { step: Number(step) }), text }] : [];
+    const [, time, step, replaces, text = ''] =
+      /^(\d{1,9}(?:\.\d+)?)ms(?:-step(\d{1,9}))?(?:-replaces(\d{1,9}))? (.*)$/s.exec(value) ?? [];
+    return time
+      ? [
+          {
+            timeMs: Number(time),
+            ...(step && { step: Number(step) }),
+            ...(replaces && { replaces: Number(replaces) }),
+            text,
+          },
+        ]
+      : [];
   });
   const until = options.get('until') ?? '';
   return {
     title: options.get('title') ?? '',
-    captions: captions.sort((a, b) => a.timeMs - b.timeMs),
+    captions: captions.sort(byPosition),
     ...(/^\d{1,9}$/.test(until) && { until: Number(until) }),
     isPending: options.get('captions') === 'auto',
+    isComplete: options.get('captions') === 'all',
+    unplaced: options.getAll('unplaced'),
+    hadDisplay: options.has('display'),
   };
 }
 
 /** The inverse, to be appended to a hash. */
-export function formatAnnotations({ title, captions, until, isPending }: Annotations): string {
+export function formatAnnotations({
+  title,
+  captions,
+  until,
+  isPending,
+  isComplete,
+  unplaced = [],
+}: Annotations): string {
   const options = new URLSearchParams(title ? { title } : {});
-  for (const { timeMs, step, text } of captions)
-    options.append('caption', `${timeMs}ms${step === undefined ? '' : `-step${step}`} ${text}`);
+  for (const { timeMs, step, replaces, text } of captions)
+    options.append(
+      'caption',
+      `${timeMs}ms${step === undefined ? '' : `-step${step}`}${replaces ? `-replaces${replaces}` : ''} ${text}`,
+    );
+  for (const text of unplaced) options.append('unplaced', text);
   if (until !== undefined) options.set('until', String(until));
-  if (isPending) options.set('captions', 'auto');
+  if (isPending || isComplete) options.set('captions', isPending ? 'auto' : 'all');
   return options.size > 0 ? `&${options}` : '';
 }
 
@@ -84,11 +132,11 @@ export async function withRun<T>(
 
 export async function annotatedScenario(
   run: Cluster,
-  { title, captions, until }: Annotations,
+  { title, captions, until, isComplete }: Annotations,
 ): Promise<AnnotatedScenario> {
   const { branch, headStep } = run.frame().header;
   const marks = captions
-    .filter(({ text }) => text.trim() !== '')
+    .filter(({ text, replaces }) => text.trim() !== '' && !(isComplete && replaces))
     .map(({ timeMs, step = run.stepAt(timeMs), text }) => ({
       branch,
       step: Math.min(step, headStep),
@@ -99,6 +147,27 @@ export async function annotatedScenario(
   const { scenario, endMs, divergenceMs } = await write({ saved: run.pack(), marks }, { cutsScript: Boolean(until) });
   // A run without actions lasts as long as it did in the Sandbox.
   if (scenario.script.length === 0 && endMs > 0) scenario.script = [{ atMs: endMs }];
-  const named = title.trim() === '' ? scenario : titled(scenario, { en: title.trim() });
-  return { script: JSON.stringify(named), link: await linkTo(named), divergenceMs };
+  const added = new Set<Words>(marks.map(({ caption }) => caption));
+  if (isComplete) scenario.script = withReplacedCaptions(scenario.script, captions, added);
+  const addedCaptions = scenario.script
+    .flatMap(({ caption }) => caption ?? [])
+    .flatMap((caption, at) => (added.has(caption) ? at + 1 : []));
+  const named = title.trim() === '' ? scenario : titled(scenario, edited(scenario.title, title));
+  return { script: JSON.stringify(named), link: await linkTo(named), divergenceMs, title: title.trim(), addedCaptions };
 }
+
+/** Replaces or removes each caption that is not among `added`. Its line stays, because later lines count their delay from it. */
+function withReplacedCaptions(script: ScriptStep[], captions: Caption[], added: Set<Words>): ScriptStep[] {
+  let number = 0;
+  return script.map((line) => {
+    const { caption, ...rest } = line;
+    if (!caption || added.has(caption)) return line;
+    number++;
+    const text = captions.find(({ replaces }) => replaces === number)?.text;
+    return text?.trim() ? { ...rest, caption: edited(caption, text) } : { afterMs: 0, ...rest };
+  });
+}
+
+/** An unchanged text keeps its translation. */
+const edited = (words: Words, text: string): Words =>
+  [words.en, words.zh].includes(text) ? words : { en: text.trim() };

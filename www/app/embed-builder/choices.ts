@@ -83,7 +83,7 @@ export async function figureOf(choices: Choices, example: string): Promise<Built
   // The user may have deleted all captions, and with them the one at which the figure starts.
   const start =
     until !== undefined && options.start === '1' && isBlank({ title: '', captions }) ? undefined : options.start;
-  if (!isBlank(annotations)) {
+  if (!isBlank(annotations) || annotations.isComplete) {
     const scenario = await withRun(sourceOf(run), until, (cluster) => annotatedScenario(cluster, annotations));
     return { attributes: defined({ ...shown, start }), ...scenario };
   }
@@ -99,21 +99,37 @@ function recordingUntil(run: Attributes, until: number): Promise<Attributes> {
   }));
 }
 
-/** Ends the run at the step at which it was shared, and writes its captions. */
+/** Ends the run at the step at which it was shared, and writes its captions. It keeps the edits in `earlierHash`, an address of this page. */
 export async function withCaptions(
   choices: Choices,
   language: Language,
+  earlierHash = '',
 ): Promise<{ choices: Choices; omitted: Omission[] }> {
-  const [{ captionRun }, t] = await Promise.all([
+  const [{ annotateRun }, { withEarlierEdits }, t] = await Promise.all([
     loadModule(import('./auto-captions.js')),
+    loadModule(import('./earlier-edits.js')),
     loadModule(loadStrings(language)),
   ]);
-  return withRun(sourceOf(choices.run ?? {}), undefined, (run) => {
-    const until = run.frame().header.step;
-    const { captions, omitted } = captionRun(run, t);
-    const annotations = { title: choices.annotations.title, captions, until };
-    const options = { ...(captions.length > 0 && { start: '1', rest: NO_REST }), ...choices.options };
-    return { choices: { ...choices, annotations, options }, omitted };
+  const earlier = choicesFor({ search: '', hash: earlierHash });
+  return withRun(sourceOf(choices.run ?? {}), undefined, async (run) => {
+    const { annotations, omitted } = annotateRun(run, t);
+    if (choices.annotations.title) annotations.title = choices.annotations.title;
+    if (choices.annotations.hadDisplay) omitted.push('display');
+    const options = { ...(annotations.captions.length > 0 && { start: '1', rest: NO_REST }), ...choices.options };
+    const fresh = { annotations, options };
+    if (!earlier.run) return { choices: { ...choices, ...fresh }, omitted };
+    // Where the edits cannot be merged, their texts are still listed.
+    const { title, captions, unplaced = [], until } = earlier.annotations;
+    const texts = [title, ...captions.map(({ text }) => text), ...unplaced, ...(annotations.unplaced ?? [])].filter(
+      Boolean,
+    );
+    const unmerged = { annotations: { ...annotations, unplaced: texts }, options };
+    const merged = omitted.includes('everything')
+      ? unmerged
+      : await withRun(sourceOf(earlier.run), until, (old) =>
+          withEarlierEdits({ ...fresh, run }, { ...earlier, run: old }, t),
+        ).catch(() => unmerged);
+    return { choices: { ...choices, ...merged }, omitted };
   });
 }
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../src/model/index.js';
-import type { Figure } from '../embed/figure.js';
+import type { BuiltFigure } from './choices.js';
 
 /** What a figure's files are called. Every scenario that is written in place has the id `inline`. */
-export const nameOf = (figure: Figure | null, scenario: Pick<Scenario, 'id' | 'title'> | undefined): string =>
-  figure?.attributes.id || (scenario?.id === 'inline' ? scenario.title.en : scenario?.id) || '';
+export const nameOf = (figure: BuiltFigure | null, scenario: Pick<Scenario, 'id' | 'title'> | undefined): string =>
+  figure?.attributes.id || figure?.title || (scenario?.id === 'inline' ? scenario.title.en : scenario?.id) || '';

@@ -5,6 +5,7 @@ import type { Language } from '../../src/i18n/index.js';
 import { VIEWS } from '../../src/model/figure.js';
 import type { Scenario } from '../../src/model/index.js';
 import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
+import { allowFields } from './allow-fields.js';
 import { annotationFields } from './annotation-fields.js';
 import { type Attributes, type Choices, defined, NO_REST } from './choices.js';
 import { checkbox, type Option, segmented, select } from './fields.js';
@@ -32,14 +33,20 @@ export interface FormContext {
 const PER_RUN = { start: undefined, end: undefined, rest: undefined, compare: undefined };
 
 export function form(context: FormContext): TemplateResult {
-  const { t, choices, change } = context;
+  const { t, choices, preview, change } = context;
+  const setAllow = (allow: string | undefined) => change({ options: { ...choices.options, allow } });
   return html`
     <header>
       <h1 id="heading">${t.heading}</h1>
       ${segmented('source', t.source, t.sources, choices.source, (source) => change({ source, options: { ...choices.options, ...PER_RUN } }))}
     </header>
     ${source(context)}
-    ${choices.source === 'text' ? nothing : html`<details><summary>${t.more}</summary>${optionFields(context)}</details>`}`;
+    ${
+      choices.source === 'text'
+        ? nothing
+        : html`${allowFields(t, choices.options, preview.loaded?.allowRefusal, setAllow)}
+      <details><summary>${t.more}</summary>${optionFields(context)}</details>`
+    }`;
 }
 
 function optionFields({ t, choices, preview, change }: FormContext): TemplateResult {
@@ -107,6 +114,7 @@ function source(context: FormContext): TemplateResult {
 
 function run(context: FormContext): TemplateResult {
   const { t, choices, preview, runWarnings, useExactRecording } = context;
+  const warnings = [...runWarnings, ...(choices.annotations.unplaced?.length ? [t.aboutUnplaced] : [])];
   const divergenceMs = preview.figure?.divergenceMs ?? null;
   const divergence =
     divergenceMs === null
@@ -114,7 +122,7 @@ function run(context: FormContext): TemplateResult {
       : html`<p>${t.diverges(Math.round(divergenceMs))}</p>
           <button type="button" @click=${useExactRecording}>${t.useExact}</button>`;
   return html`
-    <div class="problems" role="status">${runWarnings.map((text) => html`<p>${text}</p>`)}${divergence}</div>
+    <div class="problems run-problems" role="status">${warnings.map((text) => html`<p>${text}</p>`)}${divergence}</div>
     ${choices.run ? annotationFields(context) : html`<p class="quiet">${t.noRun}</p>`}`;
 }
 

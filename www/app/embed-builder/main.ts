@@ -17,6 +17,7 @@ import { FileBar } from './html-file/bar.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
+import { runDraft, saveRunDraft } from './run-draft.js';
 import { STRINGS, type Strings } from './strings.js';
 import { restoreDraft, saveDraft } from './text/draft.js';
 import { examplesIn } from './text/examples.js';
@@ -54,6 +55,7 @@ let variants: NonNullable<Scenario['variants']> = [];
 let width: 'blog' | 'phone' = 'blog';
 let omitted: Omission[] = [];
 let isAddressTooLong = false;
+let isRunSaved = true;
 let typing: ReturnType<typeof setTimeout> | undefined;
 
 const firstExample = (): string => examplesIn(language)[0]?.text ?? '';
@@ -95,7 +97,7 @@ function useExactRecording(): void {
   history.pushState(null, '');
   omitted = [];
   change({
-    annotations: { ...choices.annotations, title: '', captions: [] },
+    annotations: { ...choices.annotations, title: '', captions: [], isComplete: false },
     options: { ...choices.options, start: undefined, end: undefined, rest: undefined },
   });
 }
@@ -103,7 +105,7 @@ function useExactRecording(): void {
 /** Captions are written once, and then kept in the address. So a deleted one stays deleted. */
 async function buildFigure(): Promise<BuiltFigure | null> {
   const asked = choices;
-  const captioned = asked.run && asked.annotations.isPending && (await withCaptions(asked, language));
+  const captioned = asked.run && asked.annotations.isPending && (await withCaptions(asked, language, runDraft()));
   if (captioned && choices === asked) {
     ({ choices, omitted } = captioned);
     writeAddress();
@@ -114,7 +116,11 @@ async function buildFigure(): Promise<BuiltFigure | null> {
 function runWarnings(t: Strings): string[] {
   // The Sandbox leaves a run out of the address if it does not fit.
   const isTooLong = choices.run ? isAddressTooLong : choices.annotations.isPending;
-  return [...omitted.map((what) => t.omitted[what]), ...(isTooLong ? [t.tooLong] : [])];
+  return [
+    ...omitted.map((what) => t.omitted[what]),
+    ...(isTooLong ? [t.tooLong] : []),
+    ...(isRunSaved ? [] : [t.notSaved]),
+  ];
 }
 
 function writeAddress(): void {
@@ -122,6 +128,7 @@ function writeAddress(): void {
   isAddressTooLong = address !== null && address.length > MAX_ADDRESS;
   if (address && !isAddressTooLong) history.replaceState(null, '', address);
   saveDraft(choices.text);
+  if (address && choices.source === 'run' && !choices.annotations.isPending) isRunSaved = saveRunDraft(address);
 }
 
 function showPreview(options: Omit<ShowOptions, 'language'> = {}): void {

@@ -2,12 +2,14 @@
 
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
+import { checkPlayable } from '../../src/moves/check.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { linesOf } from '../../src/state/source.js';
 import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
-import type { Caption } from './annotations.js';
+import { type AllowRefusal, refusalOf } from './allow-fields.js';
+import { type Caption, stepInRun } from './annotations.js';
 import type { BuiltFigure } from './choices.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';
@@ -26,6 +28,8 @@ export interface Loaded {
   recorded: string | null;
   /** In pixels, in a blog column. */
   height: number;
+  /** Why readers cannot make moves in this run. */
+  allowRefusal: AllowRefusal | undefined;
 }
 
 export interface ShowOptions {
@@ -50,6 +54,8 @@ export class Preview {
   #request = 0;
   /** The line of the text that holds the cursor. It is 0 until `follow` is called for the latest figure. */
   #line = 0;
+  /** The caption to show once the figure that is loading is ready. */
+  #caption: Caption | undefined;
 
   constructor(onChange: () => void) {
     this.#onChange = onChange;
@@ -76,6 +82,7 @@ export class Preview {
       const loaded = figure && element && (await this.#load(element, figure));
       if (!isWanted()) return;
       const moment = keepsTime && this.loaded ? this.#sameMomentIn(loaded) : loaded?.lineMoments[this.#line - 1];
+      this.#caption = undefined;
       this.#element?.remove();
       this.#element = element;
       this.figure = figure;
@@ -104,14 +111,15 @@ export class Preview {
       void this.#element?.goTo(this.loaded.lineMoments[line - 1] ?? this.loaded.opening);
   }
 
-  showCaption({ text, timeMs }: Caption): void {
-    // The figure may be some microseconds behind the run.
-    const moment = this.loaded?.moments.find((one) => one.text === text.trim() && one.timeMs >= timeMs);
-    if (moment) void this.#element?.goTo(moment.number);
+  showCaption(caption: Caption): void {
+    if (this.status === 'loading') this.#caption = caption;
+    const number = numberOf(caption, this.loaded);
+    if (number) void this.#element?.goTo(number);
   }
 
   /** Captions can share a time, so the one that is being edited is found by its number. */
   #sameMomentIn(next: Loaded | null): string {
+    if (this.#caption) return String(numberOf(this.#caption, next) ?? `${this.#caption.timeMs}ms`);
     const number = next?.moments.length === this.loaded?.moments.length && Number(this.now());
     return number ? String(number) : `${this.#timeMs() ?? 0}ms`;
   }
@@ -122,10 +130,16 @@ export class Preview {
     return header && momentOf(this.loaded?.moments ?? [], header.step, header.timeMs);
   }
 
-  /** Pauses, and returns the time that is shown. */
-  pause(): number {
+  /** Pauses, and returns the position in the user's run that is shown. At one of `captions`, it is that caption's. */
+  pause(captions: readonly Caption[]): Omit<Caption, 'text'> {
     this.#element?.pause();
-    return this.#timeMs() ?? 0;
+    const number = Number(this.now());
+    const step = stepInRun(
+      this.#element?.cluster?.frame().header.step ?? 0,
+      this.loaded?.moments ?? [],
+      this.figure?.addedCaptions,
+    );
+    return captions.find((one) => numberOf(one, this.loaded) === number) ?? { step, timeMs: this.#timeMs() ?? 0 };
   }
 
   #timeMs(): number | undefined {
@@ -153,8 +167,23 @@ export class Preview {
     const lineMoments = await momentsOfLines(figure.script ?? '', scenario, linesOf(cluster));
     const caption = moments.findLast((moment) => moment.step <= step)?.text;
     const opening = momentOf(moments, step, timeMs);
-    return { scenario, moments, poster, caption, opening, lineMoments, recorded, height };
+    return {
+      scenario,
+      moments,
+      poster,
+      caption,
+      opening,
+      lineMoments,
+      recorded,
+      height,
+      allowRefusal: refusalOf(() => checkPlayable(cluster)),
+    };
   }
+}
+
+/** A figure may be some microseconds off the run. */
+function numberOf({ text, timeMs }: Caption, loaded: Loaded | null): number | undefined {
+  return loaded?.moments.find((one) => one.text === text.trim() && Math.abs(one.timeMs - timeMs) < 1)?.number;
 }
 
 /** The number of a caption if the run is at one, or else a time. */

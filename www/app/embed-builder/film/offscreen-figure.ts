@@ -7,7 +7,8 @@ import { errorText } from '../../../src/state/failure.js';
 import type { Store } from '../../../src/state/store.js';
 import type { Drawing } from '../../../src/ui/figure/marks.js';
 import { sheetOf } from '../../../src/ui/sheet.js';
-import { createFigure, type Figure } from '../../embed/figure.js';
+import { createFigure } from '../../embed/figure.js';
+import type { BuiltFigure } from '../choices.js';
 import { FilmError } from './encoder.js';
 
 /** The figure is paused, but must look as it does in playback. */
@@ -17,9 +18,12 @@ const CAPTIONS = '.captions-slot p:not(.visually-hidden, .outdated)';
 export class OffscreenFigure {
   readonly #box = document.createElement('div');
   readonly #element: RaftPlayground;
+  /** In a captioned run, the picture changes right after most captions. They then stay, marked as earlier. */
+  readonly #keepsCaptions: boolean;
   #layout = '';
 
-  constructor({ attributes, ...rest }: Figure, width: number) {
+  constructor({ attributes, ...rest }: BuiltFigure, width: number) {
+    this.#keepsCaptions = rest.link !== undefined;
     // With `loop`, a run that has no script also has a story: its recorded steps.
     this.#element = createFigure({ ...rest, attributes: { ...attributes, controls: 'none', loop: '' } });
     Object.assign(this.#box.style, { position: 'fixed', top: '0', right: '200vw', width: `${width}px` });
@@ -58,7 +62,7 @@ export class OffscreenFigure {
       signal.throwIfAborted();
       await waitForLayout(scheduler);
     }
-    root.adoptedStyleSheets.push(sheetOf(AS_PLAYING));
+    if (!this.#keepsCaptions) root.adoptedStyleSheets.push(sheetOf(AS_PLAYING));
     // A poster waits for every view.
     await element.poster();
     element.pause();
@@ -97,12 +101,15 @@ export class OffscreenFigure {
     const { root } = this.#views;
     const slot = root.querySelector('.captions-slot') as HTMLElement;
     let extra = 0;
-    for (const { at } of [{ at: 0 }, ...stops, ...knots.slice(-1)]) {
+    // Just before a stop, the previous caption may share its room with the label "Earlier".
+    const before = this.#keepsCaptions ? stops.map(({ at }) => ({ at: Math.max(0, at - 0.01) })) : [];
+    const visible = this.#keepsCaptions ? `${CAPTIONS}, .captions-slot .outdated` : CAPTIONS;
+    for (const { at } of [{ at: 0 }, ...stops, ...before, ...knots.slice(-1)]) {
       this.#show(at);
       // A font is requested when text that needs it is laid out.
       slot.getBoundingClientRect();
       await document.fonts.ready;
-      for (const { scrollHeight } of root.querySelectorAll(CAPTIONS))
+      for (const { scrollHeight } of root.querySelectorAll(visible))
         extra = Math.max(extra, scrollHeight - slot.clientHeight);
     }
     if (extra === 0) return;

@@ -5,7 +5,7 @@ import { loadModule } from '../../../src/state/failure.js';
 import { isTextForm } from '../../../src/state/source.js';
 import { optionsIn } from '../../../src/text-form/options.js';
 import type { Language } from '../../../src/util/language.js';
-import type { Figure } from '../../embed/figure.js';
+import type { BuiltFigure } from '../choices.js';
 
 /** Sharp on a high-density screen. */
 const ZOOM = 2;
@@ -18,10 +18,14 @@ export interface Picture {
   warnings: string[];
 }
 
-const recordings = new WeakMap<Figure, string>();
+const recordings = new WeakMap<BuiltFigure, string>();
 
 /** Warnings and errors are in `pageLanguage`. So is the picture, by default, unless it has a text. */
-export async function drawPicture(figure: Figure, choices: PictureChoices, pageLanguage: Language): Promise<Picture> {
+export async function drawPicture(
+  figure: BuiltFigure,
+  choices: PictureChoices,
+  pageLanguage: Language,
+): Promise<Picture> {
   const { drawPictures, describeProblem, pictureAttributes, PictureError } = await loadModule(
     import('../../../src/bake/picture-renderer.js'),
   );
@@ -31,6 +35,8 @@ export async function drawPicture(figure: Figure, choices: PictureChoices, pageL
   const isText = script !== undefined && isTextForm(script);
   // The page adds `rest` to every figure. The command draws a text without that line at its `start`.
   if (isText && own.rest === '' && !('rest' in optionsIn(script))) delete own.rest;
+  // A captioned run opens at its start, where nothing has happened yet.
+  if (figure.link) own.rest ??= '';
   if (script !== undefined) own.source = script.replace(/\r\n?/g, '\n').trimEnd();
   if (!isText) own.lang ??= pageLanguage;
   const attributes = pictureAttributes(own, choices);

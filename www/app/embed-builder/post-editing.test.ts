@@ -1,0 +1,148 @@
+import { expect, onTestFinished, test } from 'vitest';
+import type { Cluster } from '../../src/engine.js';
+import { momentAt } from '../../src/model/story.js';
+import type { Source } from '../../src/state/source.js';
+import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
+import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
+import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
+import { openCluster } from '../../src/testing/open-cluster.js';
+import { stepInRun } from './annotations.js';
+import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+
+async function open(source: Source): Promise<Cluster> {
+  const run = await openCluster(source);
+  onTestFinished(() => run.dispose());
+  return run;
+}
+
+/** A write at 500 ms, and a crash of the leader at 700 ms. */
+async function sandbox(seed = 1): Promise<Cluster> {
+  const run = await open({ servers: 5, seed, preset: 'paper' });
+  run.advance(500);
+  run.client('A').put('x', '1');
+  run.advance(200);
+  run.crash(2);
+  run.advance(600);
+  return run;
+}
+
+const at = (hash: string): Choices => choicesFor({ search: '', hash });
+const hashOf = (choices: Choices): string => addressOf(choices, '') ?? '';
+const textsOf = ({ annotations }: Choices): string[] => annotations.captions.map(({ text }) => text);
+const publish = async (choices: Choices): Promise<Cluster> =>
+  open({ src: (await figureOf(at(hashOf(choices)), ''))?.link });
+
+async function post(run: Cluster, earlier?: Choices): Promise<Choices> {
+  const { choices } = await withCaptions(at(`${await run.link()}&captions=auto`), 'en', earlier && hashOf(earlier));
+  return at(hashOf(choices));
+}
+
+/** Sets a title, rewrites the first caption and that of the crash, and removes the second. */
+function edit(choices: Choices): Choices {
+  const captions = choices.annotations.captions
+    .map((one, i) => ({ ...one, text: i === 0 ? 'Calm.' : one.text.replace(/^S2 crashes.*/, 'Boom.') }))
+    .toSpliced(1, 1);
+  return { ...choices, annotations: { ...choices.annotations, title: 'Mine', captions } };
+}
+
+test('edits and options stay when the run goes on', async () => {
+  const run = await sandbox();
+  const first = edit(await post(run));
+  Object.assign(first.options, { allow: 'crash', rest: '3' });
+  run.restart(2);
+  const second = await post(run, first);
+  expect(textsOf(second).slice(0, 3)).toEqual(['Calm.', expect.stringContaining('is confirmed'), 'Boom.']);
+  expect(textsOf(second).at(-1)).toContain('S2 restarts');
+  expect(second).toMatchObject({ annotations: { title: 'Mine', unplaced: [] }, options: first.options });
+});
+
+test('a typed caption is listed as unplaced where the run differs, until the user decides', async () => {
+  const run = await sandbox();
+  const first = edit(await post(run));
+  first.options.end = '3';
+  run.seekTime(690);
+  run.crash(3);
+  run.advance(900);
+  const second = await post(run, first);
+  expect(textsOf(second).join('|')).toMatch(/^Calm\.\|[^|]*confirmed[^|]*\|S3 crashes/);
+  expect(second.options.end).toBeUndefined();
+  expect((await post(run, second)).annotations.unplaced).toEqual(['Boom.']);
+  expect((await post(await sandbox(2), first)).annotations).toMatchObject({
+    title: 'Mine',
+    unplaced: ['Calm.', 'Boom.'],
+  });
+});
+
+test('the texts of a draft whose run is damaged are listed', async () => {
+  const { annotations } = await post(await sandbox(), at('#v1:AAAA&title=Mine&caption=5ms+Calm.'));
+  expect(annotations.unplaced).toEqual(['Mine', 'Calm.']);
+});
+
+test('a published figure is editable as a whole, wherever it was opened', async () => {
+  const first = await post(await sandbox());
+  expect((await post(await publish(first))).annotations.title).toBe('');
+  first.annotations.title = 'Published';
+  const opened = await publish(first);
+  const moments = captionMoments(opened);
+  opened.seek(moments[0]?.step ?? 0);
+  const second = await post(opened);
+  expect([second.annotations.title, textsOf(second)]).toEqual(['Published', textsOf(first)]);
+  const again = await publish(edit(second));
+  expect(again.experiment.title.en).toBe('Mine');
+  const edited = captionMoments(again);
+  expect(edited.map(({ text }) => text.en)).toEqual(textsOf(edit(first)));
+  expect(edited.map(({ timeMs }) => timeMs)).toEqual(moments.toSpliced(1, 1).map(({ timeMs }) => timeMs));
+
+  opened.crash(1);
+  expect((await post(opened)).annotations.unplaced).toEqual(textsOf(first).slice(1));
+});
+
+test('all captions of a text can be removed, and the page says that its names are lost', async () => {
+  const run = await open({ script: 'servers A B C\n> Start.\nelect A\n> Elected.' });
+  const { choices, omitted } = await withCaptions(
+    at(`${await run.link()}&display={"names":["A"]}&captions=auto`),
+    'en',
+  );
+  expect([textsOf(choices), omitted]).toEqual([['Start.', 'Elected.'], ['display']]);
+  choices.annotations.captions = [];
+  expect(captionMoments(await publish(choices))).toEqual([]);
+});
+
+test('each step of the preview maps to the step of the run that has the same events', async () => {
+  const run = await sandbox();
+  const choices = await post(run);
+  const figure = await figureOf(choices, '');
+  const preview = await publish(choices);
+  const moments = captionMoments(preview);
+  for (let step = 0; step <= (moments.at(-1)?.step ?? 0); step++) {
+    preview.seek(step);
+    run.seek(stepInRun(step, moments, figure?.addedCaptions));
+    expect(run.frame().header.events, `step ${step}`).toBe(preview.frame().header.events);
+  }
+});
+
+test('a playing post of 24 moves shows each caption for its reading time', async () => {
+  const run = await sandbox();
+  for (let i = 0; i < 11; i++) {
+    run.client(`c${i}`).put('x', String(i));
+    run.advance((i % 3) * 20);
+    run.act({ type: i % 2 ? 'crash' : 'restart', server: 2 });
+    run.advance(200);
+  }
+  const figure = await publish(await post(run));
+  const moments = markOutdatedSteps(figure, captionMoments(figure));
+  const paced = pacedRun(figure);
+  const story = buildStory(paced, 0, moments, { step: 0, timeMs: 0 }, moments.at(-1) ?? paced);
+  // One unit of the axis is a frame of 25 ms.
+  const restAt = (moment?: (typeof moments)[number]): number => readingMs(moment?.text.en ?? '') / 25;
+  const player = new StoryPlayer(paced, paced, { story: () => story, loops: () => false, restAt });
+  const frames = new Map<unknown, number>();
+  for (player.show(0); player.nextTimeMs >= 0; player.advanceTo(player.timeMs + 1, 1_000)) {
+    const { header } = figure.frame();
+    const moment = momentAt(story, header);
+    if (header.step < (moment?.outdatedAt ?? Number.POSITIVE_INFINITY))
+      frames.set(moment, (frames.get(moment) ?? 0) + 1);
+  }
+  expect(moments.length).toBeGreaterThan(30);
+  expect(moments.slice(0, -1).filter((one) => (frames.get(one) ?? 0) < restAt(one))).toEqual([]);
+});
