@@ -281,7 +281,7 @@ test('the preview follows a caption that is added, moved or placed', async () =>
   await page.keyboard.type('Mine.');
   await expectShown('Mine.', 1900);
   await goTo('900ms');
-  await page.getByRole('button', { name: 'Move the caption at 1900 ms' }).click();
+  await page.getByRole('button', { name: 'Move the caption at 1900 ms to' }).click();
   await expectShown('Mine.', 900);
 
   await page.goto(`${page.url()}&unplaced=Old.`);

@@ -101,7 +101,7 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
 
 test('the GIF of a captioned run is named after its title, and has a caption in every frame', async () => {
   const { page } = await site.visit(
-    'embed-builder.html#servers=3&title=A+vote&caption=100ms+Calm.&caption=400ms+Elected.&start=1&speed=4',
+    'embed-builder.html#servers=3&title=A+vote&caption=100ms+Calm.&caption=400ms+Elected.&start=1',
   );
   await page.locator('[name="tab"][value="film"]').check();
   const texts = await watchTexts(page);

@@ -133,12 +133,12 @@ export class Preview {
   /** Pauses, and returns the position in the user's run that is shown. At one of `captions`, it is that caption's. */
   pause(captions: readonly Caption[]): Omit<Caption, 'text'> {
     this.#element?.pause();
+    const cluster = this.#element?.cluster;
+    // After a move in the preview, its steps are no longer those of the run.
+    if (this.figure?.link && cluster?.actions(cluster.frame().header.branch, 0, 1).length)
+      return { timeMs: this.#timeMs() ?? 0 };
     const number = Number(this.now());
-    const step = stepInRun(
-      this.#element?.cluster?.frame().header.step ?? 0,
-      this.loaded?.moments ?? [],
-      this.figure?.addedCaptions,
-    );
+    const step = stepInRun(cluster?.frame().header.step ?? 0, this.loaded?.moments ?? [], this.figure?.addedCaptions);
     return captions.find((one) => numberOf(one, this.loaded) === number) ?? { step, timeMs: this.#timeMs() ?? 0 };
   }
 

@@ -45,7 +45,7 @@ export function storyTrack({ t, root, story, header, markers }: TrackProps): Tem
   };
   const isLong = story !== null && story.stops.length > MAX_MARKS;
   const skip = (direction: 1 | -1, label: string) =>
-    html`<button type="button" class="icon-button ghost skip-caption" title=${label} aria-label=${label} @click=${() => dispatch(root, 'mark', direction)}>${icon(direction > 0 ? 'forward' : 'back')}</button>`;
+    html`<button type="button" class="icon-button skip-caption" title=${label} aria-label=${label} @click=${() => dispatch(root, 'mark', direction)}>${icon(direction > 0 ? 'forward' : 'back')}</button>`;
   return html`
     ${isLong ? [skip(-1, t.figure.previous), skip(1, t.figure.next)] : nothing}
     <div class="story-track ${stops.length > 8 ? 'crowded' : ''}">
