@@ -99,3 +99,9 @@ test('a stage that is tiny, or not yet measured, still has a ring', () => {
         expect(serverPosition(geometry, 4).y).toBeGreaterThan(serverPosition(geometry, 1).y);
       }
 });
+
+test('on a low phone stage, a ring that flattens keeps the size of its text', () => {
+  const plan = { width: 374, height: 185, groups: [ids(5)], hasFooter: true };
+  expect(layOutRoundRing(plan).scale).toBeLessThan(0.8);
+  expect(layOutRoundRing({ ...plan, flattens: true }).scale).toBeGreaterThanOrEqual(1);
+});
