@@ -13,7 +13,7 @@ const code = (page: Page) => page.getByRole('textbox', { name: /^(Code|代码)$/
 
 async function withIframe(options?: VisitOptions): Promise<Page> {
   const { page } = await site.visit('embed-builder.html#scenario=first-election', options);
-  await page.getByRole('radio', { name: /^(Code|代码)$/ }).check();
+  await page.getByRole('radio', { name: /^(Code|嵌入代码)$/ }).check();
   await page.getByRole('radio', { name: 'iframe' }).check();
   await expect.poll(() => code(page)).toContain('<iframe');
   return page;

@@ -21,7 +21,7 @@ import { saved } from './saving.js';
 const site = useSite();
 const blog = useBlog();
 
-const TEXT = 'servers 3\nrest 1\nelect S1\n> Elected.\nwrite x = 1\n> Written.';
+const TEXT = 'servers 3\nstart 1\nrest 1\nspeed 1\nelect S1\n> Elected.\nwrite x = 1\n> Written.';
 const MARKUP = '</script><!-- </title> "&amp;" $& </html>';
 const PHONE = { width: 390, height: 664 };
 

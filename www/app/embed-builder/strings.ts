@@ -108,7 +108,6 @@ const en = {
   site: 'Load the files from',
   otherOrigin:
     'If your page is on another origin than these files, their host must send the Access-Control-Allow-Origin header; otherwise use the iframe.',
-  local: 'This address works only on your computer. In the options, enter the address where you will host the site.',
   copy: 'Copy',
   copied: 'Copied.',
   notCopied: 'The clipboard is not available. The code is selected, so you can copy it by hand.',
@@ -218,7 +217,6 @@ const zh: Strings = {
   site: '文件所在地址',
   otherOrigin:
     '如果你的页面与这些文件不同源，托管文件的服务器必须返回 Access-Control-Allow-Origin 响应头，否则请改用 iframe。',
-  local: '这个地址只能在本机访问。请在代码选项中填写站点部署后的地址。',
   copy: '复制',
   copied: '已复制。',
   notCopied: '无法访问剪贴板。代码已选中，请手动复制。',
