@@ -57,7 +57,7 @@ const drop = (target: Locator, text: string) =>
   target.evaluate((node, content) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([content], 'dropped.html'));
-    node.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    node.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, composed: true, cancelable: true }));
   }, text);
 
 test('a run becomes a file that plays offline, and reopens with its captions', { tags: 'quick' }, async () => {

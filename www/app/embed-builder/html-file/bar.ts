@@ -46,7 +46,7 @@ export class FileBar {
       if (!event.dataTransfer?.types.includes('Files')) return;
       const files = [...event.dataTransfer.files];
       // The editor inserts a text file itself.
-      const isInEditor = event.target instanceof Element && event.target.closest('.cm-content');
+      const isInEditor = event.composedPath().some((node) => node instanceof Element && node.matches('.cm-content'));
       if (isInEditor && files.length > 0 && files.every(({ name }) => /\.(txt|raft|md|json)$/i.test(name))) return;
       event.preventDefault();
       event.stopPropagation();
