@@ -174,6 +174,7 @@ describe('five servers', () => {
     });
     await element.locator('[data-server].crashed').waitFor();
     await expect.poll(() => element.locator('[data-server].elected').count()).toBe(0);
+    await element.locator('.stage-legend summary').click();
     await element.locator('[data-do="quorums"]').click();
     await expect
       .poll(() => element.locator('.decided li.elected').textContent())

@@ -36,7 +36,7 @@ async function electS1(): Promise<void> {
 test('the line follows each of the five actions, a crash and a restart', async () => {
   const { problems } = await open();
   await expect
-    .poll(() => element.locator('.tool-row button:visible').allInnerTexts())
+    .poll(() => element.locator('.tool-row button:not(.option):visible').allInnerTexts())
     .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'More']);
   await electS1();
   const stage = await element.locator('.stage').boundingBox();

@@ -100,6 +100,7 @@ test.each([
 
 test("the transport's menus close on Escape and on a click elsewhere, and show the time on a phone", async () => {
   await open(390, 664);
+  await button('Play').click();
   const popup = element.locator('.popup:visible');
   for (const show of [openPlaybackMenu, openSpeedSlider])
     for (const close of [() => page.keyboard.press('Escape'), () => page.mouse.click(4, 300)]) {

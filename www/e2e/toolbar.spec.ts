@@ -52,9 +52,12 @@ test.each([
 ])('at %i × %i in %s, every action can be seen and every sheet is whole', async (width, height, locale, mayScroll) => {
   const { problems } = await open({ viewport: { width, height }, locale, hasTouch: width < 700 });
   await expect.poll(() => obscured('.tool-row button', false)).toEqual([]);
-  await expect.poll(() => element.locator('.tool-row button:visible').count()).toBe(6);
+  const options = width >= 860 ? 2 : 0;
+  await expect.poll(() => element.locator('.tool-row button:visible').count()).toBe(6 + options);
   await press('[data-do="moreTools"]');
-  await expect.poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count()).toBe(12);
+  await expect
+    .poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count())
+    .toBe(13 + options);
   await expect.poll(() => obscured('.tool-row button', mayScroll)).toEqual([]);
   for (const sheet of ['membership', 'logs', 'request', 'network', 'partition']) {
     await press(sheet === 'partition' ? '.tool-sheet [data-act="partition"]' : `[data-sheet="${sheet}"]`);

@@ -7,7 +7,7 @@ async function expand(button: Locator): Promise<void> {
 }
 
 export const openPlaybackMenu = (element: Locator | Page) =>
-  expand(element.getByRole('button', { name: /^(Playback menu|回放菜单)$/ }));
+  expand(element.getByRole('button', { name: /^(Playback menu|回放菜单)/ }));
 
 /** Presses To the start, To the latest step, Redo or Fork. */
 export async function fromPlaybackMenu(element: Locator | Page, name: string): Promise<void> {

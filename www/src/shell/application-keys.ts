@@ -10,6 +10,12 @@ export function commandsFor(press: Press, situation: KeyContext): Command[] | nu
   return playbackCommands(press, situation) ?? actionCommands(press.key, situation, press.focused);
 }
 
+/** The keys of the site's Sandbox. */
+export function sandboxCommands(press: Press, situation: KeyContext): Command[] | null {
+  if (press.key === 'j' && !press.isCommand) return [command('stepToChange', press.isShifted ? -1 : 1)];
+  return commandsFor(press, situation);
+}
+
 /** The shortcuts with Ctrl or ⌘. */
 function modifierCommands(key: string, isShifted: boolean): Command[] | null {
   if (key === 'y' || (key === 'z' && isShifted)) return [command('redo', undefined)];

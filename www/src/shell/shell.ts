@@ -86,6 +86,7 @@ export class Shell extends PanelViews {
     let target: string | undefined;
     if (name === 'why' || (name === 'explain' && detail !== null)) target = '.panel.events';
     else if (name === 'back') target = '[role="tab"][aria-selected="true"]';
+    else if (name === 'closeBackNotice') target = '[data-do="transportMenu"]';
     else if (name === 'sharing') target = detail ? '.share-sheet' : '[data-do="share"]';
     const element = target && this.container.querySelector<HTMLElement>(target);
     if (!element) return;

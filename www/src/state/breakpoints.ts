@@ -25,6 +25,8 @@ import { pageError } from '../model/reasons.js';
 export const MAX_BREAKPOINTS = 50;
 /** More events than any single step produces. */
 const MAX_EVENTS = 100_000;
+/** So many stops of a run are remembered. */
+const MAX_STOPS = 1_000;
 
 /** The callbacks of a breakpoint that was set from the console. */
 export interface BreakpointHooks {
@@ -70,6 +72,8 @@ export class Breakpoints {
   #latest: Hit | null = null;
   /** The hit counts and the latest hit of earlier runs, in case the user returns to one. */
   readonly #hitsByRun = new WeakMap<Run, { counts: ReadonlyMap<number, number>; latest: Hit | null }>();
+  /** Where each run has stopped. */
+  readonly #stops = new WeakMap<Run, Hit[]>();
   #unreportedHit: Hit | null = null;
   #repeat: RepeatStep | null = null;
   #stopRepeatingActions: (() => void) | undefined;
@@ -196,6 +200,15 @@ export class Breakpoints {
     return cluster === this.#cluster ? this.#latest : null;
   }
 
+  /** The last earlier step of this branch at which a breakpoint that is still enabled stopped the run, or else 0. */
+  previousHitStep(cluster: Cluster): number {
+    const { branch, step } = cluster.frame().header;
+    return (this.#stops.get(cluster) ?? [])
+      .filter((hit) => hit.branch === branch && hit.step < step)
+      .filter(({ ids }) => this.#all.some(({ id, enabled }) => enabled && ids.includes(id)))
+      .reduce((last, hit) => Math.max(last, hit.step), 0);
+  }
+
   /** Returns the hit since the last call, if any. */
   take(): Hit | null {
     const hit = this.#unreportedHit;
@@ -267,6 +280,7 @@ export class Breakpoints {
     const { branch, step, timeMs } = cluster.frame().header;
     this.#latest = { ids, event: first, branch, step, timeMs };
     this.#unreportedHit = this.#latest;
+    this.#stops.set(cluster, [...(this.#stops.get(cluster) ?? []), this.#latest].slice(-MAX_STOPS));
     this.#aimedId = null;
     for (const { breakpoint, event } of stops) breakpoint.hooks?.onHit(event, cluster);
     return true;

@@ -1,4 +1,4 @@
-// What Step and Back do. The element's API and the console count steps exactly, and do not come here.
+// What Step, Back, Next change and Previous change do. The element's API and the console count steps exactly, and do not come here.
 
 import { STATUS } from '../engine/frame.js';
 import type { Run } from '../engine/run.js';
@@ -8,6 +8,7 @@ import { recentOperations } from '../model/requests.js';
 import { isVisibleStep, stateAt } from '../model/step-events.js';
 import { momentAt } from '../model/story.js';
 import { layoutOf } from '../model/tabs.js';
+import { findPreviousChange, nextChange } from '../steps/changes.js';
 import type { Context } from './playback-commands.js';
 import type { Store } from './store.js';
 
@@ -20,13 +21,19 @@ export function isSiteSandbox({ state: { home } }: Store): boolean {
   return home !== null && pageOf(home) === pageOf(location);
 }
 
+/** Whether the site's Sandbox is shown with a Raft cluster. The Lab, figures and elements on other pages have fewer controls. */
+export const showsSiteSandbox = (store: Store): boolean =>
+  !store.host.markup.isCompact() &&
+  layoutOf(store.state.tab) === 'sandbox' &&
+  store.cluster !== null &&
+  isSiteSandbox(store);
+
 /** Takes one step. The site's Sandbox goes on to the nearest step that shows something. */
 export function stepOnce(context: Context<Run>, direction: 1 | -1): void {
   const { store, player } = context;
   store.say('');
   player.pause();
-  const isSandbox = !store.host.markup.isCompact() && layoutOf(store.state.tab) === 'sandbox';
-  const skips = isSandbox && store.cluster !== null && isSiteSandbox(store);
+  const skips = showsSiteSandbox(store);
   if (direction < 0) player.stepBack(skips ? distanceBack(context) : 1);
   else if (skips) skipForward(context);
   else store.workbench.stepOrOperate();
@@ -40,30 +47,71 @@ function distanceBack(context: Context<Run>): number {
 }
 
 function skipForward(context: Context<Run>): void {
-  const { store, run } = context;
+  for (let skipped = 0; skipped < MAX_SKIPPED; skipped++)
+    if (!stepForward(context) || isStop(context, context.run.frame().header.step)) return;
+}
+
+/** Takes one step, and returns whether another may follow. */
+function stepForward({ store, run }: Context<Run>): boolean {
   const { workbench } = store;
-  for (let skipped = 0; skipped < MAX_SKIPPED; skipped++) {
-    if (!store.state.traffic && isOnlySparesDue(run)) {
-      workbench.say((t) => t.toolbar.nothingDue);
-      return;
-    }
-    if (!workbench.stepOrOperate() || workbench.breakpoints.isInterrupted) return;
-    if (isStop(context, run.frame().header.step)) return;
+  if (!store.state.traffic && isOnlySparesDue(run)) {
+    workbench.say((t) => t.toolbar.nothingDue);
+    return false;
   }
+  return workbench.stepOrOperate() && !workbench.breakpoints.isInterrupted;
+}
+
+/** Goes to the next or the previous change, or to a caption or a breakpoint on the way. */
+export function stepToChange(context: Context, direction: 1 | -1): void {
+  const { store, player } = context;
+  store.say('');
+  player.pause();
+  if (direction < 0) player.seek(previousStop(context));
+  else skipToChange(context);
+}
+
+function skipToChange(context: Context): void {
+  const { store, run } = context;
+  const { step: from, timeMs } = run.frame().header;
+  const caption = captionAt(context, from);
+  const result = nextChange(run, () => {
+    if (!stepForward(context)) return false;
+    const { step } = run.frame().header;
+    return !isHit(context, step) && captionAt(context, step) === caption;
+  });
+  if (result !== 'gaveUp') return;
+  const passedMs = Math.round(run.frame().header.timeMs - timeMs);
+  store.workbench.say((t) => t.toolbar.noChange(passedMs));
+}
+
+function previousStop(context: Context): number {
+  const { store, run } = context;
+  let low = Math.max(findPreviousChange(run), store.workbench.breakpoints.previousHitStep(run));
+  let high = Math.max(0, run.frame().header.step - 1);
+  // If the caption of the step before began later than that, a binary search finds its first step.
+  const caption = captionAt(context, high);
+  while (low < high && captionAt(context, low) !== caption) {
+    const middle = Math.floor((low + high) / 2);
+    if (captionAt(context, middle) === caption) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
 
 /** Whether a step shows something, begins a caption, or has hit a breakpoint. A violation is a visible event. */
-function isStop({ store, run }: Context<Run>, step: number): boolean {
-  const { story, cluster } = store;
-  const hit = cluster && store.workbench.breakpoints.latest(cluster);
-  if (hit?.step === step && hit.branch === run.frame().header.branch) return true;
-  const captionAt = (at: number) => {
-    const state = stateAt(run, at);
-    return story?.moments.length
-      ? momentAt(story, state.frame().header)
-      : captionOf(store.summary.scenario, state.linesCarriedOut());
-  };
-  return isVisibleStep(run, step) || captionAt(step - 1) !== captionAt(step);
+const isStop = (context: Context<Run>, step: number): boolean =>
+  isHit(context, step) || isVisibleStep(context.run, step) || captionAt(context, step - 1) !== captionAt(context, step);
+
+function isHit({ store, run }: Context<Run>, step: number): boolean {
+  const hit = store.cluster && store.workbench.breakpoints.latest(store.cluster);
+  return hit?.step === step && hit.branch === run.frame().header.branch;
+}
+
+/** Identifies the caption that a step shows. */
+function captionAt({ store, run }: Context<Run>, step: number): unknown {
+  const { story } = store;
+  if (story?.moments.length) return momentAt(story, stateAt(run, step).frame().header);
+  return run.experiment.script?.length ? captionOf(store.summary.scenario, stateAt(run, step).linesCarriedOut()) : null;
 }
 
 /** Whether nothing but the timers of spares can happen until the user acts. */

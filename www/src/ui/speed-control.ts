@@ -11,16 +11,18 @@ export function speedControl(
   t: Strings,
   choose: (speed: number) => void,
 ): TemplateResult {
-  const onInput = ({ target }: Event) => choose(speedAt((target as HTMLInputElement).valueAsNumber));
   return html`<div class="speed" title=${isSkippingIdle ? t.skipIdleHint : `${t.speed}: ${t.speedValue(speed)}`}>
     <button type="button" class="ghost" data-do="speed" aria-label="${t.speed}: ${factor(speed)}" aria-expanded="false" @click=${togglePopup}>
       <span class="speed-factor">${factor(speed)}${isSkippingIdle ? html`<span class="hurry"> »</span>` : nothing}</span>${isSkippingIdle ? nothing : actionIcon('down')}
     </button>
-    <div class="popup">
-      <span class="quiet" aria-hidden="true">${t.speedValue(speed)}</span>
-      <input type="range" min="0" max=${SLIDER_MAX} step="1" .value=${String(sliderAt(speed))} aria-label=${t.speed} aria-valuetext=${t.speedValue(speed)} @input=${onInput} />
-    </div>
+    <div class="popup">${speedSlider(speed, t, choose)}</div>
   </div>`;
+}
+
+export function speedSlider(speed: number, t: Strings, choose: (speed: number) => void): TemplateResult {
+  const onInput = ({ target }: Event) => choose(speedAt((target as HTMLInputElement).valueAsNumber));
+  return html`<span class="quiet" aria-hidden="true">${t.speedValue(speed)}</span>
+    <input type="range" min="0" max=${SLIDER_MAX} step="1" .value=${String(sliderAt(speed))} aria-label=${t.speed} aria-valuetext=${t.speedValue(speed)} @input=${onInput} />`;
 }
 
 function factor(speed: number): string {

@@ -5,7 +5,11 @@ import css from './help.css?inline';
 
 export interface HelpState {
   open: boolean;
+  isSiteSandbox: boolean;
 }
+
+/** The keys that only the site's Sandbox has. */
+const SANDBOX_KEYS = 'J Shift+J';
 
 /** The sheet of keyboard shortcuts. */
 export class HelpView extends PanelView {
@@ -17,7 +21,7 @@ export class HelpView extends PanelView {
     adopt(this.root, css);
   }
 
-  update({ open }: HelpState): void {
+  update({ open, isSiteSandbox }: HelpState): void {
     const { t, id } = this;
     render(
       html`
@@ -28,7 +32,7 @@ export class HelpView extends PanelView {
               ${t.shortcuts.groups.map(
                 ({ title, keys }) => html`<div class="key-group">
                   <h3>${title}</h3>
-                  <dl>${keys.map(([names, effect]) => html`<div><dt>${names.split(' ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${effect}</dd></div>`)}</dl>
+                  <dl>${keys.filter(([names]) => isSiteSandbox || names !== SANDBOX_KEYS).map(([names, effect]) => html`<div><dt>${names.split(' ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${effect}</dd></div>`)}</dl>
                 </div>`,
               )}
             </div>
