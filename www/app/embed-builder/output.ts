@@ -66,7 +66,8 @@ export function outputView({
           figure,
           site,
           title,
-          alt: loaded.caption ?? title,
+          // The picture of a captioned run shows another caption than the one at which it opens.
+          alt: format === 'image' && figure.link ? title : (loaded.caption ?? title),
           linkText,
           poster,
           recorded,
