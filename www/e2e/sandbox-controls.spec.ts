@@ -1,0 +1,138 @@
+// The controls that only the site's Sandbox has, and its first screen.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { faults } from './axe.js';
+import { isInView, openPanel, position, ready } from './element.js';
+import { useSite } from './harness.js';
+import { fromPlaybackMenu, openPlaybackMenu } from './transport.js';
+
+const site = useSite();
+const CLUSTER = '#servers=5&seed=1&preset=paper';
+let page: Page;
+let element: Locator;
+
+async function open(path = CLUSTER, width = 1366, height = 660, locale = 'en-US') {
+  ({ page } = await site.visit(path, { viewport: { width, height }, locale, reducedMotion: 'reduce' }));
+  element = await ready(page);
+}
+
+const button = (name: string) => element.getByRole('button', { name, exact: true });
+const text = (selector: string) => async () => (await element.locator(selector).allTextContents()).join();
+
+/** The step after each of so many presses of a key. */
+async function stepsAfter(key: string, presses: number): Promise<number[]> {
+  const steps = [];
+  for (let i = 0; i < presses; i++) {
+    await page.keyboard.press(key);
+    steps.push((await position(element)).step);
+  }
+  return steps;
+}
+
+test('Next change tells an election in three presses, and says when nothing changes', { tags: 'quick' }, async () => {
+  await open();
+  for (const sentence of ['times out', 'votes for', 'leads term 1']) {
+    await button('Next change').click();
+    await expect.poll(text('.step-line')).toContain(sentence);
+  }
+  await fromPlaybackMenu(element, 'Previous change');
+  await expect.poll(text('.step-line')).toContain('votes for');
+  await stepsAfter('j', 5);
+  await expect.poll(text('.notice')).toMatch(/^Nothing changed in \d+ ms/);
+  await page.keyboard.press('?');
+  await element.getByText('Next or previous change').waitFor();
+});
+
+test('both directions stop at each caption and at a violation', async () => {
+  await open('#scenario=figure-8&rule=off');
+  const steps: number[] = [];
+  const captions = new Set<string>();
+  const violation = () =>
+    element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster?.violations()[0]?.step);
+  while (steps.length < 100 && !(await violation())) {
+    steps.push(...(await stepsAfter('j', 1)));
+    captions.add((await text('.caption')()).slice(0, 3));
+  }
+  await expect.poll(violation).toBe(steps.pop());
+  expect([...captions]).toEqual(expect.arrayContaining(['(a)', '(b)', '(c)']));
+  await expect(stepsAfter('Shift+J', steps.length)).resolves.toEqual(steps.toReversed());
+});
+
+test('both directions stop at each hit of a breakpoint', async () => {
+  await open();
+  await openPanel(element, 'breakpoints');
+  await element.locator('.breakpoint-form [name="kind"]').selectOption('voteGranted');
+  await element.locator('.breakpoint-form [data-do="add"]').click();
+  await button('Sandbox').click();
+  await expect(stepsAfter('j', 4)).resolves.toEqual([1, 2, 3, 4]);
+  await expect.poll(text('.notice')).toContain('Stopped at breakpoint');
+  await expect(stepsAfter('Shift+J', 4)).resolves.toEqual([3, 2, 1, 0]);
+});
+
+test('Next change carries a membership change to its end', async () => {
+  await open();
+  await stepsAfter('j', 6);
+  await button('Add server').click();
+  await element.locator('.joining').waitFor();
+  await stepsAfter('j', 12);
+  await element.locator('.joining').waitFor({ state: 'detached' });
+});
+
+test.each([`${CLUSTER}&lab`, 'embed.html?servers=5&controls=full'])('%s keeps its controls and keys', async (path) => {
+  await open(path);
+  await button('Step').click();
+  await expect(stepsAfter('j', 1)).resolves.toEqual([1]);
+  await page.keyboard.press('?');
+  await element.getByText('Run to the next breakpoint').waitFor();
+  await expect.poll(() => element.getByText(/^(Next change|Sides|Next or previous change)/).count()).toBe(0);
+});
+
+test('the options of Write and Partition open their sheets, and get the focus back', async () => {
+  await open();
+  for (const [option, name] of [
+    ['Edit the request x=1', 'Client request'],
+    ['Sides', 'Partition the cluster'],
+  ] as const) {
+    await button(option).click();
+    await element.getByRole('region', { name }).getByRole('button', { name: 'Close' }).click();
+    await button(option).and(page.locator(':focus')).waitFor();
+  }
+});
+
+test('the playback menu names the branch, and leads back after the notice is dismissed', async () => {
+  await open();
+  await button('Next change').click();
+  await fromPlaybackMenu(element, 'Fork');
+  await button('Playback menu: branch 1').waitFor();
+  await button('Start over').click();
+  await button('Dismiss').click();
+  await button('Back to my run').waitFor({ state: 'hidden' });
+  await fromPlaybackMenu(element, 'Back to my run');
+  await button('Playback menu: branch 1').waitFor();
+  await expect.poll(() => faults(page)).toEqual([]);
+});
+
+test('on a phone the timeline stays in place, and a paused run has its speed in the menu', async () => {
+  await open(CLUSTER, 390, 664);
+  const timeline = () => element.locator('.scrubber').boundingBox();
+  const paused = await timeline();
+  await openPlaybackMenu(element);
+  await element.getByRole('slider', { name: 'Speed' }).press('Home');
+  await button('Play').click();
+  await button('Speed: 1/100 ×').waitFor();
+  await expect.poll(timeline).toEqual(paused);
+});
+
+test.each(['en-US', 'zh-CN'])('in %s, Figure 8 shows its ring, caption, logs and tabs at once', async (locale) => {
+  await open('#scenario=figure-8&start=2', 390, 664, locale);
+  for (const [width, height] of [
+    [390, 664],
+    [810, 660],
+    [1366, 360],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    for (const part of ['.stage', '.sentence', '.logs table', '.tabs'])
+      await expect.poll(() => isInView(element.locator(part)), { message: `${part} at ${width}` }).toBe(true);
+  }
+});
