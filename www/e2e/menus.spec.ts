@@ -58,18 +58,31 @@ test('leadership is transferred from the menu of a follower', async () => {
 
 test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   const old = await open();
+  // Answers leave the stage as time passes, so the test moves the clock itself.
+  const advance = (ms: number) =>
+    element.evaluate((node: RaftPlayground, by) => {
+      node.pause();
+      node.cluster?.advance(by);
+      node.refresh();
+    }, ms);
+  await advance(100);
   await choose(old, 'write');
+  await advance(300);
   await expect.poll(() => client('A')).toContain('put x = 1 → OK');
   await choose(old, 'isolate');
+  await advance(1_500);
   await expect.poll(leaders).toHaveLength(2);
   await expect.poll(() => element.locator('.wall').count()).toBe(1);
   await choose((await leaders()).find((id) => id !== old) as number, 'write');
+  await advance(300);
   await expect.poll(() => client('A')).toContain('put x = 2 → OK');
   await choose(old, 'readLocal');
+  await advance(300);
   await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
   await openPanel(element, 'rules');
   await element.locator('[data-rule="readIndex"]').click();
   await choose(old, 'read');
+  await advance(300);
   await expect.poll(() => client('B')).toContain('get x → 1 (stale)');
   await expect.poll(() => element.locator('.detail.stale').textContent()).toContain('x = 1');
   await element.locator('.violation-card').waitFor();

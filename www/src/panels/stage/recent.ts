@@ -1,0 +1,12 @@
+// In free play, old things leave the stage. Their age is simulated time, so a paused run keeps them.
+
+import type { ClientFact } from '../../model/stage-facts.js';
+
+const ANSWER_MS = 500;
+const STALE_READ_MS = 1_500;
+/** How long the ring leaves room for a voter table that has disappeared. This outlasts an election. */
+export const TABLE_ROOM_MS = 600;
+
+/** Whether a request is still pending, or was answered a moment ago. */
+export const isRecent = ({ operation, stale }: ClientFact, timeMs: number): boolean =>
+  timeMs - (operation.returnedMs ?? timeMs) <= (stale ? STALE_READ_MS : ANSWER_MS);
