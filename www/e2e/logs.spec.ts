@@ -331,13 +331,17 @@ test('the logs of 25 servers scroll, and all of them are in a figure', async () 
   expect(bytes.toString().match(/>no-op</g)).toHaveLength(25);
 });
 
-/** S1 is the leader and is cut off. It appends one entry, and the next leader appends `writes`. */
+/**
+ * S1 is the leader and is cut off. It appends one entry, and the next leader appends `writes`. The element's Sandbox is
+ * elsewhere, so it has the grid that other pages have.
+ */
 async function openDiverged(writes: number): Promise<void> {
   await open('#servers=5&seed=42', { viewport: { width: 1366, height: 660 } });
   await element.getByRole('button', { name: 'Details', exact: true }).click();
   await element.evaluate((node: Element, count) => {
     const { cluster } = node;
     if (!cluster) throw new Error('no cluster');
+    node.setAttribute('home', 'elsewhere/');
     node.pause();
     cluster.seek(0);
     cluster.timeout(1);

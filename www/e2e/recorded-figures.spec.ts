@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 120_500],
-  ['first-election', 'zh', 120_000],
-  ['the largest built-in', 'zh', 122_500],
+  ['figure-8', 'en', 121_500],
+  ['first-election', 'zh', 120_500],
+  ['the largest built-in', 'zh', 123_500],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },

@@ -40,6 +40,11 @@ export class LogHistory {
     return commits.length + this.#truncations.length;
   }
 
+  /** Those up to the current step. */
+  get truncations(): Readonly<EntryHistory['truncations']> {
+    return this.#truncations;
+  }
+
   /** The highest index that any server has committed since the event `firstId`. */
   get highestCommit(): number {
     return this.#history.commits.reduce(
