@@ -66,8 +66,11 @@ function captionRun(run: Cluster, t: Strings): { captions: Caption[]; omitted: O
   const omitted: Omission[] = hasTraffic ? ['traffic'] : [];
   const writer = new CaptionWriter(run, t, hasTraffic);
   if (!hasOwn) writer.addOpening(moves[0]?.step ?? end, moves.length === 0);
-  for (const [i, move] of moves.slice(0, MAX_MOVES).entries())
-    writer.addMove(withRefusal(run, move), moves[i + 1]?.step ?? end);
+  for (const [i, move] of moves.slice(0, MAX_MOVES).entries()) {
+    const until = moves[i + 1]?.step ?? end;
+    if (move.directed) writer.addDirected(move.directed, until);
+    else writer.addMove(withRefusal(run, move), until);
+  }
   if (moves.length > MAX_MOVES) omitted.push('laterMoves');
   else if (moves.length > 0) writer.addEnding();
   return { captions: [...fromLesson, ...writer.captions()], omitted };

@@ -2,7 +2,9 @@
 
 import type { Cluster } from '../../src/engine.js';
 import { languageIn, type Strings } from '../../src/i18n/index.js';
+import type { RecordedMove } from '../../src/model/directed-move.js';
 import { CAPTION_WORDS, POST_WORDS } from '../../src/moves/caption-words.js';
+import { describeDirected } from '../../src/moves/direct/describe.js';
 import { describeLostElection, describeSplitVote } from '../../src/moves/election-news.js';
 import { describeCluster, narrate, type UserMove } from '../../src/moves/narrate.js';
 import { requestsOf } from '../../src/moves/request-news.js';
@@ -41,6 +43,7 @@ export class CaptionWriter {
   /** The requests that have no answer at the end. */
   readonly #waiting: UserMove[] = [];
   readonly #moveSteps = new Set<number>();
+  readonly #directed: RecordedMove[] = [];
   #lastNarrated: UserMove | undefined;
 
   constructor(run: Cluster, t: Strings, hasTraffic: boolean) {
@@ -103,6 +106,18 @@ export class CaptionWriter {
     for (const point of this.#points.between(move.step, end)) this.#addTurningPoint(point);
     if (isRequest) this.#addAnswers(move, end);
     else if (first || end > start) this.#addState(start, end, Boolean(first));
+  }
+
+  /** Gives a directed move one caption, at its last step, and describes what follows up to step `end`. */
+  addDirected(move: RecordedMove, end: number): void {
+    this.#directed.push(move);
+    this.#moveSteps.add(move.end);
+    this.#lastNarrated = undefined;
+    this.#run.seek(move.end);
+    const [summary = '', ...details] = describeDirected(this.#run, move, this.#t);
+    const { sentences } = describeCluster(this.#run, this.#t, false, false, move.begin);
+    this.#add(summary, [...say('detail', ...details), ...only(sentences, ['violation', 'request'])]);
+    for (const point of this.#points.between(move.end, end)) this.#addTurningPoint(point);
   }
 
   /** Says how the run ends, unless the last caption still describes it. */

@@ -1,12 +1,18 @@
 // A recording has only single actions. This groups them into the moves that the user or the script made.
 
 import type { Action, Cluster } from '../../src/engine.js';
+import type { RecordedMove } from '../../src/model/directed-move.js';
 import { eventsOfStep } from '../../src/model/step-events.js';
+import { directedMoves } from '../../src/moves/direct/recorded.js';
 import type { UserMove } from '../../src/moves/narrate.js';
 import { TRAFFIC_CLIENT } from '../../src/state/operator.js';
 
+/** A directed move stands for all the actions between its notes. */
+export type PostMove = UserMove & { directed?: RecordedMove };
+
 /** The moves up to the current step, without notes and Auto traffic. */
-export function recordedMoves(run: Cluster): { moves: UserMove[]; hasTraffic: boolean } {
+export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: boolean } {
+  const directed = directedMoves(run).filter(({ end }) => end <= run.frame().header.step);
   const all = run
     .lastEvents({ kinds: ['acted'], limit: run.frame().header.events })
     .flatMap(({ kind, data, step }) =>
@@ -14,8 +20,9 @@ export function recordedMoves(run: Cluster): { moves: UserMove[]; hasTraffic: bo
     )
     .reverse();
   const own = all.filter(({ action }) => !('client' in action && action.client === TRAFFIC_CLIENT));
-  const moves: UserMove[] = [];
+  const moves: PostMove[] = [];
   for (const { step, action } of own) {
+    if (directed.some(({ begin, end }) => begin <= step && step < end)) continue;
     const last = moves.at(-1);
     if (last && last.step + last.actions.length === step && isPartOf(last, action))
       last.actions = [...last.actions, action];
@@ -23,7 +30,8 @@ export function recordedMoves(run: Cluster): { moves: UserMove[]; hasTraffic: bo
     else if (last && isSameChange(last, action) && withRefusal(run, last).refused) last.step = step;
     else moves.push({ step, actions: [action] });
   }
-  return { moves, hasTraffic: own.length < all.length };
+  moves.push(...directed.map((one) => ({ step: one.begin - 1, actions: [], directed: one })));
+  return { moves: moves.sort((a, b) => a.step - b.step), hasTraffic: own.length < all.length };
 }
 
 /** Adds the reason for which the engine refused a move, if it did. */

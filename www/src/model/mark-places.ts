@@ -1,7 +1,7 @@
 // Where the marks of the application's timeline are drawn.
 
 import type { Marker } from './index.js';
-import { isMark, type Mark, type MarkKind, markKind, markOf } from './timeline-marks.js';
+import { foldMoves, isMark, type Mark, type MarkKind, markKind, markOf } from './timeline-marks.js';
 
 /** Places on the track at which marks of one kind can be told apart. */
 const PLACES = 500;
@@ -16,9 +16,10 @@ export function markPlaces(markers: readonly Marker[], endMs: number): Record<Ma
     election: new Set(),
     leader: new Set(),
     fault: new Set(),
+    move: new Set(),
     violation: new Set(),
   };
-  for (const marker of markers) {
+  for (const marker of foldMoves(markers)) {
     const kind = markKind(marker);
     if (kind) places[kind].add((Math.round((Math.min(marker.timeMs, endMs) / endMs) * PLACES) * 1_000) / PLACES);
   }
@@ -32,7 +33,7 @@ export const commitWindowMs = (endMs: number): number => 2 ** Math.round(Math.lo
 export function markNear(markers: readonly Marker[], timeMs: number, withinMs: number): Mark | null {
   let found: Marker | null = null;
   let best = withinMs;
-  for (const marker of markers) {
+  for (const marker of foldMoves(markers)) {
     const distance = Math.abs(marker.timeMs - timeMs);
     if (distance > best || !isMark(marker)) continue;
     // Of several at one moment the gravest is meant, which comes last.

@@ -1,5 +1,6 @@
 import type { Run, RunState } from '../engine/run.js';
 import type { EventView } from './index.js';
+import { bracketOf } from './move-notes.js';
 import { isSpareIn } from './spares.js';
 
 /** The state after a recorded step. Like that of `Run.at`, it is valid only until the next call. */
@@ -18,9 +19,11 @@ export function eventsOfStep(run: Run, step: number): EventView[] {
 export const isBookkeeping = ({ kind, data }: EventView): boolean =>
   kind === 'electionTimeoutDrawn' || kind === 'writeStarted' || (kind === 'expected' && data.held);
 
-/** False for an empty step, and for one that only fires the timer of a spare, which is not drawn. */
+export const isMoveNote = ({ kind, data }: EventView): boolean => kind === 'acted' && bracketOf(data) !== undefined;
+
+/** False for an empty step, for a move's note, and for one that only fires the timer of a spare, which is not drawn. */
 export function isVisibleStep(run: Run, step: number): boolean {
-  const events = eventsOfStep(run, step).filter((event) => !isBookkeeping(event));
+  const events = eventsOfStep(run, step).filter((event) => !isBookkeeping(event) && !isMoveNote(event));
   const frame = stateAt(run, step).frame();
   return events.some(({ kind, server }) => kind !== 'electionTimeout' || !isSpareIn(frame, server ?? 0));
 }

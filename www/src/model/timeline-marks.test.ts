@@ -29,6 +29,7 @@ test('marks are grouped by kind; cut links are faults, and reconnections and oth
     election: [100],
     leader: [200],
     fault: [400, 600],
+    move: [],
     violation: [700],
   });
 });

@@ -41,7 +41,12 @@ export function describeCluster(
   offersRestart = true,
   since = run.frame().header.step,
 ): Narration {
-  const now = new Situation(run, { step: since, actions: [] }, t, offersHeal, offersRestart);
+  return narrateCluster(run, { step: since, actions: [] }, t, offersHeal, offersRestart);
+}
+
+/** The same since a move. The state before it is cached, so this suits a caller that asks at every step. */
+export function narrateCluster(run: Run, move: UserMove, t: Names, offersHeal = true, offersRestart = true): Narration {
+  const now = new Situation(run, move, t, offersHeal, offersRestart);
   return finish(now, describeState(now, ''));
 }
 

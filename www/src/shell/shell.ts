@@ -37,6 +37,7 @@ export class Shell extends PanelViews {
 
   /** Carries out a command and draws its result. Returns whether it succeeded. */
   dispatch(command: Command): boolean {
+    this.store.replay?.finish();
     const restoreFocus = holdFocus(this.root);
     const isDone = this.store.attempt(() => this.#route(command));
     this.retry();

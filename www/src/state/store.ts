@@ -26,6 +26,11 @@ import type { StoryPlayer } from './story/story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
 import type { Workbench } from './workbench.js';
 
+/** The replay of a directed move. `finish` jumps to its end. */
+interface Replay {
+  finish(): void;
+}
+
 /**
  * The state of one playground. It outlives the views, so a change of language or controls only mounts them again.
  *
@@ -46,6 +51,7 @@ export class Store {
   #open: OpenRun | null = null;
   #t: CoreStrings;
   #suspended = false;
+  #replay: Replay | null = null;
 
   constructor(t: CoreStrings, host: Host, initial: Partial<UiState> = {}) {
     this.#t = this.named(t);
@@ -203,6 +209,7 @@ export class Store {
 
   /** Stops showing the run. With `keep`, the caller disposes of it later. */
   close(keep = false): void {
+    this.#replay?.finish();
     this.#open?.close();
     if (!keep) this.#open?.run.dispose();
     this.#open = null;
@@ -228,7 +235,17 @@ export class Store {
   /** Suspends the player while the run is not visible. */
   suspend(hidden: boolean): void {
     this.#suspended = hidden;
-    this.player?.suspend(hidden);
+    this.player?.suspend(hidden || this.#replay !== null);
+  }
+
+  get replay(): Replay | null {
+    return this.#replay;
+  }
+
+  /** The player waits during a replay, and stays playing or paused. */
+  setReplay(replay: Replay | null): void {
+    this.#replay = replay;
+    this.suspend(this.#suspended);
   }
 
   /** Runs `work` and reports what it throws. Returns whether it succeeded. */

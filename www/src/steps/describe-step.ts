@@ -2,6 +2,9 @@
 
 import type { Run } from '../engine/run.js';
 import { mainViolation } from '../model/invariants.js';
+import { eventsOfStep, isMoveNote } from '../model/step-events.js';
+import { describeDirected } from '../moves/direct/describe.js';
+import { directedMoves } from '../moves/direct/recorded.js';
 import { languageIn } from '../util/language.js';
 import { describePrompt, describeSetting } from './actions.js';
 import { describeElection, describeNewTerm } from './elections.js';
@@ -30,6 +33,9 @@ const SUBJECTS: readonly ((step: Step) => Phrase | undefined)[] = [
 
 /** The sentence for a recorded step of the current branch. The run must have all its events, and does not move. */
 export function describeStep(run: Run, number: number, t: StepStrings): string {
+  const isOver = number <= run.frame().header.step && eventsOfStep(run, number).some(isMoveNote);
+  const move = isOver && directedMoves(run).find(({ end }) => end === number);
+  if (move) return describeDirected(run, move, t)[0] ?? '';
   const sentence =
     number === 0 ? say('Nothing has happened yet.', '运行尚未开始。') : sentenceOf(new Step(run, number, t));
   return sentence[languageIn(t.tag)];

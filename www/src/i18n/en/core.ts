@@ -103,6 +103,7 @@ const MARKS: Record<Mark['kind'], string> = {
   election: 'Election',
   leader: 'New leader',
   fault: 'Fault',
+  move: 'Move',
   violation: 'Violation',
 };
 

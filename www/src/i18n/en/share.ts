@@ -51,6 +51,7 @@ export const share = {
   marks: {
     commit: 'commit',
     fault: 'fault',
+    move: 'move',
     election: 'election',
     leader: 'new leader',
     violation: 'violation',

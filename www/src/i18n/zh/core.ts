@@ -99,6 +99,7 @@ const MARKS: Record<Mark['kind'], string> = {
   election: '选举',
   leader: '新 Leader',
   fault: '故障',
+  move: '操作',
   violation: '违反安全性',
 };
 

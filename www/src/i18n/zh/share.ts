@@ -45,7 +45,7 @@ export const share: PanelWords['share'] = {
     branches: '分支',
     explorer: '每个深度的状态数',
   },
-  marks: { commit: '提交', fault: '故障', election: '选举', leader: '新 Leader', violation: '违例' },
+  marks: { commit: '提交', fault: '故障', move: '操作', election: '选举', leader: '新 Leader', violation: '违例' },
   figure: (view: string, format: string): string => `将${view}保存为 ${format}`,
   otherFigures: '图片与面板当前显示的内容一致，保存时会短暂打开对应的面板。',
   noFigure: (view) => `${view}：暂无可导出的内容。`,

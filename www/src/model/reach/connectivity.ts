@@ -21,7 +21,8 @@ export interface Tally {
 }
 
 /** Positive if the first log is more up to date (§5.4.1). */
-const compareLogs = (a: FrameServer, b: FrameServer): number => a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex;
+export const compareLogs = (a: FrameServer, b: FrameServer): number =>
+  a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex;
 
 /** The rules on which a quorum depends. */
 export interface QuorumRules {

@@ -15,6 +15,7 @@ export function narrationLine(
   context: PanelContext<Strings>,
   run: Run,
   yieldsToStep: boolean,
+  offer: TemplateResult | typeof nothing,
 ): { line: TemplateResult; isEmpty: boolean } {
   const { store, t } = context;
   const { scenario, markers } = store.summary;
@@ -27,7 +28,7 @@ export function narrationLine(
   const line = html`
     <p class="narration ${said?.isProblem ? 'alarming' : ''}">
       <span role="status">${said ? html`<b>${said.move}</b> ${said.result} ${next}` : nothing}</span>
-      ${suggests ? suggestion(context) : nothing}
+      ${suggests ? suggestion(context) : said ? offer : nothing}
     </p>
     ${question ? html`<p class="opening">${t.words(question)}</p>` : nothing}`;
   return { line, isEmpty: !said && !suggests && !question };

@@ -1,0 +1,15 @@
+import type { DirectedMove } from '../../model/directed-move.js';
+import type { directing as english } from '../en/directing.js';
+
+function name(move: DirectedMove): string {
+  if (move.kind === 'splitVote') return '瓜分选票';
+  return move.kind === 'elect' ? `让 S${move.server} 成为 Leader` : `不向 S${move.server} 以外的节点复制`;
+}
+
+export const directing: typeof english = {
+  name,
+  note: (move, isEnd) => `操作“${name(move)}”${isEnd ? '结束' : '开始'}`,
+  electHint: '把 Leader 转移给此节点，或让它率先发起选举',
+  replicateHint: '丢弃 Leader 发给其他节点的新条目',
+  splitHint: '让几个 Candidate 都得不到多数票。需要多数派互相连通，且没有 Leader。',
+};

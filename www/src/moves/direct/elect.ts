@@ -1,0 +1,119 @@
+// Make leader: a leadership transfer if the server follows a leader, and otherwise an election.
+
+import { ROLE } from '../../engine/frame.js';
+import { isMember, isVoter } from '../../model/configurations.js';
+import type { MoveResult } from '../../model/directed-move.js';
+import type { FrameServer } from '../../model/index.js';
+import { isRuleOn } from '../../model/majority.js';
+import { hasLeases } from '../../model/milestones/index.js';
+import { compareLogs, isUp } from '../../model/reach/connectivity.js';
+import { type Director, result } from './director.js';
+import { leaderFor, whyNotOffered } from './offer.js';
+
+/** A server may need one election to learn the current term, and messages may be lost. */
+const MAX_ATTEMPTS = 6;
+
+const leads = (server: FrameServer): boolean => isUp(server) && server.role === ROLE.leader;
+
+/** Stops at the step where the server wins. One that cannot win still campaigns, so that the user sees it fail. */
+export function elect(director: Director, server: FrameServer): MoveResult {
+  const { run } = director;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS && !director.isSpent; attempt++) {
+    const since = run.frame().header.events;
+    const leader = leaderFor(director.survey(server), server);
+    if (leader) {
+      // A hopeless transfer would only depose the leader.
+      if (!findObstacle(director, server)) transfer(director, leader, server);
+    } else if (!awaitVoters(director, server)) {
+      if (!leads(server)) continue;
+    } else if (director.mayTimeOut(server)) campaign(director, server);
+    else return findObstacle(director, server) ?? result('lease');
+
+    if (leads(server)) {
+      director.protectWinner(server);
+      return result('done');
+    }
+    const obstacle = findObstacle(director, server);
+    if (!obstacle && run.experiment.cluster.network?.manual) break;
+    // Voters check the term before the log, so they may not have given their real reason yet.
+    const wasOutdated = run
+      .lastEvents({ since, kinds: ['voteDenied'], limit: run.frame().header.servers })
+      .some(({ kind, data }) => kind === 'voteDenied' && ['staleTerm', 'alreadyVoted'].includes(data.reason.type));
+    if (obstacle && !(obstacle.outcome === 'logBehind' && wasOutdated)) return obstacle;
+  }
+  return findObstacle(director, server) ?? result(director.hasHeldMessage(server) ? 'held' : 'gaveUp');
+}
+
+function transfer(director: Director, leader: FrameServer, server: FrameServer): void {
+  const isOver = (): boolean => leads(server) || !leads(leader);
+  const isReady = (): boolean =>
+    leader.transferTarget === 0 && (!hasLeases(director.run) || director.isClockRunning(server));
+  if (!director.runUntil(() => isOver() || isReady(), 2) || isOver()) return;
+  director.run.act({ type: 'transferLeadership', server: leader.id, target: server.id });
+  director.runUntil(
+    () => leads(server) || !(leader.transferTarget || director.isVoting()),
+    4,
+    () => director.dropRivalRequests([server]),
+  );
+}
+
+/** Waits until the voters would answer the server. Returns `false` if a leader has come or gone meanwhile. */
+function awaitVoters(director: Director, server: FrameServer): boolean {
+  const { network, run } = director;
+  const voters = votersOf(director, server).filter((voter) => !hearsLeader(director, voter));
+  // Such a leader will soon step down, which releases its followers.
+  const isDoomed = (leader: FrameServer): boolean =>
+    network.inLaterTerm(leader).length > 0 || (!network.hasQuorum(leader) && isRuleOn(run, 'checkQuorum'));
+  const needsFollowers = network.canLead(server) && !network.canLead(server, [server, ...voters]);
+  const awaitsStepDown = needsFollowers && network.leaders.some(isDoomed);
+  const hasChanged = (): boolean => run.frame().servers.some((one) => leads(one) !== network.leaders.includes(one));
+  const isReady = (): boolean =>
+    voters.every((voter) => director.isFree(voter)) &&
+    director.isClockRunning(server) &&
+    director.mayTimeOut(server) &&
+    !director.isVoting();
+  director.runUntil(
+    () => hasChanged() || (!awaitsStepDown && isReady()),
+    3,
+    () => director.dropRivalRequests([server]),
+  );
+  return !hasChanged();
+}
+
+function campaign(director: Director, server: FrameServer): void {
+  director.timeOut(server);
+  director.runUntil(
+    () => leads(server) || !director.isVoting(),
+    4,
+    () => director.dropRivalRequests([server]),
+  );
+}
+
+const votersOf = ({ network }: Director, server: FrameServer): FrameServer[] =>
+  network.reachedBy(server).filter(({ id }) => isVoter(network.configurationOf(server), id));
+
+const hearsLeader = ({ network }: Director, { id, term }: FrameServer): boolean =>
+  network.leaders.some(
+    (leader) => leader.term >= term && network.carries(leader.id, id) && isMember(network.configurationOf(leader), id),
+  );
+
+/** Why further attempts would fail too. */
+function findObstacle(director: Director, server: FrameServer): MoveResult | undefined {
+  const { run } = director;
+  const network = director.survey(server);
+  const refusal = whyNotOffered(run, { kind: 'elect', server: server.id }, network);
+  if (refusal) return result(refusal);
+  const leader = leaderFor(network, server);
+  const group = network.reachedBy(server);
+  const { have, need } = network.tally(group, network.configurationOf(leader ?? server));
+  if (have < need) return result(director.hasHeldMessage(server) ? 'held' : 'noMajority');
+  if (leader) return undefined;
+  const voters = votersOf(director, server).filter((voter) => voter !== server);
+  const newer = voters.filter((voter) => compareLogs(voter, server) > 0);
+  if (!network.canLead(server)) return result('logBehind', newer);
+  const loyal = isRuleOn(run, 'voteStickiness') ? voters.filter((voter) => hearsLeader(director, voter)) : [];
+  const others = group.filter((one) => !loyal.includes(one));
+  // A leader that hears of the server's later term steps down, so the next attempt can succeed.
+  const willStepDown = network.leaders.every((one) => network.inLaterTerm(one).length > 0);
+  return network.canLead(server, others) || willStepDown ? undefined : result('leaderAlive', loyal);
+}

@@ -1,0 +1,38 @@
+// Which directed moves apply. The menus need this before the moves themselves are downloaded.
+
+import { ROLE } from '../../engine/frame.js';
+import type { Run } from '../../engine/run.js';
+import { isMember, isVoter } from '../../model/configurations.js';
+import type { DirectedMove, MoveOutcome } from '../../model/directed-move.js';
+import type { FrameServer } from '../../model/index.js';
+import { compareLogs, isUp } from '../../model/reach/connectivity.js';
+import { Reach } from '../../model/reach/reach.js';
+
+/** The latest leader that a server can follow, which may be the server itself. */
+export const leaderFor = (network: Reach, { id }: FrameServer): FrameServer | undefined =>
+  network.leaders.find(
+    (leader) => leader.id === id || (network.canFollow(leader, id) && isMember(network.configurationOf(leader), id)),
+  );
+
+/** Whether the server starts an election when its timer fires. */
+export const mayCampaign = (network: Reach, server: FrameServer): boolean =>
+  isVoter(network.configurationOf(server), server.id) || network.membership.servers[server.id - 1]?.exit === 'leaving';
+
+/** Why a move is not offered. One that is offered may still fail, and then shows why. */
+export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(run)): MoveOutcome | undefined {
+  if (move.kind === 'splitVote') {
+    if (network.leader) return 'leaderAlive';
+    return network.voters.filter((voter) => network.hasQuorum(voter)).length < 2 ? 'noMajority' : undefined;
+  }
+  const server = run.frame().servers[move.server - 1];
+  if (!server || !isUp(server)) return 'down';
+  const leader = leaderFor(network, server);
+  if (move.kind === 'elect') {
+    if (server.role === ROLE.leader) return 'needless';
+    const isEligible = leader ? isVoter(network.configurationOf(leader), server.id) : mayCampaign(network, server);
+    return isEligible ? undefined : 'notVoter';
+  }
+  if (!leader) return 'noLeader';
+  const receivers = leader === server ? network.members.filter(({ id }) => network.canFollow(leader, id)) : [server];
+  return receivers.some((one) => compareLogs(leader, one) > 0) ? undefined : 'needless';
+}

@@ -1,0 +1,18 @@
+import type { Run } from '../../engine/run.js';
+import { type RecordedMove, readMoveNote } from '../../model/directed-move.js';
+
+/** The directed moves of the current branch. One that a fork has cut short is left out: its actions count singly. */
+export function directedMoves(run: Run): RecordedMove[] {
+  const moves: RecordedMove[] = [];
+  const exists = (id: number): boolean => id <= run.frame().header.servers;
+  let begin: number | undefined;
+  for (const marker of run.markers({ commits: false })) {
+    const note = marker.event === 'acted' && readMoveNote(marker.data);
+    if (!note) continue;
+    const { move, result } = note;
+    if (begin && result?.servers.every(exists) && (move.kind === 'splitVote' || exists(move.server)))
+      moves.push({ ...result, move, begin, end: marker.step });
+    begin = result ? undefined : marker.step;
+  }
+  return moves;
+}

@@ -1,0 +1,79 @@
+// Split vote: several servers time out together, and the voters hear from them in an order that gives none a majority.
+
+import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
+import type { MoveResult } from '../../model/directed-move.js';
+import type { FrameServer } from '../../model/index.js';
+import { compareLogs } from '../../model/reach/connectivity.js';
+import { type Director, result } from './director.js';
+
+/** The candidate that each voter is to vote for. */
+type Ballots = Map<FrameServer, FrameServer>;
+
+export function splitVote(director: Director): MoveResult {
+  const { run, network } = director;
+  const center = network.voters.find((voter) => network.hasQuorum(voter));
+  if (!center) return result('noMajority');
+  const voters = network.reachedBy(center).filter((one) => network.voters.includes(one));
+  director.survey(center);
+  director.runUntil(
+    () => voters.every((voter) => director.isFree(voter)) && !director.isVoting(),
+    3,
+    () => director.dropRivalRequests([]),
+  );
+  if (director.survey(center).leader) return result('leaderAlive');
+  const ballots = planBallots(director, voters);
+  const candidates = [...new Set(ballots.values())];
+  if (candidates.length === 0) return result('gaveUp');
+
+  // A candidate in an earlier term learns the current one from an election that it loses.
+  for (const candidate of candidates) {
+    if (voters.every(({ term }) => term <= candidate.term) || !director.mayTimeOut(candidate)) continue;
+    director.timeOut(candidate);
+    director.runUntil(() => !director.isVoting(), 1);
+  }
+  if (!director.startTogether(candidates)) return result('lease');
+  // Every pre-vote must succeed before the first real request raises a term.
+  for (const kind of [MESSAGE_KIND.preVote, MESSAGE_KIND.preVoteReply])
+    for (const { id } of director.messages((one) => one.kind === kind && director.willArrive(one)))
+      run.act({ type: 'deliver', message: id });
+  const isCounted = director.runUntil(
+    () => !director.isVoting(),
+    4,
+    () => orderRequests(director, ballots),
+  );
+  if (run.experiment.cluster.network?.manual) return result('held');
+  const term = Math.max(...voters.map((voter) => voter.term));
+  const tied = candidates.filter((one) => one.role === ROLE.candidate && one.term === term);
+  const isTie = isCounted && tied.length > 1 && !director.survey(center).leader;
+  return isTie ? result('done', tied) : result('gaveUp');
+}
+
+/** Takes as few candidates as possible, from the servers with the newest logs. Empty if one always gets a quorum. */
+function planBallots({ network }: Director, voters: readonly FrameServer[]): Ballots {
+  const ranked = voters.toSorted((a, b) => compareLogs(b, a) || b.term - a.term);
+  for (let count = 2; count <= ranked.length; count++) {
+    const wins = (candidate: FrameServer, place: number): boolean =>
+      network.canLead(
+        candidate,
+        ranked.filter((_, i) => i % count === place),
+      );
+    if (!ranked.slice(0, count).some(wins))
+      return new Map(ranked.map((voter, i) => [voter, ranked[i % count] ?? voter]));
+  }
+  return new Map();
+}
+
+/** Delays each request that would overtake the one that its voter is to grant. If that one is not in flight, drops it. */
+function orderRequests(director: Director, ballots: Ballots): void {
+  const { run } = director;
+  const requests = director.messages((one) => one.kind === MESSAGE_KIND.requestVote && director.willArrive(one));
+  for (const { id, from, to, term, arrivesMs } of requests) {
+    const voter = director.server(to);
+    const chosen = ballots.get(voter)?.id;
+    if (from === chosen || (voter.term >= term && voter.votedFor !== 0)) continue;
+    const first = requests.find((one) => one.from === chosen && one.to === to);
+    if (first && first.arrivesMs >= arrivesMs)
+      run.act({ type: 'delay', message: id, ms: Math.ceil(first.arrivesMs - arrivesMs) + 1 });
+    else if (!first && arrivesMs <= run.frame().header.nextTimeMs) run.act({ type: 'drop', message: id });
+  }
+}

@@ -1,0 +1,54 @@
+import { signal } from '@preact/signals-core';
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Run } from '../../engine/run.js';
+import type { Strings } from '../../i18n/index.js';
+import type { DirectedMove } from '../../model/directed-move.js';
+import type * as Directing from '../../state/directing.js';
+import { loadModule } from '../../state/failure.js';
+import { isSiteSandbox } from '../../state/stepping.js';
+import type { PanelContext } from '../../ui/panel.js';
+import { dispatch } from '../../ui/view.js';
+
+/** Connects the directed moves to the page. Only the site's Sandbox downloads them. */
+export class DirectedMoves {
+  readonly #context: PanelContext<Strings>;
+  readonly #module = signal<typeof Directing | undefined>(undefined);
+  readonly #listeners = new AbortController();
+
+  constructor(context: PanelContext<Strings>) {
+    this.#context = context;
+    if (!isSiteSandbox(context.store)) return;
+    // A failed download is reported when a move needs it.
+    this.#load().catch(() => {});
+    // A control reads the run before it sends its command, so the replay has to end earlier than that.
+    for (const type of ['pointerdown', 'keydown', 'click', 'pagehide'])
+      addEventListener(type, () => context.store.replay?.finish(), { capture: true, signal: this.#listeners.signal });
+  }
+
+  make(move: DirectedMove): void {
+    const { store } = this.#context;
+    const { run } = store;
+    const loaded = this.#module.peek();
+    if (loaded) loaded.makeMove(store, move, !matchMedia('(prefers-reduced-motion: reduce)').matches);
+    else
+      this.#load()
+        .then(() => store.run === run && this.make(move))
+        .catch((error: unknown) => store.fail(error));
+  }
+
+  /** A button for the move that achieves what the user's last action did not. */
+  offer(run: Run): TemplateResult | typeof nothing {
+    const { store, root, t } = this.#context;
+    const move = this.#module.value?.suggestedMove(store, run);
+    if (!move) return nothing;
+    return html`<button type="button" class="small" @click=${() => dispatch(root, 'direct', move)}>${t.directing.name(move)}</button>`;
+  }
+
+  dispose(): void {
+    this.#listeners.abort();
+  }
+
+  async #load(): Promise<void> {
+    this.#module.value = await loadModule(import('../../state/directing.js'));
+  }
+}
