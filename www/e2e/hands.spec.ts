@@ -143,6 +143,7 @@ test('everything else that can happen to a server or a link is a sentence to cho
         .flatMap((event) => (event.kind === 'acted' ? [event.data] : [])),
     );
   await element.locator('[data-server="2"]').click();
+  await element.locator('[data-item="page"]').click();
   await element.locator('[data-item="more"]').click();
   const form = element.locator('.more-deeds form');
   await form.locator('select').selectOption({ label: 'Set the clock speed' });
@@ -255,6 +256,7 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
 
   await page.keyboard.press('Escape');
   await element.locator('[data-server="1"]').click();
+  await element.locator('[data-item="page"]').click();
   await element.locator('[data-item="more"]').click();
   const deeds = element.locator('.more-deeds select');
   const jump = await deeds.locator('option', { hasText: 'clock' }).first().getAttribute('value');

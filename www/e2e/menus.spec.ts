@@ -40,13 +40,14 @@ const label = async (id: number) => (await server(id).getAttribute('aria-label')
 
 async function choose(id: number, item: string): Promise<void> {
   await server(id).click();
+  if (['read', 'readLocal', 'snapshot'].includes(item)) await menu().getByRole('menuitem', { name: 'More' }).click();
   await menu().locator(`[data-item="${item}"]`).click();
 }
 
 test('leadership is transferred from the menu of a follower', async () => {
   const target = ((await open()) % 3) + 1;
   await expect.poll(() => element.locator('[data-server]').count()).toBe(3);
-  await choose(target, 'transfer');
+  await choose(target, 'elect');
   await expect.poll(leaders).toEqual([target]);
   const transfers = await element.evaluate(({ cluster }: RaftPlayground) =>
     cluster?.lastEvents({ kinds: ['transferRequested'] }),
@@ -119,13 +120,13 @@ test('a menu works with the keyboard, and axe finds no fault in it', async () =>
   // WebDriver has no code for the menu key.
   await server(leader).press(browserName === 'chromium' ? 'ContextMenu' : 'Shift+F10');
   await expect.poll(focused).toBe('crash');
-  await expect.poll(() => menu().locator('[data-item="transfer"]').isDisabled()).toBe(true);
+  await expect.poll(() => menu().locator('[data-item="elect"]').isDisabled()).toBe(true);
   await expect.poll(() => faults(page)).toEqual([]);
   await page.keyboard.press('ArrowUp');
-  await expect.poll(focused).toBe('more');
+  await expect.poll(focused).toBe('page');
   await page.keyboard.press('Escape');
   await expect.poll(() => menu().isVisible()).toBe(false);
-  for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['Enter', 'End', 'Enter', 'Enter']) await page.keyboard.press(key);
   await expect.poll(() => label(leader)).toContain('paused');
   // The focus is back on the server, and a shortcut works from its open menu.
   for (const key of ['Enter', 'c']) await page.keyboard.press(key);

@@ -64,7 +64,8 @@ function captionRun(run: Cluster, t: Strings): { captions: Caption[]; omitted: O
   const moves = all.filter(({ step }) => !hasOwn || step >= firstAction);
 
   const omitted: Omission[] = hasTraffic ? ['traffic'] : [];
-  const writer = new CaptionWriter(run, t, hasTraffic);
+  const directed = moves.flatMap((move) => move.directed ?? []);
+  const writer = new CaptionWriter(run, t, hasTraffic, directed);
   if (!hasOwn) writer.addOpening(moves[0]?.step ?? end, moves.length === 0);
   for (const [i, move] of moves.slice(0, MAX_MOVES).entries()) {
     const until = moves[i + 1]?.step ?? end;

@@ -3,8 +3,11 @@
 import type { Cluster } from '../../src/engine.js';
 import { languageIn, type Strings } from '../../src/i18n/index.js';
 import type { RecordedMove } from '../../src/model/directed-move.js';
+import { logHas } from '../../src/model/milestones/index.js';
+import { eventsOfStep } from '../../src/model/step-events.js';
 import { CAPTION_WORDS, POST_WORDS } from '../../src/moves/caption-words.js';
-import { describeDirected } from '../../src/moves/direct/describe.js';
+import { describeDirected, directedWords } from '../../src/moves/direct/describe.js';
+import { type StagedEntry, stagedEntries } from '../../src/moves/direct/staged-entries.js';
 import { describeLostElection, describeSplitVote } from '../../src/moves/election-news.js';
 import { describeCluster, narrate, type UserMove } from '../../src/moves/narrate.js';
 import { requestsOf } from '../../src/moves/request-news.js';
@@ -43,10 +46,11 @@ export class CaptionWriter {
   /** The requests that have no answer at the end. */
   readonly #waiting: UserMove[] = [];
   readonly #moveSteps = new Set<number>();
-  readonly #directed: RecordedMove[] = [];
+  readonly #directed: readonly RecordedMove[];
   #lastNarrated: UserMove | undefined;
 
-  constructor(run: Cluster, t: Strings, hasTraffic: boolean) {
+  constructor(run: Cluster, t: Strings, hasTraffic: boolean, directed: readonly RecordedMove[]) {
+    this.#directed = directed;
     this.#run = run;
     this.#t = { ...t, moveWords: CAPTION_WORDS[languageIn(t.tag)], ignoredClient: TRAFFIC_CLIENT };
     this.#words = POST_WORDS[languageIn(t.tag)];
@@ -104,24 +108,28 @@ export class CaptionWriter {
     if (first || !(action && 'message' in action)) this.#lastNarrated = first && !isRequest ? move : undefined;
 
     for (const point of this.#points.between(move.step, end)) this.#addTurningPoint(point);
+    // Between the presses of a staged run no time passes, so nobody waits for a leader.
+    const isInterlude = this.#directed.length > 0 && end === start && end < this.#end && !move.refused;
     if (isRequest) this.#addAnswers(move, end);
-    else if (first || end > start) this.#addState(start, end, Boolean(first));
+    else if (first || end > start) this.#addState(start, end, Boolean(first) && !isInterlude);
   }
 
   /** Gives a directed move one caption, at its last step, and describes what follows up to step `end`. */
   addDirected(move: RecordedMove, end: number): void {
-    this.#directed.push(move);
     this.#moveSteps.add(move.end);
     this.#lastNarrated = undefined;
     this.#run.seek(move.end);
     const [summary = '', ...details] = describeDirected(this.#run, move, this.#t);
     const { sentences } = describeCluster(this.#run, this.#t, false, false, move.begin);
-    this.#add(summary, [...say('detail', ...details), ...only(sentences, ['violation', 'request'])]);
+    const rivals =
+      move.move.kind === 'elect' ? say('detail', ...only(sentences, ['rival']).map(({ text }) => text)) : [];
+    this.#add(summary, [...say('detail', ...details), ...only(sentences, ['violation', 'request']), ...rivals]);
     for (const point of this.#points.between(move.end, end)) this.#addTurningPoint(point);
   }
 
   /** Says how the run ends, unless the last caption still describes it. */
   addEnding(): void {
+    for (const entry of stagedEntries(this.#run, this.#directed)) this.#addOverwrite(entry);
     const last = Math.max(...this.captions().map(({ step = 0 }) => step));
     this.#seekFirstLike(last, this.#end, () => this.#picture());
     const now = this.#situation();
@@ -141,6 +149,28 @@ export class CaptionWriter {
     if (leader && equal.length > 0 && now.isSafe)
       this.#add('', say('leader', this.#words.sameLogs(now.name(leader), now.names(equal), equal.length)));
     else this.#add('', describeCluster(this.#run, this.#t, false, false).sentences);
+  }
+
+  /** A client's write has its own sentence, which does not say that a majority stored it. */
+  #addOverwrite({ entry, step, holders, tally }: StagedEntry): void {
+    const isOnMajority = 2 * tally.have > tally.total;
+    if (entry.kind === 'command' && !isOnMajority) return;
+    const losers = (): number[] => holders.filter((id) => logHas(this.#run, id, entry) === false);
+    this.#seekFirstLike(step, this.#end, losers);
+    const now = this.#situation();
+    const { leader } = now.network;
+    const isTruncated = eventsOfStep(this.#run, this.#run.frame().header.step).some(
+      ({ kind }) => kind === 'entriesTruncated',
+    );
+    if (!leader || !isTruncated || losers().length === 0) return;
+    const draft = this.#drafts.get(this.#run.frame().header.step);
+    // That a server has caught up is the same news.
+    if (draft) draft.sentences = draft.sentences.filter(({ topic }) => topic !== 'detail');
+    const { overwrites } = directedWords(this.#t);
+    this.#add(
+      '',
+      say('request', overwrites(now.name(leader), entry.index, entry.term, now.names(losers()), isOnMajority)),
+    );
   }
 
   #addTurningPoint(point: TurningPoint): void {
@@ -173,7 +203,8 @@ export class CaptionWriter {
       if ((answered ?? Number.POSITIVE_INFINITY) <= end || move.actions.length > 1) continue;
       if (this.#seekFirstLike(start, end, explain) > start && explain().length > 0)
         this.#add('', [...say('answer', this.#words.stillWaiting), ...explain()]);
-      else if (end > start && 'value' in action) this.#add('', explain());
+      else if ((end > start || this.#directed.some(({ begin }) => begin === end + 1)) && 'value' in action)
+        this.#add('', explain());
     }
   }
 

@@ -95,7 +95,7 @@ export const panelWords = {
     nothing: 'Select a server or a link.',
     names: {
       snapshot: 'Take a snapshot',
-      transfer: 'Make leader',
+      transfer: 'Request a leadership transfer',
       addLearner: 'Add as learner',
       addVoter: 'Promote to voter',
       demote: 'Demote to learner',

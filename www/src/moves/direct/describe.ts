@@ -2,16 +2,16 @@
 
 import type { Run } from '../../engine/run.js';
 import type { RecordedMove } from '../../model/directed-move.js';
-import { entryIn } from '../../model/entry-history.js';
 import type { EventView, FrameServer } from '../../model/index.js';
 import { isRuleOn } from '../../model/majority.js';
-import { logHas, type Milestone, type MilestoneType, milestonesAround } from '../../model/milestones/index.js';
+import { type Milestone, type MilestoneType, milestonesAround } from '../../model/milestones/index.js';
 import { Reach } from '../../model/reach/reach.js';
 import { stateAt } from '../../model/step-events.js';
 import { languageIn } from '../../util/language.js';
 import type { Names } from '../situation.js';
 import { en, zh } from '../words.js';
 import { leaderFor } from './offer.js';
+import { firstReplicated, stagedEntry } from './staged-entries.js';
 import { chinese, english } from './words.js';
 
 type ServerNames = Pick<Names, 'tag' | 'serverName'>;
@@ -88,10 +88,10 @@ class Report {
       isTransfer
         ? words.takesOver(name(former), name(id), term)
         : words.wins(name(id), term, this.#names(voters), voters.length),
-      lastTerm === term && words.appendsNoOp(lastIndex),
       rival
         ? words.rivalWon(name(rival.server))
         : refusers.length > 0 && words.refusedBy(this.#names(refusers), refusers.length),
+      lastTerm === term && words.appendsNoOp(name(id), lastIndex),
     ];
   }
 
@@ -99,20 +99,15 @@ class Report {
     const words = this.#words;
     const name = this.#t.serverName;
     const [leaderId = id] = this.#recorded.servers;
-    const received = this.#events('entriesAppended', id).map(({ data }) => data.first);
-    const state = stateAt(this.#run, this.#recorded.end);
-    const leader = this.#server(leaderId);
-    const first = Math.min(leader.lastIndex, ...received);
+    const first = firstReplicated(this.#run, this.#recorded, id);
+    const leader = { ...this.#server(leaderId) };
     const entries = words.entries(first, leader.lastIndex);
     const summary =
       id === leaderId ? words.keeps(name(id), entries) : words.replicates(name(leaderId), entries, name(id));
-    // A restarted leader has forgotten its commitIndex, but others may know it.
-    const committed = Math.max(...state.frame().servers.map(({ commitIndex }) => commitIndex));
-    const entry = entryIn(state, leaderId, Math.max(first, committed + 1));
-    if (!entry) return [summary];
-    const network = new Reach(this.#run, state);
-    const holders = state.frame().servers.filter((one) => logHas(state, one.id, entry));
-    const tally = network.tally(holders, network.configurationOf(leader));
+    const staged = stagedEntry(this.#run, this.#recorded);
+    if (!staged) return [summary];
+    const { entry, tally } = staged;
+    const state = stateAt(this.#run, this.#recorded.end);
     const isBlocked = tally.have >= tally.need && entry.term < leader.term && isRuleOn(state, 'commitCurrentTermOnly');
     return [summary, words.copies(entry.index, entry.term, tally), isBlocked && words.olderTerm(name(leaderId))];
   }

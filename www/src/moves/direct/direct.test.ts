@@ -119,7 +119,6 @@ async function checkRandomStates(runs: number): Promise<Set<MoveOutcome>> {
     copy.dispose();
     run.dispose();
   }
-  console.log('WON', won, winnable, outcomes);
   expect(won / winnable).toBeGreaterThanOrEqual(0.97);
   return outcomes;
 }
@@ -243,7 +242,6 @@ test.each<[string, Partial<ClusterConfig>, Action[], MoveOutcome]>([
     const made = direct(run, move);
     expect(run.frame().header.timeMs).toBeLessThanOrEqual(limitMs);
     expect(describeDirected(run, made, en)[0]).toMatch(/\w\.$/);
-    console.log(_, made.end - made.begin, describeDirected(run, made, en).join(' '));
     return made.outcome;
   };
   for (const action of [...actions, WRITE]) run.act(action);

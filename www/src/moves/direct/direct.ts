@@ -10,7 +10,7 @@ import { splitVote } from './split-vote.js';
 
 /** Leaves the run at the move's last step. Throws `RaftError`, and changes nothing, if there is no such server. */
 export function direct(run: Cluster, move: DirectedMove): RecordedMove {
-  if ('server' in move) run.inspect(move.server);
+  if (move.kind !== 'splitVote') run.inspect(move.server);
   run.act(moveNote(move));
   const begin = run.frame().header.step;
   const ending = carryOut(new Director(run), move);

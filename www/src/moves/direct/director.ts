@@ -71,7 +71,9 @@ export class Director {
     this.network = network;
     this.#contenders = this.run
       .frame()
-      .servers.filter((one) => mayCampaign(network, one) && group.some(({ id }) => network.carries(one.id, id)));
+      .servers.filter(
+        (one) => mayCampaign(this.run, network, one) && group.some(({ id }) => network.carries(one.id, id)),
+      );
     return network;
   }
 

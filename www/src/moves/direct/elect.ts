@@ -105,15 +105,19 @@ function findObstacle(director: Director, server: FrameServer): MoveResult | und
   if (refusal) return result(refusal);
   const leader = leaderFor(network, server);
   const group = network.reachedBy(server);
-  const { have, need } = network.tally(group, network.configurationOf(leader ?? server));
-  if (have < need) return result(director.hasHeldMessage(server) ? 'held' : 'noMajority');
+  const isQuorum = (servers: readonly FrameServer[]): boolean => {
+    const { have, need } = network.tally(servers, network.configurationOf(leader ?? server));
+    return have >= need;
+  };
+  if (!isQuorum(group)) return result(director.hasHeldMessage(server) ? 'held' : 'noMajority');
   if (leader) return undefined;
   const voters = votersOf(director, server).filter((voter) => voter !== server);
   const newer = voters.filter((voter) => compareLogs(voter, server) > 0);
-  if (!network.canLead(server)) return result('logBehind', newer);
+  const willing = group.filter((one) => !newer.includes(one) || !isRuleOn(run, 'electionRestriction'));
+  if (!isQuorum(willing)) return result('logBehind', newer);
   const loyal = isRuleOn(run, 'voteStickiness') ? voters.filter((voter) => hearsLeader(director, voter)) : [];
-  const others = group.filter((one) => !loyal.includes(one));
+  const others = willing.filter((one) => !loyal.includes(one));
   // A leader that hears of the server's later term steps down, so the next attempt can succeed.
   const willStepDown = network.leaders.every((one) => network.inLaterTerm(one).length > 0);
-  return network.canLead(server, others) || willStepDown ? undefined : result('leaderAlive', loyal);
+  return isQuorum(others) || willStepDown ? undefined : result('leaderAlive', loyal);
 }

@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals-core';
+import { effect, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
@@ -14,15 +14,13 @@ export class DirectedMoves {
   readonly #context: PanelContext<Strings>;
   readonly #module = signal<typeof Directing | undefined>(undefined);
   readonly #listeners = new AbortController();
+  readonly #stopWatching: () => void;
+  readonly #finishReplay = (): void => this.#context.store.replay?.finish();
 
   constructor(context: PanelContext<Strings>) {
     this.#context = context;
-    if (!isSiteSandbox(context.store)) return;
-    // A failed download is reported when a move needs it.
-    this.#load().catch(() => {});
-    // A control reads the run before it sends its command, so the replay has to end earlier than that.
-    for (const type of ['pointerdown', 'keydown', 'click', 'pagehide'])
-      addEventListener(type, () => context.store.replay?.finish(), { capture: true, signal: this.#listeners.signal });
+    // The page's address is looked up after the panels are mounted.
+    this.#stopWatching = effect(() => void (isSiteSandbox(context.store) && this.#prepare()));
   }
 
   make(move: DirectedMove): void {
@@ -45,7 +43,16 @@ export class DirectedMoves {
   }
 
   dispose(): void {
+    this.#stopWatching();
     this.#listeners.abort();
+  }
+
+  #prepare(): void {
+    // A failed download is reported when a move needs it.
+    this.#load().catch(() => {});
+    // A control reads the run before it sends its command, so the replay has to end earlier than that.
+    for (const type of ['pointerdown', 'keydown', 'click', 'pagehide'])
+      addEventListener(type, this.#finishReplay, { capture: true, signal: this.#listeners.signal });
   }
 
   async #load(): Promise<void> {
