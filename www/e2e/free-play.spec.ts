@@ -72,6 +72,10 @@ test('overwritten entries stay unfolded for a second, and axe finds no fault', a
     cluster.advance(1_500);
     const leader = cluster.frame().servers.findLast(({ role }) => role === 3)?.id ?? 1;
     for (let i = 0; i < 20; i++) cluster.propose(leader, `z=${i}`);
+    cluster.advance(200);
+  });
+  await expect.poll(headings).toContain('50');
+  await act((cluster) => {
     cluster.heal();
     cluster.advance(500);
   });
@@ -79,6 +83,9 @@ test('overwritten entries stay unfolded for a second, and axe finds no fault', a
   await expect.poll(() => faultsIn(element.locator('.logs'))).toEqual([]);
   await act((cluster) => cluster.advance(1_000));
   await expect.poll(headings).not.toContain('32');
+  // The entries that made room return, although the logs no longer change.
+  await act((cluster) => cluster.advance(1_000));
+  await expect.poll(headings).toContain('50');
 });
 
 test('an entry that a violation names keeps its column', async () => {

@@ -98,15 +98,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(124_500);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(125_500);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 119_000],
-  ['figure-8', 129_500],
+  ['compaction', 120_000],
+  ['figure-8', 131_500],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 

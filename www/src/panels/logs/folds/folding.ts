@@ -50,7 +50,9 @@ export class Folding {
 
   /** What the folds depend on, besides the logs. */
   key(): string {
-    return this.#applies() ? JSON.stringify(this.#required()) : '';
+    const { timeMs } = this.#run.frame().header;
+    const mayUnfold = [...this.#foldedAtMs].filter(([, atMs]) => timeMs - atMs > HOLD_MS);
+    return this.#applies() ? JSON.stringify([this.#required(), mayUnfold]) : '';
   }
 
   /** `undefined` if the logs need no folds. `read` gets indexes that the view does not have. */
