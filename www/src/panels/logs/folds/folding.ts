@@ -150,6 +150,7 @@ export class Folding {
     const columns = layOut();
     for (const { first, isFold } of before?.columns ?? [])
       if (!isFold && columns.some((one) => one.isFold && contains(one, first))) this.#foldedAtMs.set(first, timeMs);
+    for (const { first, isFold } of columns) if (!isFold) this.#foldedAtMs.delete(first);
     this.#before = { inputs, step, columns };
     return columns;
   }

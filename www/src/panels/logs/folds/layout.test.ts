@@ -53,8 +53,9 @@ test('columns cover the logs and fit, and no selected, violated or overwritten e
   }
 });
 
-test('of more overwritten entries than fit, the first is shown', () => {
-  expect(isUnfolded(layOut({ last: 100_000, overwritten: [{ first: 7, count: 90_000 }] }), 7)).toBe(true);
+test('of more overwritten entries than fit, the first ones are shown', () => {
+  const overwritten = [{ first: 7, count: 90_000 }];
+  expect(headings({ last: 100_000, overwritten })).toMatch(/^1–6 7 8 9 10 11 .*–99999 100000$/);
 });
 
 test('a long command keeps its value', () => {

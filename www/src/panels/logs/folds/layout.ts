@@ -72,8 +72,11 @@ export function layOutColumns(candidates: Candidates, roomPx: number, widths: Wi
         Array.from({ length: span.count }, (_, i) => span.first + i),
         TERMS,
       );
-  const kept = [...shown.keys()];
-  for (const form of [LABELLED, FULL]) for (const index of kept) show([index], form);
+  for (const index of [...shown.keys()]) show([index]);
+  // A truncation that does not fit as a whole shows its first entries.
+  for (const span of overwritten)
+    for (let index = Math.max(first, span.first); contains(span, index) && show([index], TERMS); index++);
+  for (const index of [...shown.keys()]) show([index], FULL);
 
   if (opened === undefined) {
     const change = candidates.configurations.slice(-2);
