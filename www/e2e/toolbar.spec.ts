@@ -57,7 +57,7 @@ test.each([
   await press('[data-do="moreTools"]');
   await expect
     .poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count())
-    .toBe(13 + options);
+    .toBe(14 + options);
   await expect.poll(() => obscured('.tool-row button', mayScroll)).toEqual([]);
   for (const sheet of ['membership', 'logs', 'request', 'network', 'partition']) {
     await press(sheet === 'partition' ? '.tool-sheet [data-act="partition"]' : `[data-sheet="${sheet}"]`);

@@ -1,7 +1,8 @@
 // Where the marks of the application's timeline are drawn.
 
 import type { Marker } from './index.js';
-import { foldMoves, isMark, type Mark, type MarkKind, markKind, markOf } from './timeline-marks.js';
+import { foldMoves } from './move-notes.js';
+import { isMark, type Mark, type MarkKind, markKind, markOf } from './timeline-marks.js';
 
 /** Places on the track at which marks of one kind can be told apart. */
 const PLACES = 500;

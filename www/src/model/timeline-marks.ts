@@ -1,6 +1,5 @@
 import { linkChangeOf } from './event-facts.js';
 import { happeningOf, type Marker } from './index.js';
-import { bracketOf } from './move-notes.js';
 
 /** What the scrubber marks: what the engine does, with the user's faults in the network among the faults. Commits are too many. */
 export type MarkKind = 'election' | 'leader' | 'fault' | 'move' | 'violation';
@@ -17,8 +16,7 @@ export interface Mark {
 }
 
 /** The next mark after a step, or the last one before it. */
-export function nextMark(all: readonly Marker[], step: number, direction: 1 | -1): Mark | null {
-  const markers = foldMoves(all);
+export function nextMark(markers: readonly Marker[], step: number, direction: 1 | -1): Mark | null {
   const fits = (marker: Marker) => (direction > 0 ? marker.step > step : marker.step < step) && isMark(marker);
   const there = direction > 0 ? markers.find(fits) : markers.findLast(fits);
   // A new leader may be the very thing that breaks an invariant: of several at one step the gravest is meant, which comes last.
@@ -26,21 +24,8 @@ export function nextMark(all: readonly Marker[], step: number, direction: 1 | -1
   return found ? markOf(found) : null;
 }
 
-/** Of a directed move, keeps only its last note and any violations. */
-export function foldMoves(markers: readonly Marker[]): Marker[] {
-  const kept: Marker[] = [];
-  let begin = -1;
-  for (const marker of markers) {
-    const bracket = marker.event === 'acted' && bracketOf(marker.data);
-    if (bracket === 'end' && begin >= 0) kept.push(...kept.splice(begin).filter(({ kind }) => kind === 'violation'));
-    if (bracket) begin = bracket === 'begin' ? kept.length : -1;
-    kept.push(marker);
-  }
-  return kept;
-}
-
 export function markKind(marker: Marker): MarkKind | null {
-  if (marker.event === 'acted' && bracketOf(marker.data) === 'end') return 'move';
+  if ('isMove' in marker) return 'move';
   // What is mended again is no fault.
   if (marker.event === 'restarted' || marker.kind === 'commit') return null;
   if (marker.kind !== 'action') return marker.kind;

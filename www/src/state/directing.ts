@@ -1,7 +1,9 @@
 // Makes a directed move in the site's Sandbox. Import it on demand: figures must not download it.
 
 import type { Run } from '../engine/run.js';
+import { directingWords } from '../i18n/directing.js';
 import type { Strings } from '../i18n/index.js';
+import { namesIn } from '../i18n/named.js';
 import type { DirectedMove, RecordedMove } from '../model/directed-move.js';
 import { milestonesAround } from '../model/milestones/index.js';
 import { describeDirected } from '../moves/direct/describe.js';
@@ -46,7 +48,12 @@ function narratorOf(run: Run, recorded: RecordedMove, made: UserMove): (t: Strin
     const { step, violations } = run.frame().header;
     if (step < recorded.begin) return null;
     if (step < recorded.end)
-      return { move: `${t.directing.name(recorded.move)}…`, result: '', sentences: [], isProblem: false };
+      return {
+        move: `${namesIn(directingWords(t).name(recorded.move), t)}…`,
+        result: '',
+        sentences: [],
+        isProblem: false,
+      };
     const isPast = step > recorded.end;
     const key = `${t.tag} ${isPast}`;
     if (!texts.has(key)) texts.set(key, describeDirected(run, recorded, t, isPast));

@@ -1,5 +1,6 @@
 import { can, type Run } from '../engine/run.js';
 import { type Strings, withAllWords } from '../i18n/index.js';
+import { foldMoves } from '../model/move-notes.js';
 import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';
@@ -24,6 +25,7 @@ export class Workbench {
   readonly commands = COMMANDS;
   readonly openSource = openSource;
   readonly isFromTextForm = isFromTextForm;
+  readonly foldMoves = foldMoves;
   readonly previewStory = previewStory;
   readonly #store: Store;
   #operator: Operator | null = null;

@@ -1,6 +1,9 @@
 // Says in one sentence who did what in a step, and why. Import it on demand: figures must not download it.
 
 import type { Run } from '../engine/run.js';
+import { directingWords } from '../i18n/directing.js';
+import { namesIn } from '../i18n/named.js';
+import { readMoveNote } from '../model/directed-move.js';
 import { mainViolation } from '../model/invariants.js';
 import { eventsOfStep, isMoveNote } from '../model/step-events.js';
 import { describeDirected } from '../moves/direct/describe.js';
@@ -33,9 +36,11 @@ const SUBJECTS: readonly ((step: Step) => Phrase | undefined)[] = [
 
 /** The sentence for a recorded step of the current branch. The run must have all its events, and does not move. */
 export function describeStep(run: Run, number: number, t: StepStrings): string {
-  const isOver = number <= run.frame().header.step && eventsOfStep(run, number).some(isMoveNote);
-  const move = isOver && directedMoves(run).find(({ end }) => end === number);
+  const note = eventsOfStep(run, number).find(isMoveNote);
+  const move = note && directedMoves(run).find(({ end }) => end === number);
   if (move) return describeDirected(run, move, t)[0] ?? '';
+  const begun = note?.kind === 'acted' && readMoveNote(note.data);
+  if (begun) return `${namesIn(directingWords(t).name(begun.move), t)}…`;
   const sentence =
     number === 0 ? say('Nothing has happened yet.', '运行尚未开始。') : sentenceOf(new Step(run, number, t));
   return sentence[languageIn(t.tag)];

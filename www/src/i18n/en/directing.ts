@@ -1,4 +1,5 @@
-import type { DirectedMove } from '../../model/directed-move.js';
+import type { Happening } from '../../engine/views.js';
+import { type DirectedMove, readMoveNote } from '../../model/directed-move.js';
 
 function name(move: DirectedMove): string {
   if (move.kind === 'splitVote') return 'Split vote';
@@ -8,7 +9,18 @@ function name(move: DirectedMove): string {
 /** The controls and notes of directed moves. Their results are worded in `moves/direct/words.ts`. */
 export const directing = {
   name,
-  note: (move: DirectedMove, isEnd: boolean): string => `the move “${name(move)}” ${isEnd ? 'ends' : 'begins'}`,
+  /** `undefined` for any other event than a move's note. */
+  note(event: Happening): string | undefined {
+    const note = event.kind === 'acted' ? readMoveNote(event.data) : undefined;
+    return note && `the move “${name(note.move)}” ${note.result ? 'ends' : 'begins'}`;
+  },
+  menu: {
+    elect: 'Make leader',
+    replicate: 'Replicate only here',
+    replicateNowhere: 'Replicate to nobody',
+    nextPage: 'More',
+    firstPage: 'Back',
+  },
   electHint: 'Transfer leadership to this server, or let it start the next election',
   replicateHint: 'Drop the leader’s new entries on their way to the other servers',
   splitHint: 'Let candidates tie. It needs a connected majority without a leader.',

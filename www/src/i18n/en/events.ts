@@ -1,7 +1,5 @@
 import type { Happening } from '../../engine/views.js';
 import { englishEvent } from '../../engine/wording/events.js';
-import { readMoveNote } from '../../model/directed-move.js';
-import { directing } from './directing.js';
 
 const STEP_DOWN_CAUSES = {
   noReplies: 'no majority has replied for an election timeout',
@@ -9,10 +7,8 @@ const STEP_DOWN_CAUSES = {
   unknown: 'it has lost the support of a majority',
 };
 
-/** The catalog's sentence, except for a move's note, and where that has to list several causes and the event knows which one applied. */
+/** The catalog's sentence, except where that has to list several causes and the event knows which one applied. */
 export function happened(event: Happening): string {
-  const note = event.kind === 'acted' && readMoveNote(event.data);
-  if (note) return directing.note(note.move, 'result' in note);
   if (event.kind !== 'becomeFollower' || event.data.reason.type !== 'noQuorum') return englishEvent(event);
   return `S${event.server} steps down in term ${event.data.term}: ${STEP_DOWN_CAUSES[event.stepDownCause ?? 'unknown']}`;
 }

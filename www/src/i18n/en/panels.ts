@@ -5,6 +5,7 @@ import { branches } from './branches.js';
 import { breakpoints } from './breakpoints.js';
 import { diagnosis } from './diagnosis.js';
 import { diagram } from './diagram.js';
+import { directing } from './directing.js';
 import { findingInEnglish } from './findings.js';
 import { givenLogs } from './given-logs.js';
 import { shortcuts } from './help.js';
@@ -21,6 +22,7 @@ export const panelWords = {
   messagesLabel: 'Messages in flight',
   noMessages: 'No message is in flight.',
   eventsLabel: 'Events, newest first',
+  moveNote: directing.note,
   noEvents: 'Nothing has happened yet.',
   showDetails: 'Disk and timers',
   showMessages: 'Messages',

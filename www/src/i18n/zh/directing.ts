@@ -1,4 +1,5 @@
-import type { DirectedMove } from '../../model/directed-move.js';
+import type { Happening } from '../../engine/views.js';
+import { type DirectedMove, readMoveNote } from '../../model/directed-move.js';
 import type { directing as english } from '../en/directing.js';
 
 function name(move: DirectedMove): string {
@@ -8,7 +9,17 @@ function name(move: DirectedMove): string {
 
 export const directing: typeof english = {
   name,
-  note: (move, isEnd) => `操作“${name(move)}”${isEnd ? '结束' : '开始'}`,
+  note(event: Happening): string | undefined {
+    const note = event.kind === 'acted' ? readMoveNote(event.data) : undefined;
+    return note && `操作“${name(note.move)}”${note.result ? '结束' : '开始'}`;
+  },
+  menu: {
+    elect: '设为 Leader',
+    replicate: '只复制到此节点',
+    replicateNowhere: '不复制给任何节点',
+    nextPage: '更多',
+    firstPage: '返回',
+  },
   electHint: '把 Leader 转移给此节点，或让它率先发起选举',
   replicateHint: '丢弃 Leader 发给其他节点的新条目',
   splitHint: '让几个 Candidate 都得不到多数票。需要多数派互相连通，且没有 Leader。',

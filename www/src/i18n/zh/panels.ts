@@ -6,6 +6,7 @@ import { branches } from './branches.js';
 import { breakpoints } from './breakpoints.js';
 import { diagnosis } from './diagnosis.js';
 import { diagram } from './diagram.js';
+import { directing } from './directing.js';
 import { chineseFact } from './facts.js';
 import { findingInChinese } from './findings.js';
 import { givenLogs } from './given-logs.js';
@@ -23,6 +24,7 @@ export const panelWords: PanelWords = {
   messagesLabel: '在途消息',
   noMessages: '没有在途消息。',
   eventsLabel: '事件，最新的在前',
+  moveNote: directing.note,
   noEvents: '还没有事件。',
   showDetails: '磁盘与定时器',
   showMessages: '消息与心跳',

@@ -5,6 +5,7 @@ import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { type DirectedMove, type MoveOutcome, readMoveNote } from '../../model/directed-move.js';
 import { leaderOf } from '../../model/index.js';
+import { foldMoves } from '../../model/move-notes.js';
 import { PRESETS } from '../../model/presets.js';
 import { isVisibleStep } from '../../model/step-events.js';
 import { nextMark } from '../../model/timeline-marks.js';
@@ -260,7 +261,7 @@ test('a move is stored as two notes, which Step skips and the timeline marks onc
   expect(notes).toEqual(['raft-move:begin elect 4', 'raft-move:end elect 4 done']);
   expect(directedMoves(run).at(-1)).toEqual(move);
   expect([move.begin, move.end].map((step) => isVisibleStep(run, step))).toEqual([false, false]);
-  expect(nextMark(markers, 0, 1)).toMatchObject({ kind: 'move', step: move.end });
+  expect(nextMark(foldMoves(markers), 0, 1)).toMatchObject({ kind: 'move', step: move.end });
   expect(run.lastEvents({ kinds: ['becomeLeader'] })[0]?.timeMs).toBe(run.frame().header.timeMs);
   expect(readMoveNote({ type: 'note', text: 'raft-move:end splitVote done 2 3' })?.result?.servers).toEqual([2, 3]);
 });

@@ -59,4 +59,5 @@ export function spoken(picture: Picture, t: PanelStrings): string {
 }
 
 /** What happened, in the user's language. */
-const said = (event: EventView | undefined, t: PanelStrings): string => (event ? t.happened(event) : '');
+const said = (event: EventView | undefined, t: PanelStrings): string =>
+  event ? (t.moveNote(event) ?? t.happened(event)) : '';

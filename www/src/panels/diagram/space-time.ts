@@ -59,7 +59,7 @@ export class SpaceTimeView extends View<DiagramStrings> {
       invalidate,
       pick: this.#onPick,
       moved: () => this.#renderTools(),
-      say: (event) => this.#all?.happened(event) ?? '',
+      say: (event) => this.#all?.moveNote(event) ?? this.#all?.happened(event) ?? '',
     });
     this.#stage.compact = compact;
     this.#stage.canvas.className = 'diagram-canvas';

@@ -1,7 +1,9 @@
 import { effect, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
+import { directingWords } from '../../i18n/directing.js';
 import type { Strings } from '../../i18n/index.js';
+import { namesIn } from '../../i18n/named.js';
 import type { DirectedMove } from '../../model/directed-move.js';
 import type * as Directing from '../../state/directing.js';
 import { loadModule } from '../../state/failure.js';
@@ -39,7 +41,7 @@ export class DirectedMoves {
     const { store, root, t } = this.#context;
     const move = this.#module.value?.suggestedMove(store, run);
     if (!move) return nothing;
-    return html`<button type="button" class="small" @click=${() => dispatch(root, 'direct', move)}>${t.directing.name(move)}</button>`;
+    return html`<button type="button" class="small" @click=${() => dispatch(root, 'direct', move)}>${namesIn(directingWords(t).name(move), t)}</button>`;
   }
 
   dispose(): void {
