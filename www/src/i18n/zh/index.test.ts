@@ -53,6 +53,7 @@ const SAME = new Set([
   // These have no words.
   'serverName',
   'isLabel',
+  'logFolds.fold',
   // Fields for the English text say what they are in English.
   'author.title',
   'author.question',
