@@ -304,7 +304,7 @@ test('in the Sandbox, Step through and Debug this stand above the rules', async 
   await decided(element).waitFor();
   const top = (part: Locator) => part.evaluate((node) => node.getBoundingClientRect().top);
   for (const name of ['Step through', 'Debug this']) {
-    const button = element.getByRole('button', { name });
+    const button = element.getByRole('tabpanel').getByRole('button', { name });
     await expect.poll(() => top(button)).toBeLessThan(await top(element.locator('.this-step')));
   }
 });

@@ -95,7 +95,7 @@ test('"Debug this" asks for the developer tools if they are closed', async () =>
   const { page, problems } = await open(SANDBOX);
   await page.evaluate(() => raft.run(1000));
   await page.getByRole('tab', { name: 'Events' }).click();
-  await page.getByRole('button', { name: 'Debug this' }).first().click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Debug this' }).first().click();
   await page.locator('.notice', { hasText: 'press “Debug this” again' }).waitFor();
   expect(problems).toEqual([]);
 });
@@ -162,7 +162,7 @@ test('a missing debug engine is an error, a missing map a warning, and both name
     await expect(stepIntoVote(page)).rejects.toThrow(/missing at http.*raft_debug_bg\.wasm: run .*copy DIR --debug/);
   }
   await page.getByRole('tab', { name: 'Events' }).click();
-  await page.getByRole('button', { name: 'Debug this' }).first().click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Debug this' }).first().click();
   await page.locator('.notice', { hasText: 'debug engine is missing' }).waitFor();
   host.statuses = {};
   await expect(stepIntoVote(page)).resolves.toBe('voteGranted');

@@ -260,7 +260,7 @@ test.for(['#scenario=figure-8', 'learn/figure-8.html'])('%s shows that debugRun 
     await raft.debugRun();
     await raft.load({ cluster: { servers: 3, seed: 4 } });
   });
-  await page.locator('.mode-banner', { hasText: 'is on' }).getByRole('button', { name: 'Turn off' }).click();
+  await page.locator('.mode-banner', { hasText: 'Rust breakpoints' }).getByRole('button', { name: 'Turn off' }).click();
   await page.locator('.mode-banner').waitFor({ state: 'detached' });
   await expect(page.evaluate(() => raft.debugTarget.breakpoints()?.stopsInRust)).resolves.toBe(false);
   expect(problems).toEqual([]);

@@ -16,7 +16,8 @@ async function open(path = '#servers=5&seed=1&preset=paper', options: VisitOptio
 }
 
 const line = async () => (await element.locator('.narration').innerText()).trim();
-const stepLine = async () => (await element.locator('.step-line').innerText()).replace(/\s+/g, ' ');
+const stepLine = async () =>
+  (await element.locator('.step-line').innerText()).replace(/^Debug this\s*/, '').replace(/\s+/g, ' ');
 const click = (name: string | RegExp) => element.getByRole('button', { name, exact: true }).first().click();
 const press = (name: string) => clickControl(element, `[data-do="${name}"]`);
 /** Runs ahead, and ends as playback does, so that the line is not about the last step. */

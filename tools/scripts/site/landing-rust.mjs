@@ -1,4 +1,4 @@
-// The breakpoint that the first page shows. Its code and line numbers come from the source of raft-core.
+// The stop of "Debug this" that the first page shows. Its code and line numbers come from the source of raft-core.
 
 import { readFileSync } from 'node:fs';
 import { findAnchor } from '../build/core-places.mjs';
@@ -9,11 +9,12 @@ import { escapeHtml } from './page.mjs';
 export const REFUSAL = {
   scenario: 'figure-8',
   server: 3,
-  values: { candidate: 1, term: 3, voted_for: 5, 'self.current_term': 3, 'self.voted_for': 5 },
+  values: { candidate: 1, term: 3, earlier_vote: 5, 'self.current_term': 3, 'self.voted_for': 5 },
 };
 
 const FILE = 'raft-core/src/node/election.rs';
-const LINES_BEFORE = 9;
+const LINES_BEFORE = 8;
+const LINES_AFTER = 2;
 
 /** @typedef {{ file: string, name: string, line: number }} Frame */
 /** @typedef {Frame & { stack: Frame[], excerpt: { number: number, text: string }[] }} Breakpoint */
@@ -27,7 +28,7 @@ export function readBreakpoint() {
     name,
     line: findAnchor(read(file), name, text, 'tools/scripts/site/landing-rust.mjs').line,
   });
-  const top = frame(FILE, 'decide_vote', 'VoteDenial::AlreadyVoted');
+  const top = frame(FILE, 'decide_vote', 'earlier_vote.filter(');
   const stack = [
     top,
     frame(FILE, 'handle_request_vote', 'self.decide_vote('),
@@ -36,7 +37,7 @@ export function readBreakpoint() {
   const first = top.line - LINES_BEFORE;
   const lines = read(FILE)
     .split(/\r?\n/)
-    .slice(first - 1, top.line + 1);
+    .slice(first - 1, top.line + LINES_AFTER);
   const indent = Math.min(...lines.filter(Boolean).map((text) => text.search(/\S/)));
   return { ...top, stack, excerpt: lines.map((text, i) => ({ number: first + i, text: text.slice(indent) })) };
 }

@@ -36,15 +36,15 @@ const en = {
   debug: {
     link: 'Debug it',
     title: 'Stop at a line of Rust',
-    note: 'Set a breakpoint in Chrome’s developer tools. You need no extension.',
+    note: 'With Chrome’s developer tools open, press “Debug this”, then Shift+F11.',
     manual: 'How to debug',
     action: 'Open this run',
     paused: (/** @type {number} */ line) => `Paused at line ${line}`,
     variables: 'Variables',
     stack: 'Call stack',
     /** @type {(refusal: typeof import('./landing-rust.mjs').REFUSAL) => string} */
-    caption: ({ server, values: { candidate, term, voted_for } }) =>
-      `S${server} refuses S${candidate} its vote for term ${term}: it already voted for S${voted_for} in this term.`,
+    caption: ({ server, values: { candidate, term, earlier_vote } }) =>
+      `S${server} refuses S${candidate} its vote for term ${term}: it already voted for S${earlier_vote} in this term.`,
   },
   host: {
     link: 'Host it',
@@ -107,14 +107,14 @@ const zh = {
   debug: {
     link: '单步调试',
     title: '单步调试 Rust 源码',
-    note: '直接在 Chrome 开发者工具里打断点，无需安装扩展。',
+    note: '打开 Chrome 开发者工具，点击“调试此事件”，再按 Shift+F11。',
     manual: '如何调试',
     action: '打开这次运行',
     paused: (line) => `已在第 ${line} 行暂停`,
     variables: '变量',
     stack: '调用栈',
-    caption: ({ server, values: { candidate, term, voted_for } }) =>
-      `S${server} 拒绝给 S${candidate} 投票：它在任期 ${term} 已经投给了 S${voted_for}。`,
+    caption: ({ server, values: { candidate, term, earlier_vote } }) =>
+      `S${server} 拒绝给 S${candidate} 投票：它在任期 ${term} 已经投给了 S${earlier_vote}。`,
   },
   host: {
     link: '自行部署',

@@ -12,27 +12,31 @@ const MAX_FRAME_MS = 500;
 
 /** The command of every "Debug this" button. Given a step instead of an event, it stops at the rule that decided that step. */
 export const debug = paused(
-  needing('cluster', ({ store, run }, target: Commands['debug']) => void store.report(repeatStep(store, run, target))),
+  needing(
+    'cluster',
+    ({ store, run }, target: Commands['debug']) => void store.report(repeatStep(store, run, target).then(() => '')),
+  ),
 );
 
-async function repeatStep(store: Store, run: Cluster, target: Commands['debug']): Promise<string> {
+async function repeatStep(store: Store, run: Cluster, target: Commands['debug']): Promise<void> {
   const t = await withPanelWords(store.t);
-  store.say(t.debugLoading);
+  const advise = (text: string): void => store.set({ notice: { text, problem: false, isDebugAdvice: true } });
+  advise(t.debugLoading);
   const { prepareDebugThis } = await loadModule(import('../devtools/debug-this.js'));
   const prepared = await prepareDebugThis(run, target);
-  if (!prepared) return t.debugNoEvent;
-  if (store.cluster !== run) return '';
+  if (!prepared) return advise(t.debugNoEvent);
+  if (store.cluster !== run) return;
   const { step, pause } = prepared;
   const goBack = showStep(store, run, step);
   try {
-    store.say({ line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause]);
+    advise({ line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause]);
     // Let the page draw first, because it cannot while the debugger has paused it.
     await waitForPaint();
-    if (!prepared.run()) return t.debugNeedsTools;
+    if (!prepared.run()) return advise(t.debugNeedsTools);
   } finally {
     goBack();
   }
-  return store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`;
+  advise(store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`);
 }
 
 /** Moves the run to a step. Returns a function that moves it back, unless the user has moved it since. */

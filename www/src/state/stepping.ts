@@ -108,7 +108,7 @@ function isHit({ store, run }: Context<Run>, step: number): boolean {
 }
 
 /** Identifies the caption that a step shows. */
-function captionAt({ store, run }: Context<Run>, step: number): unknown {
+function captionAt({ store, run }: Pick<Context<Run>, 'store' | 'run'>, step: number): unknown {
   const { story } = store;
   if (story?.moments.length) return momentAt(story, stateAt(run, step).frame().header);
   return run.experiment.script?.length ? captionOf(store.summary.scenario, stateAt(run, step).linesCarriedOut()) : null;
@@ -127,3 +127,7 @@ function isOnlySparesDue(run: Run): boolean {
     run.linesCarriedOut() >= (run.experiment.script?.length ?? 0)
   );
 }
+
+/** Whether a step shows the same caption as the step before it. */
+export const continuesCaption = (context: Pick<Context<Run>, 'store' | 'run'>, step: number): boolean =>
+  step > 0 && captionAt(context, step) === captionAt(context, step - 1);

@@ -33,15 +33,14 @@ export const panelWords = {
   debugLoading: 'Loading the debug engine…',
   debugNoEvent: 'This step has no event to debug.',
   debugAtLine: (step: number) =>
-    `Debugging step ${step}. The page shows the state after it. Press Shift+F11 (Step out) to reach the line that decided. F10 runs it, and F8 resumes.`,
+    `Debugging step ${step}. The page shows its result. Press Shift+F11 to reach the line that decided. F10 runs it, and F8 resumes.`,
   debugPaused: (step: number) =>
     `Debugging step ${step}. The page shows the state after it. In the developer tools, F11 steps into a call, F10 steps over a line, and F8 resumes.`,
   debugDone: (step: number) => `Step ${step} was repeated in the debug engine.`,
   debugInFirefox:
     'Firefox steps by instruction and lists no Rust variables. For lines and values, use “Step through” in the Algorithm panel. F8 resumes.',
   debugRun: 'Stop at Rust breakpoints',
-  debugRunHint:
-    'Play runs past breakpoints in Rust, unless you switch on “Stop at Rust breakpoints” in the Algorithm panel.',
+  debugRunHint: 'To debug during Play, switch on “Stop at Rust breakpoints” in Algorithm.',
   debugRunNeedsTools:
     "Open the browser's developer tools (F12, or Cmd+Option+I on macOS), then use the switch again. Breakpoints must be active.",
   manualDelivery: 'Manual delivery: messages wait for raft.deliver(), until raft.manual(false).',

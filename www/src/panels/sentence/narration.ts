@@ -16,6 +16,7 @@ export function narrationLine(
   run: Run,
   yieldsToStep: boolean,
   offer: TemplateResult | typeof nothing,
+  badge: TemplateResult | typeof nothing,
 ): { line: TemplateResult; isEmpty: boolean } {
   const { store, t } = context;
   const { scenario, markers } = store.summary;
@@ -27,7 +28,7 @@ export function narrationLine(
   const question = said || store.playback?.caption ? null : scenario.question;
   const line = html`
     <p class="narration ${said?.isProblem ? 'alarming' : ''}">
-      <span role="status">${said ? html`<b>${said.move}</b> ${said.result} ${next}` : nothing}</span>
+      ${said || suggests ? badge : nothing}<span role="status">${said ? html`<b>${said.move}</b> ${said.result} ${next}` : nothing}</span>
       ${suggests ? suggestion(context) : said ? offer : nothing}
     </p>
     ${question ? html`<p class="opening">${t.words(question)}</p>` : nothing}`;

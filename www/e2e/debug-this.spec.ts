@@ -1,0 +1,107 @@
+// "Debug this" beside the step's sentence, in the room that docked developer tools leave.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { REFUSAL, readBreakpoint } from '../../tools/scripts/site/landing-rust.mjs';
+import { attachDebugger, mappedRanges } from './debugger.js';
+import { useSite } from './harness.js';
+
+const site = useSite();
+const RIGHT = { width: 810, height: 660 };
+const BELOW = { width: 1366, height: 360 };
+
+const button = (page: Page) => page.locator('.sentence').getByRole('button', { name: 'Debug this' });
+const top = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN;
+const layout = (page: Page) =>
+  Promise.all(
+    ['.stage', '.sentence', '.logs', '.dock'].map((part) => page.locator(`#playground ${part}`).boundingBox()),
+  );
+/** Whether it is on the screen, and no ancestor cuts it off. */
+const isShown = (part: Locator) =>
+  part.evaluate(
+    (node) =>
+      new Promise((resolve) =>
+        new IntersectionObserver(([entry]) => resolve((entry?.intersectionRatio ?? 0) > 0.95)).observe(node),
+      ),
+  );
+
+async function openRefusal(viewport: typeof RIGHT) {
+  const { page, problems } = await site.visit('#debug', { viewport, reducedMotion: 'reduce' });
+  await page.getByRole('link', { name: 'Open this run' }).click();
+  await button(page).waitFor();
+  await page.evaluate(() => document.fonts.ready);
+  return { page, problems };
+}
+
+test.for([RIGHT, BELOW])(
+  'at $width × $height, one press and one key lead to the first page’s picture',
+  { tags: 'chromium' },
+  async (viewport) => {
+    const { page, problems } = await openRefusal(viewport);
+    await expect.poll(() => isShown(button(page))).toBe(true);
+    await expect
+      .poll(() => top(page.locator('.step-line', { hasText: 'S3 rejects' })))
+      .toBeLessThan(await top(page.locator('.sentence .caption')));
+    const before = await layout(page);
+    const cdp = await page.context().newCDPSession(page);
+    const { pauseAfter, evaluate, rangeOf } = await attachDebugger(cdp);
+    const { file, line } = readBreakpoint();
+    const paused = await pauseAfter(() => button(page).click());
+    await expect(evaluate(paused, 'link')).resolves.toBe(`${site.url}${file}:${line}`);
+    await expect(evaluate(paused, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toContain(
+      'Shift+F11',
+    );
+    const inRust = await pauseAfter(() => cdp.send('Debugger.stepOut'));
+    const ranges = await mappedRanges(site.url);
+    expect(rangeOf(inRust, ranges)).toMatchObject({ file, line });
+    await expect(evaluate(inRust, `[${Object.keys(REFUSAL.values)}]`)).resolves.toEqual(Object.values(REFUSAL.values));
+    await cdp.send('Debugger.resume');
+    await expect.poll(() => isShown(page.locator('.sentence').getByText('was repeated'))).toBe(true);
+    await expect.poll(() => isShown(page.locator('.notice'))).toBe(false);
+    await expect.poll(() => layout(page)).toEqual(before);
+    expect(problems).toEqual([]);
+  },
+);
+
+test.for([RIGHT, BELOW])(
+  'at $width × $height, the banner of debugRun moves nothing',
+  { tags: 'chromium' },
+  async (viewport) => {
+    const { page } = await site.visit('#servers=5&seed=4', { viewport, reducedMotion: 'reduce' });
+    await page.waitForFunction(() => Reflect.get(window, 'raft')?.debugRun);
+    await page.evaluate('raft.step(3); document.fonts.ready');
+    await button(page).waitFor();
+    const before = await layout(page);
+    await page.evaluate('raft.debugRun()');
+    const advice = page.getByText('then step or deliver a message');
+    await expect.poll(() => isShown(advice)).toBe(true);
+    await expect.poll(() => layout(page)).toEqual(before);
+    await page.evaluate('void raft.step()');
+    await advice.waitFor({ state: 'detached' });
+    await expect.poll(() => isShown(page.getByRole('button', { name: 'Turn off' }))).toBe(true);
+    await expect.poll(() => layout(page)).toEqual(before);
+  },
+);
+
+test('with the sentence scrolled away, the advice stands above the panel', async () => {
+  const { page } = await openRefusal(RIGHT);
+  const inPanel = page.getByRole('tabpanel').getByRole('button', { name: 'Debug this' });
+  await inPanel.evaluate((node) => node.scrollIntoView());
+  await inPanel.click();
+  const notice = page.locator('.notice', { hasText: 'press “Debug this” again' });
+  await notice.waitFor();
+  await expect.poll(() => isShown(notice)).toBe(true);
+  await expect
+    .poll(() => notice.evaluate((node) => node.getBoundingClientRect().bottom))
+    .toBeLessThan(await top(page.locator('.workspace')));
+});
+
+test('the button is absent on a phone and while the run plays', async () => {
+  const { page } = await openRefusal(RIGHT);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect.poll(() => button(page).count()).toBe(0);
+  await page.setViewportSize(RIGHT);
+  await button(page).waitFor();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(() => button(page).count()).toBe(0);
+});
