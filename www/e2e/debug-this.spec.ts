@@ -43,11 +43,16 @@ test.for([RIGHT, BELOW])(
       .poll(() => top(page.locator('.step-line', { hasText: 'S3 rejects' })))
       .toBeLessThan(await top(page.locator('.sentence .caption')));
     const before = await layout(page);
+    await expect
+      .poll(() => page.locator('.step-line').evaluate((line) => line.scrollHeight - line.clientHeight))
+      .toBe(0);
     const cdp = await page.context().newCDPSession(page);
     const { pauseAfter, evaluate, rangeOf } = await attachDebugger(cdp);
     const { file, line } = readBreakpoint();
+    const logged: string[] = [];
+    page.on('console', (message) => logged.push(message.text()));
     const paused = await pauseAfter(() => button(page).click());
-    await expect(evaluate(paused, 'link')).resolves.toBe(`${site.url}${file}:${line}`);
+    await expect.poll(() => logged).toContainEqual(expect.stringContaining(`Source: ${site.url}${file}:${line}\n`));
     await expect(evaluate(paused, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toContain(
       'Shift+F11',
     );
