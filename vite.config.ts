@@ -67,6 +67,7 @@ const COMMON = new RegExp(
     'i18n/(index|numbers|ranges)',
     'engine/(frame|link|run|telling|references|seek-ahead|settled-change)',
     'model/(display|event-facts|figure|highlight|index|invariants|majority|reasons|rules|spares|stale-reads|story|tabs)',
+    'model/(caption|configurations|entry-history|membership|reach/link-history|requests|stage-facts)',
     'state/(failure|lessons|download)',
     'state/story/(pacing|recorded-story|story|story-player)',
     'recorded/(recorded-run|figure-file)',

@@ -13,6 +13,9 @@ const METHODS: Record<Exclude<keyof RaftConsole, keyof RaftPlayground>, true> = 
   drop: true,
   manual: true,
   timeout: true,
+  elect: true,
+  leader: true,
+  nextChange: true,
   write: true,
   read: true,
   crash: true,
@@ -40,6 +43,7 @@ const METHODS: Record<Exclude<keyof RaftConsole, keyof RaftPlayground>, true> = 
 };
 
 let current: RaftPlayground | undefined;
+let pendingLoads = 0;
 /** The elements that have shown a run. The console API is downloaded only after that, so it never delays one. */
 const ready = new WeakSet<RaftPlayground>();
 
@@ -47,7 +51,7 @@ const ready = new WeakSet<RaftPlayground>();
 export function exposeAsRaft(element: RaftPlayground): void {
   current = element;
   Object.assign(globalThis, { raft: element });
-  Object.assign(element, { load });
+  Object.assign(element, { load, pause, seek, remove });
   if (!ready.has(element)) return;
   if (element.cluster || !element.hasAttribute('recorded')) {
     // The page works without it.
@@ -61,12 +65,37 @@ export function exposeAsRaft(element: RaftPlayground): void {
     });
 }
 
+const prototypeOf = (element: RaftPlayground): RaftPlayground => Object.getPrototypeOf(element);
+
+function pause(this: RaftPlayground, argument?: unknown): void {
+  prototypeOf(this).pause.call(this);
+  this.debugTarget.advice?.afterPause(argument);
+}
+
+function seek(this: RaftPlayground, step: number): void {
+  prototypeOf(this).seek.call(this, step);
+  // During a load, the call is queued for the next run.
+  if (pendingLoads === 0) this.debugTarget.advice?.afterSeek(step);
+}
+
+/** `raft.remove(3)` must not take the element off the page, even before the console API and `RaftError` are loaded. */
+function remove(this: RaftPlayground, server?: number | string | { id?: unknown }): void {
+  const id = typeof server === 'object' ? server?.id : server;
+  if (/^(s?\d+|leader)$/i.test(String(id)))
+    throw new TypeError(`To remove a server, call raft.changeMembership({ remove: ${JSON.stringify(id)} }).`);
+  prototypeOf(this).remove.call(this);
+}
+
 /** The element's `load`, which also prints why it failed: in a console, nobody listens to the `error` event. */
 function load(this: RaftPlayground, source: string | object): Promise<boolean> {
   const warn = (event: Event) => console.warn('%s', `raft.load: ${(event as CustomEvent).detail.message}`);
-  const shown = (Object.getPrototypeOf(this) as RaftPlayground).load.call(this, source);
+  const shown = prototypeOf(this).load.call(this, source);
   this.addEventListener('error', warn);
-  void shown.then(() => this.removeEventListener('error', warn));
+  pendingLoads++;
+  void shown.then(() => {
+    pendingLoads--;
+    this.removeEventListener('error', warn);
+  });
   return shown;
 }
 

@@ -1,5 +1,6 @@
 // `raft` and "Debug this" on each page of the site, and the debug engine on hosts that serve it badly or not at all.
 
+import { execFileSync } from 'node:child_process';
 import { copyFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -175,4 +176,40 @@ test("a host's fallback page is not taken for the debug engine", async () => {
   const { page } = await open(host.url + SANDBOX);
   await page.evaluate(() => raft.debug({ debugWasm: 'fallback.app' }));
   await expect(stepIntoVote(page)).rejects.toThrow('the debug engine is missing');
+});
+
+test("the element's own methods answer a guess, and elect and nextChange work on the page", async () => {
+  const { page, problems } = await open(SANDBOX);
+  const logged: string[] = [];
+  page.on('console', (message) => logged.push(message.text()));
+  for (const server of [3, 'S3', 'leader'])
+    await expect(page.evaluate((it) => Reflect.apply(raft.remove, raft, [it]), server)).rejects.toThrow(
+      'raft.changeMembership({ remove: ',
+    );
+  const result = await page.evaluate(() => {
+    Reflect.apply(raft.pause, raft, [2]);
+    raft.seek((raft.cluster?.view().headStep ?? 0) + 60);
+    raft.elect(3);
+    raft.elect(2);
+    return [raft.leader(), raft.nextChange().length > 0, raft.playing];
+  });
+  expect(result).toEqual([2, true, false]);
+  for (const text of ['raft.cluster.pause(2)', 'raft.step(60)', '(3 calls, '])
+    await expect.poll(() => logged.filter((line) => line.includes(text))).toHaveLength(1);
+  await page.evaluate(() => raft.remove());
+  await expect(page.evaluate(() => raft.isConnected)).resolves.toBe(false);
+  expect(problems).toEqual([]);
+});
+
+test('the built console API imports no chunk that needs a document', { tags: 'quick' }, () => {
+  const program = `
+    import { attach } from './devtools.js';
+    import { Cluster } from './engine.js';
+    const raft = attach(await Cluster.create({ servers: 3, seed: 4 }));
+    raft.elect(2);
+    raft.nextChange();
+    process.stdout.write(String(raft.leader()));`;
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: dist, encoding: 'utf8' })).toBe(
+    '2',
+  );
 });

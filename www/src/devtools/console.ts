@@ -7,16 +7,19 @@ import { type ActOutcome, type Cluster, type Condition, type EventKind, RaftErro
 import type { Membership } from '../generated/glue.js';
 import type { SourceLine } from '../model/algorithm/source.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../model/breakpoints.js';
+import { leaderOf } from '../model/index.js';
+import { Advice } from './advice.js';
 import { type BreakOn, breakOn } from './break-on.js';
+import { CallSummary } from './call-summary.js';
 import { setDebugRun, warnIfLong } from './debug-run.js';
 import { Driver, storeOf } from './driver.js';
 import type { NodeInput } from './handler-calls.js';
 import { helpText, withExample } from './help.js';
 import { causeChain, diff, type EventRef, WHOLE_LOG } from './history.js';
 import { ManualDeliveryWatch } from './manual-delivery.js';
-import { steppedInput, steppedNode, warnIfPaused } from './paused-step.js';
+import { isPaused, steppedInput, steppedNode, warnIfPaused } from './paused-step.js';
 import { type ConsoleServer, readServer, readServers, type WithServers, withServerIds } from './servers.js';
-import { describePlace, source } from './source.js';
+import { describePlace, eventOf, source } from './source.js';
 import { type NodeVariables, type StepIntoOptions, type SteppedInto, stepInto } from './step-into.js';
 import type { DebugTarget } from './target.js';
 import { Tracks } from './tracks.js';
@@ -51,6 +54,11 @@ export interface RaftConsole {
   manual(on?: boolean): void;
   /** Fires a server's election timer. */
   timeout(server: ConsoleServer): RaftEvent[];
+  /**
+   * The Sandbox's Make leader: transfers leadership to a server, or lets it start the next election. It warns if the server
+   * does not win. It does not stop at `breakOn`.
+   */
+  elect(server: ConsoleServer): RaftEvent[];
   /** Sets a key, as the client `console`. A number is stored as its text. */
   write(key: string | number, value: string | number, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Reads a key, as the client `console`. The result appears in `cluster.history()`. */
@@ -69,6 +77,8 @@ export interface RaftConsole {
   changeMembership(change: WithServers<Membership>, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Repeats every further step in the debug engine, so that it stops at breakpoints in Rust. `false` ends that. */
   debugRun(on?: boolean): Promise<void>;
+  /** The number of the running leader with the highest term, or `null` if there is none. */
+  leader(): number | null;
   /** The servers, as rows for `console.table`. */
   servers(): ServerState[];
   /** The messages in flight, as rows for `console.table`. */
@@ -79,6 +89,11 @@ export interface RaftConsole {
   last(kind?: EventKind): RaftEvent | undefined;
   /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events, at most the last 1,000. */
   step(n?: number): RaftEvent[];
+  /**
+   * The Sandbox's Next change: steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault.
+   * In an idle cluster, it gives up after two election timeouts.
+   */
+  nextChange(): RaftEvent[];
   /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events, at most the last 1,000. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. */
@@ -123,6 +138,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
   const id = (server: ConsoleServer) => readServer(target.cluster(), server);
   const withIds = <T>(argument: WithServers<T>) => withServerIds<T>(target.cluster(), argument);
   const manualDelivery = new ManualDeliveryWatch(target);
+  const summary = new CallSummary();
+  const advice = new Advice(target);
+  target.advice = advice;
 
   let tracks: Tracks | null = null;
   const setTracks = (on: boolean) => {
@@ -133,20 +151,26 @@ export function createConsole(target: DebugTarget): RaftConsole {
   target.onNewRun(() => tracks && setTracks(true));
 
   /** The events that `work` adds. */
-  const eventsOf = (work: () => void): RaftEvent[] => {
+  const eventsOf = (work: () => void, isSilent = false): RaftEvent[] => {
     const run = target.cluster();
     const since = run?.frame().header.events ?? 0;
     warnIfPaused({ isNewCall: true });
     work();
     if (!run || run !== target.cluster()) return [];
-    return run
+    const events = run
       .lastEvents({ since, limit: MAX_EVENTS })
       .reverse()
       .map((event) => new RaftEvent(event));
+    const { step, events: until } = run.frame().header;
+    // A seek from a paused debugger may have gone back.
+    const total = Math.max(0, until - since);
+    if (total > MAX_EVENTS) advice.eventsOmitted(since, events.length, total);
+    if (!isSilent) summary.add(step, events, total);
+    return events;
   };
 
   const drive = (name: keyof RaftConsole, work: (driver: Driver) => void) =>
-    withExample(name, () => eventsOf(() => work(new Driver(target, cluster(), breakpoints()))));
+    withExample(name, () => eventsOf(() => work(new Driver(target, cluster(), breakpoints())), name === 'manual'));
   const act = (name: keyof RaftConsole, action: (run: Cluster) => ActOutcome) => drive(name, (it) => it.act(action));
 
   const api: RaftConsole = {
@@ -155,12 +179,14 @@ export function createConsole(target: DebugTarget): RaftConsole {
     },
     help: () => console.info(helpText()),
     play: () => target.play(),
-    pause() {
+    pause(argument?: unknown) {
       target.breakpoints()?.requestPause();
       target.pause();
+      advice.afterPause(argument);
     },
     seek(step) {
       withExample('seek', () => target.seek(is.integer(0)(step, 'step')));
+      advice.afterSeek(step);
       manualDelivery.check();
     },
     tick(ms = 1) {
@@ -177,6 +203,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       manualDelivery.restart();
     },
     timeout: (server) => act('timeout', (run) => run.timeout(id(server))),
+    elect: (server) => drive('elect', (it) => it.elect(shapes.server(id(server), 'server'))),
     write: (key, value, options = {}) =>
       act('write', (run) => run.client(CLIENT).put(asText(key), asText(value), withIds<object>(options))),
     read: (key, options = {}) => act('read', (run) => run.client(CLIENT).get(asText(key), withIds<object>(options))),
@@ -194,6 +221,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       withExample('debugRun', () => is.boolean(on, 'on'));
       await setDebugRun(breakpoints(), on, storeOf(target));
     },
+    leader: () => leaderOf(cluster().frame())?.id ?? null,
     servers: () => new ClusterState(cluster()).servers,
     messages: () => new ClusterState(cluster()).messages,
     log(server) {
@@ -212,6 +240,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       // An element that is not ready queues the steps.
       return eventsOf(() => target.step(n));
     },
+    nextChange: () => drive('nextChange', (it) => it.nextChange()),
     run(ms) {
       const until = timeAfter(cluster(), ms);
       warnIfLong(breakpoints(), { ms });
@@ -259,14 +288,20 @@ export function createConsole(target: DebugTarget): RaftConsole {
     },
     breakpoints: () => breakpoints().list(cluster()),
     async stepInto(event, options) {
-      causeChain(cluster(), event);
+      const { step } = eventOf(cluster(), event);
       // `events.map(raft.stepInto)` passes an index.
       const given = typeof options === 'number' ? {} : (options ?? {});
       const { at = 'handler' } = is.object({ at: is.oneOf('handler', 'line') })(given, 'options');
       target.pause();
+      advice.beforeStepInto(step);
       return stepInto(cluster(), event, { at });
     },
-    node: (server) => steppedNode(server === undefined ? undefined : shapes.server(id(server), 'server')),
+    node(server) {
+      if (server === undefined) return steppedNode();
+      const checked = shapes.server(id(server), 'server');
+      if (!isPaused()) advice.nodeOutsideDebugger(checked);
+      return steppedNode(checked);
+    },
     input: steppedInput,
     tracks: (on = true) => setTracks(is.boolean(on, 'on')),
   };

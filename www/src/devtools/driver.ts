@@ -5,14 +5,19 @@ import type { FrameLink } from '../engine/frame.js';
 import * as shapes from '../engine/shapes.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
+import { describeDirected } from '../moves/direct/describe.js';
+import { direct } from '../moves/direct/direct.js';
 import type { Breakpoints } from '../state/breakpoints.js';
+import { stepToChange } from '../state/stepping.js';
 import type { Store } from '../state/store.js';
+import { nextChange } from '../steps/changes.js';
 import { warnIfLong } from './debug-run.js';
 import { isManual } from './manual-delivery.js';
 import type { DebugTarget } from './target.js';
 
 /** As in `Cluster.deliverAll`. */
 const MAX_DELIVERIES = 10_000;
+const ENGLISH = { tag: 'en', serverName: (id: number) => `S${id}` };
 
 export const storeOf = (target: DebugTarget): Store | null => (target.store?.() ?? null) as Store | null;
 
@@ -33,6 +38,25 @@ export class Driver {
       if (refused) console.warn('%s', `Refused: ${refused.text}`);
       if (operation !== undefined) storeOf(this.#target)?.summary.noteRequest(operation);
     });
+  }
+
+  /** A move cannot be resumed, so it runs past breakpoints. */
+  elect(server: number): void {
+    storeOf(this.#target)?.replay?.finish();
+    this.#change(() => {
+      const move = direct(this.#cluster, { kind: 'elect', server });
+      if (move.outcome !== 'done') console.warn('%s', describeDirected(this.#cluster, move, ENGLISH).join(' '));
+    });
+  }
+
+  nextChange(): void {
+    const run = this.#cluster;
+    const breakpoints = this.#breakpoints;
+    const store = storeOf(this.#target);
+    this.#target.pause();
+    if (store?.player) stepToChange({ store, run, player: store.player }, 1);
+    else nextChange(run, () => breakpoints.step(run) && !breakpoints.take() && !breakpoints.isInterrupted);
+    this.#target.refresh();
   }
 
   /** Delivers one message at a time, so that a breakpoint leaves the rest in flight. */

@@ -13,6 +13,7 @@ const HELP: Record<keyof RaftConsole, [example: string, description: string]> = 
   drop: ['raft.drop({ to: 3 })', 'Lose a message.'],
   manual: ['raft.manual(true)', 'No message between servers arrives by itself, until raft.manual(false).'],
   timeout: ['raft.timeout(1)', "Fire a server's election timer."],
+  elect: ['raft.elect(2)', 'Make a server leader, by a transfer or an election.'],
   write: ["raft.write('x', '1')", 'Write as the client "console".'],
   read: ["raft.read('x')", 'Read as that client. raft.cluster.history() has the results.'],
   crash: ["raft.crash('leader')", "Crash a server. Every call takes 2, 'S2' or 'leader'."],
@@ -22,11 +23,13 @@ const HELP: Record<keyof RaftConsole, [example: string, description: string]> = 
   snapshot: ['raft.snapshot(1)', 'Take a snapshot and compact the log.'],
   changeMembership: ['raft.changeMembership({ remove: 3 })', 'Also: addLearner, addVoter, demote, voters.'],
   debugRun: ['await raft.debugRun()', 'Stop at breakpoints in Rust, until raft.debugRun(false).'],
+  leader: ['raft.leader()', "The leader's number, or null."],
   servers: ['console.table(raft.servers())', 'Role, term, vote and indices of every server.'],
   messages: ['console.table(raft.messages())', 'The messages in flight.'],
   log: ['console.table(raft.log(1))', 'The log of a server.'],
   last: ["raft.last('becomeLeader')", 'The latest event, optionally of one kind.'],
   step: ['raft.step(10)', 'Execute steps, 1 by default, and return their events.'],
+  nextChange: ['raft.nextChange()', 'Step past heartbeats to the next change.'],
   run: ['raft.run(500)', 'Run for so many simulated ms, or to a breakpoint.'],
   why: ["raft.why(raft.last('becomeLeader'))", 'Print the chain of causes of an event.'],
   source: ["raft.source(raft.last('voteGranted'))", 'The file and line of Rust that decided an event.'],
@@ -63,8 +66,10 @@ export function withExample<T>(name: keyof RaftConsole, work: () => T): T {
   }
 }
 
-export function helpText(): string {
-  const rows = Object.values(HELP);
-  const width = Math.max(...rows.map(([example]) => example.length));
-  return rows.map(([example, description]) => `${example.padEnd(width)}  // ${description}`).join('\n');
-}
+/** With its indent, a line has at most 60 characters, which fit into a console that is docked at the side. */
+const wrap = (text: string): string => text.replace(/(.{1,56})(?: |$)/g, '    $1\n');
+
+export const helpText = (): string =>
+  Object.values(HELP)
+    .map(([example, description]) => `${example}\n${wrap(description)}`)
+    .join('');

@@ -1,0 +1,76 @@
+// Advice for calls that are valid, but probably did not do what the user expected.
+
+import { serverId } from '../engine/references.js';
+import { leaderOf } from '../model/index.js';
+import { whileAlive } from '../state/failure.js';
+import type { ConsoleServer } from './servers.js';
+import type { DebugTarget } from './target.js';
+
+/** The most that `step` executes, and that `Cluster.events` returns. */
+const MAX_COUNT = 1_000_000;
+
+/** Prints each kind of advice once. It never throws, and never changes the run. */
+export class Advice {
+  readonly #target: DebugTarget;
+  readonly #given = new Set<keyof Advice>();
+
+  constructor(target: DebugTarget) {
+    this.#target = target;
+  }
+
+  /** `pause` may be a listener, so its argument can be anything. */
+  afterPause(argument: unknown): void {
+    const frame = argument === undefined ? null : this.#frame();
+    if (!frame) return;
+    const server = argument as ConsoleServer;
+    const id = server === 'leader' ? leaderOf(frame)?.id : serverId(server);
+    if (!frame.servers.some((one) => one.id === id)) return;
+    this.#give('afterPause', `raft.pause() stops playback. To pause S${id}, call raft.cluster.pause(${id}).`);
+  }
+
+  afterSeek(step: number): void {
+    const header = this.#frame()?.header;
+    if (!header || header.step !== header.headStep) return;
+    const missing = step - header.step;
+    // A huge number is a way to ask for the end.
+    if (!Number.isInteger(missing) || missing <= 0 || missing > MAX_COUNT) return;
+    this.#give(
+      'afterSeek',
+      `The run so far ends at step ${header.step}. raft.step(${missing}) goes on to step ${step}.`,
+    );
+  }
+
+  nodeOutsideDebugger(id: number): void {
+    this.#give(
+      'nodeOutsideDebugger',
+      `raft.node() works only while the debugger is paused in Rust. For the state of S${id}, call raft.cluster.inspect(${id}).`,
+    );
+  }
+
+  eventsOmitted(since: number, returned: number, total: number): void {
+    const call = `raft.cluster.events({ since: ${since}, limit: ${Math.min(total - returned, MAX_COUNT)} })`;
+    this.#give(
+      'eventsOmitted',
+      `The result has only the last ${returned} of ${total} events. ${call} returns earlier ones.`,
+    );
+  }
+
+  beforeStepInto(step: number): void {
+    const shown = this.#frame()?.header.step;
+    if (shown === step) return;
+    this.#give(
+      'beforeStepInto',
+      `The debugger repeats step ${step}, but the run stays at step ${shown}. To show that step, resume and call raft.seek(${step}).`,
+    );
+  }
+
+  #frame() {
+    return whileAlive(() => this.#target.cluster()?.frame());
+  }
+
+  #give(kind: keyof Advice, text: string): void {
+    if (this.#given.has(kind)) return;
+    this.#given.add(kind);
+    console.warn('%s', text);
+  }
+}

@@ -1,0 +1,57 @@
+// A browser's console shows a result as `[RaftEvent, RaftEvent, …]`, so one printed line says what happened.
+
+import type { Action } from '../engine.js';
+import { bracketOf } from '../model/move-notes.js';
+import { describeEvent, type RaftEvent } from './values.js';
+
+/** Calls that follow each other within this time share a line. */
+const QUIET_MS = 50;
+const MAX_QUOTED = 2;
+
+/** The kinds of event to quote, the least important first. All other kinds rank at the empty list. */
+const RANKS: readonly (readonly RaftEvent['kind'][])[] = [
+  ['electionTimeoutDrawn', 'writeStarted', 'expected'],
+  ['sent'],
+  ['acted', 'delivered'],
+  [],
+  ['becomePreCandidate', 'becomeCandidate', 'voteGranted', 'voteDenied', 'entriesAppended', 'commitAdvanced'],
+  ['becomeLeader', 'crashed', 'restarted', 'entriesTruncated', 'snapshotInstalled', 'returned'],
+  ['violated'],
+];
+
+function rankOf({ kind }: RaftEvent): number {
+  const rank = RANKS.findIndex((kinds) => kinds.includes(kind));
+  return rank < 0 ? RANKS.findIndex((kinds) => kinds.length === 0) : rank;
+}
+
+const isQuotable = ({ kind, data }: RaftEvent): boolean => kind !== 'acted' || !bracketOf(data as Action);
+
+export class CallSummary {
+  #calls = 0;
+  #total = 0;
+  /** The latest events of the highest rank. */
+  #quoted: RaftEvent[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Adds a call that ended at `step`, and returned `events` out of `total`. */
+  add(step: number, events: readonly RaftEvent[], total: number): void {
+    // In Node, the standard output belongs to the program.
+    if (!('document' in globalThis)) return;
+    const all = [...this.#quoted, ...events.filter(isQuotable)];
+    const highest = Math.max(...all.map(rankOf));
+    this.#quoted = all.filter((event) => rankOf(event) === highest).slice(-MAX_QUOTED);
+    this.#calls++;
+    this.#total += total;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#print(step), QUIET_MS);
+  }
+
+  #print(step: number): void {
+    const text = this.#quoted.map(describeEvent).join('; ') || 'Nothing changed';
+    const events = this.#total === 1 ? '1 event' : `${this.#total} events`;
+    console.info('%s', `${text} (${this.#calls > 1 ? `${this.#calls} calls, ` : ''}${events}, now at step ${step})`);
+    this.#calls = 0;
+    this.#total = 0;
+    this.#quoted = [];
+  }
+}

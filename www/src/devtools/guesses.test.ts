@@ -1,0 +1,134 @@
+// What the console answers to calls that a user types without having read its reference.
+
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { attach } from '../devtools.js';
+import { Cluster, RaftError } from '../engine.js';
+import { direct } from '../moves/direct/direct.js';
+import { nextChange } from '../steps/changes.js';
+
+let warnings: string[];
+let lines: string[];
+beforeEach(() => {
+  warnings = [];
+  lines = [];
+  vi.spyOn(console, 'info').mockImplementation((...parts) => lines.push(parts.at(-1)));
+  vi.spyOn(console, 'warn').mockImplementation((...parts) => warnings.push(parts.at(-1)));
+  return () => {
+    vi.restoreAllMocks();
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  };
+});
+
+async function start() {
+  const cluster = await Cluster.create({ servers: 3, seed: 4 });
+  onTestFinished(() => cluster.dispose());
+  return { cluster, raft: attach(cluster) };
+}
+
+test('pause and node with a server name the call that was meant, once', async () => {
+  const { cluster, raft } = await start();
+  const hash = cluster.stateHash();
+  for (const server of ['S2', 3] as const) {
+    Reflect.apply(raft.pause, raft, [server]);
+    expect(raft.node(server)).toBeUndefined();
+  }
+  expect(warnings).toEqual([
+    expect.stringContaining('raft.cluster.pause(2)'),
+    expect.stringContaining('raft.cluster.inspect(2)'),
+  ]);
+  expect(cluster.stateHash()).toBe(hash);
+});
+
+test('a seek beyond the end says how to go on, once', async () => {
+  const { cluster, raft } = await start();
+  raft.step(10);
+  raft.seek(60);
+  raft.seek(70);
+  expect(cluster.view().step).toBe(10);
+  expect(warnings).toEqual(['The run so far ends at step 10. raft.step(50) goes on to step 60.']);
+});
+
+test('a shortened result names the call that returns the rest, once', async () => {
+  const { cluster, raft } = await start();
+  const since = cluster.frame().header.events;
+  const events = raft.run(10_000);
+  raft.run(10_000);
+  expect(events).toHaveLength(1000);
+  expect(warnings).toEqual([expect.stringContaining(`since: ${since}, limit: ${(events[0]?.id ?? 0) - since} }`)]);
+});
+
+test('stepping into an earlier step says how to show it, once', async () => {
+  const { cluster, raft } = await start();
+  const won = raft.elect(1).find(({ kind }) => kind === 'becomeLeader') ?? expect.unreachable();
+  raft.seek(won.step);
+  await raft.stepInto(won);
+  expect(warnings).toEqual([]);
+  raft.step(20);
+  const hash = cluster.traceHash();
+  await raft.stepInto(won);
+  await raft.stepInto(won);
+  expect(warnings).toEqual([expect.stringContaining(`raft.seek(${won.step})`)]);
+  expect(cluster.traceHash()).toBe(hash);
+});
+
+test('ordinary calls get no advice, and print nothing in Node', async () => {
+  const { raft } = await start();
+  vi.useFakeTimers();
+  raft.step(20);
+  for (const step of [0, 20, 1e9]) raft.seek(step);
+  for (const argument of [undefined, null, new Event('click')]) Reflect.apply(raft.pause, raft, [argument]);
+  raft.node();
+  vi.runAllTimers();
+  expect([...warnings, ...lines]).toEqual([]);
+});
+
+test('elect and nextChange make the same run as the controls of the Sandbox', async () => {
+  const [{ cluster, raft }, { cluster: twin }] = await Promise.all([start(), start()]);
+  expect(raft.leader()).toBeNull();
+  for (const server of [2, 3]) {
+    expect(raft.elect(`S${server}`)).toContainEqual(expect.objectContaining({ kind: 'becomeLeader', server }));
+    expect(raft.leader()).toBe(server);
+    expect(raft.nextChange().at(-1)?.step).toBe(cluster.view().step);
+    direct(twin, { kind: 'elect', server });
+    nextChange(twin);
+    expect(cluster.traceHash()).toBe(twin.traceHash());
+  }
+  expect(warnings).toEqual([]);
+});
+
+test('elect rejects a wrong server, and says why a server cannot win', async () => {
+  const { cluster, raft } = await start();
+  for (const server of [undefined, 0, 9, 1.5, 'two']) expect(() => raft.elect(server as never)).toThrow(RaftError);
+  expect(cluster.view().headStep).toBe(0);
+  raft.partition([[1], [2, 3]]);
+  raft.elect(1);
+  expect(warnings).toEqual([expect.stringContaining('S1 cannot win')]);
+});
+
+test('nextChange stops at breakOn', async () => {
+  const { raft } = await start();
+  raft.elect(1);
+  raft.breakOn({ kind: 'delivered' });
+  expect(raft.nextChange().filter(({ kind }) => kind === 'delivered')).toHaveLength(1);
+});
+
+test('in a browser, a call or a loop of calls prints one line', async () => {
+  const { raft } = await start();
+  vi.useFakeTimers();
+  vi.stubGlobal('document', {});
+  raft.crash(1);
+  vi.runAllTimers();
+  for (let i = 0; i < 50; i++) await raft.step();
+  vi.runAllTimers();
+  expect(lines).toEqual([
+    expect.stringMatching(/^S1 is down.*now at step 1\)$/),
+    expect.stringMatching(/^S2 wins the election.*\(50 calls, \d+ events, now at step 51\)$/),
+  ]);
+});
+
+test('help fits into 60 columns', async () => {
+  (await start()).raft.help();
+  expect(lines[0]).toContain('raft.elect(2)');
+  expect(lines[0]?.split('\n').filter((line) => line.length > 60)).toEqual([]);
+});
