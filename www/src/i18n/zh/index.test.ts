@@ -53,7 +53,6 @@ const SAME = new Set([
   // These have no words.
   'serverName',
   'isLabel',
-  'logFolds.fold',
   // Fields for the English text say what they are in English.
   'author.title',
   'author.question',
@@ -79,6 +78,7 @@ const LOOKUPS = new Set([
     'lab.statement',
     'lab.problem',
     'logs.cell',
+    'logFolds.fold',
     'chaos.faultRates.said',
     'metrics.short',
     'metrics.unit',
