@@ -1,8 +1,7 @@
 // Advice for calls that are valid, but probably did not do what the user expected.
 
 import { serverId } from '../engine/references.js';
-import { leaderOf } from '../model/index.js';
-import { whileAlive } from '../state/failure.js';
+import { type Frame, leaderOf } from '../model/index.js';
 import type { ConsoleServer } from './servers.js';
 import type { DebugTarget } from './target.js';
 
@@ -57,15 +56,20 @@ export class Advice {
 
   beforeStepInto(step: number): void {
     const shown = this.#frame()?.header.step;
-    if (shown === step) return;
+    if (shown === undefined || shown === step) return;
     this.#give(
       'beforeStepInto',
       `The debugger repeats step ${step}, but the run stays at step ${shown}. To show that step, resume and call raft.seek(${step}).`,
     );
   }
 
-  #frame() {
-    return whileAlive(() => this.#target.cluster()?.frame());
+  #frame(): Frame | undefined {
+    try {
+      return this.#target.cluster()?.frame();
+    } catch {
+      // The engine has failed, or is paused inside another call. The call itself reports that.
+      return undefined;
+    }
   }
 
   #give(kind: keyof Advice, text: string): void {
