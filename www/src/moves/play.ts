@@ -7,12 +7,12 @@ import { isMember, isVoter } from '../model/configurations.js';
 import type { Action, FrameServer, Scenario } from '../model/index.js';
 import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from '../model/reach/connectivity.js';
 import { recentOperations } from '../model/requests.js';
+import { longestTimeoutMs } from '../model/timeouts.js';
 import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
 import type { UserMove } from './user-move.js';
 
 /** A cluster gets this many of its longest election timeouts to settle. */
 const MAX_TIMEOUTS = 3;
-const DEFAULT_LONGEST_TIMEOUT_MS = 300;
 const DEFAULT_CLIENT_TIMEOUT_MS = 2_000;
 const MAX_STEPS = 10_000;
 const RECENT_ENTRIES = 64;
@@ -85,9 +85,6 @@ function nextValue(cluster: Cluster, key: string): number {
   const numbers = [...asked, ...logged].map(Number).filter((number) => Number.isInteger(number) && number < 1e15);
   return numbers.reduce((highest, number) => Math.max(highest, number), 0) + 1;
 }
-
-export const longestTimeoutMs = ({ experiment }: Cluster): number =>
-  experiment.cluster.options?.electionTimeoutMs?.[1] ?? DEFAULT_LONGEST_TIMEOUT_MS;
 
 const clientTimeoutMs = ({ experiment }: Cluster): number =>
   experiment.cluster.clients?.timeoutMs ?? DEFAULT_CLIENT_TIMEOUT_MS;

@@ -6,6 +6,7 @@ import { ROLE, STATUS } from '../engine/frame.js';
 import { isMember } from '../model/configurations.js';
 import type { Action, FrameServer } from '../model/index.js';
 import { Connectivity, isUp } from '../model/reach/connectivity.js';
+import { longestTimeoutMs } from '../model/timeouts.js';
 import {
   type LinkAction,
   linkAction,
@@ -18,7 +19,7 @@ import { parse } from '../text-form/parse.js';
 import type { Button, ButtonCommand, SimpleWait } from '../text-form/script.js';
 import { MAX_ELECTIONS } from '../text-form/timing.js';
 import { canCompact } from './offer.js';
-import { attempt, longestTimeoutMs, settle } from './play.js';
+import { attempt, settle } from './play.js';
 import { withWholePress } from './press-news.js';
 import { changesNothing, type UserMove } from './user-move.js';
 

@@ -5,7 +5,7 @@ import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE, STATUS } from '../en
 import type { Run } from '../engine/run.js';
 import type { Action, EventView } from '../model/index.js';
 import { stateAt } from '../model/step-events.js';
-import { longestTimeoutMs } from '../moves/play.js';
+import { longestTimeoutMs } from '../model/timeouts.js';
 
 /** A search gives up after this many of the longest election timeouts, or after this many steps. */
 const MAX_TIMEOUTS = 2;
