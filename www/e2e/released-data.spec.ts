@@ -236,10 +236,16 @@ test.for(['made', 'edited'])(
     const { page, problems } = await site.visit(address);
     const shown = () =>
       page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
-    // Only an edited address contains its captions. The page words the others.
+    // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
+    const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
     await expect
       .poll(shown)
-      .toEqual(moments.map(([step, text]: [number, string]) => [step, state === 'edited' ? text : expect.any(String)]));
+      .toEqual(
+        moments.map(([step, text]: [number, string]) => [
+          isAnswer(text) ? expect.any(Number) : step,
+          state === 'edited' ? text : expect.any(String),
+        ]),
+      );
     expect(problems).toEqual([]);
   },
 );
