@@ -279,5 +279,8 @@ test('a call that stops at its limit of steps warns', { tags: 'full' }, async ()
   const { cluster, raft } = await start();
   raft.manual(false);
   raft.tick(1e8);
-  expect(warnings).toEqual([expect.stringContaining(`Stopped at ${cluster.frame().header.timeMs} ms, before`)]);
+  expect(warnings).toEqual([
+    expect.stringContaining(`Stopped at ${cluster.frame().header.timeMs} ms, before`),
+    expect.stringContaining('only the last 1000'),
+  ]);
 });
