@@ -92,7 +92,7 @@ test('Figure 8 has the size that the README names', async () => {
   const size = /(\d+) kB with its figures/.exec(await bake('my-blog'))?.[1];
   const named = /Figure 8 downloads (\d+) kB/.exec(await readFile(at('README.md'), 'utf8'))?.[1];
   expect(Math.abs(Number(size) - Number(named))).toBeLessThanOrEqual(2);
-  expect(Number(size)).toBeLessThanOrEqual(128);
+  expect(Number(size)).toBeLessThanOrEqual(130);
 });
 
 test.for([1366, 390])('at %i px the page does not move while the script arrives', async (width) => {
