@@ -1,6 +1,6 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { Session } from './session.js';
-import { readTab, writeTab } from './tab.js';
+import { claimTabId } from './tab-claim.js';
 
 const DATABASE = 'raft-playground';
 /** How many sessions of other tabs are kept. The most recent ones stay. */
@@ -16,8 +16,6 @@ const COOLDOWN_FACTOR = 20;
 const MAX_COOLDOWN_MS = 10_000;
 /** If IndexedDB does not answer within this time, nothing is stored. */
 const TIMEOUT_MS = 4_000;
-/** After a reload, the previous page may still hold the tab's lock for this long. */
-const HANDOVER_MS = 400;
 /**
  * Chromium often loses a large session, or one with a file, if its write starts only at `pagehide`.
  * `beforeunload` comes early enough, but phones do not always send it.
@@ -261,43 +259,4 @@ function serializeDraft({ author }: Session): Partial<Stored> {
   const draft = serializedDrafts.get(author.draft) ?? JSON.stringify(author.draft);
   serializedDrafts.set(author.draft, draft);
   return { author: { ...author, draft: null }, draft };
-}
-
-interface TabIds {
-  own: string;
-  cameFrom: string;
-  /** The tab had no id, so it has no stored session. */
-  isNew: boolean;
-}
-
-let tabIds: Promise<TabIds> | undefined;
-
-/**
- * Gets the id of this tab. A duplicated tab inherits the id of the original, and takes a new one if the original is
- * still open. `cameFrom` is the inherited id.
- */
-function claimTabId(): Promise<TabIds> {
-  tabIds ??= (async () => {
-    const before = readTab();
-    if (before !== null && (await lockTabId(before))) return { own: before, cameFrom: before, isNew: false };
-    // `randomUUID` is available only on HTTPS pages.
-    const own = [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(36)).join('-');
-    await lockTabId(own);
-    writeTab(own);
-    return { own, cameFrom: before ?? own, isNew: before === null };
-  })();
-  return tabIds;
-}
-
-/** Takes a lock on a tab id for the life of the page. Resolves to `false` if another page holds it. */
-function lockTabId(id: string): Promise<boolean> {
-  if (!navigator.locks) return Promise.resolve(true);
-  return new Promise((resolve) => {
-    navigator.locks
-      .request(`raft-playground ${id}`, { signal: AbortSignal.timeout(HANDOVER_MS) }, () => {
-        resolve(true);
-        return new Promise<never>(() => {});
-      })
-      .catch(() => resolve(false));
-  });
 }
