@@ -1,4 +1,5 @@
 import { findTab, type Layout, layoutOf, TABS, type Tab } from '../src/model/tabs.js';
+import type { Source } from '../src/state/source.js';
 
 /** What the part of an address after `#` names. */
 export interface Address {
@@ -12,6 +13,22 @@ export interface Address {
 export const SECTIONS = ['course', 'embed', 'debug', 'host', 'lessons'];
 
 export const namesLanding = (hash: string): boolean => hash === '' || SECTIONS.includes(hash);
+
+export const DEFAULT_RUN = 'servers=5&preset=paper';
+/** Stands for this tab's last run in the site's own links. The page replaces it with the address of that run. */
+export const RESUME = 'resume';
+/** The parts of a query, which are also attributes of the element. */
+export const RUN_ATTRIBUTES = [
+  'scenario',
+  'variant',
+  'rule',
+  'start',
+  'end',
+  'servers',
+  'seed',
+  'preset',
+  'src',
+] as const;
 
 const NAMES_A_RUN = /^(v\d+:|scenario=|servers=)/;
 
@@ -28,4 +45,25 @@ export function formatAddress({ run, tab }: Address): string {
   if (tab && layoutOf(tab) === 'lab')
     return [run, tab === TABS.lab[0] ? 'lab' : `lab/${tab}`].filter(Boolean).join('&');
   return run || 'sandbox';
+}
+
+/** The layout that `resume` or `resume&lab` asks for. `null` for any other hash. */
+export function resumedLayout(hash: string): string | null {
+  const match = /^resume(?:&((?:sandbox|lab)(?:\/\w+)?))?$/.exec(hash);
+  return match && (match[1] ?? 'sandbox');
+}
+
+/** Splits the id off a link that the Embed page has given one. */
+export function withoutRunId(hash: string): { hash: string; id?: string } {
+  const [, before, id, after] = /^(v\d+:.*?)&run=([\w-]{1,64})(&.*)?$/.exec(hash) ?? [];
+  return id ? { hash: `${before}${after ?? ''}`, id } : { hash };
+}
+
+/** The `run` of the address that opens this source. `null` if no address can, as for a file. */
+export function runOf(source: Source): string | null {
+  if (source.text !== undefined || source.file) return null;
+  if (source.src?.startsWith('#')) return source.src.slice(1);
+  const parts = RUN_ATTRIBUTES.flatMap((name) => (source[name] === undefined ? [] : [[name, String(source[name])]]));
+  const run = String(new URLSearchParams(parts));
+  return run === DEFAULT_RUN ? '' : NAMES_A_RUN.test(run) ? run : null;
 }

@@ -5,6 +5,8 @@ export const en = {
   lesson: 'Lesson',
   experiment: 'Cluster or experiment',
   otherRun: 'Another run',
+  recent: 'Recent runs…',
+  recentMissing: 'The list of recent runs could not be loaded. Reload the page to try again.',
   three: '3-server cluster',
   five: '5-server cluster',
   seven: '7-server cluster',

@@ -7,6 +7,8 @@ export const zh: typeof en = {
   lesson: '看讲解',
   experiment: '集群或实验',
   otherRun: '其他运行',
+  recent: '最近的运行…',
+  recentMissing: '无法加载最近的运行，请刷新页面重试。',
   three: '3 节点集群',
   five: '5 节点集群',
   seven: '7 节点集群',

@@ -40,7 +40,18 @@ export class Home {
     if (!common || hasFailed) return;
     const pages = common.context.pages().filter((page) => page !== common.anchor);
     await Promise.all(pages.map((page) => page.close()));
-    await common.anchor.evaluate(() => localStorage.clear());
+    await common.anchor.evaluate(async () => {
+      localStorage.clear();
+      // Sessions belong to one tab, but the other databases hold work that the next page would offer.
+      const names = (await indexedDB.databases()).flatMap(({ name }) =>
+        name && name !== 'raft-playground' ? name : [],
+      );
+      const remove = (name: string) =>
+        new Promise((resolve) =>
+          Object.assign(indexedDB.deleteDatabase(name), { onsuccess: resolve, onerror: resolve }),
+        );
+      await Promise.all(names.map(remove));
+    });
   }
 
   async #open(): Promise<{ context: BrowserContext; anchor: Page }> {

@@ -22,6 +22,7 @@ import { isUnclosed } from './element/unclosed.js';
 import { json } from './engine/arguments.js';
 import { RaftError } from './engine/error.js';
 import type { Cluster } from './engine.js';
+import type { Playground } from './shell/playground.js';
 
 /** Servers can import this file too: there it defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
@@ -151,6 +152,7 @@ export class RaftPlayground extends Base {
     notify: (type, detail) => this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true })),
     onMount: () => {
       for (const name of ['tab', 'home', 'main-view']) this.#apply(name);
+      this.site?.onMount(this.#controller.playground);
     },
     onDownloadFailure: () => (isUnclosed(this) ? showUnclosed : showLoadFailure)(this, languageOf(this)),
     onNewRun: (playground) => {
@@ -183,7 +185,7 @@ export class RaftPlayground extends Base {
   }
 
   attributeChangedCallback(name: string, before: string | null, after: string | null): void {
-    if (before === after) return;
+    if (before === after || this.site?.isRenaming) return;
     // The others are about what was loaded, too.
     if (OWN_SOURCES.includes(name)) this.#controller.unload();
     // A challenge has a shell of its own.
@@ -311,6 +313,12 @@ export class RaftPlayground extends Base {
   get figureViews(): unknown {
     return this.#controller.playground?.views;
   }
+
+  /**
+   * Set by the site for its Sandbox. While `isRenaming`, the attributes only begin to name the run that is shown.
+   * @internal
+   */
+  declare site?: { isRenaming: boolean; onMount(playground: Playground | null): void };
 
   /** What the console API needs from this element. @internal */
   readonly debugTarget: DebugTarget = {

@@ -11,7 +11,7 @@ interface Page extends Omit<Hit, 'kind'> {
 /** A page's id is its path. */
 export const PAGES: Page[] = [
   {
-    id: '#sandbox',
+    id: '#resume',
     title: { en: 'Sandbox', zh: '沙盒' },
     detail: {
       en: 'Run a cluster, crash its servers and partition its network',
@@ -23,7 +23,7 @@ export const PAGES: Page[] = [
     },
   },
   {
-    id: '#lab',
+    id: '#resume&lab',
     title: { en: 'Lab', zh: '实验室' },
     detail: {
       en: 'Analyse a run, inject random faults and search for violations',

@@ -19,6 +19,8 @@ export class AuthorState implements AuthorNotes {
   embedding: Embedding = { from: 'link', controls: 'mini' };
   /** Earlier drafts, the latest one last. */
   past: (Scenario | null)[] = [];
+  /** Counts the calls of `replaceDraft`, so that the panel notices a draft that it did not make. */
+  replacements = 0;
   readonly #isRecording = signal(false);
   readonly #marks = new WeakMap<Run, Mark[]>();
   readonly #marksRevision = signal(0);
@@ -40,6 +42,13 @@ export class AuthorState implements AuthorNotes {
   setMarks(run: Run, marks: Mark[]): void {
     this.#marks.set(run, marks);
     this.#marksRevision.value = this.#marksRevision.peek() + 1;
+  }
+
+  replaceDraft(draft: Scenario | null, text: string | null): void {
+    if (this.draft) this.past.push(this.draft);
+    this.draft = draft;
+    this.text = text;
+    this.replacements++;
   }
 
   notes(): AuthorNotes {

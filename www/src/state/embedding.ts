@@ -18,8 +18,9 @@ function scriptUrl(home: URL | null): string {
 }
 
 /** The Embed page of the site at `home`, which captions the run of a link (`#v1:…`), or says that it is too long. */
-export function embedPageUrl(link: string, home: URL): string {
-  return new URL(`embed-builder.html${link.length > MAX_HASH ? '#' : `${link}&`}captions=auto`, home).href;
+export function embedPageUrl(link: string, home: URL, runId?: string): string {
+  const hash = link.length > MAX_HASH ? '#captions=auto' : `${link}&captions=auto${runId ? `&run=${runId}` : ''}`;
+  return new URL(`embed-builder.html${hash}`, home).href;
 }
 
 export function escapeAttribute(text: string): string {

@@ -4,6 +4,7 @@ import type { Commands } from '../model/commands.js';
 import type { HistoryFile } from '../model/history-file.js';
 import { errorText } from './failure.js';
 import type { Loading } from './loading.js';
+import type { RecentRuns } from './session/recent-runs.js';
 import { SessionLoader } from './session/session-loader.js';
 import { openSource, type Source } from './source.js';
 import type { Store } from './store.js';
@@ -28,6 +29,10 @@ export interface Loader {
 export class RunStack {
   /** Set only if the page stores its session. */
   sessions: SessionLoader | undefined;
+  /** Only the site's Sandbox has a list of recent runs. It is `null` until the first run is opened. */
+  recent: RecentRuns | null = null;
+  /** The site sets this before the first run is opened. It resolves to `null` if the download fails. */
+  loadingRecent: Promise<RecentRuns | null> | undefined;
   readonly #store: Store;
   readonly #loading: Loading;
   readonly #loader: Loader;
@@ -42,12 +47,17 @@ export class RunStack {
   /** Restores the session stored under `keep`, if it began with this source. Resolves to whether the source is still to be opened. */
   async restore(keep: string, source: Source): Promise<boolean> {
     const request = this.#loading.beginOpening();
-    this.sessions ??= new SessionLoader(this.#store, {
-      origin: () => this.#loading.origin,
-      stacked: (run) => this.#toStackedRun(run, 'restart'),
-      push: (stacked) => (this.#isDisposed ? stacked.run.dispose() : this.#push(stacked)),
-      show: ({ run, source, view }) => this.#loader.show(run, source, view),
-    });
+    if (this.loadingRecent) this.recent = await this.loadingRecent;
+    this.sessions ??= new SessionLoader(
+      this.#store,
+      {
+        origin: () => this.#loading.origin,
+        stacked: (run) => this.#toStackedRun(run, 'restart'),
+        push: (stacked) => (this.#isDisposed ? stacked.run.dispose() : this.#push(stacked)),
+        show: ({ run, source, view }) => this.#loader.show(run, source, view),
+      },
+      this.recent,
+    );
     try {
       if ((await this.sessions.open(keep, source, request)) || !request.isLatest) return false;
     } catch (error) {
@@ -99,25 +109,65 @@ export class RunStack {
     const { run, state } = store;
     const previous = state.stack.at(-1);
     if (!previous) return;
+    this.recent?.onLeave();
     const kept = run && this.#isModified(run) ? [this.#toStackedRun(run, 'other')] : [];
     this.#loading.cancel();
     store.set({ stack: [...kept, ...state.stack.slice(0, -1)] });
     store.close(kept.length > 0);
     this.#loader.show(previous.run, previous.source, previous.view);
     if (previous.tab) store.showTab(previous.tab);
+    this.recent?.onReturn();
     if (state.stack.length === 0) store.workbench.say((t) => t.runStack.isBack);
   }
 
-  /** Stacks the current run if the user has changed it. Returns whether it did. */
-  keepIfModified(): boolean {
+  /** The run that is shown, in the form in which it would be stacked. */
+  get current(): StackedRun | null {
     const { run } = this.#store;
+    return run && this.#toStackedRun(run, 'restart');
+  }
+
+  /**
+   * Shows a run from the list of recent runs, which may be on the stack too. Resolves to `false` if a later request has
+   * superseded this one. If `load` rejects, nothing changes.
+   */
+  async returnTo(load: () => Promise<StackedRun>): Promise<boolean> {
+    const store = this.#store;
+    const request = this.#loading.begin();
+    const { run, source, view } = await load().catch(async (error: unknown) => {
+      if (request.isLatest) await this.#resumeOpening();
+      throw error;
+    });
+    if (run === store.run) return true;
+    const others = store.state.stack.filter((stacked) => stacked.run !== run);
+    if (!request.isLatest) {
+      if (others.length === store.state.stack.length) run.dispose();
+      return false;
+    }
+    store.set({ stack: others, historyFile: null });
+    store.close(this.keepIfModified('other'));
+    this.#loader.show(run, source, view);
+    this.recent?.onReturn();
+    return true;
+  }
+
+  /** Records what the page asks for, when it has only begun to name the run that is shown. */
+  setOrigin(origin: Source): void {
+    this.#loading.origin = origin;
+    this.sessions?.scheduleSave();
+  }
+
+  /** Call this before the current run is replaced. It stacks the run if the user has changed it, and returns whether it did. */
+  keepIfModified(replacedBy: StackedRun['replacedBy'] = 'restart'): boolean {
+    const { run } = this.#store;
+    this.recent?.onLeave();
     if (!run || !this.#isModified(run)) return false;
-    this.#push(this.#toStackedRun(run, 'restart'));
+    this.#push(this.#toStackedRun(run, replacedBy));
     return true;
   }
 
   dispose(): void {
     this.#isDisposed = true;
+    this.recent?.dispose();
     for (const { run } of this.#store.state.stack) run.dispose();
     this.sessions?.dispose();
   }
@@ -132,6 +182,7 @@ export class RunStack {
         await this.#resumeOpening();
         return onShown();
       }
+      this.recent?.onLeave();
       const current = store.run;
       // One preview replaces another, unless the user has changed that one.
       const isPreview = replacedBy === 'preview' && store.state.stack.at(-1)?.replacedBy === 'preview';

@@ -39,6 +39,7 @@ export class Workbench {
   /** Called just before the store shows this run. */
   onRunOpened(run: Run): void {
     this.breakpoints.onRunOpened(run);
+    this.stack.recent?.onRunOpened(run);
     this.#operator = can(run, 'cluster') ? new Operator() : null;
   }
 

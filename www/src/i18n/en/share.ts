@@ -83,7 +83,6 @@ export const share = {
   tooLongToKeep: 'This run is too long to restore after a reload. Save it as a file under Share.',
   leftTooLongToKeep:
     'Your previous run is too long to restore after a reload. Go back to it and save it as a file under Share.',
-  notRestored:
-    'Your last run could not be restored: browser storage did not respond. Reload to try again. This run will not be stored.',
+  notRestored: 'Your last run could not be restored: browser storage did not respond. Reload to try again.',
   restarted: 'Your run was too long to store and has restarted. Everything else was restored.',
 };

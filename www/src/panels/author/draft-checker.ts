@@ -97,6 +97,16 @@ export class DraftChecker {
     this.#editor.mark([]);
   }
 
+  /** Shows a draft and a text that were restored from storage. */
+  reload(): void {
+    const { draft, text } = this.#author;
+    this.show(draft);
+    if (text === null) return;
+    this.#author.text = text;
+    this.type(text);
+    this.open(true).catch(this.#hooks.onFail);
+  }
+
   /** Schedules a dry run of the draft. */
   dryRun(draft: Scenario, delayMs = QUIET_MS): void {
     const turn = ++this.#turn;

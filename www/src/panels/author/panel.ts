@@ -81,12 +81,14 @@ class AuthorPanel {
   #undone: BranchStep | null = null;
   /** The field that changed last. Consecutive edits of one field are one undo step. */
   #lastChange = '';
+  #replacements: number;
 
   constructor(host: PanelContext, words: AuthorWords, author: AuthorState, hooks: PaneHooks) {
     this.#host = host;
     this.#words = words;
     this.#hooks = hooks;
     this.#author = author;
+    this.#replacements = author.replacements;
     this.#view = new AuthorView(host, words);
     this.#recorder = new Recorder(author);
     this.#checker = new DraftChecker(author, this.#view, words, {
@@ -105,6 +107,11 @@ class AuthorPanel {
     this.#undone = undone;
     this.#rules = rules;
     this.#isPlaying = isPlaying;
+    if (this.#replacements !== this.#author.replacements) {
+      this.#replacements = this.#author.replacements;
+      this.#lastChange = '';
+      this.#checker.reload();
+    }
     this.#draw();
   }
 

@@ -100,12 +100,13 @@ export const mount: Mount = (context) => {
       void refreshLink(cluster);
       const link = made?.cluster === cluster ? made.link : null;
       const { rulesOff } = store.summary;
+      const runId = store.workbench.stack.recent?.idOf(cluster);
       view.update({
         link,
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
         embed: link === null ? null : embedOf(link),
-        builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home) : null,
+        builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home, runId) : null,
         isOnSite: window === window.top && link?.split('#')[0] === location.href.split('#')[0],
         formats: EXPORT_FORMATS,
         making: exporting,

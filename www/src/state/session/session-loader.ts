@@ -6,7 +6,8 @@ import type { RequestToken } from '../requests.js';
 import type { Source } from '../source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
-import { buildSession, originKey, type Session } from './session.js';
+import type { RecentRuns } from './recent-runs.js';
+import { buildSession, originKey, originOf, type Session, type StoredRun, storedRunOf } from './session.js';
 import type { SessionStore } from './session-store.js';
 import { readTab } from './tab.js';
 
@@ -25,6 +26,7 @@ export class SessionLoader {
   unrestored: { name: string; source: Source; isRetrying: boolean } | null = null;
   readonly #store: Store;
   readonly #runs: StackAccess;
+  readonly #recent: RecentRuns | null;
   /** Set by the first `open`. Resolves to `null` if nothing can be stored. */
   #openingStorage: Promise<SessionStore | null> | null = null;
   #storage: SessionStore | null = null;
@@ -35,7 +37,8 @@ export class SessionLoader {
   /** Runs that the user has been told are too long to be stored. */
   readonly #warned = new WeakSet<Run>();
 
-  constructor(store: Store, runs: StackAccess) {
+  constructor(store: Store, runs: StackAccess, recent: RecentRuns | null) {
+    this.#recent = recent;
     this.#store = store;
     this.#runs = runs;
   }
@@ -60,11 +63,31 @@ export class SessionLoader {
   /** Schedules a write of the session. */
   scheduleSave(): void {
     this.#storage?.scheduleSave();
+    this.#recent?.onChange();
   }
 
   /** Deletes the stored session, unless that is waiting to be restored. */
   forget(): void {
     if (!this.unrestored) void this.#storage?.forget();
+  }
+
+  /** The stored form of one run, for the list of recent runs. It is `null` if the run is too long. */
+  toStored(stacked: StackedRun): StoredRun | null {
+    return storedRunOf(stacked, this.#store);
+  }
+
+  /** Opens a run of that list. Resolves to `null` if it is damaged, and throws if a download fails. */
+  async openStored(stored: StoredRun): Promise<StackedRun | null> {
+    const opened = await (await loadModule(import('./session-restore.js'))).openStoredRun(stored, this.#store);
+    if (opened) await this.#store.playbacks.prepare(opened.run);
+    return opened;
+  }
+
+  /** Restores the author's draft that was stored with a run of that list. */
+  async replaceDraft(json: string): Promise<void> {
+    (await loadModule(import('./session-restore.js'))).replaceDraft(json, this.#store.workbench.author);
+    this.#recent?.onDraftRestored();
+    this.#store.changed();
   }
 
   dispose(): void {
@@ -77,7 +100,7 @@ export class SessionLoader {
   #openStorage(name: string): void {
     if (this.#openingStorage) return;
     const opening = import('./session-store.js')
-      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore()))
+      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore(), this.#recent?.paths))
       .catch(() => null);
     this.#openingStorage = opening;
     void opening.then((storage) => {
@@ -89,7 +112,9 @@ export class SessionLoader {
 
   async #take(): Promise<Session | null> {
     try {
-      return (await (await this.#openingStorage)?.take()) ?? null;
+      const session = (await (await this.#openingStorage)?.take()) ?? null;
+      if (session) await this.#recent?.onSessionRead(session);
+      return session;
     } catch {
       this.#isUnread = true;
       this.warnIfUnread();
@@ -102,7 +127,7 @@ export class SessionLoader {
     // A tab that has stored nothing yet need not wait.
     if (readTab() === null || isFollowedLink(source)) return null;
     const session = await this.#take();
-    return session?.origin === originKey(source) ? session : null;
+    return this.#recent?.resumes || session?.origin === originKey(source) ? session : null;
   }
 
   /** The author's draft that this tab stored with another run. Call it before the first write. */
@@ -159,6 +184,7 @@ export class SessionLoader {
     store.close();
     for (const run of runs.stack) this.#runs.push(run);
     this.#runs.show(runs.shown);
+    if (this.#recent?.resumes) this.#recent.onReturn(originOf(session.origin));
     if (runs.isRestarted) this.#sayAboutSession('restarted');
     else if (session.playing && !store.state.still) store.play();
     else store.workbench.say((t) => t.resumed);
@@ -172,6 +198,7 @@ export class SessionLoader {
     try {
       const { restoreDraft } = await import('./session-restore.js');
       restoreDraft(this.#draft, this.#store.workbench.author);
+      this.#recent?.onDraftRestored();
       this.#draft = null;
       this.#store.changed();
     } catch {

@@ -92,7 +92,14 @@ function isEmpty({ draft, text, isRecording }: AuthorState): boolean {
 /** Restores a draft that was stored with another run, unless the user has begun a new one. */
 export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
   const { draft, text } = validOr(author, notes, state.notes());
-  if (isEmpty(state)) Object.assign(state, { draft, text });
+  if (isEmpty(state)) state.replaceDraft(draft, text);
+}
+
+/** Makes a stored draft the current one, unless it is damaged. The Author tab's Undo returns to the one that it replaces. */
+export function replaceDraft(json: string, state: AuthorState): void {
+  const parsed: is.Check<AuthorNotes> = (_, path) => author({ ...JSON.parse(json), isRecording: false }, path);
+  const { draft, text } = validOr(parsed, json, state.notes());
+  if (text !== state.text || JSON.stringify(draft) !== JSON.stringify(state.draft)) state.replaceDraft(draft, text);
 }
 
 /** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
@@ -116,7 +123,7 @@ function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boo
 type StoredBreakpoint = Session['breakpoints'][number];
 
 /** Opens a stored run in the state in which it was left. Returns `null` if it is damaged. */
-async function openStoredRun(kept: StoredRun, store: Store): Promise<StackedRun | null> {
+export async function openStoredRun(kept: StoredRun, store: Store): Promise<StackedRun | null> {
   try {
     const from = source(kept.source, 'source');
     const loaded =
@@ -127,6 +134,7 @@ async function openStoredRun(kept: StoredRun, store: Store): Promise<StackedRun 
     const selected = orNull(selection(servers));
     store.workbench.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
     store.workbench.author.setMarks(run, validOr(marks, kept.marks, []));
+    store.workbench.stack.recent?.recall(run, kept.recent);
     const view = {
       focus: null,
       picked: null,

@@ -1,46 +1,23 @@
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Session } from './session.js';
+import type { DBSchema } from 'idb';
+import { Connection, StorageTimeoutError, withTimeout } from './connection.js';
+import { SaveScheduler } from './save-scheduler.js';
+import type { Session, StoredRun, StoredSession } from './session.js';
 import { claimTabId } from './tab-claim.js';
 
+/** Elements of earlier releases on the same origin open version 1 of this database, so it must stay at that version. */
 const DATABASE = 'raft-playground';
 /** How many sessions of other tabs are kept. The most recent ones stay. */
-export const MAX_SESSIONS = 20;
+const MAX_SESSIONS = 20;
 /** Older sessions are dropped. */
 export const MAX_AGE_MS = 30 * 24 * 3_600_000;
-/** A change is written once nothing else has changed for this long. */
-const DEBOUNCE_MS = 300;
-/** During playback, the interval between two writes. */
-const MAX_DELAY_MS = 2_000;
-/** After a write, the next one waits this many times as long as it took, so that a very long run does not stutter. */
-const COOLDOWN_FACTOR = 20;
-const MAX_COOLDOWN_MS = 10_000;
-/** If IndexedDB does not answer within this time, nothing is stored. */
-const TIMEOUT_MS = 4_000;
-/**
- * Chromium often loses a large session, or one with a file, if its write starts only at `pagehide`.
- * `beforeunload` comes early enough, but phones do not always send it.
- */
-const UNLOAD_EVENTS = ['beforeunload', 'pagehide'];
 
-interface Stored extends Session {
+interface SessionRecord extends StoredSession {
   /** The author's draft as JSON, because cloning the objects of a long script is slow. */
   draft?: string;
-  key: string;
-  at: number;
 }
 
 interface Schema extends DBSchema {
-  sessions: { key: string; value: Stored; indexes: { at: number } };
-}
-
-/** IndexedDB has not answered. In WebKit, a transaction that is frozen in the page cache blocks all later ones. */
-class StorageTimeoutError extends Error {}
-
-function withTimeout<T>(request: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new StorageTimeoutError()), TIMEOUT_MS);
-    void request.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
+  sessions: { key: string; value: SessionRecord; indexes: { at: number } };
 }
 
 /**
@@ -49,44 +26,44 @@ function withTimeout<T>(request: Promise<T>): Promise<T> {
  * If storage is forbidden, full or broken, the session is lost but everything else keeps working.
  */
 export class SessionStore {
-  /** `null`: the browser has dropped the connection, as it does when storage fails or is cleared. */
-  #db: IDBPDatabase<Schema> | null = null;
-  #isDisposed = false;
+  readonly #connection = connect(() => this.scheduleSave());
+  readonly #scheduler = new SaveScheduler(() => this.#write());
   /** A session may be stored that has not been read. It is neither overwritten nor deleted. */
   #hasUnread = false;
   readonly #key: string;
-  readonly #inheritedKey: string;
+  /** Where the session may be, in order of preference. */
+  readonly #keys: string[];
   readonly #read: () => Session | null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #dueAt = 0;
-  #cooldownEndsAt = 0;
-  #isDirty = false;
   /** The latest session that was to be written. */
   #latest: Session | null = null;
 
-  private constructor(key: string, cameFrom: string, read: () => Session | null) {
-    this.#key = key;
-    this.#inheritedKey = cameFrom;
+  private constructor(keys: string[], read: () => Session | null) {
+    this.#key = keys[0] as string;
+    this.#keys = [...new Set(keys)];
     this.#read = read;
-    for (const type of UNLOAD_EVENTS) addEventListener(type, this.#onLeave);
-    document.addEventListener('visibilitychange', this.#onHide);
   }
 
   /**
-   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. Resolves to `null` if
-   * storage is unavailable. If it does not answer, the store writes nothing and `take` rejects.
+   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. `paths` are those of the page,
+   * and the session is written under the first. Resolves to `null` if storage is unavailable. If it does not answer in
+   * time, a new tab begins to store when it does. In any other tab, nothing is written and `take` rejects.
    */
-  static async open(name: string, read: () => Session | null): Promise<SessionStore | null> {
+  static async open(
+    name: string,
+    read: () => Session | null,
+    paths: readonly string[] = [location.pathname],
+  ): Promise<SessionStore | null> {
     try {
       const { own, cameFrom, isNew } = await claimTabId();
-      const key = (id: string) => `${id} ${location.pathname} ${name}`;
-      const storage = new SessionStore(key(own), key(cameFrom), read);
+      const keys = [own, cameFrom].flatMap((tab) => paths.map((path) => `${tab} ${path} ${name}`));
+      const storage = new SessionStore(keys, read);
       storage.#hasUnread = !isNew;
       try {
-        await storage.#connect();
+        await withTimeout(storage.#connection.open());
       } catch (error) {
-        storage.dispose();
-        return error instanceof StorageTimeoutError ? storage : null;
+        const isSilent = error instanceof StorageTimeoutError;
+        if (!isSilent || !isNew) storage.dispose();
+        return isSilent ? storage : null;
       }
       void storage.#dropOld().catch(() => {});
       return storage;
@@ -99,7 +76,7 @@ export class SessionStore {
    * The stored session of this tab, or of the tab that it was duplicated from. Rejects if it cannot be read now, and then
    * leaves it for the next page load.
    */
-  async take(): Promise<Session | null> {
+  async take(): Promise<StoredSession | null> {
     const stored = await withTimeout(this.#get()).catch((error: unknown) => {
       const isLostForGood = error instanceof DOMException && error.name === 'NotReadableError';
       if (isLostForGood || !this.#hasUnread) return undefined;
@@ -108,131 +85,58 @@ export class SessionStore {
     });
     if (this.#hasUnread) this.scheduleSave();
     this.#hasUnread = false;
-    try {
-      if (stored?.author && stored.draft) stored.author.draft = JSON.parse(stored.draft);
-      return stored ?? null;
-    } catch {
-      return null;
-    }
+    return stored ? withDraft(stored) : null;
   }
 
-  async #get(): Promise<Stored | undefined> {
-    if (!this.#db) throw new Error('the database is not open');
-    const reading = this.#db.transaction('sessions');
-    const own = reading.store.get(this.#key);
-    const inherited = this.#inheritedKey === this.#key ? own : reading.store.get(this.#inheritedKey);
-    reading.commit();
-    const [first, second] = await Promise.all([own, inherited, reading.done]);
-    return first ?? second;
-  }
-
-  /** Schedules a write. */
   scheduleSave(): void {
-    const now = performance.now();
-    if (!this.#isDirty) this.#dueAt = now + MAX_DELAY_MS;
-    this.#isDirty = true;
-    clearTimeout(this.#timer);
-    const wait = Math.max(0, Math.min(DEBOUNCE_MS, this.#dueAt - now), this.#cooldownEndsAt - now);
-    this.#timer = setTimeout(() => this.#write(), wait);
+    this.#scheduler.schedule();
   }
 
   async forget(): Promise<void> {
     this.#latest = null;
-    this.#cancelScheduledSave();
-    if (!this.#hasUnread) await this.#db?.delete('sessions', this.#key).catch(() => {});
+    this.#scheduler.cancel();
+    if (!this.#hasUnread) await this.#connection.db?.delete('sessions', this.#key).catch(() => {});
   }
 
   dispose(): void {
-    this.#isDisposed = true;
-    this.#cancelScheduledSave();
-    for (const type of UNLOAD_EVENTS) removeEventListener(type, this.#onLeave);
-    document.removeEventListener('visibilitychange', this.#onHide);
-    this.#db?.close();
-    this.#db = null;
+    this.#scheduler.dispose();
+    this.#connection.close();
   }
 
-  /** Opens the database, and resolves to whether that succeeded. */
-  async #connect(): Promise<boolean> {
-    const database = openDB<Schema>(DATABASE, 1, {
-      upgrade: (db) => void db.createObjectStore('sessions', { keyPath: 'key' }).createIndex('at', 'at'),
-      terminated: () => {
-        this.#db = null;
-        this.#reconnect(MAX_DELAY_MS);
-      },
-    });
-    const db = await withTimeout(database).catch((error: unknown) => {
-      // Close a connection that opens after the timeout.
-      database.then((late) => late.close()).catch(() => {});
-      throw error;
-    });
-    if (this.#isDisposed) db.close();
-    else this.#db = db;
-    return this.#db !== null;
+  async #get(): Promise<SessionRecord | undefined> {
+    const { db } = this.#connection;
+    if (!db) throw new Error('the database is not open');
+    const reading = db.transaction('sessions');
+    const records = Promise.all(this.#keys.map((key) => reading.store.get(key)));
+    reading.commit();
+    const [found] = await Promise.all([records, reading.done]);
+    return found.find((record) => record !== undefined);
   }
 
-  /** Reconnects with exponential backoff. */
-  #reconnect(waitMs: number): void {
-    setTimeout(async () => {
-      if (this.#isDisposed) return;
-      if (await this.#connect().catch(() => false)) this.scheduleSave();
-      else this.#reconnect(2 * waitMs);
-    }, waitMs);
-  }
-
-  readonly #onHide = (): void => {
-    if (this.#isDirty) this.#write();
-  };
-
-  /** Panels scroll and zoom without telling the store, so leaving the page always writes. */
-  readonly #onLeave = (): void => this.#write();
-
-  #cancelScheduledSave(): void {
-    clearTimeout(this.#timer);
-    this.#isDirty = false;
-  }
-
-  /** Runs synchronously up to the commit, because the page may be unloading. */
   #write(): void {
-    this.#cancelScheduledSave();
-    if (!this.#db || this.#hasUnread) return;
-    const start = performance.now();
-    try {
-      const session = this.#read();
-      this.#latest = session;
-      if (session)
-        this.#put(session)
-          .catch(() => this.#putAsText(session))
-          .catch(() => {});
-    } catch {
-      // Errors are ignored: a run that has failed is not worth storing, and a lost session is not reported.
-    } finally {
-      const end = performance.now();
-      this.#cooldownEndsAt = end + Math.min(MAX_COOLDOWN_MS, (end - start) * COOLDOWN_FACTOR);
-    }
+    if (!this.#connection.db || this.#hasUnread) return;
+    const session = this.#read();
+    this.#latest = session;
+    if (!session) return;
+    this.#put(session)
+      .catch(() => Promise.all(session.runs.map(replaceBlobs)).then(() => this.#put(session)))
+      .catch(() => {});
   }
 
   async #put(session: Session): Promise<void> {
-    if (!this.#db || session !== this.#latest) return;
-    const change = this.#db.transaction('sessions', 'readwrite');
+    const { db } = this.#connection;
+    if (!db || session !== this.#latest) return;
+    const change = db.transaction('sessions', 'readwrite');
     const put = change.store.put({ ...session, ...serializeDraft(session), key: this.#key, at: Date.now() });
     change.commit();
     await Promise.all([put, change.done]);
   }
 
-  /** Stores the session with its Blobs as text. An in-memory database, as in a private window, may reject Blobs. */
-  async #putAsText(session: Session): Promise<void> {
-    for (const run of session.runs) {
-      const { file, ...source } = run.source;
-      if (file) run.source = { ...source, text: await file.text() };
-      if (run.recording instanceof Blob) run.recording = await run.recording.text();
-    }
-    await this.#put(session);
-  }
-
   /** Uses no cursor, because its transaction would stay open if the user left the page meanwhile. */
   async #dropOld(): Promise<void> {
-    if (!this.#db) return;
-    const reading = this.#db.transaction('sessions');
+    const { db } = this.#connection;
+    if (!db) return;
+    const reading = db.transaction('sessions');
     const byAge = reading.store.index('at');
     const keys = Promise.all([
       byAge.getAllKeys(),
@@ -241,22 +145,62 @@ export class SessionStore {
     ]);
     reading.commit();
     const [all, recent] = await keys;
-    const isOther = (key: string) => key !== this.#key && key !== this.#inheritedKey;
+    const isOther = (key: string) => !this.#keys.includes(key);
     const kept = recent.filter(isOther).slice(-MAX_SESSIONS);
     const dropped = all.filter((key) => isOther(key) && !kept.includes(key));
-    if (dropped.length === 0 || !this.#db) return;
-    const change = this.#db.transaction('sessions', 'readwrite');
+    if (dropped.length === 0) return;
+    const change = db.transaction('sessions', 'readwrite');
     const deletions = dropped.map((key) => change.store.delete(key));
     change.commit();
     await Promise.all([...deletions, change.done]);
   }
 }
 
+/** The readable sessions of all tabs whose keys pass `isWanted`. It reads one at a time, because each can be large. */
+export async function* readSessions(isWanted: (key: string) => boolean): AsyncGenerator<StoredSession> {
+  const connection = connect(() => {});
+  try {
+    await connection.open();
+    const keys = (await connection.db?.getAllKeys('sessions')) ?? [];
+    for (const key of keys.filter(isWanted)) {
+      const record = await connection.db?.get('sessions', key).catch(() => undefined);
+      const session = record && withDraft(record);
+      if (session) yield session;
+    }
+  } finally {
+    connection.close();
+  }
+}
+
+/** Replaces a run's Blobs by their text. An in-memory database, as in a private window, may reject Blobs. */
+export async function replaceBlobs(run: StoredRun): Promise<void> {
+  const { file, ...source } = run.source;
+  if (file) run.source = { ...source, text: await file.text() };
+  if (run.recording instanceof Blob) run.recording = await run.recording.text();
+}
+
+function connect(onOpen: () => void): Connection<Schema> {
+  return new Connection<Schema>(DATABASE, {
+    create: (db) => void db.createObjectStore('sessions', { keyPath: 'key' }).createIndex('at', 'at'),
+    onOpen,
+  });
+}
+
 const serializedDrafts = new WeakMap<object, string>();
 
-function serializeDraft({ author }: Session): Partial<Stored> {
+function serializeDraft({ author }: Session): Partial<SessionRecord> {
   if (!author?.draft) return {};
   const draft = serializedDrafts.get(author.draft) ?? JSON.stringify(author.draft);
   serializedDrafts.set(author.draft, draft);
   return { author: { ...author, draft: null }, draft };
+}
+
+/** The inverse of `serializeDraft`. Returns `null` if the draft is damaged. */
+function withDraft(record: SessionRecord): StoredSession | null {
+  try {
+    if (record.author && record.draft) record.author.draft = JSON.parse(record.draft);
+    return record;
+  } catch {
+    return null;
+  }
 }

@@ -28,6 +28,8 @@ export interface StoredRun {
   subject: Selection | null;
   /** The stored form of `StackedRun.replacedBy`: `anew` stands for `restart`, and `null` marks the current run. */
   leftFor: 'found' | 'file' | 'preview' | 'anew' | 'other' | null;
+  /** On the site: its entry in the list of recent runs. */
+  recent?: unknown;
 }
 
 /** What survives a reload. */
@@ -45,6 +47,14 @@ export interface Session {
   author?: AuthorNotes;
   /** The state of the panels. */
   panels?: Record<string, Notes>;
+}
+
+/** A session as it is read from storage. */
+export interface StoredSession extends Session {
+  /** The tab's id, the page's path and the playground's name, with spaces between them. */
+  key: string;
+  /** When it was written. */
+  at: number;
 }
 
 /** With `npm run dev`: stored runs that the edited engine cannot replay. They stay stored for the next engine. */
@@ -102,6 +112,15 @@ export function originKey(source: Source): string {
   return JSON.stringify(Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset'));
 }
 
+/** The inverse of `originKey`. It is empty if the key is damaged. */
+export function originOf(key: string): Source {
+  try {
+    return Object.fromEntries(JSON.parse(key));
+  } catch {
+    return {};
+  }
+}
+
 /**
  * The stored form of a run that is too long to store, and will start over. If its source text is too long as well, the
  * page's own source is stored instead.
@@ -113,10 +132,16 @@ function toRestartedRun(source: Source, origin: Source): StoredRun {
   return { recording: null, source: isShort ? source : origin, notes, ...nothing };
 }
 
+/** The stored form of one run, or `null` if it is too long. */
+export function storedRunOf(stacked: StackedRun, store: Store): StoredRun | null {
+  const stored = toStoredRun(stacked, null, store);
+  return sizeOf(stored.recording ?? '') > MAX_SESSION ? null : stored;
+}
+
 function toStoredRun(
   { run, source, view }: StackedRun,
   replacedBy: StackedRun['replacedBy'] | null,
-  { workbench: { branches, author } }: Store,
+  { workbench: { branches, author, stack } }: Store,
 ): StoredRun {
   const { selection, explained, subject, undo } = view;
   return {
@@ -130,5 +155,6 @@ function toStoredRun(
     explained,
     subject,
     leftFor: replacedBy === 'restart' ? 'anew' : replacedBy,
+    ...(stack.recent && { recent: stack.recent.entryOf(run) }),
   };
 }

@@ -1,0 +1,75 @@
+// What the list says about a run. It is stored apart from the run, so that listing reads no run.
+
+import type { RecordedAction } from '../../src/engine/transcript.js';
+import type { Cluster } from '../../src/engine.js';
+import type { Language } from '../../src/i18n/index.js';
+import type { Scenario, Words } from '../../src/model/index.js';
+import { describeAge } from '../age.js';
+import { STRINGS } from './strings.js';
+
+const MAX_TITLE = 120;
+/** Staging moves are looked for among this many actions of a branch. Each later action counts as one. */
+const MAX_READ = 1_000;
+
+/** What a run is. */
+export interface RunFacts {
+  /** `null`: the run is a cluster without a scenario. */
+  title: Words | null;
+  servers: number;
+  actions: number;
+  hasDraft: boolean;
+}
+
+export interface Summary extends RunFacts {
+  key: string;
+  /** The id of the tab that writes the record. No other tab does. */
+  tab: string;
+  /** When the run was last shown. */
+  at: number;
+}
+
+export function factsOf(cluster: Cluster): Omit<RunFacts, 'hasDraft'> {
+  const members = cluster.frame().servers.filter(({ member }) => member !== 0).length;
+  const counts = cluster
+    .branches()
+    .map(({ id, actions }) => countActions(cluster.actions(id, 0, MAX_READ)) + Math.max(0, actions - MAX_READ));
+  return { ...titleAndSize(cluster.experiment, members), actions: counts.reduce((sum, count) => sum + count, 0) };
+}
+
+/** `members` is the number of servers now, where that is known. */
+export function titleAndSize({ id, title, cluster }: Scenario, members = 0): Pick<RunFacts, 'title' | 'servers'> {
+  const isSize = id === 'free' && title.en === `${cluster.servers} servers`;
+  const short = { en: shorten(title.en), ...(title.zh && { zh: shorten(title.zh) }) };
+  return { title: isSize ? null : short, servers: members || cluster.servers };
+}
+
+function shorten(text: string): string {
+  const letters = [...text];
+  return letters.length > MAX_TITLE ? `${letters.slice(0, MAX_TITLE).join('')}…` : text;
+}
+
+/** Counts the actions of one branch as the user made them: a staging move is one, however many it has recorded. */
+export function countActions(actions: readonly RecordedAction[]): number {
+  let count = 0;
+  let isInMove = false;
+  for (const { do: action } of actions) {
+    const note = action.type === 'note' ? action.text : '';
+    const begins = note.startsWith('raft-move:begin ');
+    const ends = note.startsWith('raft-move:end ');
+    if (begins || (!isInMove && !ends)) count++;
+    isInMove = begins || (isInMove && !ends);
+  }
+  return count;
+}
+
+/** Such as "3 servers · 12 actions · yesterday". A damaged part of the summary is left out. */
+export function describeRun({ title, servers, actions, hasDraft, at }: Summary, language: Language): string[] {
+  const t = STRINGS[language];
+  const name = title?.[language] ?? title?.en;
+  return [
+    typeof name === 'string' && name.trim() ? name : Number.isInteger(servers) ? t.servers(servers) : t.unnamed,
+    ...(Number.isInteger(actions) && actions > 0 ? [t.actions(actions)] : []),
+    ...(hasDraft === true ? [t.draft] : []),
+    describeAge(at, language),
+  ];
+}
