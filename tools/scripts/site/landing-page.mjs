@@ -68,7 +68,7 @@ function hero(language, poster) {
 <button type="button" class="show-logs ghost" aria-pressed="false">${t.logs}</button>
 </div>
 <p class="actions"><a class="why button large primary" href="${fiveMinutesPath(language)}"><span hidden>${t.why}</span> ${t.fiveMinutes}</a>
-<a class="sandbox button large" href="#sandbox" data-layout="sandbox">${t.sandbox}</a></p>
+<a class="sandbox button large" href="#resume" data-layout="sandbox">${t.sandbox}</a></p>
 <p class="real">${t.real}</p>
 <p class="uses">${uses.map((name) => `<a href="#${name}">${icon(name)}${t[name].link}</a>`).join('')}</p>
 </section>`;
@@ -181,7 +181,7 @@ function footer(language) {
       [learnPath('glossary', language)]: t.glossary,
       [PAPER]: t.paper,
     },
-    [t.experiment]: { '#sandbox': t.sandbox, '#lab': t.lab, 'build.html': t.build, 'tabs.html': t.tabs },
+    [t.experiment]: { '#resume': t.sandbox, '#resume&amp;lab': t.lab, 'build.html': t.build, 'tabs.html': t.tabs },
     [t.use]: {
       'embed-builder.html': t.embed,
       'blog-post.html': t.article,
@@ -191,7 +191,7 @@ function footer(language) {
   };
   /** @type {(link: [string, string]) => string} */
   const link = ([href, text]) =>
-    `<a href="${href}"${href.startsWith('#') ? ` data-layout="${href.slice(1)}"` : ''}>${text}</a>`;
+    `<a href="${href}"${href.startsWith('#') ? ` data-layout="${href.endsWith('lab') ? 'lab' : 'sandbox'}"` : ''}>${text}</a>`;
   const lists = Object.entries(columns).map(
     ([title, links]) => `<nav aria-label="${title}"><b>${title}</b>${Object.entries(links).map(link).join('')}</nav>`,
   );
