@@ -30,8 +30,6 @@ export interface Annotations {
   isComplete?: boolean;
   /** Texts that the user wrote for steps that this run does not have. The figure leaves them out. */
   unplaced?: string[];
-  /** The link had server names, labels or highlights, which a scenario cannot hold. */
-  hadDisplay?: boolean;
 }
 
 /** A run as a scenario whose script repeats the user's actions, with the captions between them. */
@@ -87,7 +85,6 @@ export function parseAnnotations(hash: string): Annotations {
     isPending: options.get('captions') === 'auto',
     isComplete: options.get('captions') === 'all',
     unplaced: options.getAll('unplaced'),
-    hadDisplay: options.has('display'),
   };
 }
 

@@ -4,6 +4,7 @@ import { type Language, loadStrings } from '../../src/i18n/index.js';
 import { loadModule } from '../../src/state/failure.js';
 import type { Source } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
+import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import {
   type AnnotatedScenario,
@@ -24,6 +25,10 @@ export interface Choices {
   scenario: Attributes;
   /** The attributes of the run that the address names, unless that is a built-in scenario. */
   run: Attributes | null;
+  /** The id that the Sandbox has for that run. It is no part of the figure. */
+  runId: string | undefined;
+  /** The server names, labels and highlights in the run's link, as JSON. A scenario cannot hold them. */
+  display: string | undefined;
   /** Of that run. */
   annotations: Annotations;
   /** `null` until the user edits the example. */
@@ -60,6 +65,8 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
     source: annotations.isPending ? 'run' : isText ? 'text' : isRun ? 'run' : 'scenario',
     scenario: { scenario: DEFAULT_SCENARIO, ...(isRun ? {} : run) },
     run: isRun ? run : null,
+    runId: runIdIn(address.hash),
+    display: new URLSearchParams(address.hash.slice(1)).get('display') ?? undefined,
     annotations,
     text: script ?? null,
     textOptions: isText ? Object.fromEntries(besideText) : {},
@@ -70,7 +77,24 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
 /** The inverse, as a hash. */
 export function addressOf(choices: Choices, example: string): string | null {
   const figure = chosenFigure({ ...choices, options: optionsOf(choices) }, example);
-  return figure && formatFigure(figure) + (choices.source === 'run' ? formatAnnotations(choices.annotations) : '');
+  if (!figure || choices.source !== 'run') return figure && formatFigure(figure);
+  return formatFigure(figure) + formatAnnotations(choices.annotations) + sandboxParts(choices);
+}
+
+export function runIdIn(hash: string): string | undefined {
+  const id = new URLSearchParams(hash.slice(1)).get('run') ?? '';
+  return ID_PATTERN.test(id) ? id : undefined;
+}
+
+/** The address at which the Sandbox opens the run. `null`: the run is not given as a link. */
+export function sandboxAddress(choices: Choices): string | null {
+  const link = choices.run?.src;
+  return link?.startsWith('#') ? `./${link}${sandboxParts(choices)}` : null;
+}
+
+function sandboxParts({ display, runId }: Choices): string {
+  const parts = new URLSearchParams(defined({ display, run: runId }));
+  return parts.size > 0 ? `&${parts}` : '';
 }
 
 /** The figure to embed. `null`: there is no current run. */
@@ -99,13 +123,21 @@ function recordingUntil(run: Attributes, until: number): Promise<Attributes> {
   }));
 }
 
-/** Ends the run at the step at which it was shared, and writes its captions. It keeps the edits in `earlierHash`, an address of this page. */
-export async function withCaptions(
-  choices: Choices,
-  language: Language,
-  earlierHash = '',
-): Promise<{ choices: Choices; omitted: Omission[] }> {
-  const [{ annotateRun }, { withEarlierEdits }, t] = await Promise.all([
+export interface Captioned {
+  choices: Choices;
+  omitted: Omission[];
+  /** The user has acted in the run. */
+  hasActions: boolean;
+  /** The post whose edits it has inherited. */
+  earlier: Choices | null;
+}
+
+/**
+ * Ends the run at the step at which it was shared, and writes its captions. It keeps the edits in `earlierHash`, an address of this
+ * page, if that is a post of the same run. Their ids decide, and where one has no id, their actions do.
+ */
+export async function withCaptions(choices: Choices, language: Language, earlierHash = ''): Promise<Captioned> {
+  const [{ annotateRun }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
     loadModule(import('./auto-captions.js')),
     loadModule(import('./earlier-edits.js')),
     loadModule(loadStrings(language)),
@@ -114,10 +146,16 @@ export async function withCaptions(
   return withRun(sourceOf(choices.run ?? {}), undefined, async (run) => {
     const { annotations, omitted } = annotateRun(run, t);
     if (choices.annotations.title) annotations.title = choices.annotations.title;
-    if (choices.annotations.hadDisplay) omitted.push('display');
+    if (choices.display !== undefined) omitted.push('display');
     const options = { ...(annotations.captions.length > 0 && { start: '1', rest: NO_REST }), ...choices.options };
     const fresh = { annotations, options };
-    if (!earlier.run) return { choices: { ...choices, ...fresh }, omitted };
+    const clean = { choices: { ...choices, ...fresh }, omitted, hasActions: hasActions(run), earlier: null };
+    if (!earlier.run) return clean;
+    const isSameRun =
+      choices.runId && earlier.runId
+        ? choices.runId === earlier.runId
+        : await withRun(sourceOf(earlier.run), undefined, (old) => continues(run, old)).catch(() => false);
+    if (!isSameRun) return clean;
     // Where the edits cannot be merged, their texts are still listed.
     const { title, captions, unplaced = [], until } = earlier.annotations;
     const texts = [title, ...captions.map(({ text }) => text), ...unplaced, ...(annotations.unplaced ?? [])].filter(
@@ -129,7 +167,7 @@ export async function withCaptions(
       : await withRun(sourceOf(earlier.run), until, (old) =>
           withEarlierEdits({ ...fresh, run }, { ...earlier, run: old }, t),
         ).catch(() => unmerged);
-    return { choices: { ...choices, ...merged }, omitted };
+    return { ...clean, choices: { ...choices, ...merged, runId: choices.runId ?? earlier.runId }, earlier };
   });
 }
 

@@ -1,4 +1,4 @@
-// Carries what the user wrote for one run over to the next run that they put in a post.
+// Carries what the user wrote for one run over to the next post of that run.
 
 import type { Cluster } from '../../src/engine.js';
 import type { Strings } from '../../src/i18n/index.js';
@@ -65,9 +65,19 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
 const without = (captions: Caption[], others: Caption[]): Caption[] =>
   captions.filter(({ step, text }) => !others.some((one) => one.step === step && one.text === text));
 
+const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
+
+export const hasActions = (run: Cluster): boolean => actionsOf(readSavedRun(run)).length > 0;
+
+/** Whether `next` has the scenario and the seed of `earlier`, and begins with all its actions. */
+export function continues(next: Cluster, earlier: Cluster): boolean {
+  const theirs = actionsOf(readSavedRun(earlier));
+  const ours = actionsOf(readSavedRun(next)).slice(0, theirs.length);
+  return !differ(next.experiment, earlier.experiment) && !differ(ours, theirs);
+}
+
 /** The last step of `next` up to which both runs are the same. It is -1 for another scenario or seed. */
 function lastSharedStep(next: Post, earlier: Post): number {
-  const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
   if (differ(next.run.experiment, earlier.run.experiment)) return -1;
   const ours = actionsOf(readSavedRun(next.run));
   const theirs = actionsOf(readSavedRun(earlier.run));

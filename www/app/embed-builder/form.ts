@@ -26,7 +26,11 @@ export interface FormContext {
   /** What the figure of a run lacks. */
   runWarnings: string[];
   useExactRecording(): void;
+  /** The link that opens the run in the Sandbox, and what must happen before it is followed. */
+  editRun: { address: string | null; prepare(): void };
   textBox: HTMLElement;
+  /** The lines about stored work, which go below the heading. */
+  recentNotes: TemplateResult;
 }
 
 /** These depend on the run, so another run starts without them. */
@@ -40,6 +44,7 @@ export function form(context: FormContext): TemplateResult {
       <h1 id="heading">${t.heading}</h1>
       ${segmented('source', t.source, t.sources, choices.source, (source) => change({ source, options: { ...choices.options, ...PER_RUN } }))}
     </header>
+    ${context.recentNotes}
     ${source(context)}
     ${
       choices.source === 'text'
@@ -123,7 +128,16 @@ function run(context: FormContext): TemplateResult {
           <button type="button" @click=${useExactRecording}>${t.useExact}</button>`;
   return html`
     <div class="problems run-problems" role="status">${warnings.map((text) => html`<p>${text}</p>`)}${divergence}</div>
+    ${editRunLink(context)}
     ${choices.run ? annotationFields(context) : html`<p class="quiet">${t.noRun}</p>`}`;
+}
+
+function editRunLink({ t, editRun: { address, prepare } }: FormContext): TemplateResult | typeof nothing {
+  if (address === null) return nothing;
+  // The other mouse buttons can open the link in a new tab.
+  return html`<p class="quiet edit-run">
+    <a class="button small" href=${address} @click=${prepare} @auxclick=${prepare} @contextmenu=${prepare}>${t.editRun}</a>
+    ${t.aboutEditRun}</p>`;
 }
 
 function text({ t, language, choices, textBox, change, openExample }: FormContext): TemplateResult {

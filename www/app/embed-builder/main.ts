@@ -5,11 +5,20 @@ import '../../src/raft-playground.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import { scenarioJson } from '../../src/state/scenarios.js';
+import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
 import { onThemeChange } from './appearance.js';
 import type { Omission } from './auto-captions.js';
-import { addressOf, type BuiltFigure, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+import {
+  addressOf,
+  type BuiltFigure,
+  type Choices,
+  choicesFor,
+  figureOf,
+  sandboxAddress,
+  withCaptions,
+} from './choices.js';
 import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
@@ -17,9 +26,10 @@ import { FileBar } from './html-file/bar.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
-import { runDraft, saveRunDraft } from './run-draft.js';
+import { KeptWork } from './recent/kept-work.js';
+import { RecentList } from './recent/list.js';
+import { type Item, RecentStore } from './recent/store.js';
 import { STRINGS, type Strings } from './strings.js';
-import { restoreDraft, saveDraft } from './text/draft.js';
 import { examplesIn } from './text/examples.js';
 import { TextBox } from './text/text-box.js';
 
@@ -35,8 +45,9 @@ const picture = new PictureSection(preview, draw);
 const film = new FilmSection();
 const fileBar = new FileBar({
   preview,
-  address: () => addressOf(choices, firstExample()),
-  open: openFile,
+  // The file is published, so it does not get the run's id.
+  address: () => addressOf({ ...choices, runId: undefined }, firstExample()),
+  open: (hash) => openInPlace(choicesFor({ search: '', hash })),
   onChange: draw,
 });
 const output: Output = {
@@ -46,8 +57,15 @@ const output: Output = {
   site: new URL('.', location.href).href,
   notice: null,
 };
+const work = new KeptWork(new RecentStore(() => localStorage));
+const recent = new RecentList({ work, isShown: (item) => work.isShown(item, choices), open: openItem, onChange: draw });
 let choices = choicesFor(location);
-choices.text = restoreDraft(choices.text);
+const namesWork = choices.text !== null || choices.source === 'run';
+choices.text = work.textAt(choices.text);
+work.open(choices);
+if (!namesWork) recent.offerNewest();
+/** The id that "Edit this run" gives to a run that has none. */
+let spareRunId = randomId();
 let tab: keyof Strings['tabs'] = 'preview';
 let language: Language = 'en';
 let titles: Titles | null = null;
@@ -55,7 +73,6 @@ let variants: NonNullable<Scenario['variants']> = [];
 let width: 'blog' | 'phone' = 'blog';
 let omitted: Omission[] = [];
 let isAddressTooLong = false;
-let isRunSaved = true;
 let typing: ReturnType<typeof setTimeout> | undefined;
 
 const firstExample = (): string => examplesIn(language)[0]?.text ?? '';
@@ -69,9 +86,15 @@ function change(changed: Partial<Choices>): void {
   showPreview(isAnnotating ? { delayMs: TYPING_MS, keepsTime: true } : {});
 }
 
+/** A change in the form. Choosing another source edits nothing. */
+function edit(changed: Partial<Choices>): void {
+  if (!changed.source) work.keep({ ...choices, ...changed });
+  change(changed);
+}
+
 function type(text: string): void {
   choices = { ...choices, text };
-  saveDraft(text);
+  work.keep(choices);
   // Browsers limit how often a page may change its address.
   clearTimeout(typing);
   typing = setTimeout(writeAddress, TYPING_MS);
@@ -82,20 +105,35 @@ function type(text: string): void {
 function openExample(text: string): void {
   writeAddress();
   if (text !== (choices.text ?? firstExample())) history.pushState(null, '');
+  work.openText(text);
   change({ text, textOptions: {} });
 }
 
-/** Back returns to the figure that the file replaces. */
-function openFile(hash: string): void {
+/** Back returns to the figure that this one replaces. */
+function openInPlace(opened: Choices): void {
   writeAddress();
   history.pushState(null, '');
-  openAddress({ search: '', hash });
+  open(opened);
 }
 
-/** Back returns to the captions. */
+function openItem({ kind, content, options = {} }: Item): void {
+  if (kind === 'post') openInPlace(choicesFor({ search: '', hash: content }));
+  else openInPlace({ ...choicesFor({ search: '', hash: '' }), text: content, textOptions: options });
+}
+
+/** Stores the post under its run's id, so that the run finds it when it is posted again. */
+function prepareEditRun(): void {
+  choices = { ...choices, runId: choices.runId ?? spareRunId };
+  work.keep(choices);
+  writeAddress();
+  draw();
+}
+
+/** Back returns to the captions, which also stay in the list. */
 function useExactRecording(): void {
   history.pushState(null, '');
   omitted = [];
+  work.openPost(null);
   change({
     annotations: { ...choices.annotations, title: '', captions: [], isComplete: false },
     options: { ...choices.options, start: undefined, end: undefined, rest: undefined },
@@ -105,9 +143,11 @@ function useExactRecording(): void {
 /** Captions are written once, and then kept in the address. So a deleted one stays deleted. */
 async function buildFigure(): Promise<BuiltFigure | null> {
   const asked = choices;
-  const captioned = asked.run && asked.annotations.isPending && (await withCaptions(asked, language, runDraft()));
+  const captioned =
+    asked.run && asked.annotations.isPending && (await withCaptions(asked, language, work.earlierPost(asked.runId)));
   if (captioned && choices === asked) {
     ({ choices, omitted } = captioned);
+    work.keepPosted(captioned);
     writeAddress();
   }
   return figureOf(choices, firstExample());
@@ -116,19 +156,14 @@ async function buildFigure(): Promise<BuiltFigure | null> {
 function runWarnings(t: Strings): string[] {
   // The Sandbox leaves a run out of the address if it does not fit.
   const isTooLong = choices.run ? isAddressTooLong : choices.annotations.isPending;
-  return [
-    ...omitted.map((what) => t.omitted[what]),
-    ...(isTooLong ? [t.tooLong] : []),
-    ...(isRunSaved ? [] : [t.notSaved]),
-  ];
+  return [...omitted.map((what) => t.omitted[what]), ...(isTooLong ? [t.tooLong] : [])];
 }
 
 function writeAddress(): void {
   const address = addressOf(choices, firstExample());
   isAddressTooLong = address !== null && address.length > MAX_ADDRESS;
   if (address && !isAddressTooLong) history.replaceState(null, '', address);
-  saveDraft(choices.text);
-  if (address && choices.source === 'run' && !choices.annotations.isPending) isRunSaved = saveRunDraft(address);
+  work.saveDrafts(choices);
 }
 
 function showPreview(options: Omit<ShowOptions, 'language'> = {}): void {
@@ -171,10 +206,12 @@ function draw(): void {
     draw();
   };
   const box = textBox.view(choices.text ?? firstExample(), t.script, preview.problems);
+  const address = sandboxAddress({ ...choices, runId: choices.runId ?? spareRunId });
+  const editRun = { address, prepare: prepareEditRun };
   render(
     html`
       <section class="form" aria-labelledby="heading">
-        ${form({ t, language, titles, variants, choices, preview, change, openExample, runWarnings: runWarnings(t), useExactRecording, textBox: box })}
+        ${form({ t, language, titles, variants, choices, preview, change: edit, openExample, runWarnings: runWarnings(t), useExactRecording, editRun, textBox: box, recentNotes: recent.notes(language) })}
         <div id="problems" class="problems" role="status">${preview.problems.map(({ severity, message }) => html`<p class=${severity}>${message}</p>`)}</div>
       </section>
       <section class="result" aria-label=${t.result} data-status=${preview.status}>
@@ -201,20 +238,29 @@ function draw(): void {
           ${segmented('width', t.width, t.widths, width, resize)}
         </div>
       </section>
-      ${fileBar.view(language)}`,
+      ${fileBar.view(language, recent.view(language))}`,
     root,
   );
   // CodeMirror must not compete with the downloads of the first figure.
   if (choices.source === 'text' && preview.status !== 'loading') void textBox.upgrade();
 }
 
-function openAddress(address: Pick<Location, 'search' | 'hash'>): void {
-  const opened = choicesFor(address);
+function open(opened: Choices): void {
+  const next = { ...opened, text: opened.text ?? choices.text };
   omitted = [];
-  change({ ...opened, text: opened.text ?? choices.text });
+  spareRunId = randomId();
+  recent.withdrawOffer();
+  work.open(next);
+  change(next);
 }
 
-addEventListener('hashchange', () => openAddress(location));
+addEventListener('hashchange', () => open(choicesFor(location)));
+addEventListener('pagehide', () => work.suspend());
+addEventListener('pageshow', ({ persisted }) => {
+  if (!persisted) return;
+  work.resume();
+  draw();
+});
 onThemeChange(draw);
 startSiteBar(async (chosen, _, isWanted) => {
   language = chosen;

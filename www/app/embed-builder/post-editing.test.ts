@@ -7,7 +7,7 @@ import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
 import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
 import { openCluster } from '../../src/testing/open-cluster.js';
 import { stepInRun } from './annotations.js';
-import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+import { addressOf, type Choices, choicesFor, figureOf, sandboxAddress, withCaptions } from './choices.js';
 
 async function open(source: Source): Promise<Cluster> {
   const run = await openCluster(source);
@@ -32,8 +32,10 @@ const textsOf = ({ annotations }: Choices): string[] => annotations.captions.map
 const publish = async (choices: Choices): Promise<Cluster> =>
   open({ src: (await figureOf(at(hashOf(choices)), ''))?.link });
 
-async function post(run: Cluster, earlier?: Choices): Promise<Choices> {
-  const { choices } = await withCaptions(at(`${await run.link()}&captions=auto`), 'en', earlier && hashOf(earlier));
+/** With the empty `id`, the run is posted as by 0.1.9, or by an element on another page. */
+async function post(run: Cluster, earlier?: Choices, id = 'one'): Promise<Choices> {
+  const posted = at(`${await run.link()}&captions=auto${id && `&run=${id}`}`);
+  const { choices } = await withCaptions(posted, 'en', earlier && hashOf(earlier));
   return at(hashOf(choices));
 }
 
@@ -74,8 +76,44 @@ test('a typed caption is listed as unplaced where the run differs, until the use
 });
 
 test('the texts of a draft whose run is damaged are listed', async () => {
-  const { annotations } = await post(await sandbox(), at('#v1:AAAA&title=Mine&caption=5ms+Calm.'));
+  const { annotations } = await post(await sandbox(), at('#v1:AAAA&title=Mine&caption=5ms+Calm.&run=one'));
   expect(annotations.unplaced).toEqual(['Mine', 'Calm.']);
+});
+
+test('a post of another run starts clean, even if the two runs are equal', async () => {
+  const run = await sandbox();
+  const clean = await post(run, undefined, 'two');
+  await expect(post(run, edit(await post(run)), 'two')).resolves.toEqual(clean);
+});
+
+test.for([
+  ['', ''],
+  ['', 'one'],
+  ['one', ''],
+])('with the ids "%s" and "%s", edits stay only if the run goes on', async ([before, after]) => {
+  const run = await sandbox();
+  const first = edit(await post(run, undefined, before));
+  run.restart(2);
+  await expect(post(run, first, after)).resolves.toMatchObject({
+    annotations: { title: 'Mine' },
+    runId: after || before || undefined,
+  });
+  run.seekTime(690);
+  run.crash(3);
+  const startedOver = await open({ servers: 5, seed: 1, preset: 'paper' });
+  for (const other of [run, startedOver, await sandbox(2)])
+    await expect(post(other, first, after)).resolves.toEqual(await post(other, undefined, after));
+});
+
+test("the Sandbox gets the run's id and names, and the figure does not", async () => {
+  const link = await (await sandbox()).link();
+  const parts = `&${new URLSearchParams({ display: '{"names":["A"]}', run: 'one' })}`;
+  const { choices } = await withCaptions(at(`${link}&select=S1${parts}&captions=auto`), 'en');
+  const reloaded = at(hashOf(edit(choices)));
+  expect(sandboxAddress(reloaded)).toBe(`./${link}&select=S1${parts}`);
+  const blank = { ...reloaded, annotations: { title: '', captions: [] } };
+  for (const one of [reloaded, blank]) expect(JSON.stringify(await figureOf(one, ''))).not.toContain('run=');
+  expect(at(`${link}&run=a%26b`).runId).toBeUndefined();
 });
 
 test('a published figure is editable as a whole, wherever it was opened', async () => {

@@ -36,7 +36,8 @@ const en = {
   unplaced: 'Captions that no longer fit',
   aboutUnplaced:
     'The run has changed, so the highlighted captions no longer fit. Place each at the step that the preview shows, or remove it.',
-  notSaved: 'This browser cannot store your edits. Bookmark this page before you go back to the Sandbox.',
+  editRun: 'Edit this run',
+  aboutEditRun: 'It opens in the Sandbox. Post it again, and your edits stay.',
   allow: 'Let readers play',
   allowed: { crash: 'Crash', write: 'Write', read: 'Read', partition: 'Partition', snapshot: 'Snapshot' },
   allowRefusal: {
@@ -150,7 +151,8 @@ const zh: Strings = {
   place: '放入',
   unplaced: '与当前运行对不上的说明',
   aboutUnplaced: '运行已改变，下方标出的说明对不上了。可以把它们放入预览所在的这一步，或者移除。',
-  notSaved: '浏览器无法保存你的修改。返回沙盒前，请先收藏本页。',
+  editRun: '编辑这次运行',
+  aboutEditRun: '在沙盒中修改后再放进文章，标题和说明都会保留。',
   allow: '允许读者操作',
   allowed: { crash: '宕机', write: '写入', read: '读取', partition: '网络分区', snapshot: '快照' },
   allowRefusal: {

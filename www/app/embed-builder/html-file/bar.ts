@@ -55,7 +55,8 @@ export class FileBar {
     for (const type of ['dragover', 'drop'] as const) addEventListener(type, onDrag, { capture: true });
   }
 
-  view(language: Language): TemplateResult {
+  /** `more` follows the bar's own buttons. */
+  view(language: Language, more: TemplateResult): TemplateResult {
     const t = STRINGS[language];
     const { status, loaded } = this.#host.preview;
     if (this.#notice && this.#notice.address !== this.#host.address()) this.#notice = null;
@@ -65,7 +66,7 @@ export class FileBar {
         <p role="status" class=${notice?.isError ? 'error' : ''}>${notice?.text(t) ?? nothing}</p>
         <button type="button" class="primary" ?disabled=${status !== 'ready' || !loaded} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
         <button type="button" title=${t.aboutOpen} @click=${() => this.#picker.click()}>${t.open}</button>
-        ${this.#picker}
+        ${this.#picker}${more}
       </div>
       ${this.#nextSteps.dialog}`;
   }

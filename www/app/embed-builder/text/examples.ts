@@ -117,3 +117,7 @@ export function examplesIn(language: Language): { name: string; text: string }[]
     return { name, text: lines.join('\n') };
   });
 }
+
+const TEXTS = new Set([...examplesIn('en'), ...examplesIn('zh')].map(({ text }) => text));
+
+export const isExample = (text: string): boolean => TEXTS.has(text);
