@@ -2,10 +2,12 @@
 
 import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../tools/scripts/build/paths.mjs';
 import { fixture, RELEASES, rows } from '../src/testing/examples.js';
 import { chooseFile, openBuild, shownCode } from './build-page.js';
+import { openPanel, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 import { startStaticHost } from './static-host.js';
 
@@ -210,45 +212,51 @@ test.for(RELEASES.slice(7))('the buttons of a figure that %s baked run their act
   expect(problems).toEqual([]);
 });
 
-test('the buttons of a figure that 53a2d8c0 baked wait for a leader, and for a time', async () => {
-  const { page, problems, caption } = await visitBaked('53a2d8c0/baked-playable/wait.html', dist, {
-    reducedMotion: 'reduce',
-  });
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  const view = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.view());
-  const commits = async () =>
-    (await view())?.servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex));
-  await press('Fail over');
-  await expect.poll(caption).toContain('y = 9');
-  await expect.poll(commits).toEqual(['crashed', 4, 4]);
-  await press('Reset');
-  await expect.poll(caption).toContain('S1 leads. Press a button.');
-  await press('重启');
-  await expect.poll(commits).toEqual([3, 3, 3]);
-  await expect.poll(async () => (await view())?.timeMs).toBeGreaterThan(3000);
-  expect(problems).toEqual([]);
-});
-
-test.for(['made', 'edited'])(
-  'a run that 53a2d8c0 put in a post has its captions at their steps: as %s',
-  async (state) => {
-    const { address, moments } = JSON.parse(fixture('53a2d8c0', 'embed-page.json'))[state];
-    const { page, problems } = await site.visit(address);
-    const shown = () =>
-      page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
-    // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
-    const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
-    await expect
-      .poll(shown)
-      .toEqual(
-        moments.map(([step, text]: [number, string]) => [
-          isAnswer(text) ? expect.any(Number) : step,
-          state === 'edited' ? text : expect.any(String),
-        ]),
-      );
+test.for(RELEASES.slice(8))(
+  'the buttons of a figure that %s baked wait for a leader, and for a time',
+  async (release) => {
+    const { page, problems, caption } = await visitBaked(`${release}/baked-playable/wait.html`, dist, {
+      reducedMotion: 'reduce',
+    });
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const view = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.view());
+    const commits = async () =>
+      (await view())?.servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex));
+    await press('Fail over');
+    await expect.poll(caption).toContain('y = 9');
+    await expect.poll(commits).toEqual(['crashed', 4, 4]);
+    await press('Reset');
+    await expect.poll(caption).toContain('S1 leads. Press a button.');
+    await press('重启');
+    await expect.poll(commits).toEqual([3, 3, 3]);
+    await expect.poll(async () => (await view())?.timeMs).toBeGreaterThan(3000);
     expect(problems).toEqual([]);
   },
 );
+
+test.for([
+  ['53a2d8c0', 'made'],
+  ['53a2d8c0', 'edited'],
+  ['1a5f9a50', 'made'],
+  ['1a5f9a50', 'edited'],
+  ['1a5f9a50', 'replaced'],
+] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
+  const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
+  const { page, problems } = await site.visit(address);
+  const shown = () =>
+    page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+  // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
+  const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
+  await expect
+    .poll(shown)
+    .toEqual(
+      moments.map(([step, text]: [number, string]) => [
+        isAnswer(text) ? expect.any(Number) : step,
+        state === 'made' ? expect.any(String) : text,
+      ]),
+    );
+  expect(problems).toEqual([]);
+});
 
 test('an address of the Embed page of a66137fe keeps its title, and its captions at their steps', async () => {
   const { address, moments } = JSON.parse(fixture('a66137fe', 'embed-page.json'));
@@ -274,3 +282,82 @@ test.for(RELEASES.slice(4))('a run that `go-test` of %s wrote shows its finding'
   await page.getByText(finding.text.en).filter({ visible: true }).first().waitFor();
   expect(problems).toEqual([]);
 });
+
+test('a post of 1a5f9a50 keeps a caption that has no step', async () => {
+  const { page, problems } = await site.visit(JSON.parse(fixture('1a5f9a50', 'embed-page.json')).replaced.address);
+  await page.getByRole('group', { name: 'Captions that no longer fit' }).getByText('Replaced.').waitFor();
+  expect(problems).toEqual([]);
+});
+
+/** What identifies the run that a page shows. */
+const shownRun = (page: Page) =>
+  page.evaluate(() => {
+    const cluster = document.querySelector('raft-playground')?.cluster;
+    return (
+      cluster && { step: cluster.view().step, branches: cluster.branches().length, traceHash: cluster.traceHash() }
+    );
+  });
+
+describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (release) => {
+  test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
+    const { moments } = JSON.parse(fixture(release, 'embed-page.json')).edited;
+    const { page, problems } = await site.visit('embed-builder.html');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Open a file', exact: true }).click(),
+    ]);
+    await chooser.setFiles(at(`www/fixtures/${release}/figure.html`));
+    const shown = () =>
+      page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+    await expect.poll(shown).toEqual(moments);
+    await expect.poll(() => page.getByRole('textbox', { name: /^Title/ }).inputValue()).toBe('A write & a crash');
+    expect(problems).toEqual([]);
+  });
+
+  test('a link with staging moves replays to its hash, and its notes are read as moves', async () => {
+    const { link, notes: _, ...run } = JSON.parse(fixture(release, 'staged-run.json'));
+    const { page, problems } = await site.visit(link, { reducedMotion: 'reduce' });
+    await expect.poll(() => shownRun(page)).toEqual(run);
+    const element = await ready(page);
+    await expect.poll(() => element.locator('.captions').innerText()).toMatch(/S2 wins term \d/);
+    await openPanel(element, 'events');
+    await element.getByText('the move “Make S2 leader” ends').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('a session with a stack opens, and leads back to each of its runs', async () => {
+    const { address, runs, ...stored } = JSON.parse(fixture(release, 'session-stack.json'));
+    const host = await startStaticHost();
+    await writeFile(join(host.folder, 'empty.html'), '<!doctype html><link rel="icon" href="data:,">');
+    const { page, problems } = await site.visit(`${host.url}empty.html`, { reducedMotion: 'reduce', alone: true });
+    // A session's key names its page, which was at the root of its host.
+    const key = stored.record.key.replace(' / ', ` ${new URL(host.url).pathname} `);
+    await storeSession(page, stored.sessionStorage, { ...stored.record, key });
+    await page.goto(host.url + address);
+    await expect.poll(() => shownRun(page)).toEqual(runs[2]);
+    for (const run of [runs[1], runs[0]]) {
+      await page.locator('[data-do="come-back"]').click();
+      await expect.poll(() => shownRun(page)).toEqual(run);
+    }
+    expect(problems).toEqual([]);
+  });
+});
+
+/** Leaves a tab as a release did a moment ago: with its id, and with its session in version 1 of the database. */
+function storeSession(page: Page, tabItems: Record<string, string>, record: object): Promise<unknown> {
+  return page.evaluate(
+    ({ tabItems, record }) =>
+      new Promise((resolve, reject) => {
+        Object.assign(sessionStorage, tabItems);
+        const request = indexedDB.open('raft-playground', 1);
+        request.onerror = reject;
+        request.onsuccess = () => resolve(request.result.close());
+        request.onupgradeneeded = () => {
+          const sessions = request.result.createObjectStore('sessions', { keyPath: 'key' });
+          sessions.createIndex('at', 'at');
+          sessions.put({ ...record, at: Date.now() });
+        };
+      }),
+    { tabItems, record },
+  );
+}

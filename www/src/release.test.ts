@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { mayReplace } from '../../bin/picture-files.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { observe } from '../../tools/scripts/checks/behaviour.mjs';
@@ -184,4 +184,24 @@ test('the texts of e370c1df keep their `allow`, with and without words', () => {
 test('the texts of a66137fe keep the `allow` that buttons imply, and that of several lines', () => {
   const allowed = rows('a66137fe', 'texts.jsonl').map(({ text }) => optionsIn(text).allow);
   expect(allowed).toEqual([undefined, undefined, 'buttons', 'crash restart [write | read]', 'all']);
+});
+
+describe.each(RELEASES.slice(9))('the console of %s', (release) => {
+  test.each(rows(release, 'console-stops.jsonl'))(
+    '`elect` and `nextChange` stop at their steps: $name',
+    async (run) => {
+      // A move that fails warns, and every call prints what it did.
+      const spies = (['info', 'warn'] as const).map((level) => vi.spyOn(console, level).mockImplementation(() => {}));
+      onTestFinished(() => spies.forEach((spy) => void spy.mockRestore()));
+      using cluster = await engine.Cluster.load(run.recording);
+      const raft = devtools.attach(cluster);
+      for (const { call, argument, ...expected } of run.calls) {
+        if (call === 'elect') raft.elect(argument);
+        else if (call === 'nextChange') raft.nextChange();
+        else cluster.act(argument);
+        expect({ step: cluster.view().step, leader: raft.leader() }, call).toEqual(expected);
+      }
+      expect(cluster.traceHash()).toBe(run.traceHash);
+    },
+  );
 });

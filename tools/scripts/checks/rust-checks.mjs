@@ -9,7 +9,7 @@ import { wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
 /** The commit whose public API later versions keep. */
-const RELEASE = '53a2d8c0';
+const RELEASE = '1a5f9a50';
 
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];

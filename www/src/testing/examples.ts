@@ -13,6 +13,7 @@ export const RELEASES = [
   'e370c1df',
   'a66137fe',
   '53a2d8c0',
+  '1a5f9a50',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
