@@ -103,6 +103,7 @@ test('clearing leaves other data alone, and can be undone', () => {
 test.for([
   ['text', 'servers 3\n> Calm.\ntitle A vote', 'A vote'],
   ['text', 'servers 3\n> Calm.', 'Calm.'],
+  ['text', '> S1 wins the election.\n> Calm.', 'Calm.'],
   ['text', 'servers 3\nelect S1', 'servers 3 elect S1'],
   ['post', '#v1:A&title=A+vote&caption=5ms+Calm.', 'A vote'],
   ['post', '#v1:A&caption=1ms+&caption=5ms+Calm.', 'Calm.'],

@@ -1,6 +1,7 @@
 // What a row of the list says about a text or a post.
 
 import { parseAnnotations } from '../annotations.js';
+import { isInExample } from '../text/examples.js';
 import type { Work } from './store.js';
 import type { Strings } from './strings.js';
 
@@ -15,5 +16,8 @@ export function summaryOf({ kind, content }: Work, t: Strings): { title: string;
     return { title: named(title, ...captions.map(({ text }) => text)), detail: t.post(captions.length) };
   }
   const title = /^[ \t]*title[ \t:=]+(.+)/im.exec(content)?.[1];
-  return { title: named(title, /^[ \t]*[>＞》](.+)/m.exec(content)?.[1], content), detail: t.text };
+  const captions = [...content.matchAll(/^[ \t]*[>＞》](.+)/gm)].map(([, text = '']) => text);
+  // Most texts begin as an example, so its captions do not tell them apart.
+  const own = captions.find((text) => !isInExample(text));
+  return { title: named(title, own, captions[0], content), detail: t.text };
 }

@@ -120,4 +120,6 @@ export function examplesIn(language: Language): { name: string; text: string }[]
 
 const TEXTS = new Set([...examplesIn('en'), ...examplesIn('zh')].map(({ text }) => text));
 
+export const isInExample = (part: string): boolean => [...TEXTS].some((text) => text.includes(part));
+
 export const isExample = (text: string): boolean => TEXTS.has(text);
