@@ -3,6 +3,7 @@ import type { Language } from '../../src/i18n/index.js';
 import { plainText } from '../../src/model/lesson.js';
 import { readText } from '../../src/util/decode.js';
 import { challengeHash, exercisesHash } from './address.js';
+import { unfinishedAttempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, LEVELS, loadIndex, nextOf, type Result, storedResults, tasksOf } from './index.js';
 import { STRINGS, type Strings } from './strings.js';
 import type { View } from './view.js';
@@ -34,7 +35,8 @@ export class ListView implements View {
     const next = nextOf(onPath, results) ?? nextOf(puzzles, results) ?? nextOf(tasks, results);
     const progress = (entries: Entry[]) =>
       html`<small class="progress">${t.progress(entries.filter(({ id }) => results.has(id)).length, entries.length)}</small>`;
-    const item = ({ id, title }: Entry, note: string) => entryItem(t, id, title, note, results.get(id));
+    const begun = new Set(unfinishedAttempts().map(({ challenge }) => challenge));
+    const item = (entry: Entry, note: string) => entryItem(t, entry, note, results.get(entry.id), begun.has(entry.id));
     const content = html`
       <div class="list">
         <header>
@@ -95,11 +97,18 @@ export class ListView implements View {
   };
 }
 
-const entryItem = (t: Strings, id: string, title: string, note: string, result?: Result): TemplateResult => html`
+const entryItem = (
+  t: Strings,
+  { id, title }: Entry,
+  note: string,
+  result: Result | undefined,
+  isBegun: boolean,
+): TemplateResult => html`
   <li>
     <a href=${challengeHash(id)} data-challenge=${id} data-result=${result ?? nothing}>
       <b>${title}</b>
       ${result ? html`<i>${t.results[result]}</i>` : nothing}
+      ${isBegun && !result ? html`<small>${t.unfinished}</small>` : nothing}
       <span>${note}</span>
     </a>
   </li>`;

@@ -1,10 +1,13 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import '../../src/raft-playground.js';
+import { decodeMoves } from '../../src/challenge/link.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { PlaygroundEvents } from '../../src/state/run-monitor.js';
+import { describeAge } from '../age.js';
 import { learnUrl } from '../learn-url.js';
 import { finished, finishedAll, markFinished } from '../progress.js';
 import { challengeHash, type Place } from './address.js';
+import { AttemptWriter, unfinishedAttempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, loadIndex, nextOf, type Stop, storedResults, tasksOf } from './index.js';
 import { STRINGS } from './strings.js';
 import type { View } from './view.js';
@@ -12,19 +15,24 @@ import type { View } from './view.js';
 type ChallengeChange = PlaygroundEvents['challengechange'];
 type Link = { href: string; text: string };
 
-/** One challenge in the element, below a row that places it. The address follows the moves. */
+/** One challenge in the element, below a row that places it. The address and the stored attempt follow the moves. */
 export class PlayView implements View {
   readonly #element = document.createElement('raft-playground');
   readonly #challenge: string;
   readonly #beat: string;
   readonly #redraw: () => void;
+  readonly #writer: AttemptWriter;
   #index = EMPTY_INDEX;
+  #moves: string;
   #isSolved = false;
+  #isSaved = true;
 
   constructor({ challenge, moves, beat }: Extract<Place, { view: 'play' }>, redraw: () => void) {
     this.#beat = beat;
     this.#challenge = challenge;
     this.#redraw = redraw;
+    this.#moves = moves;
+    this.#writer = new AttemptWriter(challenge, moves);
     this.#element.setAttribute('challenge', challenge);
     this.#element.setAttribute('moves', moves);
     this.#element.setAttribute('loading', 'eager');
@@ -34,7 +42,7 @@ export class PlayView implements View {
   }
 
   async prepare(language: Language): Promise<void> {
-    this.#index = await loadIndex(language);
+    [this.#index] = await Promise.all([loadIndex(language), this.#writer.prepare()]);
   }
 
   render(language: Language): { title: string; content: TemplateResult } {
@@ -65,6 +73,8 @@ export class PlayView implements View {
           ${place < 0 ? nothing : html`<span class="on-path">${t.placeOnPath(place + 1, path.length)} ${pathProgress(path, t.finishedOfPath)}</span>`}
           ${puzzle ? html`<span class="level">${t.levels[puzzle.level]}</span>` : nothing}
           ${lessons.length > 0 ? html`<span class="lessons">${puzzle ? t.goesWith : t.taskOf}${lessons}</span>` : nothing}
+          ${this.#moves === '' ? this.#offer(language) : nothing}
+          ${this.#isSaved ? nothing : html`<span class="not-saved" role="alert">${t.notSaved}</span>`}
           ${next && !this.#isSolved ? html`<a class="next" href=${next.href}>${t.skip}</a>` : nothing}
         </nav>
         ${this.#element}
@@ -72,9 +82,31 @@ export class PlayView implements View {
     return { title, content };
   }
 
+  /** Links to the unfinished attempts at this challenge, newest first. */
+  #offer(language: Language): TemplateResult | typeof nothing {
+    const t = STRINGS[language];
+    const links = unfinishedAttempts()
+      .filter(({ challenge }) => challenge === this.#challenge)
+      .map(
+        ({ moves, count, at }) =>
+          html` <a href=${challengeHash(this.#challenge, moves, this.#beat)}>${t.moveCount(count)} · ${describeAge(at, language)}</a>`,
+      );
+    if (links.length === 0) return nothing;
+    return html`<span class="attempts" role="group" aria-label=${t.attempts}>${t.continueAttempt(links.length)}${links}</span>`;
+  }
+
+  #store(moves: string, isSolved: boolean): void {
+    this.#isSaved = true;
+    if (moves === '') this.#writer.startOver();
+    else if (isSolved) this.#writer.finish();
+    else this.#isSaved = this.#writer.save(moves, decodeMoves(moves).length);
+  }
+
   #onChange({ moves, solved, helped, replayed }: ChallengeChange): void {
     if (!this.#element.isConnected) return;
     if (!replayed) history.replaceState(null, '', challengeHash(this.#challenge, moves, this.#beat));
+    if (!replayed && moves !== this.#moves) this.#store(moves, solved);
+    this.#moves = moves;
     const isBuiltIn = [...this.#index.puzzles, ...tasksOf(this.#index)].some(({ id }) => id === this.#challenge);
     // The moves of a link may be somebody else's.
     if (solved && isBuiltIn && !replayed) markFinished(this.#challenge, helped ? 'helpedChallenges' : 'challenges');

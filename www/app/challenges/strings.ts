@@ -36,6 +36,11 @@ const en = {
   taskOf: 'Task of the lesson',
   next: 'Next challenge',
   nextLesson: 'Next lesson',
+  unfinished: 'Unfinished',
+  attempts: 'Unfinished attempts',
+  continueAttempt: (attempts: number): string => (attempts === 1 ? 'Continue your attempt:' : 'Continue an attempt:'),
+  moveCount: (count: number): string => (count === 1 ? '1 move' : `${count} moves`),
+  notSaved: 'This browser is not saving your moves. Use Copy link to keep them.',
   loading: 'Loading…',
   notLoaded: 'A part of this page could not be loaded. Check your connection, and reload the page.',
 };
@@ -76,6 +81,11 @@ const zh: Strings = {
   taskOf: '所属课程',
   next: '下一题',
   nextLesson: '下一课',
+  unfinished: '未完成',
+  attempts: '未完成的尝试',
+  continueAttempt: (attempts) => (attempts === 1 ? '继续上次的尝试：' : '继续之前的尝试：'),
+  moveCount: (count) => `${count} 次操作`,
+  notSaved: '浏览器无法保存你的操作，请用“复制链接”留存。',
   loading: '加载中……',
   notLoaded: '页面有一部分加载失败。请检查网络后刷新页面。',
 };
