@@ -36,6 +36,10 @@ export const NIGHTLY_GROUPS = {
     await buildFor('chromium');
     return vitest('e2e', 'nightly', ['e2e/readable.spec.ts', ...args]);
   },
+  async visitor(args) {
+    await buildFor('chromium');
+    return vitest('e2e', 'nightly', ['e2e/visitor.spec.ts', ...args]);
+  },
   generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts'),
   async go(args) {
     await run('go', ['version']).catch(() => {
