@@ -84,7 +84,7 @@ async function choose(run: string): Promise<void> {
 async function listed(): Promise<string[]> {
   await menu().selectOption({ label: 'Recent runs…' });
   await rows().or(dialog().getByText('There are none yet')).first().waitFor();
-  const texts = await rows().locator('span').allTextContents();
+  const texts = await rows().locator('> span').allTextContents();
   await dialog().getByRole('button', { name: 'Close' }).click();
   return texts.map((text) => text.replace(/ · [^·]*$/, ''));
 }

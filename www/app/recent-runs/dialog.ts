@@ -108,7 +108,7 @@ class RecentRunsDialog {
     const [name, ...details] = describeRun(summary, this.#language);
     const isShown = key === this.#runs.shownKey;
     return html`<li><button type="button" class="ghost" aria-current=${isShown || nothing} aria-busy=${key === this.#opening} @click=${() => this.#open(key)}>
-      <span><b>${name}</b> · ${details.join(' · ')}</span>${isShown ? html`<small aria-hidden="true">${this.#t.shown}</small>` : nothing}
+      <span><b>${name}</b> · <span>${details.join(' · ')}</span></span>${isShown ? html`<small aria-hidden="true">${this.#t.shown}</small>` : nothing}
     </button></li>`;
   }
 

@@ -1,4 +1,4 @@
-import type { DBSchema, IDBPDatabase } from 'idb';
+import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { Connection, withTimeout } from '../../src/state/session/connection.js';
 import type { StoredRun } from '../../src/state/session/session.js';
 import { MAX_AGE_MS, replaceBlobs } from '../../src/state/session/session-store.js';
@@ -15,6 +15,9 @@ interface Schema extends DBSchema {
   /** The paths of the sites whose sessions have been imported. */
   imports: { key: string; value: true };
 }
+
+const STORES = ['summaries', 'runs', 'imports'] as const;
+type Stores<Mode extends IDBTransactionMode> = IDBPTransaction<Schema, typeof STORES, Mode>;
 
 export interface RunRecord {
   summary: Summary;
@@ -56,7 +59,7 @@ export class RunDatabase {
 
   /** The newest comes first. */
   async list(): Promise<Summary[]> {
-    const all = await withTimeout((await this.#db()).getAll('summaries'));
+    const all = await this.#request('readonly', (stores) => stores.objectStore('summaries').getAll());
     return all
       .filter(({ at }) => Number.isFinite(at) && at > Date.now() - MAX_AGE_MS)
       .sort((a, b) => b.at - a.at)
@@ -65,37 +68,35 @@ export class RunDatabase {
 
   /** Resolves to `undefined` if the record is gone. */
   async get(key: string): Promise<{ summary: Summary; run: StoredRun | undefined } | undefined> {
-    const reading = (await this.#db()).transaction(['summaries', 'runs']);
-    const parts = Promise.all([reading.objectStore('summaries').get(key), reading.objectStore('runs').get(key)]);
-    reading.commit();
-    const [[summary, run]] = await withTimeout(Promise.all([parts, reading.done]));
+    const [summary, run] = await this.#request('readonly', (stores) =>
+      Promise.all([stores.objectStore('summaries').get(key), stores.objectStore('runs').get(key)]),
+    );
     return summary && { summary, run };
   }
 
   async clear(): Promise<void> {
     this.#unwritten.clear();
-    const db = await this.#db();
-    await withTimeout(db.getAllKeys('summaries').then((keys) => this.#delete(keys, db)));
+    await this.#request('readwrite', (stores) =>
+      Promise.all([stores.objectStore('summaries').clear(), stores.objectStore('runs').clear()]),
+    );
   }
 
   /** Deletes what `list` leaves out. */
   async dropOld(): Promise<void> {
-    const db = await this.#db();
     // The keys are read first, so that a record which another tab adds meanwhile is not among them.
-    const keys = await db.getAllKeys('summaries');
+    const keys = await this.#request('readonly', (stores) => stores.objectStore('summaries').getAllKeys());
     const kept = new Set((await this.list()).map(({ key }) => key));
-    await this.#delete(
-      keys.filter((key) => !kept.has(key)),
-      db,
-    );
+    const old = keys.filter((key) => !kept.has(key));
+    if (old.length > 0)
+      await this.#request('readwrite', (stores) => Promise.all(old.map((key) => remove(stores, key))));
   }
 
   async hasImported(path: string): Promise<boolean> {
-    return (await withTimeout((await this.#db()).get('imports', path))) === true;
+    return (await this.#request('readonly', (stores) => stores.objectStore('imports').get(path))) === true;
   }
 
   async markImported(path: string): Promise<void> {
-    await (await this.#db()).put('imports', true, path);
+    await this.#request('readwrite', (stores) => stores.objectStore('imports').put(true, path));
   }
 
   dispose(): void {
@@ -106,6 +107,13 @@ export class RunDatabase {
     await withTimeout(this.#opening);
     if (!this.#connection.db) throw new Error('the database is not open');
     return this.#connection.db;
+  }
+
+  async #request<Mode extends IDBTransactionMode, T>(
+    mode: Mode,
+    requests: (stores: Stores<Mode>) => Promise<T>,
+  ): Promise<T> {
+    return withTimeout(transact(await this.#db(), mode, requests));
   }
 
   #flush(): void {
@@ -127,20 +135,31 @@ export class RunDatabase {
     if (!db) throw new Error('the database is not open');
     // It has been written, cleared or superseded meanwhile.
     if (this.#unwritten.get(summary.key) !== record) return;
-    const change = db.transaction(['summaries', 'runs'], 'readwrite');
-    const [summaries, runs] = [change.objectStore('summaries'), change.objectStore('runs')];
-    const requests: Promise<unknown>[] = [change.done, runs.put(run, summary.key), summaries.put(summary)];
-    if (replaces) requests.push(runs.delete(replaces), summaries.delete(replaces));
-    change.commit();
-    await Promise.all(requests);
+    await transact(db, 'readwrite', (stores) =>
+      Promise.all([
+        stores.objectStore('runs').put(run, summary.key),
+        stores.objectStore('summaries').put(summary),
+        replaces && remove(stores, replaces),
+      ]),
+    );
   }
+}
 
-  async #delete(keys: string[], db: IDBPDatabase<Schema>): Promise<void> {
-    if (keys.length === 0) return;
-    const change = db.transaction(['summaries', 'runs'], 'readwrite');
-    const stores = [change.objectStore('summaries'), change.objectStore('runs')];
-    const deletions = keys.flatMap((key) => stores.map((store) => store.delete(key)));
-    change.commit();
-    await Promise.all([...deletions, change.done]);
-  }
+/**
+ * Makes all requests at once, and commits. A transaction that stayed open would hold up the write at the page's
+ * unloading, and the browser would drop both.
+ */
+async function transact<Mode extends IDBTransactionMode, T>(
+  db: IDBPDatabase<Schema>,
+  mode: Mode,
+  requests: (stores: Stores<Mode>) => Promise<T>,
+): Promise<T> {
+  const stores = db.transaction(STORES, mode);
+  const result = requests(stores);
+  stores.commit();
+  return (await Promise.all([result, stores.done]))[0];
+}
+
+function remove(stores: Stores<'readwrite'>, key: string): Promise<unknown> {
+  return Promise.all([stores.objectStore('summaries').delete(key), stores.objectStore('runs').delete(key)]);
 }

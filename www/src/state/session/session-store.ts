@@ -1,4 +1,4 @@
-import type { DBSchema } from 'idb';
+import type { DBSchema, IDBPObjectStore } from 'idb';
 import { Connection, StorageTimeoutError, withTimeout } from './connection.js';
 import { SaveScheduler } from './save-scheduler.js';
 import type { Session, StoredRun, StoredSession } from './session.js';
@@ -161,9 +161,15 @@ export async function* readSessions(isWanted: (key: string) => boolean): AsyncGe
   const connection = connect(() => {});
   try {
     await connection.open();
-    const keys = (await connection.db?.getAllKeys('sessions')) ?? [];
-    for (const key of keys.filter(isWanted)) {
-      const record = await connection.db?.get('sessions', key).catch(() => undefined);
+    // A transaction that stayed open would hold up the write at the page's unloading.
+    const read = async <T>(request: (store: IDBPObjectStore<Schema, ['sessions'], 'sessions'>) => Promise<T>) => {
+      const reading = connection.db?.transaction('sessions');
+      const result = reading && request(reading.store);
+      reading?.commit();
+      return (await Promise.all([result, reading?.done]))[0];
+    };
+    for (const key of ((await read((store) => store.getAllKeys())) ?? []).filter(isWanted)) {
+      const record = await read((store) => store.get(key)).catch(() => undefined);
       const session = record && withDraft(record);
       if (session) yield session;
     }

@@ -22,9 +22,9 @@ let tabIds: Promise<TabIds> | undefined;
 export function claimTabId(): Promise<TabIds> {
   tabIds ??= (async () => {
     const before = readTab();
-    if (before !== null && (await lockTabId(before))) return { own: before, cameFrom: before, isNew: false };
+    if (before !== null && (await takeOver(before))) return { own: before, cameFrom: before, isNew: false };
     const own = randomId();
-    await lockTabId(own);
+    await lockTabId(own, { ifAvailable: true });
     writeTab(own);
     return { own, cameFrom: before ?? own, isNew: before === null };
   })();
@@ -39,14 +39,19 @@ export async function isTabOpen(id: string): Promise<boolean> {
 
 const lockName = (id: string): string => `raft-playground ${id}`;
 
+/** A busy page may see the time limit pass before it hears that the lock is free, so it asks once more. */
+async function takeOver(id: string): Promise<boolean> {
+  return (await lockTabId(id, { signal: AbortSignal.timeout(HANDOVER_MS) })) || lockTabId(id, { ifAvailable: true });
+}
+
 /** Takes a lock on a tab id for the life of the page. Resolves to `false` if another page holds it. */
-function lockTabId(id: string): Promise<boolean> {
+function lockTabId(id: string, options: LockOptions): Promise<boolean> {
   if (!navigator.locks) return Promise.resolve(true);
   return new Promise((resolve) => {
     navigator.locks
-      .request(lockName(id), { signal: AbortSignal.timeout(HANDOVER_MS) }, () => {
-        resolve(true);
-        return new Promise<never>(() => {});
+      .request(lockName(id), options, (lock) => {
+        resolve(lock !== null);
+        return lock && new Promise<never>(() => {});
       })
       .catch(() => resolve(false));
   });
