@@ -3,7 +3,7 @@
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { isInView } from './element.js';
-import { useBlog } from './foreign.js';
+import { exceptForeign, useBlog } from './foreign.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -67,4 +67,42 @@ test('the actions fit into a low element in a tall window', async () => {
 test('with height: auto the element grows with its content', async () => {
   const element = await open('raft-playground', 680, 660, 'raft-playground { height: auto }');
   await expect.poll(async () => (await boxOf(element)).height).toBeGreaterThan(820);
+});
+
+test.for([
+  { width: 680, display: 'block' },
+  { width: 390, display: 'flex' },
+  { width: 1366, display: 'grid' },
+])('with height: auto in a $display of $width px, the height is steady once the panels are drawn', async (parent) => {
+  const url = blog.publish(`<style>body { max-width: none !important; margin: 0; display: ${parent.display} }</style>
+    <script type="module" src="${site.url}raft-playground.js"></script>`);
+  const { page, problems } = await site.visit(url, {
+    viewport: { width: parent.width, height: 660 },
+    reducedMotion: 'reduce',
+  });
+  const heights = await page.evaluate(async () => {
+    const element = document.createElement('raft-playground');
+    element.setAttribute('controls', 'full');
+    element.style.cssText = 'height: auto; width: 100%';
+    document.body.append(element);
+    const seen: number[] = [];
+    while (seen.length < 10) {
+      await new Promise(requestAnimationFrame);
+      // Inspect is downloaded last.
+      if (element.shadowRoot?.querySelector('[data-slot="inspect"] > *')) seen.push(element.offsetHeight);
+    }
+    return seen;
+  });
+  expect(heights).toEqual(heights.map(() => heights[0]));
+  expect(exceptForeign(problems)).toEqual([]);
+});
+
+test('with height: auto the actions move to the side in a low window, and back in a tall one', async () => {
+  const element = await open('raft-playground', 680, 660, 'raft-playground { height: auto }');
+  const isAtSide = async () =>
+    (await boxOf(element.locator('.tool-row'))).right <= (await boxOf(element.locator('.stage'))).left;
+  for (const height of [400, 660]) {
+    await element.page().setViewportSize({ width: 680, height });
+    await expect.poll(isAtSide).toBe(height === 400);
+  }
 });
