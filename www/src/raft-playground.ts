@@ -22,7 +22,6 @@ import { isUnclosed } from './element/unclosed.js';
 import { json } from './engine/arguments.js';
 import { RaftError } from './engine/error.js';
 import type { Cluster } from './engine.js';
-import type { Playground } from './shell/playground.js';
 
 /** Servers can import this file too: there it defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
@@ -152,7 +151,7 @@ export class RaftPlayground extends Base {
     notify: (type, detail) => this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true })),
     onMount: () => {
       for (const name of ['tab', 'home', 'main-view']) this.#apply(name);
-      this.site?.onMount(this.#controller.playground);
+      this.site?.onMount();
     },
     onDownloadFailure: () => (isUnclosed(this) ? showUnclosed : showLoadFailure)(this, languageOf(this)),
     onNewRun: (playground) => {
@@ -318,7 +317,7 @@ export class RaftPlayground extends Base {
    * Set by the site for its Sandbox. While `isRenaming`, the attributes only begin to name the run that is shown.
    * @internal
    */
-  declare site?: { isRenaming: boolean; onMount(playground: Playground | null): void };
+  declare site?: { isRenaming: boolean; onMount(): void };
 
   /** What the console API needs from this element. @internal */
   readonly debugTarget: DebugTarget = {
