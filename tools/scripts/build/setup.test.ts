@@ -32,7 +32,7 @@ function runOn({ programs = {}, platform = 'linux', input, env }: Machine, code:
     process.stdin.isTTY = process.stdout.isTTY = ${input !== undefined};
     const { main } = await import('./build/step.mjs');
     const { requireNode, requireRust } = await import('./build/prerequisites.mjs');
-    const { ensureBrowser, findBrowser } = await import('./checks/browsers.mjs');
+    const { ensureBrowser, ensureWebKit, findBrowser } = await import('./checks/browsers.mjs');
     Object.defineProperty(process, 'platform', { value: '${platform}' });
     await main(async () => { ${code} });`;
   const result = spawnSync(process.execPath, ['--input-type=module', '--eval', script], {
@@ -93,6 +93,23 @@ test.for(['exit 1', '[ "$2" = true ]'])('if sudo or apt fails (%s), one message 
     status: 1,
     stderr: expect.stringMatching(ADVICE),
   });
+});
+
+test.for(['webkit2gtk-driver', 'webkitgtk-webdriver'])('WebKit is installed where its package is %s', (name) => {
+  const sudo = `case "$*" in
+    *${name}*) : > '${folder}/installed' ;;
+    *install*) exit 100 ;;
+  esac`;
+  const programs = { ...APT, sudo, Xvfb: '', WebKitWebDriver: `[ -e '${folder}/installed' ]` };
+  const { status, calls } = runOn({ programs }, 'await ensureWebKit()');
+  expect(status).toBe(0);
+  expect(calls.match(/apt-get install .*/g)?.at(-1)).toContain(name);
+});
+
+test('if WebKit cannot be installed, one message names both packages', () => {
+  expect(runOn({ programs: APT }, 'await ensureWebKit()').stderr).toMatch(
+    /^This group needs .* webkit2gtk-driver or webkitgtk-webdriver\.\n$/,
+  );
 });
 
 test.for([

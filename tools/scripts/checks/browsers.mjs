@@ -85,14 +85,17 @@ export function ensureBrowser(name) {
   });
 }
 
+/** The package's name in Debian 12, and in Ubuntu 26.04. */
+const WEBKIT_DRIVERS = ['webkit2gtk-driver', 'webkitgtk-webdriver'];
+
 /** WebKitGTK's WebDriver server, and a display for it, since it has no headless mode. */
 export function ensureWebKit() {
   const isInstalled = () => ask('WebKitWebDriver', ['--help']) !== undefined && ask('Xvfb', ['-help']) !== undefined;
   return step('WebKitGTK', async (note) => {
     if (isInstalled()) return note('ready');
-    if (canInstall()) await aptInstall(['webkit2gtk-driver', 'xvfb']);
+    for (const driver of WEBKIT_DRIVERS) if (!isInstalled() && canInstall()) await aptInstall([driver, 'xvfb']);
     if (!isInstalled())
-      throw new Missing('This group needs WebKitWebDriver and Xvfb: on Debian, install webkit2gtk-driver and xvfb.');
+      throw new Missing(`This group needs WebKitWebDriver and Xvfb: install xvfb, and ${WEBKIT_DRIVERS.join(' or ')}.`);
     note('installed');
   });
 }
