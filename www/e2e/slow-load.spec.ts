@@ -88,6 +88,16 @@ test.for(['the first page', 'the article', 'a baked post'])(
   },
 );
 
+test('the Sandbox requests its engine before its modules have arrived, and only once', async () => {
+  const host = await startStaticHost({ 'Cache-Control': 'no-store' });
+  const { page, release } = await openWithout('**/assets/*.js', `${host.url}#sandbox`);
+  const downloads = () => host.requests.filter((path) => path === 'raft_wasm_bg.wasm');
+  await expect.poll(downloads).toHaveLength(1);
+  release();
+  await ready(page);
+  expect(downloads()).toHaveLength(1);
+});
+
 test('a playable figure that nobody scrolls to costs under 25 kB', async () => {
   const host = await startStaticHost();
   const { page } = await site.visit(await bakePost(host, `<div style="height: 5000px"></div>${block('allow')}`));

@@ -15,4 +15,14 @@
   if (/^zh/i.test(language)) root.lang = 'zh-Hans';
   root.dataset.theme = stored('raft-playground-theme') ?? 'auto';
   root.dataset.view = /^(#(course|embed|debug|host|lessons))?$/.test(location.hash) ? 'landing' : 'sandbox';
+
+  // The engine is the Sandbox's largest file, and the modules would request it last. src/util/prefetch.ts takes the response.
+  // With `<link rel="preload">`, WebKit would download it twice.
+  const { engine } = document.currentScript.dataset;
+  if (engine && root.dataset.view === 'sandbox') {
+    const url = new URL(engine, location.href).href;
+    const response = fetch(url);
+    response.catch(() => {});
+    globalThis.raftPlaygroundPrefetched = new Map([[url, response]]);
+  }
 }

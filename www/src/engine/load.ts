@@ -1,5 +1,6 @@
 // Downloads and compiles a wasm module, whichever it is.
 
+import { takeOrFetch } from '../util/prefetch.js';
 import { RaftError } from './error.js';
 import { engineError } from './reasons.js';
 
@@ -91,7 +92,7 @@ export async function compile(
   try {
     if (!(source instanceof URL)) return await WebAssembly.compile(source);
     if (source.protocol === 'file:') return await WebAssembly.compile(await readFile(source));
-    const response = await fetch(source, { cache });
+    const response = await takeOrFetch(source, { cache });
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
     // Streaming refuses any other type, even this one with a charset.
     if (response.headers.get('content-type') === 'application/wasm') {

@@ -1,6 +1,10 @@
 // Requests a file before the code that reads it has arrived.
 
-const started = new Map<string, Promise<Response>>();
+type Responses = Map<string, Promise<Response>>;
+
+/** The site's public/first-paint.js starts a request before any module has loaded. */
+const started: Responses =
+  (globalThis as { raftPlaygroundPrefetched?: Responses }).raftPlaygroundPrefetched ?? new Map();
 
 export function prefetch(url: URL): void {
   if (started.has(url.href)) return;
@@ -11,8 +15,8 @@ export function prefetch(url: URL): void {
 }
 
 /** Like `fetch`. The first call for a prefetched file gets that response. */
-export function takeOrFetch(url: URL): Promise<Response> {
+export function takeOrFetch(url: URL, init?: RequestInit): Promise<Response> {
   const response = started.get(url.href);
   started.delete(url.href);
-  return response ?? fetch(url);
+  return response ?? fetch(url, init);
 }
