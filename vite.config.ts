@@ -1,5 +1,6 @@
 import { defineConfig } from 'vite';
 import { corePlaces } from './tools/scripts/build/core-places.mjs';
+import { lessonChunks, withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
 import { debugModule } from './tools/scripts/build/debug-module.mjs';
 import { flatImports } from './tools/scripts/build/flat-imports.mjs';
 import { leanSchema } from './tools/scripts/build/lean-schema.mjs';
@@ -109,6 +110,7 @@ export default defineConfig({
     flatImports,
     translatedTexts,
     bakedFiles(ALL_PARTS),
+    withoutEmptyMaps,
   ],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
@@ -188,6 +190,7 @@ export default defineConfig({
               name: 'codemirror',
               test: /\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\/|\/ui\/typed-text\.ts$/,
             },
+            lessonChunks,
           ],
         },
       },

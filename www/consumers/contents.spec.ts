@@ -2,11 +2,16 @@
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { PACKS_FOLDER } from '../../tools/scripts/build/offline-packs.mjs';
 import { dist, root } from '../../tools/scripts/build/paths.mjs';
+import { ready } from '../e2e/element.js';
+import { startStaticHost } from '../e2e/static-host.js';
 import { RaftContrast } from '../src/raft-contrast.js';
 import { RaftPlayground } from '../src/raft-playground.js';
+import { TEST_MS } from '../src/testing/time-limits.js';
+import { visit } from './browser.js';
 import { Project } from './project.js';
 
 const filesIn = (folder: string) =>
@@ -23,9 +28,22 @@ describe('installed', () => {
   });
   const read = (file: string) => readFileSync(join(installed, file), 'utf8');
 
-  test('it brings no other package, and all of dist/', () => {
+  test('it brings no other package, and all of dist/ but the packs', () => {
     expect(readdirSync(project.at('node_modules')).filter((name) => name[0] !== '.')).toEqual(['raft-playground']);
-    expect(filesIn(join(installed, 'dist')).sort()).toEqual(filesIn(dist).sort());
+    const unpacked = filesIn(dist).filter((file) => dirname(file) !== PACKS_FOLDER);
+    expect(filesIn(join(installed, 'dist')).sort()).toEqual(unpacked.sort());
+  });
+
+  test('its dist/ works offline after one visit', async () => {
+    const host = await startStaticHost({}, {}, join(installed, 'dist'));
+    const { page, problems } = await visit(`${host.url}#sandbox`, { serviceWorkers: 'allow' });
+    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, {
+      timeout: TEST_MS,
+    });
+    host.isUp = false;
+    await page.goto(`${host.url}learn/figure-8.html`);
+    await ready(page);
+    expect(problems).toEqual([]);
   });
 
   test('no file is there twice', () => {

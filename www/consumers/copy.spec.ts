@@ -34,7 +34,9 @@ describe('script tag', { tags: 'quick' }, () => {
     expect(problems).toEqual([]);
     await expect.poll(() => page.locator('raft-playground a[href]').count()).toBe(0);
     const files = await readdir(project.at('static/raft'), { recursive: true });
-    expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types/.test(file))).toEqual([]);
+    expect(files.filter((file) => /\.map$|raft_debug|raft_node|^index\.html|^docs|^types|^offline/.test(file))).toEqual(
+      [],
+    );
     await expect(read('static/raft/raft-playground.js')).resolves.not.toContain('sourceMappingURL');
   });
 

@@ -1,15 +1,17 @@
 // The built site on a plain static host: sub-path, offline, updates, `file:` and the tags of its pages.
 
-import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { dist } from '../../tools/scripts/build/paths.mjs';
-import { writeServiceWorker } from '../../tools/scripts/build/service-worker.mjs';
+import { PACKS_FOLDER } from '../../tools/scripts/build/offline-packs.mjs';
+import { at, dist } from '../../tools/scripts/build/paths.mjs';
+import { precacheEntries, writeServiceWorker } from '../../tools/scripts/build/service-worker.mjs';
 import { sharedTags, siteBar, siteUrl } from '../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../tools/scripts/site/policy.mjs';
+import { partOf } from '../app/offline/parts.js';
 import { TEST_MS } from '../src/testing/time-limits.js';
 import { openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
@@ -125,6 +127,23 @@ test('no file has a name that Jekyll leaves out', { tags: 'quick' }, () => {
   expect(paths.filter((path) => /(^|[/\\])([_.#~]|node_modules|vendor)|~$/.test(path))).toEqual([]);
 });
 
+test('code has source maps, and data has none', () => {
+  const scripts = readdirSync(join(dist, 'assets')).filter((name) => name.endsWith('.js'));
+  const read = (name: string) => readFileSync(join(dist, 'assets', name), 'utf8');
+  const mapped = scripts.filter((name) => existsSync(join(dist, 'assets', `${name}.map`)));
+  expect(scripts.filter((name) => /^\/\/# sourceMappingURL=/m.test(read(name)))).toEqual(mapped);
+  expect(mapped.filter((name) => !/\w/.test(JSON.parse(read(`${name}.map`)).mappings))).toEqual([]);
+  expect(mapped.filter((name) => /^(application|played|split-vote)-/.test(name))).toEqual([
+    expect.stringMatching(/^application-/),
+  ]);
+});
+
+test('a lesson, its scenario and its task are one file', () => {
+  const names = readdirSync(join(dist, 'assets')).filter((name) => /^split-vote-.*\.js$/.test(name));
+  expect(names).toHaveLength(1);
+  expect(readFileSync(join(dist, 'assets', `${names[0]}`), 'utf8')).toContain('task-split-vote');
+});
+
 test('one visit stores the lessons and the engine, and the rest is stored when asked for', {
   tags: ['quick', 'chromium'],
 }, async () => {
@@ -154,6 +173,104 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   await runChaos(await ready(page));
   await page.locator('.site-bar').getByRole('link', { name: 'Docs' }).click();
   await page.locator('.site-bar [data-t="docs"][aria-current]').waitFor();
+  expect(problems).toEqual([]);
+});
+
+const packsOf = ({ folder }: StaticHost) =>
+  readdirSync(join(folder, PACKS_FOLDER)).map((name) => `${PACKS_FOLDER}/${name}`);
+const packedFiles = (host: StaticHost, packs = packsOf(host)) =>
+  packs.flatMap((pack) => Object.keys(JSON.parse(readFileSync(join(host.folder, pack), 'utf8'))));
+const requestedPacks = (host: StaticHost) => host.requests.filter((path) => path.startsWith(`${PACKS_FOLDER}/`));
+
+/** The files of a first visit that the host's build does not have in its cache, byte for byte. */
+function wronglyStored(page: Page, host: StaticHost): Promise<string[]> {
+  const files = precacheEntries(host.folder).filter(({ url }) => !partOf(url));
+  return page.evaluate(
+    async ({ files, home, build }) => {
+      const cache = await caches.open(`raft-playground ${home} build ${build}`);
+      const wrong: string[] = [];
+      for (const { url, revision } of files) {
+        const response = await cache.match(`${home}${url}?__WB_REVISION__=${revision}`);
+        const hash = await crypto.subtle.digest('SHA-256', (await response?.arrayBuffer()) ?? new ArrayBuffer(0));
+        if (new DataView(hash).getBigUint64(0) !== BigInt(`0x${revision}`)) wrong.push(url);
+      }
+      return wrong;
+    },
+    { files, home: host.url, build: buildId(host) },
+  );
+}
+
+test("small files arrive in packs, and pages singly with the host's headers", { tags: 'chromium' }, async () => {
+  const host = await startStaticHost({ 'X-Frame-Options': 'SAMEORIGIN' });
+  const { page } = await install(host);
+  expect(requestedPacks(host).sort()).toEqual(packsOf(host));
+  expect(host.requests.filter((path) => /^assets\/(figure-8|split-vote)-.*\.js$/.test(path))).toEqual([]);
+  expect(host.requests).toContain('learn/figure-8.html');
+  await expect(wronglyStored(page, host)).resolves.toEqual([]);
+
+  host.isUp = false;
+  const lesson = await page.goto(`${host.url}learn/figure-8.html`);
+  expect(lesson?.headers()).toHaveProperty('x-frame-options', 'SAMEORIGIN');
+  await ready(page);
+  const pictures = packedFiles(host).flatMap((path) => (path.endsWith('.svg') ? host.url + path : []));
+  const decoding = page.evaluate(
+    (urls) => Promise.all(urls.map((src) => Object.assign(new Image(), { src }).decode())),
+    pictures,
+  );
+  await expect(decoding).resolves.toHaveLength(pictures.length);
+});
+
+test('if a pack is missing or damaged, its files are downloaded singly', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const [missing = '', cut = '', edited = '', replaced = ''] = packsOf(host);
+  const files = packedFiles(host, [missing, cut, edited, replaced]);
+  const change = (pack: string, edit: (text: string) => string) =>
+    writeFileSync(join(host.folder, pack), edit(readFileSync(join(host.folder, pack), 'utf8')));
+  rmSync(join(host.folder, missing));
+  change(cut, (text) => text.slice(0, text.length / 2));
+  change(edited, (text) => text.replace('export', 'exprot'));
+  change(replaced, () => '<!doctype html><title>Another page</title>');
+  const { page } = await install(host);
+  expect(files.filter((file) => !host.requests.includes(file))).toEqual([]);
+  await expect(wronglyStored(page, host)).resolves.toEqual([]);
+});
+
+test('an update of one small file downloads no pack', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const { page } = await install(host);
+  const takeover = await expectTakeover(page);
+  const changed = packedFiles(host).find((path) => path.startsWith('assets/split-vote-')) ?? '';
+  appendFileSync(join(host.folder, changed), '\n// changed');
+  await writeServiceWorker(host.folder);
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await takeover();
+  expect(requestedPacks(host)).toHaveLength(packsOf(host).length);
+  expect(host.requests).toContain(changed);
+  await expect(wronglyStored(page, host)).resolves.toEqual([]);
+});
+
+test('a visitor with the service worker of 0.1.9 updates, and keeps offline use', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const build = JSON.stringify({ id: buildId(host), files: precacheEntries(host.folder) });
+  // The sw.js of that release, without its first line, which lists its files.
+  const released = readFileSync(at('www/fixtures/1a5f9a50/service-worker.txt'), 'utf8');
+  writeFileSync(join(host.folder, 'sw.js'), `const BUILD = ${build};\n${released}`);
+  const { page, problems } = await install(host);
+  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
+  expect(requestedPacks(host)).toEqual([]);
+
+  const takeover = await expectTakeover(page);
+  await deploy(host, 'B');
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await takeover();
+  expect(requestedPacks(host).sort()).toEqual(packsOf(host));
+  await expect(wronglyStored(page, host)).resolves.toEqual([]);
+  host.isUp = false;
+  await page.reload();
+  await runChaos(await ready(page));
+  await page.goto(`${host.url}learn/figure-8.html`);
+  await ready(page);
+  await expect.poll(() => page.locator('body').getAttribute('data-build')).toBe('B');
   expect(problems).toEqual([]);
 });
 

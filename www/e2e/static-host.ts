@@ -35,13 +35,14 @@ export interface StaticHost {
   hasCleanAddresses?: boolean;
 }
 
-/** Starts a host that lasts for the current test. `types` adds MIME types, by extension. */
+/** Starts a host that lasts for the current test. `types` adds MIME types, by extension. `site` is the folder that is copied. */
 export async function startStaticHost(
   headers: Record<string, string> = {},
   types: Record<string, string> = {},
+  site = dist,
 ): Promise<StaticHost> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-site-'));
-  await cp(dist, folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
+  await cp(site, folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
   const host: StaticHost = { url: '', folder, requests: [], isUp: true, statuses: {}, hanging: new Set() };
   // A late request must not meet a connection that the server is closing as idle.
   const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {

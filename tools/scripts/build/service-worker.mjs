@@ -1,8 +1,9 @@
-// Writes sw.js and build-id.txt for a finished site. It lists every file, so it is the last step of a build.
+// Writes sw.js, its packs and build-id.txt for a finished site. It lists every file, so it is the last step of a build.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { PACKS_FOLDER, writePacks } from './offline-packs.mjs';
 import { at, dist } from './paths.mjs';
 
 /** What a visitor does not need. */
@@ -16,6 +17,7 @@ const NOT_PRECACHED = [
   /^(baker|grader|remark|markdown-it|recorder|recorder-thread)\.js$/,
   // For the host, link previews and the worker itself.
   /^[._]|^(404\.html|social\.png|sw\.js|build-id\.txt)$/,
+  new RegExp(`^${PACKS_FOLDER}/`),
 ];
 
 /** @type {(content: string | Buffer) => Buffer} */
@@ -44,7 +46,7 @@ export function precacheEntries(folder) {
 /** @param {string} folder */
 export async function writeServiceWorker(folder = dist) {
   const { build } = await import('vite');
-  const files = precacheEntries(folder);
+  const { files, packs } = await writePacks(folder, precacheEntries(folder));
   const id = sha256(JSON.stringify(files)).toString('hex', 0, 8);
   // One classic script: `importScripts` would need a Trusted Types policy in the worker.
   await build({
@@ -62,7 +64,7 @@ export async function writeServiceWorker(folder = dist) {
         output: {
           format: 'iife',
           entryFileNames: 'sw.js',
-          postBanner: `const BUILD = ${JSON.stringify({ id, files })};`,
+          postBanner: `const BUILD = ${JSON.stringify({ id, files, packs })};`,
         },
       },
     },

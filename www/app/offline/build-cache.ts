@@ -8,23 +8,37 @@ export interface BuildFile {
   /** A hash of the content. */
   revision: string;
   integrity?: string;
+  /** The index of the pack that also has this file. */
+  pack?: number;
 }
+
+/** A JSON object with the texts of many small files, by their `url`. It saves their requests. */
+export interface Pack {
+  url: string;
+  integrity: string;
+}
+
+const PACKED_TYPES = { js: 'text/javascript', css: 'text/css', json: 'application/json', svg: 'image/svg+xml' };
 
 /** More downloads at a time would slow the page down, and can run into a host's rate limit. */
 const PARALLEL_DOWNLOADS = 2;
+/** If at most this share of a pack's files is needed, as after a small update, they are downloaded singly. */
+const FEW_FILES = 0.25;
 
 export class BuildCache {
   readonly #name: string;
   readonly #scope: string;
   /** By absolute URL. */
   readonly #files: Map<string, BuildFile>;
+  readonly #packs: Pack[];
   /** A file that is asked for twice is downloaded once. */
   readonly #pending = new Map<BuildFile, Promise<void>>();
 
-  constructor(name: string, scope: string, files: BuildFile[]) {
+  constructor(name: string, scope: string, files: BuildFile[], packs: Pack[]) {
     this.#name = name;
     this.#scope = scope;
     this.#files = new Map(files.map((file) => [scope + file.url, file]));
+    this.#packs = packs;
   }
 
   has(url: string): boolean {
@@ -33,6 +47,7 @@ export class BuildCache {
 
   /** Stores the files of the first visit and those of `parts`. If it rejects, what has been stored stays for the next attempt. */
   async storeParts(parts: Part[]): Promise<void> {
+    for (const [index, pack] of this.#packs.entries()) await this.#storePack(pack, index);
     const queue = [...this.#files].filter(([, { url }]) => [undefined, ...parts].includes(partOf(url))).values();
     const work = async () => {
       for (const [url] of queue) await this.store(url);
@@ -49,13 +64,35 @@ export class BuildCache {
     await pending;
   }
 
-  async #store(url: string, { revision, integrity = '' }: BuildFile): Promise<void> {
-    // The key contains the hash of the content, so a file that has not changed is copied from an earlier build.
+  /** Stores those files of a pack that no build has stored. A pack that is missing or damaged is skipped. */
+  async #storePack({ url, integrity }: Pack, index: number): Promise<void> {
+    const files = [...this.#files.values()].filter(({ pack }) => pack === index);
+    const stored = await Promise.all(files.map((file) => caches.match(this.#keyOf(file))));
+    const needed = files.filter((_, i) => !stored[i]);
+    if (needed.length <= files.length * FEW_FILES) return;
+    const texts: Record<string, string> | null = await fetch(this.#scope + url, { cache: 'no-store', integrity })
+      .then((response) => response.json())
+      .catch(() => null);
+    if (!texts) return;
+    const cache = await caches.open(this.#name);
+    for (const file of needed) {
+      const type = PACKED_TYPES[file.url.split('.').pop() as keyof typeof PACKED_TYPES];
+      const headers = { 'Content-Type': `${type}; charset=utf-8` };
+      await cache.put(this.#keyOf(file), new Response(texts[file.url], { headers }));
+    }
+  }
+
+  /** The key contains the hash of the content, so a file that has not changed is copied from an earlier build. */
+  #keyOf({ url, revision }: BuildFile): string {
     // Released builds have used this name for the parameter.
-    const key = `${url}?__WB_REVISION__=${revision}`;
+    return `${this.#scope}${url}?__WB_REVISION__=${revision}`;
+  }
+
+  async #store(url: string, file: BuildFile): Promise<void> {
+    const key = this.#keyOf(file);
     const cache = await caches.open(this.#name);
     if (await cache.match(key)) return;
-    const response = (await caches.match(key)) ?? (await download(url, integrity));
+    const response = (await caches.match(key)) ?? (await download(url, file.integrity ?? ''));
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
     if (url.endsWith('.html') && !this.#namesOwnChunks(await response.clone().text()))
       throw new Error(`${url} belongs to another build`);

@@ -11,13 +11,13 @@
 // hashes, and pages by the scripts that they name. No tab is reloaded. The next update deletes the caches that no tab uses.
 
 import { registerRoute } from 'workbox-routing';
-import { BuildCache, type BuildFile } from './build-cache.js';
+import { BuildCache, type BuildFile, type Pack } from './build-cache.js';
 import { ALL_PARTS, type Part, partOf, type StoreRequest } from './parts.js';
 import { Pins } from './pins.js';
 import { cachePrefix, storedUrls } from './stored-files.js';
 
 /** Set by tools/scripts/build/service-worker.mjs. */
-declare const BUILD: { id: string; files: BuildFile[] };
+declare const BUILD: { id: string; files: BuildFile[]; packs: Pack[] };
 
 // TypeScript's libraries for workers and for the DOM exclude each other, so these are the parts in use.
 declare const self: {
@@ -53,7 +53,7 @@ const CACHE_PREFIX = cachePrefix(scope);
 const cacheOf = (build: string): string => CACHE_PREFIX + build;
 const pins = new Pins(`raft-playground ${scope} pins`);
 
-const ownCache = new BuildCache(cacheOf(BUILD.id), scope, BUILD.files);
+const ownCache = new BuildCache(cacheOf(BUILD.id), scope, BUILD.files, BUILD.packs);
 /** A worker that starts without an `install` event has been installed before. */
 let installation = Promise.resolve();
 

@@ -1,5 +1,5 @@
 // Which files of dist/ `raft-playground copy` writes, and `bake` with the engine.
-// The tarball has all of dist/, so that its `index.html` opens copied links.
+// The tarball has all of dist/ but the service worker's packs, so that its `index.html` opens copied links.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
