@@ -2,8 +2,19 @@ import { closestName } from '../engine/spelling.js';
 import { pageError } from './reasons.js';
 
 /** What a figure can show, in the order in which it is laid out. */
-export const VIEWS = ['ring', 'logs', 'diagram', 'sequence', 'history', 'metrics', 'algorithm', 'caption'] as const;
-export type ViewName = (typeof VIEWS)[number];
+export const VIEWS = [
+  'title',
+  'ring',
+  'logs',
+  'diagram',
+  'sequence',
+  'history',
+  'metrics',
+  'algorithm',
+  'caption',
+] as const;
+/** The title is a line of the frame, and shows nothing of the run. */
+export type ViewName = Exclude<(typeof VIEWS)[number], 'title'>;
 
 /** The attributes that make `<raft-playground>` a figure, as the author wrote them. */
 export interface FigureOptions {
@@ -38,10 +49,14 @@ const SYNONYMS = new Map([
 
 const namesIn = (show: string): string[] => show.split(/\s+/).filter(Boolean);
 
-/** The known views that `show` names. */
+/** The known views that `show` names, apart from the title. */
 export function viewsIn(show: string): ViewName[] {
-  return VIEWS.filter((view) => namesIn(show).includes(view));
+  return VIEWS.filter((view): view is ViewName => view !== 'title' && namesIn(show).includes(view));
 }
+
+/** Whether the title has a line of its own above the views. A lesson's page shows the title itself. */
+export const showsTitle = (figure: FigureOptions | null): boolean =>
+  figure?.isLesson === false && namesIn(figure.show).includes('title');
 
 /** Whether the user can read the captions. `null` is the application. */
 export const showsText = (figure: FigureOptions | null): boolean =>
