@@ -1,6 +1,6 @@
 // Chooses the room that a baked figure needs for its whole run. element/size.css adds the parts up.
 
-import { type FigureOptions, viewsIn } from '../model/figure.js';
+import { type FigureOptions, showsTitle, viewsIn } from '../model/figure.js';
 import { isSpare } from '../model/index.js';
 import { isDefaultTitle } from '../model/title.js';
 import { minimumSize } from '../panels/stage/geometry.js';
@@ -30,6 +30,9 @@ const DRAWING = 100;
 /** The width of a caption in the narrowest wide figure and on a phone, and the lines after which it scrolls. */
 const WIDE = { width: 530, maxLines: 6 };
 const NARROW = { width: 320, maxLines: 10 };
+
+/** As in panels/figure/figure.css. Bold letters are as wide as larger ones. */
+const TITLE = { boldFont: 16.5, line: 20, margin: 6 };
 
 /** The room for the sentences about a reader's move. A change of membership and a press of several stages each add a line. */
 const PLAYABLE = { font: 16, lines: 2, narrowLines: 3 };
@@ -77,7 +80,7 @@ export function sizeOf(
     lines: isPlayable ? Math.max(PLAYABLE.lines + extra, lines(WIDE) + 1) : lines(WIDE),
     'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + extra, lines(NARROW) + 1) : narrowLines,
   });
-  const words = [...views, ...caption].map((pair) => pair.join('-'));
+  const words = [...views, ...caption, ...titleHeights(runs, figure, language)].map((pair) => pair.join('-'));
   if (buttons.length === 0) return words.join(' ');
   const isTall = views.reduce((sum, [, height]) => sum + height, 0) > MAX_RING_WITH_BUTTONS;
   const hasOnlyPair = viewsIn(figure.show).every((view) => ['ring', 'logs', 'caption'].includes(view));
@@ -112,7 +115,21 @@ function* serverStates(runs: RecordedRun[]) {
 function captionsOf(run: RecordedRun, figure: FigureOptions, language: Language): string[] {
   const { title } = run.experiment;
   const texts = (runAhead(prepareForFigure(run), figure)?.moments ?? []).map(({ text }) => text);
-  return [...texts, ...(isDefaultTitle(title) ? [] : [title])].map((text) => text[language] ?? text.en);
+  return [...texts, ...(isDefaultTitle(title) || showsTitle(figure) ? [] : [title])].map(
+    (text) => text[language] ?? text.en,
+  );
+}
+
+/** The height of the view `title` in a wide and in a narrow figure. */
+function titleHeights([run]: RecordedRun[], figure: FigureOptions, language: Language): [string, number][] {
+  if (!run || !showsTitle(figure)) return [];
+  const { title } = run.experiment;
+  const height = ({ width }: typeof WIDE) =>
+    TITLE.margin + TITLE.line * linesOf(title[language] ?? title.en, TITLE.boldFont, width);
+  return [
+    ['title', height(WIDE)],
+    ['narrow-title', height(NARROW)],
+  ];
 }
 
 /** An estimate, because the page's font is unknown. Lines break after a space or a Chinese character. */

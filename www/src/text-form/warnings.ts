@@ -1,7 +1,7 @@
 // Lines that compile, but probably do not say what their author meant.
 
 import { MAX_SERVERS } from '../engine.js';
-import { viewsIn } from '../model/figure.js';
+import { VIEWS } from '../model/figure.js';
 import type { Line, Server } from './line.js';
 import { optionsIn } from './options.js';
 import { leaderChoice } from './outline.js';
@@ -64,7 +64,8 @@ export function optionWarnings(lines: readonly [number, string][]): string[] {
     const same = options.filter((one) => one.name === name);
     const last = same.at(-1);
     if (last && last.value !== value && name !== 'allow') {
-      const views = viewsIn(same.map((one) => one.value).join(' ')).join(' ');
+      const named = same.flatMap((one) => one.value.split(/\s+/));
+      const views = VIEWS.filter((view) => named.includes(view)).join(' ');
       const advice = name === 'show' ? `for all these views, write one line: show ${views}` : 'remove one of them';
       return `line ${line}: a later "${name}" line replaces this one; ${advice}`;
     }
