@@ -17,7 +17,6 @@ const LAZY_FENCES = 'element/light/lazy-fences';
 
 /** The modules whose text is replaced by that of a stub. So a stub may import only types. */
 const STUBS = {
-  'shell/debug': 'element/light/debug',
   'state/playback/plain': 'element/light/plain-playback',
   'state/built-in-runs': 'element/light/built-in-runs',
 };

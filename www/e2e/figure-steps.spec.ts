@@ -1,0 +1,180 @@
+// How a reader goes through a figure: Back and Next, the marks, the names in captions, and the title.
+
+import type { Locator } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { faults } from './axe.js';
+import { position, ready } from './element.js';
+import { useSite, type VisitOptions } from './harness.js';
+
+type Figure = HTMLElementTagNameMap['raft-playground'];
+
+const site = useSite();
+
+const CAPTIONS = ['S1 leads.', 'S1 copies x = 1 to S2.', 'S1 crashes.', 'S2 leads.', 'S1 is back.'];
+const STORY = ['elect S1', 'write x = 1', 'crash S1', 'elect S2', 'restart S1']
+  .map((line, i) => `${line}\n> ${CAPTIONS[i]}`)
+  .join('\n');
+const writes = (count: number) =>
+  Array.from({ length: count }, (_, i) => `${i ? `write x = ${i}` : 'elect S1'}\n> Caption ${i + 1}.`).join('\n');
+
+async function open(
+  attributes: string,
+  text = STORY,
+  { width = 680, ...options }: VisitOptions & { width?: number } = {},
+) {
+  const { page, problems } = await site.visit('icon.svg', { reducedMotion: 'reduce', ...options });
+  const show = attributes.includes('show=') ? '' : 'show="ring logs caption"';
+  const body = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A post</title><link rel="icon" href="data:,">
+    <script type="module" src="raft-playground.js"></script><main style="width: ${width}px"><h1>A post</h1>
+    <raft-playground ${show} ${attributes}><script type="text/plain">${text.includes('servers') ? '' : 'servers 3\n'}${text}</script></raft-playground></main>`;
+  await page.route(`${site.url}post.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${site.url}post.html`);
+  const figure = await ready(page);
+  const button = (name: string) => figure.getByRole('button', { name, exact: true });
+  return { page, problems, figure, button, caption: () => figure.locator('[part="caption"]').textContent() };
+}
+
+const marks = (figure: Locator) => figure.getByRole('button', { name: /^Step \d+$/ }).allTextContents();
+const styleOf = (part: Locator, name: string) =>
+  part.evaluate((node, name) => getComputedStyle(node).getPropertyValue(name), name);
+
+test('Start, Next and Back go through the captions, beside their marks', { tags: 'quick' }, async () => {
+  const { page, figure, button, caption, problems } = await open('rest="4"');
+  await figure.getByText('5 steps').waitFor();
+  await expect.poll(() => marks(figure)).toEqual(['1', '2', '3', '4', '5']);
+  await button('Start').click();
+  for (const text of CAPTIONS.slice(0, -1)) {
+    await expect.poll(caption).toBe(text);
+    await button('Next').click();
+  }
+  await button('Previous caption').click();
+  await expect.poll(caption).toBe(CAPTIONS[3]);
+  await button('Next').press('Enter');
+  await button('Replay').press('Enter');
+  await expect.poll(caption).toBe(CAPTIONS[0]);
+  await expect.poll(() => faults(page)).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test('Next plays to its caption while the last one stays, and a second press jumps', async () => {
+  const { figure, button, caption } = await open('start="2"', STORY, { reducedMotion: 'no-preference' });
+  const press = (times: number) =>
+    button('Next').evaluate((next: HTMLElement, times) => {
+      for (let i = 0; i < times; i++) next.click();
+      const root = next.getRootNode() as ShadowRoot;
+      const { playing } = root.host as Figure;
+      (root.host as Figure).refresh();
+      return { playing, muted: root.querySelector('.caption.outdated')?.textContent };
+    }, times);
+  await expect(press(1)).resolves.toEqual({ playing: true, muted: CAPTIONS[1] });
+  await expect.poll(() => figure.evaluate((node: Figure) => node.playing)).toBe(false);
+  await expect.poll(caption).toBe(CAPTIONS[2]);
+  await expect(press(2)).resolves.toEqual({ playing: false, muted: undefined });
+  const moments = await figure.evaluate((node: Figure) => node.moments);
+  await expect.poll(() => position(figure)).toMatchObject({ step: moments[3]?.step });
+});
+
+test.for([
+  [680, 14, true],
+  [680, 40, false],
+  [336, 4, true],
+  [336, 9, false],
+  [280, 2, false],
+  [280, 40, false],
+] as const)(
+  'at %i px, %i captions have marks: %s; and no control overlaps another',
+  async ([width, count, hasMarks]) => {
+    const { figure, button } = await open('start="1"', writes(count), { width });
+    await button('Next').click();
+    await expect.poll(() => figure.getByText(`2 of ${count}`).isVisible()).toBe(!hasMarks);
+    await expect.poll(async () => (await marks(figure)).length).toBe(hasMarks ? count : 0);
+    const edges = await figure.locator('.figure-controls :is(button, a, .stepper > span):visible').evaluateAll((all) =>
+      all.flatMap((node) => {
+        const { left, right } = node.getBoundingClientRect();
+        return [Math.round(left), Math.round(right)];
+      }),
+    );
+    expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+    expect(edges.at(-1)).toBeLessThan(width + 8);
+  },
+);
+
+test('the count has the published numbers', async () => {
+  const { figure } = await open('start="3" end="11"', writes(12), { width: 336 });
+  await figure.getByText('3 of 11').waitFor();
+});
+
+test.each([
+  ['one caption', '', 'elect S1\n> S1 leads.'],
+  ['no controls', 'controls="none"', STORY],
+  ['the layout of a lesson', 'layout="lesson" height="500"', STORY],
+])('a figure with %s has no Next', async (_, attributes, text) => {
+  const { figure, caption } = await open(`start="1" ${attributes}`, text);
+  await expect.poll(caption).toBe('S1 leads.');
+  await expect.poll(() => figure.locator('.stepper').count()).toBe(0);
+});
+
+test('a playable story invites a tap only at its end, and Back to the story returns to the interrupted caption', async () => {
+  const { figure, button, caption } = await open('start="1" allow="crash write"');
+  const invitation = figure.getByText('Tap a server');
+  await button('Next').click();
+  await expect.poll(caption).toBe(CAPTIONS[1]);
+  await expect.poll(() => invitation.count()).toBe(0);
+  await button('Write').click();
+  await expect.poll(caption).not.toBe(CAPTIONS[1]);
+  await button('Back to the story').click();
+  await expect.poll(caption).toBe(CAPTIONS[1]);
+  await button('Step 5').click();
+  await invitation.waitFor();
+  await figure.locator('[data-server="2"]').click();
+  await expect.poll(caption).toContain('You crashed S2');
+  await button('Back to the story').click();
+  await expect.poll(caption).toBe(CAPTIONS[4]);
+});
+
+test('an exercise of three captions invites a tap at once', async () => {
+  const { figure } = await open('start="1" allow="crash"', writes(3));
+  await figure.getByText('Tap a server').waitFor();
+});
+
+test('a name has the colour of its role and an underline, and pointing at it marks its server in every view', async () => {
+  const { page, figure, button } = await open('start="2" style="--raft-leader: rgb(1, 92, 3)"');
+  const name = (text: string) => figure.locator('[part="caption"]').getByText(text, { exact: true });
+  await expect.poll(() => styleOf(name('S1'), 'color')).toBe('rgb(1, 92, 3)');
+  await expect.poll(() => styleOf(name('S2'), 'text-decoration-line')).toBe('underline');
+  const pointed = () =>
+    figure
+      .locator('[data-pointed]')
+      .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset.server ?? dataset.who ?? dataset.mention));
+  await name('S2').hover();
+  await expect.poll(pointed).toEqual(['2', '2', '2']);
+  await page.mouse.move(0, 0);
+  await expect.poll(pointed).toEqual([]);
+  await button('Next').click();
+  await expect.poll(() => name('S1').getAttribute('data-look')).toBe('crashed');
+  await expect.poll(() => faults(page)).toEqual([]);
+});
+
+test('the title stays in view only with its view, and is text', async () => {
+  const title = '<b>The leader</b> fails';
+  const { figure, button } = await open('', `title ${title}\n${STORY}`);
+  const part = figure.locator('[part="title"]');
+  const height = () => figure.evaluate((node: HTMLElement) => node.offsetHeight);
+  const before = await height();
+  await expect.poll(() => part.getAttribute('class')).toBe('opening');
+  await button('Start').click();
+  await expect.poll(() => part.getAttribute('class')).toBe('visually-hidden');
+  await figure.evaluate((node) => node.setAttribute('show', 'title ring logs caption'));
+  await expect.poll(() => part.allTextContents()).toEqual([title]);
+  await expect.poll(() => part.getAttribute('class')).toBe('figure-title');
+  await expect.poll(height).toBe(before + 26);
+});
+
+test('Play, Back and Next follow the published colours', async () => {
+  const theme = '--raft-accent: rgb(1, 2, 3); --raft-raised: rgb(4, 5, 6); --raft-line-strong: rgb(7, 8, 9)';
+  const { button } = await open(`start="2" style="${theme}"`);
+  await expect.poll(() => styleOf(button('Next'), 'background-color')).toBe('rgb(1, 2, 3)');
+  await expect.poll(() => styleOf(button('Play'), 'color')).toBe('rgb(1, 2, 3)');
+  await expect.poll(() => styleOf(button('Previous caption'), 'background-color')).toBe('rgb(4, 5, 6)');
+  await expect.poll(() => styleOf(button('Previous caption'), 'border-top-color')).toBe('rgb(7, 8, 9)');
+});
