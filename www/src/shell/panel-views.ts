@@ -7,6 +7,7 @@ import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';
 import type { RunPanel } from '../ui/panel.js';
 import { dispatch } from '../ui/view.js';
+import { explainOnPointing } from './explanations/listen.js';
 import type { Look } from './look.js';
 import type { PanelName } from './registry.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
@@ -49,6 +50,7 @@ export class PanelViews {
     this.#render();
     for (const kind of FRAME_KINDS)
       if (this.container.firstElementChild?.classList.contains(kind)) this.container.classList.add(`has-${kind}`);
+    if (look.isCompact) explainOnPointing(this.container, store);
     this.#frameTask = this.addTask(() => this.#drawFrame(), true);
   }
 

@@ -19,8 +19,8 @@ export const LIGHT_PARTS = {
   'on-demand:ring': ['panels/stage/voters/view'],
   // For tooltips and announcements.
   'on-demand:diagram': ['i18n/en/index', 'i18n/en/panels', 'i18n/zh/index', 'i18n/zh/panels'],
-  // For a violation without a sentence, for `poster()`, and for an error in Chinese.
-  'on-demand:figure': ['engine/wording/catalog', 'shell/figure-export'],
+  // For a violation without a sentence, for `poster()`, for pointing, and for an error in Chinese.
+  'on-demand:figure': ['engine/wording/catalog', 'shell/figure-export', 'shell/explanations/tooltip'],
   'on-demand:words:zh': ['i18n/zh/index'],
 };
 
