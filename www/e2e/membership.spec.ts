@@ -89,24 +89,18 @@ test('the page and a picture say the same about each role in each kind of member
   expect(problems).toEqual([]);
 });
 
-test('the room of the voter table is free from the start, and an exported image has the table', async () => {
+test('an exported image has the voter table', async () => {
   const { page } = await site.visit('host-page.html', {
     viewport: { width: 390, height: 664 },
     reducedMotion: 'reduce',
   });
   await show(page, { source: textOf(JOINT_CANDIDATE.replace('elect S1', 'elect S1; > Before.')), rest: '1' });
   const figure = page.locator('raft-playground');
-  const place = () =>
-    page
-      .locator('[data-server="1"], [data-server="3"]')
-      .evaluateAll((all) => all.map((one) => one.getAttribute('transform')));
-  await expect.poll(place).toHaveLength(2);
-  const before = await place();
+  await expect.poll(() => page.locator('[data-server]').count()).toBe(3);
   await expect.poll(() => page.locator('.voter-table').count()).toBe(0);
   const poster = figure.evaluate(async (element: HTMLElementTagNameMap['raft-playground']) => {
     await element.goTo(2);
     return element.poster();
   });
   await expect(poster).resolves.toContain('3 votes, needs 2');
-  await expect.poll(place).toEqual(before);
 });

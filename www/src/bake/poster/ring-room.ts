@@ -3,7 +3,7 @@ import { isSpare } from '../../model/index.js';
 import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../../panels/stage/voters/room.js';
 import type { Scene } from './view.js';
 
-/** The servers that have a place on a figure's ring from the start, and the height that stays free for the voter table. */
+/** What a figure's ring must have room for: all servers that ever join, and the height of the voter table. */
 export function ringRoom({ run, story, highlight }: Scene, changesMembership: boolean): NonNullable<Scene['room']> {
   const rows = mostRows(run, story, asksForVoters(run, story, highlight));
   const { servers } = atHead(run).frame();

@@ -3,6 +3,7 @@
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { record } from '../../markdown/recorder.js';
+import { firstViewOf } from '../first-view.js';
 import { all, parseHtml } from '../html.js';
 import { pictureOf } from '../picture.js';
 
@@ -33,4 +34,18 @@ test('clients have their replies, and three Chinese characters fit into a server
   expect(texts).not.toContain('节一');
   expect(texts.join(' ')).toMatch(/put x = 1 → (?!OK)/);
   expect(texts.join(' ')).toContain('put x = 2 → OK');
+});
+
+test.each([
+  'servers 3; elect S1; write x = 1',
+  'elect S1; partition S1 S2 | S3 S4 S5; write x = 1; elect S3; write x = 2',
+  'servers 3; elect S1; write x = 1; change S1 S2 S3 S4 S5 nowait; wait for replication',
+  'servers 3; elect S1; write x = 1; change S1 S2 S3 S4 S5',
+])('the poster of %j has the height of its ring, and says "term" and "client"', async (text) => {
+  const { recording, attributes } = await record(`${text.replaceAll('; ', '\n')}\n> End.`);
+  const { size, poster } = firstViewOf(recording, attributes, [], 'en');
+  const [ring] = all(parseHtml(poster), '.raft-ring svg');
+  const height = /ring-(\d+)/.exec(size['baked-size'] ?? '')?.[1];
+  expect(poster).toContain(`viewBox="0 0 330 ${height}"`);
+  expect(ring && textContent(ring)).toMatch(/term 1.*client/s);
 });

@@ -1,6 +1,6 @@
 // Generates the candidate positions of labels.
 
-import { type Geometry, lineHeight, type Point, type ServerPosition } from './geometry.js';
+import { type Geometry, lineHeight, type Point, type ServerPosition, serverPosition } from './geometry.js';
 import type { Box, Size, Spot } from './placement.js';
 import { between, distance } from './walls.js';
 
@@ -57,6 +57,23 @@ export function* corners(place: Point, size: Size, first: number, geometry: Geom
   const dy = geometry.radius * 0.6 + 4;
   for (const side of [out, -out])
     for (const up of [first, -first]) yield [{ ...size, x: place.x + side * dx, y: place.y + up * dy }];
+}
+
+/** Spots for a server's term. The top server tries the text `spelledOut` first, on its upper corners, where it covers no link. */
+export function* termSpots(
+  id: number,
+  text: string,
+  spelledOut: string | undefined,
+  { geometry, measure }: { geometry: Geometry; measure: Measure },
+): Generator<Spot> {
+  const place = serverPosition(geometry, id);
+  const spots = (line: string) => {
+    const size = { width: measure(line, MIN_FONT, true) + 10, height: MIN_FONT + 5, lines: [line] };
+    return [...corners(place, size, -1, geometry)];
+  };
+  const [top] = geometry.places.keys();
+  if (spelledOut && id === top) yield* spots(spelledOut).filter(([{ y }]) => y < place.y);
+  yield* spots(text);
 }
 
 /** Spots around a server, starting on the outside of the ring. */

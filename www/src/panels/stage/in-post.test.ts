@@ -1,0 +1,64 @@
+// The ring of a figure in a post.
+
+import { expect, test } from 'vitest';
+import { measure } from '../../ui/figure/text.js';
+import { clientNames } from './client-mark.js';
+import { blend, type Geometry, layOut, layOutInPost, rescaled } from './geometry.js';
+import { termSpots } from './spots.js';
+import { TableHold, type TableMoment } from './voters/hold.js';
+
+const planOf = (ids: number[], height: number, below = 0) => ({
+  width: 320,
+  height,
+  below,
+  groups: [ids],
+  hasFooter: false,
+});
+
+test.each([
+  [[1, 2], 300],
+  [[1, 2, 3], 760],
+])('the servers %j in %i px stay where they are, because the voter table fits below them', (ids, height) => {
+  expect(layOutInPost(planOf(ids, height, 68))).toEqual(layOutInPost(planOf(ids, height)));
+});
+
+test('servers make way for a table that would cover them, and the top one stays', () => {
+  const [whole, cramped] = [0, 68].map((below) => layOutInPost(planOf([1, 2, 3, 4, 5], 318, below)).places);
+  expect(cramped?.get(1)).toEqual(whole?.get(1));
+  expect(whole?.get(3)?.y).toBeGreaterThan(318 - 68);
+  expect(cramped?.get(3)?.y).toBeLessThan(318 - 68 - 40);
+});
+
+test('servers glide from where they are, also if the ring is scaled down for a new one', () => {
+  const [from, to] = [layOut(planOf([1, 2, 3], 220)), layOut(planOf([1, 2, 3, 4], 220))];
+  expect(to.scale).toBeLessThan(from.scale);
+  const onScreen = ({ places, scale }: Geometry) =>
+    [1, 2, 3].map((id) => [places.get(id)?.x, places.get(id)?.y].map((at = 0) => Math.round(at * scale)));
+  expect(onScreen(blend(rescaled(from, to), to, 0))).toEqual(onScreen(from));
+});
+
+test.each<[string, Partial<TableMoment>, boolean]>([
+  ['later under the same caption', { step: 20 }, true],
+  ['at the next caption', { step: 20, caption: 2 }, false],
+  ['at the end', { step: 20, hasEnded: true }, false],
+  ['after rewinding', { step: 5 }, false],
+])('whether the room of a table that has gone stays free %s', (_, later, expected) => {
+  const hold = new TableHold();
+  const moment = { isShown: false, step: 10, caption: 1, hasEnded: false };
+  expect(hold.needsRoom(moment)).toBe(false);
+  expect(hold.needsRoom({ ...moment, isShown: true })).toBe(true);
+  expect(hold.needsRoom({ ...moment, ...later })).toBe(expected);
+});
+
+test('only the top server spells out its term, whatever its id, and it can fall back to the short form', () => {
+  const geometry = layOut(planOf([2, 3, 4], 220));
+  const texts = (id: number) =>
+    new Set([...termSpots(id, 'T1', 'term 1', { geometry, measure })].map(([box]) => box.lines?.[0]));
+  expect([...texts(2)]).toEqual(['term 1', 'T1']);
+  expect([...texts(3)]).toEqual(['T1']);
+});
+
+test('a client says that it is one, unless its name does', () => {
+  expect(clientNames('alice', 'client')).toEqual([['client', 'alice'], ['alice']]);
+  expect(clientNames('Client1', 'client')).toEqual([['Client1']]);
+});
