@@ -26,7 +26,7 @@ async function open(
   const show = attributes.includes('show=') ? '' : 'show="ring logs caption"';
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A post</title><link rel="icon" href="data:,">
     <script type="module" src="raft-playground.js"></script><main style="width: ${width}px"><h1>A post</h1>
-    <raft-playground ${show} ${attributes}><script type="text/plain">${text.includes('servers') ? '' : 'servers 3\n'}${text}</script></raft-playground></main>`;
+    <raft-playground ${show} ${attributes}><script type="text/raft">${text.includes('servers') ? '' : 'servers 3\n'}${text}</script></raft-playground></main>`;
   await page.route(`${site.url}post.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(`${site.url}post.html`);
   const figure = await ready(page);
