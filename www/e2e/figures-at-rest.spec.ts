@@ -83,7 +83,9 @@ test('before the first commit, given logs mark their safe prefix and have no com
   const { figure, count } = await open(`${logs}; highlight commit; > Look.`, 'logs caption');
   await expect.poll(count('.entry.safe')).toBe(7 + 5 + 7 + 2 + 7);
   await expect.poll(count('.commit-bar')).toBe(0);
-  await expect.poll(() => figure.locator('.log-legend').innerText()).toBe('Every future leader has entries 1 to 7');
+  await expect
+    .poll(() => figure.locator('.log-key').first().innerText())
+    .toBe('Every future leader has entries 1 to 7');
 });
 
 test.for([680, 360])('at %i px, a highlighted snapshot has its last term and its state', async (width) => {

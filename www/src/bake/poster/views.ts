@@ -2,6 +2,8 @@
 
 import { can } from '../../engine/run.js';
 import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure.js';
+import { isSpare } from '../../model/index.js';
+import { minimumSize } from '../../panels/stage/geometry.js';
 import { drawingHost } from '../../shell/figure-frame.js';
 import type { PictureProblem, Substitute } from '../picture-problems.js';
 import { type Block, centred, column, EMPTY, isDrawn } from './blocks.js';
@@ -9,12 +11,13 @@ import { drawRequests, requestsOf } from './clients.js';
 import { drawDiagram } from './diagram.js';
 import { drawReason } from './drawings.js';
 import { drawIndexes } from './indexes.js';
+import { drawKey } from './log-key.js';
 import { drawLogs, extraHeightOfLogs } from './logs.js';
 import { drawRing } from './ring.js';
 import { drawSequence, hasSequence } from './sequence.js';
 import type { Scene } from './view.js';
 
-export { svgOf } from './svg.js';
+export { svgWithKey as svgOf } from './log-key.js';
 
 /** Half of a column of text, or the whole of a phone's screen. */
 export const WIDTH = 330;
@@ -29,6 +32,7 @@ type Painter = (width: number) => Block;
 export interface View extends Block {
   /** Its place in a poster, which has at most two: `ring` is the first and larger one. */
   name: 'ring' | 'logs';
+  key?: Block;
 }
 
 function contentOf({ run }: Scene, figure: FigureOptions) {
@@ -69,7 +73,9 @@ export function paintersOf(
   const hasBegun = run.frame().header.timeMs > (story?.given?.timeMs ?? 0);
   const side: Painter = (width) => {
     const blocks = [
-      ...(hasLogs ? [drawLogs(scene, width, !hasRing), drawIndexes(scene, width)] : []),
+      ...(hasLogs
+        ? [drawLogs(scene, width, !hasRing, typeof figure.allow === 'string'), drawIndexes(scene, width)]
+        : []),
       hasLogs || hasHistory ? drawRequests(scene, width, hasHistory) : EMPTY,
       drawingHost(show) ? drawReason(scene, width) : EMPTY,
     ];
@@ -93,11 +99,21 @@ export function viewsOf(scene: Scene, figure: FigureOptions): View[] {
       painters.map((paint) => paint(isSplit ? WIDTH : WIDTH_ALONE)),
       GAP,
     );
+  const logs = draw([...side, ...diagram]);
   const views: View[] = [
     { ...draw(ring), name: 'ring' },
-    { ...draw([...side, ...diagram]), name: 'logs' },
+    { ...logs, name: 'logs', key: keyBelow(logs, scene, figure) },
   ];
   return views.filter(isDrawn);
+}
+
+/** The key of logs that are beside the ring, in the height that the ring has more. */
+function keyBelow(logs: Block, scene: Scene, figure: FigureOptions): Block {
+  const { hasRing, hasLogs, hasDiagram } = contentOf(scene, figure);
+  if (!hasRing || !hasLogs || hasDiagram || figure.compare) return EMPTY;
+  const servers = scene.run.frame().servers.filter((server) => !isSpare(server)).length;
+  const { key } = drawLogs({ ...scene, isPoster: true }, WIDTH, false, typeof figure.allow === 'string');
+  return drawKey(key, WIDTH, minimumSize(servers).height + (scene.room?.table ?? 0) - logs.height);
 }
 
 /** The room that the table of indexes and the clients' requests take, and the logs beyond one line for each server. */

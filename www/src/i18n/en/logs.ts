@@ -44,6 +44,14 @@ export const logs = {
     wasCommitted: 'overwritten, was committed',
     wasAcknowledged: 'overwritten, was acknowledged',
   },
+  /** What the key of a figure in a post says besides. */
+  postKey: {
+    term: 'term',
+    commit: 'known committed up to here',
+    given: 'not known to be committed',
+    noop: 'no-op: a new leader’s empty entry',
+  },
+  showKey: 'Show the key',
   /** Follows an overwritten entry. */
   was: { committed: 'was committed', acknowledged: 'was acknowledged' },
   place: (server: number, first: number, last: number): string =>

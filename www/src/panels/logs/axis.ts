@@ -10,6 +10,9 @@ export interface Axis {
 /** Browsers lay out no box wider than 17 million pixels (Firefox) or 33 million; beyond this an index has less than its size. */
 export const MAX_TRAVEL_PX = 8_000_000;
 
+/** The narrowest cell shows only its term, and is wide enough for the highest index. Logs that do not fit at this width scroll. */
+export const minCellPx = (last: number): number => Math.max(21, 7 * String(last).length + 7);
+
 /** How many cells fit. */
 export function capacity(sizePx: number, headPx: number, cellPx: number): number {
   return Math.max(1, Math.floor((sizePx - headPx) / cellPx));

@@ -1,0 +1,103 @@
+// The heading and the key of the logs in a post, and a poster beside its figure.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { bakeStandalone } from '../src/bake/standalone.js';
+import { record } from '../src/markdown/recorder.js';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { faultsIn } from './axe.js';
+import { useSite, type VisitOptions } from './harness.js';
+
+const site = useSite();
+
+const LED = 'show ring logs caption\nservers 3\nelect S1';
+const WRITES = Array.from({ length: 10 }, (_, i) => `write x = ${i}`).join('\n');
+const WRITTEN = `start 1\n${LED}\nwrite x = 1\nwait 200ms\n> Written.\nwait 60s\n> Later.`;
+const KEY = ['1term', 'known committed up to here', 'no-op: a new leader’s empty entry'];
+
+/** Shows the baked figure, or with `about:blank` its poster. */
+async function open(text: string, width: number, path = 'host-page.html', options: VisitOptions = {}): Promise<Page> {
+  const { attributes, recording } = await record(text);
+  const { html, styles } = await bakeStandalone(attributes, async () => recording, {});
+  const { page } = await site.visit(path, { viewport: { width, height: 800 }, ...options });
+  await page.evaluate((markup) => {
+    document.body.innerHTML = markup;
+  }, `<style>${styles} body { margin: 0; padding: 0; max-width: none }</style>${html}`);
+  return page;
+}
+
+const shown = (page: Page, selector: string) => () => page.locator(`${selector}:visible`).allTextContents();
+const heading = (page: Page) => page.getByRole('button', { name: 'Logs', exact: true });
+const rowHeight = async (page: Page) => (await page.locator('.log-cell').first().boundingBox())?.height;
+
+test('with spare room, the key is below the logs, and the heading is plain text', async () => {
+  const page = await open(WRITTEN, 680);
+  await expect.poll(shown(page, '.log-key')).toEqual(KEY);
+  await expect.poll(shown(page, 'span.log-heading')).toEqual(['Logs']);
+  await expect.poll(() => rowHeight(page)).toBe(30);
+});
+
+test('on a phone the rows keep their height, and the heading opens the key by touch and keyboard', async () => {
+  const page = await open(WRITTEN, 336, undefined, { hasTouch: true });
+  const key = shown(page, '.log-key');
+  await heading(page).waitFor();
+  await expect.poll(key).toEqual([]);
+  await expect.poll(() => rowHeight(page)).toBe(28);
+  await heading(page).tap();
+  await expect.poll(key).toEqual(KEY);
+  await expect(faultsIn(page.locator('.log-view'))).resolves.toEqual([]);
+  for (const [press, isOpen] of [
+    ['Escape', false],
+    ['Enter', true],
+    ['Space', false],
+    ['Space', true],
+    ['Tab', false],
+  ] as const) {
+    await page.keyboard.press(press);
+    await expect.poll(key).toEqual(isOpen ? KEY : []);
+    await expect.poll(() => heading(page).getAttribute('aria-expanded')).toBe(String(isOpen));
+  }
+});
+
+test('in a figure without controls, a click that opens or closes the key does not pause', async () => {
+  const page = await open(`controls none\n${WRITTEN}`, 336);
+  const figure = page.locator('raft-playground');
+  const isPlaying = () => figure.evaluate((node: RaftPlayground) => node.playing);
+  await heading(page).waitFor();
+  await figure.evaluate((node: RaftPlayground) => node.play());
+  await expect.poll(isPlaying).toBe(true);
+  await heading(page).click();
+  await page.locator('.log-key-popup').waitFor();
+  await expect(isPlaying()).resolves.toBe(true);
+  await page.locator('.log-key-popup').click();
+  await expect.poll(shown(page, '.log-key')).toEqual([]);
+  await expect(isPlaying()).resolves.toBe(true);
+});
+
+test.each([
+  ['long logs', `${LED}\n${WRITES}`, 680, 7],
+  ['long logs', `${LED}\n${WRITES}`, 336, 7],
+  ['an overwritten entry', `${LED}\nisolate S1\nwrite y = 1 to S1\nelect S2\nwrite x = 2\nheal\nwait 1s`, 680, 1],
+])('the poster of %s has the columns and the key of its figure (%#)', async (_, lines, width, first) => {
+  const text = `start 1\n${lines}\n> Look.`;
+  const figure = await open(text, width);
+  await expect.poll(() => figure.locator('.log-view .index').first().textContent()).toBe(String(first));
+  await expect.poll(() => figure.locator('.log-view').getAttribute('data-lines')).toBe('1');
+  const commands = await shown(figure, '.entry-text')();
+  const key = (await shown(figure, '.log-key')()).join('');
+  const omissions = await figure.locator('.log-omitted').count();
+
+  const poster = await open(text, width, 'about:blank');
+  const texts = await shown(poster, '.raft-logs text')();
+  expect(texts[0]).toBe('Logs');
+  expect(texts.filter((one) => /^(x=\d|no-op)$/.test(one))).toEqual(commands);
+  expect(texts.filter((one) => one === '…')).toHaveLength(omissions);
+  await expect.poll(async () => (await shown(poster, '.raft-key text')()).join('')).toBe(key);
+});
+
+test('poster() has the heading and the key', async () => {
+  const page = await open(WRITTEN, 680);
+  await expect.poll(shown(page, '.log-key')).toEqual(KEY);
+  const svg = await page.locator('raft-playground').evaluate((node: RaftPlayground) => node.poster());
+  for (const text of ['>Logs<', '>known committed up to here<']) expect(svg).toContain(text);
+});

@@ -1,0 +1,90 @@
+// Reads a part of all logs from a run, for the view and for a poster.
+
+import { ROLE, STATUS } from '../../engine/frame.js';
+import type { Run } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type GivenLogs, isGivenEntry } from '../../model/given-logs.js';
+import { type Highlight, reveals, targetsOf } from '../../model/highlight.js';
+import { appearance, type FrameServer, isSpare, type LogEntryView, type LogWindow } from '../../model/index.js';
+import type { LogRow, LogState } from '../../model/log-cells.js';
+import { type MemberStatus, readMembership } from '../../model/membership.js';
+import { describeLogRow } from '../../ui/describe-server.js';
+import type { Span } from './axis.js';
+import { commitsOf } from './commits.js';
+import { describeEntry, describeWindow } from './labels.js';
+import type { LogHistory } from './log-history.js';
+import { stateText } from './snapshots.js';
+
+/** The names that the paper's figures give to servers, by scenario and server. */
+const ALIASES = new Map<string, Record<number, string>>([
+  ['figure-7', { 2: '(a)', 3: '(b)', 4: '(c)', 5: '(d)', 6: '(e)', 7: '(f)' }],
+]);
+
+export interface LogSource {
+  run: Run;
+  t: CoreStrings;
+  history: LogHistory;
+  highlight: Highlight;
+  given: GivenLogs | undefined;
+  /** The server whose log the others are compared with. */
+  reference: FrameServer;
+  /** The first conflicting index, by server. */
+  conflicts?: ReadonlyMap<number, number | null>;
+  chosen?: number | null;
+}
+
+export const leads = ({ role, status }: FrameServer): boolean => role === ROLE.leader && status === STATUS.up;
+
+export function readLogs(source: LogSource, { first, count }: Span): LogState {
+  const { run, t, history, highlight, given, reference, conflicts, chosen = null } = source;
+  const frame = run.frame();
+  const logs = frame.servers.map(({ id }) => run.log(id, first, count));
+  const commits = commitsOf(history, given, reveals(highlight, 'commit'));
+  const { servers: members } = readMembership(run);
+  const showsSerials = targetsOf(highlight, 'drawing').some(({ name }) => name === 'sessions');
+  // The state after given logs has values of their invented history.
+  const showsSnapshots = !given && (reveals(highlight, 'snapshot') || reveals(highlight, 'state'));
+  const shown = (entry: LogEntryView): LogEntryView =>
+    isGivenEntry(given, entry) ? { ...entry, kind: 'command', text: '' } : entry;
+
+  const row = (server: FrameServer): LogRow => {
+    const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
+    const log = logs[id - 1] as LogWindow;
+    const status = members[id - 1] as MemberStatus;
+    const entries = log.entries.map(shown);
+    const known = leads(reference) && reference.id !== id ? run.frame().progress(reference.id, id) : undefined;
+    const described = describeWindow(run, { ...log, entries }, t, showsSerials ? run.details(id).serials : []);
+    return {
+      id,
+      look: appearance(server),
+      isLearner: status.member === 'learner' && appearance(server) === 'follower',
+      alias: ALIASES.get(run.experiment.id)?.[id],
+      note: describeLogRow(server, status, t) || undefined,
+      ...(commits.showsIndex(commitIndex) ? { commitIndex, lastApplied } : { commitIndex: -1, lastApplied: 0 }),
+      durableIndex,
+      lastIndex,
+      // The leader tracks no progress for a server outside its configuration.
+      progress: known && known.state > 0 ? { matchIndex: known.matchIndex, nextIndex: known.nextIndex } : null,
+      firstConflict: conflicts?.get(id) ?? null,
+      log: { ...log, entries: entries.map((entry) => ({ ...entry, text: described.get(entry.index)?.spoken ?? '' })) },
+      labels: new Map([...described].map(([index, { labels }]) => [index, labels])),
+      ...(showsSnapshots &&
+        log.lastIncludedIndex >= first && {
+          snapshotState: stateText(history.snapshotState(id, log.lastIncludedIndex), t),
+        }),
+      committed: new Set(log.entries.filter((entry) => commits.isCommitted(entry, logs)).map(({ index }) => index)),
+      overwritten: new Map(
+        [...history.overwritten(log, first, first + count - 1)].map(([index, { entry, was, before }]) => {
+          const [text = ''] = describeEntry(shown(entry), before, t).labels;
+          return [index, { entry: { ...entry, text }, was }];
+        }),
+      ),
+    };
+  };
+  return {
+    rows: frame.servers.filter((server) => !isSpare(server)).map(row),
+    reference: row(reference),
+    chosen,
+    safeIndex: commits.safeIndex,
+  };
+}
