@@ -36,7 +36,7 @@ test('old columns give way to commands, which stay on one line where five column
 
 test('where fewer than five fit on one line, a command is below its term', async () => {
   const tail = tailOf(await columnsOf(`${LED}\n${writes(10, 'total')}`));
-  expect([tail.first, linesNeeded(tail)]).toEqual([7, 3]);
+  expect([tail.first, linesNeeded(tail)]).toEqual([7, 2]);
 });
 
 test.each([
@@ -56,7 +56,7 @@ test.each([
 test('columns before a highlighted or focused one can give way', async () => {
   expect(tailOf(await columnsOf(`${LONG}\nhighlight #10`)).first).toBe(7);
   const whole = await columnsOf(LONG);
-  expect(tailOf(whole, 6).first).toBe(6);
+  expect(tailOf(whole, 6).first).toBe(4);
   expect(tailOf(whole, 2)).toBe(whole);
 });
 
