@@ -99,6 +99,40 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
   expect(problems).toEqual([]);
 });
 
+test('a GIF counts its captions, and its title adds as many lines as it needs', async () => {
+  const filmOf = async (lines: string) => {
+    const { page, problems } = await builder({ script: `${lines}\n${SCRIPT}`, start: '2' });
+    const texts = await watchTexts(page);
+    const [frame] = await decodeGif(page, (await saved(button(page, 'gif'))).bytes);
+    expect(problems).toEqual([]);
+    return { height: frame?.height, texts: [...new Set(await texts())] };
+  };
+  const title = `A <b>long</b> title${' that goes on'.repeat(7)}`;
+  const plain = await filmOf(`title ${title}`);
+  expect(plain.height).toBe(336);
+  expect(plain.texts.filter((text) => / of \d|title/.test(text))).toEqual(['2 of 3', '3 of 3']);
+  expect(plain.texts).toContain('Logs');
+
+  const titled = await filmOf(`title ${title}\nshow title ring logs caption`);
+  expect(titled.height).toBe(336 + 6 + 2 * 20);
+  expect(titled.texts.join(' ')).toContain(title);
+  expect(titled.texts).toEqual(expect.arrayContaining(['2 of 3', '3 of 3']));
+});
+
+test('a poster has the title, and each line of a caption as one text, whatever names it has', async () => {
+  const script = 'title Failover\nservers 3\nelect S1\n> S1 leads S2 and S3.\ncrash S1\n> Then S1 crashes.';
+  const { page } = await site.visit(
+    `embed.html#${new URLSearchParams({ script, show: 'title ring caption', start: '1' })}`,
+  );
+  const figure = page.locator('raft-playground');
+  await figure.locator('[data-mention]').first().waitFor();
+  const svg = await figure.evaluate((element: RaftPlayground) => element.poster());
+  expect(svg).toContain('>Failover</text>');
+  expect(svg).toContain('>S1 leads S2 and S3.</text>');
+  await figure.evaluate((element: RaftPlayground) => element.goTo(2));
+  await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe('Then S1 crashes.');
+});
+
 test('the GIF of a captioned run is named after its title, and has a caption in every frame', async () => {
   const { page } = await site.visit(
     'embed-builder.html#servers=3&title=A+vote&caption=100ms+Calm.&caption=400ms+Elected.&start=1',

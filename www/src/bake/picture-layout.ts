@@ -1,9 +1,10 @@
-// Arranges the badges, the views and the caption of one moment in a picture.
+// Arranges the title, the badges, the views and the caption of one moment in a picture.
 
 import type { FigureOptions } from '../model/figure.js';
 import { fromTheRight, isRightToLeft } from '../ui/figure/direction.js';
+import type { TextMark } from '../ui/figure/marks.js';
 import { sentences } from './poster/alternative.js';
-import { type Block, centred, chip, column, EMPTY, flow, padded, paragraph, row } from './poster/blocks.js';
+import { type Block, centred, chip, column, EMPTY, flow, isDrawn, padded, paragraph, row } from './poster/blocks.js';
 import type { Still } from './poster/moment.js';
 import { statusOf } from './poster/status.js';
 import { BOLD, type Scene } from './poster/view.js';
@@ -15,6 +16,8 @@ const FULL_WIDTH = 2 * WIDTH + VIEW_GAP;
 /** The least width of a view that shares a row with another. */
 const MIN_SHARED = 264;
 const MIN_RING = 296;
+/** A text wraps at the width of the views, or at this one if they are narrower. */
+export const TEXT_WIDTH = 312;
 
 export type Arrangement = (room: number) => Block;
 
@@ -44,14 +47,30 @@ export function layOut({ scenes, captions }: Still, figure: FigureOptions, room?
   return { ...whole, alternative: [...captions, all.alternative].join(' ').trim() };
 }
 
-export function drawCaption(text: string, room: number, size = 15): Block {
-  const block = paragraph(text, room, { size, anchor: 'start' });
+/** The title above a picture. An empty one takes no room. */
+export function withTitle(title: string, picture: Block, room = TEXT_WIDTH): Block {
+  const width = Math.max(picture.width, Math.min(room, TEXT_WIDTH));
+  const heading = drawCaption(title, width, { size: 16, ...BOLD });
+  if (!isDrawn(heading)) return picture;
+  return column([{ ...heading, alternative: /\p{STerm}\s*$/u.test(title) ? title : `${title}.` }, picture], GAP, 0);
+}
+
+export function drawCaption(text: string, room: number, look: Partial<TextMark> = { size: 15 }): Block {
+  const block = paragraph(text, room, { ...look, anchor: 'start' });
   if (!isRightToLeft(text)) return block;
   const marks = block.marks.map((mark) =>
     mark.kind === 'text' ? { ...mark, text: fromTheRight(mark.text), x: room, anchor: 'end' as const } : mark,
   );
   return { ...block, width: room, marks };
 }
+
+/** Two compared runs can have a caption each. */
+export const drawPanelCaption = (texts: string[], room: number): Block =>
+  column(
+    texts.map((text) => drawCaption(text, room, { size: 14 })),
+    6,
+    0,
+  );
 
 /** The ring is beside the logs if that saves height and leaves them enough room, and otherwise above them. */
 function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {

@@ -2,7 +2,8 @@
 
 import { type FigureOptions, viewsIn } from '../model/figure.js';
 import { path } from '../ui/figure/marks.js';
-import { drawCaption, isCramped, layOut } from './picture-layout.js';
+import { drawPanelCaption, isCramped, layOut, TEXT_WIDTH } from './picture-layout.js';
+import { numbered } from './picture-numbers.js';
 import { type Block, column, EMPTY, row } from './poster/blocks.js';
 import { LIGHT } from './poster/colours.js';
 import { cropped } from './poster/crop.js';
@@ -14,16 +15,16 @@ const ROW_GAP = 12;
 const MIN_PANEL = 180;
 /** For views with arrows between the servers. */
 const MIN_DIAGRAM = 296;
-const CAPTION_SIZE = 14;
-/** A caption wraps at the width of the panels, or at this one if they are narrower. */
-const CAPTION_WIDTH = 312;
 
-/** Of the grids that fit `room` and give each panel enough width, the one with the least height. */
-export function layOutPanels(stills: Still[], figure: FigureOptions, room: number): Block {
+/**
+ * Of the grids that fit `room` and give each panel enough width, the one with the least height. `numbers` are those of the stills'
+ * captions.
+ */
+export function layOutPanels(stills: Still[], numbers: number[], figure: FigureOptions, room: number): Block {
   const draw = (width: number) => stills.map((still) => cropped(layOut({ ...still, captions: [] }, figure, width)));
   const wide = draw(room);
   const hasDiagram = viewsIn(figure.show).some((view) => view === 'diagram' || view === 'sequence');
-  let best = grid(stills, wide, 1, room);
+  let best = grid(stills, numbers, wide, 1, room);
   for (let columns = 2; columns <= stills.length; columns++) {
     const width = Math.floor((room + COLUMN_GAP) / columns) - COLUMN_GAP;
     if (width < (hasDiagram ? MIN_DIAGRAM : MIN_PANEL)) break;
@@ -31,34 +32,35 @@ export function layOutPanels(stills: Still[], figure: FigureOptions, room: numbe
     if (Math.ceil(stills.length / columns) === Math.ceil(stills.length / (columns - 1))) continue;
     const views = draw(width);
     if (views.some((view, i) => view.width > width || isCramped(view, wide[i] as Block))) break;
-    const candidate = grid(stills, views, columns, width);
+    const candidate = grid(stills, numbers, views, columns, width);
     if (candidate.height < best.height) best = candidate;
   }
   return best;
 }
 
-function grid(stills: Still[], views: Block[], columns: number, room: number): Block {
-  const captionRoom = Math.min(room, Math.max(CAPTION_WIDTH, ...views.map((view) => view.width)));
-  const captions = stills.map((still) =>
-    column(
-      still.captions.map((text) => drawCaption(text, captionRoom, CAPTION_SIZE)),
-      6,
-      0,
-    ),
-  );
+function grid(stills: Still[], numbers: number[], views: Block[], columns: number, room: number): Block {
+  const captionRoom = Math.min(room, Math.max(TEXT_WIDTH, ...views.map((view) => view.width)));
+  const captions = stills.map((still) => drawPanelCaption(still.captions, captionRoom));
   const width = Math.max(...[...views, ...captions].map((block) => block.width));
+  /** All views of a row have one height, so its captions begin on one line. */
+  const evened = (blocks: Block[], i: number): Block => {
+    const inRow = blocks.slice(i - (i % columns)).slice(0, columns);
+    return { ...(blocks[i] as Block), width, height: Math.max(...inRow.map(({ height }) => height)) };
+  };
+  const panels = numbered(
+    stills.map((still, i) => ({
+      number: numbers[i] as number,
+      texts: still.captions,
+      view: evened(views, i),
+      caption: evened(captions, i),
+    })),
+  ).map(({ view, caption }) => ({
+    ...column([view, caption], 8, 0),
+    alternative: `${caption.alternative} ${view.alternative}`.trim(),
+  }));
   const rows: Block[] = [];
-  for (let first = 0; first < views.length; first += columns) {
-    const inRow = views.slice(first, first + columns);
-    // The captions of a row begin on one line.
-    const height = Math.max(...inRow.map((view) => view.height));
-    const panels = inRow.map((view, i) => {
-      const caption = captions[first + i] as Block;
-      const panel = column([{ ...view, height }, caption], 8, 0);
-      return { ...panel, width, alternative: `${caption.alternative} ${view.alternative}`.trim() };
-    });
-    rows.push(row(panels, COLUMN_GAP, 0));
-  }
+  for (let first = 0; first < panels.length; first += columns)
+    rows.push(row(panels.slice(first, first + columns), COLUMN_GAP, 0));
   const length = rows[0]?.width ?? 0;
   const line = { ...EMPTY, width: length, height: 1, marks: [path(`M0 0.5h${length}`, { stroke: LIGHT.line })] };
   return column(

@@ -2,7 +2,7 @@
 
 import { figureOf } from '../element/attributes.js';
 import type { Attributes } from '../markdown/markup.js';
-import type { FigureOptions } from '../model/figure.js';
+import { type FigureOptions, showsTitle } from '../model/figure.js';
 import { MIN_FONT } from '../panels/stage/spots.js';
 import { prepareForFigure } from '../state/recording-in-figure.js';
 import { runAhead } from '../state/story/story.js';
@@ -10,14 +10,15 @@ import { COLOURS } from '../ui/figure/palette.js';
 import { HAS_CJK } from '../ui/figure/text.js';
 import type { Language } from '../util/language.js';
 import { asElement, runsIn } from './picture-input.js';
-import { layOut } from './picture-layout.js';
+import { layOut, withTitle } from './picture-layout.js';
 import { layOutPanels } from './picture-panels.js';
 import type { PictureProblem } from './picture-problems.js';
 import { type Block, centred, padded } from './poster/blocks.js';
 import { LIGHT, tokenOf } from './poster/colours.js';
-import { stillOf } from './poster/moment.js';
+import { type Still, stillOf } from './poster/moment.js';
 import { type OnProgress, sequenceReader, sequenceWarnings } from './poster/sequence.js';
 import { svgOf } from './poster/svg.js';
+import type { Scene } from './poster/view.js';
 import { viewWarnings } from './poster/views.js';
 
 const MARGIN = 16;
@@ -85,12 +86,16 @@ export function layoutsOf(
     const { still } = stillAt({ attributes, recording }, caption, language);
     return { ...still, scenes: still.scenes.map((scene, run) => withSequence({ ...scene, isPanel: inPanels }, run)) };
   });
-  const painters = inPanels
-    ? [(room = PANELS_WIDTH - 2 * MARGIN) => layOutPanels(stills, figure, room)]
-    : stills.map((still) => (room?: number) => layOut(still, figure, room));
   const scenes = stills.flatMap((still) => still.scenes);
+  const [{ run, t }] = scenes as [Scene];
+  const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
+  // Before the first caption, a still has the title in its place.
+  const withoutTitle = (still: Still) => ({ ...still, captions: still.captions.filter((text) => text !== title) });
+  const painters = inPanels
+    ? [(room = PANELS_WIDTH - 2 * MARGIN) => layOutPanels(stills, captions, figure, room)]
+    : stills.map((still) => (room?: number) => layOut(withoutTitle(still), figure, room));
   return {
-    layouts: painters.map((paint) => (width) => withMargin(paint, width)),
+    layouts: painters.map((paint) => (width) => withMargin((room) => withTitle(title, paint(room), room), width)),
     warnings: [...viewWarnings(scenes, figure), ...sequenceWarnings(scenes)],
   };
 }

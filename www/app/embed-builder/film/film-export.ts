@@ -7,6 +7,7 @@ import { fileName } from '../../../src/util/file-name.js';
 import { pause } from '../../../src/util/yield.js';
 import type { Figure } from '../../embed/figure.js';
 import { nameOf } from '../file-names.js';
+import { Counter, countAt } from './counter.js';
 import type { Encoder, FilmFormat } from './encoder.js';
 import { OffscreenFigure } from './offscreen-figure.js';
 import { durationOf, gifFrameMs, placesOf, VIDEO_FRAME_MS } from './timing.js';
@@ -40,20 +41,33 @@ export async function exportFilm(figure: Figure, options: FilmOptions): Promise<
     const { store } = offscreen;
     const speed = Math.min(store.state.speed, MAX_SPEED);
     const frameMs = format === 'gif' ? gifFrameMs(story, speed) : VIDEO_FRAME_MS;
-    const pen = penFor(await offscreen.draw(0), scale, store.t.tag);
+    const first = await offscreen.draw(0);
+    const pen = penFor(first, scale, store.t.tag);
+    const paintFrame = async (at: number) => {
+      const { background, marks } = await offscreen.draw(at);
+      pen.fillStyle = background;
+      pen.fillRect(0, 0, pen.canvas.width, pen.canvas.height);
+      paint(pen, marks);
+    };
     encoder =
       format === 'gif'
         ? (await import('./film-gif.js')).gifEncoder(pen)
         : await (await import('./film-video.js')).videoEncoder(pen.canvas, format, frameMs);
 
+    const counter = new Counter(pen, first, offscreen.quietLook);
+    for (const { at } of story.stops) {
+      await paintFrame(at);
+      counter.survey(countAt(story, at, store.t));
+      await pause();
+      signal.throwIfAborted();
+    }
+
     const places = placesOf(story, speed, frameMs);
     let durationMs = 0;
     let shown: string[] = [];
     for (const [i, place] of places.entries()) {
-      const { background, marks } = await offscreen.draw(place.at);
-      pen.fillStyle = background;
-      pen.fillRect(0, 0, pen.canvas.width, pen.canvas.height);
-      paint(pen, marks);
+      await paintFrame(place.at);
+      counter.write(countAt(story, place.at, store.t));
       const { captions } = offscreen;
       const newTexts = captions.filter((text) => !shown.includes(text));
       const ms = durationOf(place, newTexts, frameMs);

@@ -5,7 +5,8 @@ import type { RaftPlayground } from '../../../src/raft-playground.js';
 import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/shell/figure-export.js';
 import { errorText } from '../../../src/state/failure.js';
 import type { Store } from '../../../src/state/store.js';
-import type { Drawing } from '../../../src/ui/figure/marks.js';
+import type { Drawing, TextMark } from '../../../src/ui/figure/marks.js';
+import { readPalette } from '../../../src/ui/figure/palette.js';
 import { sheetOf } from '../../../src/ui/sheet.js';
 import { createFigure } from '../../embed/figure.js';
 import type { BuiltFigure } from '../choices.js';
@@ -46,6 +47,12 @@ export class OffscreenFigure {
     return [...this.#views.root.querySelectorAll(CAPTIONS)].map(({ textContent }) => textContent ?? '');
   }
 
+  /** Of the figure's secondary text. */
+  get quietLook(): Pick<TextMark, 'font' | 'fill'> {
+    const figure = this.#views.root.querySelector('.figure') as HTMLElement;
+    return { font: getComputedStyle(figure).fontFamily, fill: readPalette(figure).muted };
+  }
+
   /** Loads the runs, the views and the fonts. */
   async open(signal: AbortSignal): Promise<Story> {
     const element = this.#element;
@@ -68,7 +75,7 @@ export class OffscreenFigure {
     element.pause();
     // The file is the same whether or not its author prefers reduced motion.
     store.set({ still: false });
-    await this.#fitCaptions(story);
+    await this.#fitTexts(story);
     return story;
   }
 
@@ -96,8 +103,8 @@ export class OffscreenFigure {
     this.#element.refresh();
   }
 
-  /** A figure scrolls a long caption. A file cannot, so it is made taller. */
-  async #fitCaptions({ stops, knots }: Story): Promise<void> {
+  /** A figure scrolls a long caption, and takes the further lines of a title from its views. A file is made taller instead. */
+  async #fitTexts({ stops, knots }: Story): Promise<void> {
     const { root } = this.#views;
     const slot = root.querySelector('.captions-slot') as HTMLElement;
     let extra = 0;
@@ -112,8 +119,10 @@ export class OffscreenFigure {
       for (const { scrollHeight } of root.querySelectorAll(visible))
         extra = Math.max(extra, scrollHeight - slot.clientHeight);
     }
-    if (extra === 0) return;
-    slot.style.flexBasis = `${slot.clientHeight + extra}px`;
-    this.#element.setAttribute('height', String(this.#element.clientHeight + extra));
+    const title = root.querySelector('.figure-title');
+    const furtherLines = title ? title.clientHeight - Number.parseFloat(getComputedStyle(title).lineHeight) : 0;
+    if (extra > 0) slot.style.flexBasis = `${slot.clientHeight + extra}px`;
+    if (extra + furtherLines > 0)
+      this.#element.setAttribute('height', String(this.#element.clientHeight + extra + furtherLines));
   }
 }

@@ -1,43 +1,63 @@
-// Removes the empty room at the left and the right of a block.
+// Finds the empty room in a block.
 
-import type { Mark, TextMark } from '../../ui/figure/marks.js';
+import type { Mark, Rectangle, TextMark } from '../../ui/figure/marks.js';
 import { measure } from '../../ui/figure/text.js';
 import { type Block, moved } from './blocks.js';
 
+type Point = [x: number, y: number];
+
+/** Without the empty room at its left and its right. */
 export function cropped(block: Block): Block {
-  const edges = block.marks.flatMap(edgesOf);
+  const edges = block.marks.flatMap(pointsOf).map(([x]) => x);
   if (edges.length === 0) return block;
   const left = Math.max(0, Math.floor(edges.reduce((a, b) => Math.min(a, b))));
   const right = Math.min(block.width, Math.ceil(edges.reduce((a, b) => Math.max(a, b))));
   return { ...block, width: right - left, marks: moved(block.marks, -left, 0) };
 }
 
-/** Positions on the x axis that enclose a mark. Marks may only have been moved. */
-function edgesOf(mark: Mark): number[] {
-  const edges = mark.kind === 'text' ? textEdges(mark) : pathEdges(mark.d);
-  return edges.map((x) => x + mark.matrix[4]);
+/** Whether each mark lies wholly on one side of a rectangle. */
+export function isClear({ marks }: Block, [left, top, width, height]: Rectangle): boolean {
+  const sides: ((point: Point) => boolean)[] = [
+    ([x]) => x <= left,
+    ([x]) => x >= left + width,
+    ([, y]) => y <= top,
+    ([, y]) => y >= top + height,
+  ];
+  return marks.map(pointsOf).every((points) => sides.some((isBeyond) => points.every(isBeyond)));
 }
 
-function textEdges({ text, x, size, weight, anchor }: TextMark): number[] {
+/** Points whose bounding box encloses a mark. Marks may only have been moved, and their text is centred on its y. */
+function pointsOf(mark: Mark): Point[] {
+  const points = mark.kind === 'text' ? textPoints(mark) : pathPoints(mark.d);
+  return points.map(([x, y]) => [x + mark.matrix[4], y + mark.matrix[5]]);
+}
+
+function textPoints({ text, x, y, size, weight, anchor }: TextMark): Point[] {
+  if (!text) return [];
   const width = measure(text, size, weight !== '400');
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
-  return text ? [left, left + width] : [];
+  return [
+    [left, y - size / 2],
+    [left + width, y + size / 2],
+  ];
 }
 
-/** How many numbers a path command takes, and which of them is the x of its end. */
-const COMMANDS: Record<string, [count: number, x: number]> = { h: [1, 0], q: [4, 2], c: [6, 4], a: [7, 5] };
+/** How many numbers a path command takes. The last two are its end, except in `h` and `v`. */
+const COUNTS: Record<string, number> = { h: 1, v: 1, q: 4, c: 6, a: 7 };
 
-function pathEdges(d: string): number[] {
-  const edges: number[] = [];
-  let x = 0;
-  for (const [, command = '', rest = ''] of d.matchAll(/([mlhqca])([^a-z]*)/gi)) {
+function pathPoints(d: string): Point[] {
+  const points: Point[] = [];
+  let [x, y] = [0, 0];
+  for (const [, command = '', rest = ''] of d.matchAll(/([mlhvqca])([^a-z]*)/gi)) {
     const name = command.toLowerCase();
-    const [count, at] = COMMANDS[name] ?? [2, 0];
+    const count = COUNTS[name] ?? 2;
     const numbers = rest.match(/-?\d*\.?\d+/g)?.map(Number) ?? [];
-    for (let i = 0; i + count <= numbers.length; i += count) {
-      x = (command === name ? x : 0) + (numbers[i + at] ?? 0);
-      edges.push(x);
+    const next = (from: number, at: number) => (command === name ? from : 0) + (numbers[at] ?? 0);
+    for (let end = count; end <= numbers.length; end += count) {
+      if (name !== 'v') x = next(x, end - Math.min(count, 2));
+      if (name !== 'h') y = next(y, end - 1);
+      points.push([x, y]);
     }
   }
-  return edges;
+  return points;
 }

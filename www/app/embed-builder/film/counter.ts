@@ -1,0 +1,75 @@
+// Writes "3 of 9" into a corner of a film's frames that the figure leaves empty.
+
+import type { CoreStrings } from '../../../src/i18n/index.js';
+import type { Story } from '../../../src/model/story.js';
+import { type Drawing, type TextMark, text } from '../../../src/ui/figure/marks.js';
+import { paint } from '../../../src/ui/figure/paint.js';
+
+type Pen = OffscreenCanvasRenderingContext2D;
+type Look = Pick<TextMark, 'font' | 'fill'>;
+
+const SIZE = 12;
+/** From the frame's edges to the text's side and to its middle. At the top, that is the first line of a title. */
+const INSET = { x: 15, y: 21 };
+/** The empty room around the text. */
+const CLEARANCE = 4;
+/** The best first. */
+const CORNERS = [
+  { isRight: true, isTop: true },
+  { isRight: true, isTop: false },
+  { isRight: false, isTop: true },
+  { isRight: false, isTop: false },
+];
+type Corner = (typeof CORNERS)[number];
+
+/** The count at a place of the story, in the figure's own numbers. It is empty before the first caption, and if there is only one. */
+export function countAt({ stops }: Story, at: number, t: CoreStrings): string {
+  const [current, last] = [stops.findLast((stop) => stop.at <= at), stops.at(-1)];
+  return current && last && stops.length > 1 ? t.figure.count(current.number, last.number) : '';
+}
+
+export class Counter {
+  readonly #pen: Pen;
+  readonly #frame: Pick<Drawing, 'width' | 'height'>;
+  readonly #look: Look;
+  /** For each corner, how many surveyed frames have something in it. */
+  readonly #conflicts = CORNERS.map(() => 0);
+
+  constructor(pen: Pen, frame: Pick<Drawing, 'width' | 'height'>, look: Look) {
+    this.#pen = pen;
+    this.#frame = frame;
+    this.#look = look;
+  }
+
+  /** Notes which corners of the painted frame have no room for its count. */
+  survey(count: string): void {
+    for (const [i, corner] of CORNERS.entries())
+      if (!this.#hasRoom(this.#mark(count, corner))) this.#conflicts[i] = (this.#conflicts[i] ?? 0) + 1;
+  }
+
+  /** Writes into the corner that was free most often, unless the painted frame needs it. So the count never changes its place. */
+  write(count: string): void {
+    const mark = this.#mark(count, CORNERS[this.#conflicts.indexOf(Math.min(...this.#conflicts))] as Corner);
+    if (count && this.#hasRoom(mark)) paint(this.#pen, [mark]);
+  }
+
+  #mark(count: string, { isRight, isTop }: Corner): TextMark {
+    const { width, height } = this.#frame;
+    this.#pen.font = `${SIZE}px ${this.#look.font}`;
+    const x = isRight ? width - INSET.x - this.#pen.measureText(count).width : INSET.x;
+    return text(count, x, isTop ? INSET.y : height - INSET.y, { ...this.#look, size: SIZE, baseline: 'central' });
+  }
+
+  /** Whether all pixels around the text are those of the background, which the frame's first pixel has. */
+  #hasRoom({ text: count, x, y }: TextMark): boolean {
+    const pen = this.#pen;
+    const scale = pen.getTransform().a;
+    const pixels = (left: number, top: number, width: number, height: number) =>
+      new Uint32Array(pen.getImageData(left * scale, top * scale, width * scale, height * scale).data.buffer);
+    const [background] = pixels(0, 0, 1, 1);
+    const width = pen.measureText(count).width + 2 * CLEARANCE;
+    return pixels(x - CLEARANCE, y - SIZE / 2 - CLEARANCE, width, SIZE + 2 * CLEARANCE).every(
+      (one) => one === background,
+    );
+  }
+}
