@@ -135,6 +135,8 @@ test('a run that is put in a post confirms its write, and then tells of the cras
   const post = await site.visit(blog.publish(await copied(page, 'iframe')));
   const figure = post.page.frameLocator('iframe').locator('raft-playground');
   const caption = (hasText: string) => figure.locator('[part="caption"]', { hasText }).waitFor();
+  await caption('S2 crashes.');
+  await figure.getByRole('button', { name: 'Start', exact: true }).click();
   await caption('S2 <b>leads</b>.');
   for (const [number, text, status] of [
     [2, 'The write x = 1 is confirmed.', 'up'],
@@ -219,6 +221,35 @@ test('a run from the Sandbox gets a title and captions, which survive a reload',
     ]);
     await page.close();
   }
+});
+
+test('typing a title shows it in every output, until the user switches that view off', async () => {
+  const page = await withRun('&title=Old&caption=900ms+Calm.&caption=1500ms+Boom.&start=1');
+  const field = page.getByRole('textbox', { name: 'Title' });
+  const view = page.getByRole('checkbox', { name: 'Title' });
+  const heightIn = (frame: string) => Number(/height="(\d+)"/.exec(frame)?.[1]);
+  const plain = await copied(page, 'iframe');
+  expect(plain).toContain('show=ring+logs+caption');
+
+  await field.fill('A <b>crash</b>');
+  await expect.poll(() => code(page)).toContain('show=title+ring+logs+caption');
+  const frame = await copied(page, 'iframe');
+  expect(heightIn(frame)).toBe(heightIn(plain) + 26);
+  const post = await site.visit(blog.publish(frame));
+  await post.page.frameLocator('iframe').locator('.figure-title', { hasText: 'A <b>crash</b>' }).waitFor();
+  await post.page.close();
+  for (const format of ['html', 'markdown'])
+    await expect(copied(page, format)).resolves.toContain('show="title ring logs caption"');
+  await choose(page, 'tab', 'picture');
+  const { bytes } = await savedFile(page.locator('[data-picture="svg"]'));
+  expect(String(bytes)).toMatch(/>A &lt;b(>|&gt;)crash&lt;\/b(>|&gt;)<\/text>/);
+
+  await unfold(page);
+  await view.uncheck();
+  await page.reload();
+  await field.fill('Again');
+  await expect.poll(() => page.url()).toContain('title=Again');
+  await expect(copied(page, 'html')).resolves.toContain('show="ring logs caption"');
 });
 
 test('a built-in scenario with its options becomes a fenced block, and survives a reload', async () => {

@@ -16,6 +16,7 @@ import {
   withRun,
 } from './annotations.js';
 import type { Omission } from './auto-captions.js';
+import { NO_REST } from './options.js';
 
 export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
 
@@ -37,12 +38,14 @@ export interface Choices {
   textOptions: Attributes;
   /** All other attributes of a scenario or a run. Without `rest` the figure chooses that moment, and with `NO_REST` it opens at its start. */
   options: Attributes;
+  /** The user has switched the view `title` off, so typing a title no longer adds it. */
+  declinesTitle: boolean;
 }
 
 /** An attribute that is `undefined` is left out. */
 export type Attributes = Record<string, string | undefined>;
 
-export const NO_REST = 'none';
+const DECLINES_TITLE = 'title-view=off';
 const DEFAULT_SCENARIO = 'split-brain';
 const DEFAULT_VIEWS = 'ring logs caption';
 
@@ -71,6 +74,7 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
     text: script ?? null,
     textOptions: isText ? Object.fromEntries(besideText) : {},
     options: { show: DEFAULT_VIEWS, ...(isText ? {} : options) },
+    declinesTitle: address.hash.split('&').includes(DECLINES_TITLE),
   };
 }
 
@@ -78,7 +82,8 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
 export function addressOf(choices: Choices, example: string): string | null {
   const figure = chosenFigure({ ...choices, options: optionsOf(choices) }, example);
   if (!figure || choices.source !== 'run') return figure && formatFigure(figure);
-  return formatFigure(figure) + formatAnnotations(choices.annotations) + sandboxParts(choices);
+  const declined = choices.declinesTitle ? `&${DECLINES_TITLE}` : '';
+  return formatFigure(figure) + formatAnnotations(choices.annotations) + declined + sandboxParts(choices);
 }
 
 export function runIdIn(hash: string): string | undefined {
@@ -147,7 +152,7 @@ export async function withCaptions(choices: Choices, language: Language, earlier
     const { annotations, omitted } = annotateRun(run, t);
     if (choices.annotations.title) annotations.title = choices.annotations.title;
     if (choices.display !== undefined) omitted.push('display');
-    const options = { ...(annotations.captions.length > 0 && { start: '1', rest: NO_REST }), ...choices.options };
+    const options = { ...(annotations.captions.length > 0 && { start: '1' }), ...choices.options };
     const fresh = { annotations, options };
     const clean = { choices: { ...choices, ...fresh }, omitted, hasActions: hasActions(run), earlier: null };
     if (!earlier.run) return clean;
@@ -167,7 +172,8 @@ export async function withCaptions(choices: Choices, language: Language, earlier
       : await withRun(sourceOf(earlier.run), until, (old) =>
           withEarlierEdits({ ...fresh, run }, { ...earlier, run: old }, t),
         ).catch(() => unmerged);
-    return { ...clean, choices: { ...choices, ...merged, runId: choices.runId ?? earlier.runId }, earlier };
+    const inherited = { runId: choices.runId ?? earlier.runId, declinesTitle: earlier.declinesTitle };
+    return { ...clean, choices: { ...choices, ...merged, ...inherited }, earlier };
   });
 }
 

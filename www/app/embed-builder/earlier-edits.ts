@@ -6,6 +6,7 @@ import { timeIn } from '../../src/model/story.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
 import { type Annotations, byPosition, type Caption } from './annotations.js';
 import { annotateRun } from './auto-captions.js';
+import { NO_REST, viewsOf, withView } from './options.js';
 
 export interface Post {
   run: Cluster;
@@ -42,13 +43,17 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
   const placed = ['', title, ...captions.map(({ text }) => text)].map((text) => text.trim());
   const unplaced = [...new Set(texts)].filter((text) => !placed.includes(text.trim()));
   const annotations = { ...next.annotations, title, captions, unplaced };
-  if (shared < 0) return { annotations, options: next.options };
+  if (shared < 0)
+    return {
+      annotations,
+      options: withView(next.options, 'title', title !== '' && viewsOf(earlier.options).includes('title')),
+    };
 
   const numbered = (all: Caption[]): Caption[] => all.filter(({ text }) => text.trim() !== '');
   /** A caption may have another number now. A moment that is gone gets its default. */
   const moment = (name: string): string | undefined => {
     const value = earlier.options[name];
-    if (!value || value === next.options[name]) return value;
+    if (!value || value === NO_REST || value === next.options[name]) return value;
     const timeMs = timeIn(value);
     if (timeMs !== undefined) return earlier.run.stepAt(timeMs) <= shared ? value : next.options[name];
     const at = numbered(captions).findIndex(

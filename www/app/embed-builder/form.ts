@@ -7,8 +7,9 @@ import type { Scenario } from '../../src/model/index.js';
 import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
 import { allowFields } from './allow-fields.js';
 import { annotationFields } from './annotation-fields.js';
-import { type Attributes, type Choices, defined, NO_REST } from './choices.js';
+import { type Attributes, type Choices, defined } from './choices.js';
 import { checkbox, type Option, segmented, select } from './fields.js';
+import { NO_REST, switchView, type View, viewsOf } from './options.js';
 import type { Preview } from './preview.js';
 import type { Strings } from './strings.js';
 import { examplesIn } from './text/examples.js';
@@ -59,13 +60,14 @@ function optionFields({ t, choices, preview, change }: FormContext): TemplateRes
   const choice = (name: string, label: string, options: Option[]) =>
     select(name, label, options, { value: choices.options[name] }, (value) => set({ [name]: value }));
 
-  const shown = choices.options.show?.split(/[\s,]+/) ?? [];
-  const view = (name: (typeof VIEWS)[number]) => {
+  const shown = viewsOf(choices.options);
+  const view = (name: View) => {
     const checked = shown.includes(name);
-    const disabled = checked && shown.length === 1;
-    return checkbox(name, t.view[name], { checked, disabled }, (isOn) =>
-      set({ show: VIEWS.filter((one) => (one === name ? isOn : shown.includes(one))).join(' ') }),
-    );
+    // A title alone is no figure.
+    const disabled = checked && shown.every((one) => one === name || one === 'title');
+    // The text field has the name `title`.
+    const field = name === 'title' ? 'title-view' : name;
+    return checkbox(field, t.view[name], { checked, disabled }, (isOn) => change(switchView(choices, name, isOn)));
   };
   const flag = (name: keyof Strings['flag'], isPossible = true) => {
     const checked = choices.options[name] !== undefined;

@@ -23,6 +23,7 @@ import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
 import { FileBar } from './html-file/bar.js';
+import { optionsForTitle, withView } from './options.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
@@ -88,6 +89,7 @@ function change(changed: Partial<Choices>): void {
 
 /** A change in the form. Choosing another source edits nothing. */
 function edit(changed: Partial<Choices>): void {
+  if (changed.annotations) choices = { ...choices, options: optionsForTitle(choices, changed.annotations.title) };
   if (!changed.source) work.keep({ ...choices, ...changed });
   change(changed);
 }
@@ -136,7 +138,7 @@ function useExactRecording(): void {
   work.openPost(null);
   change({
     annotations: { ...choices.annotations, title: '', captions: [], isComplete: false },
-    options: { ...choices.options, start: undefined, end: undefined, rest: undefined },
+    options: { ...withView(choices.options, 'title', false), start: undefined, end: undefined, rest: undefined },
   });
 }
 

@@ -66,7 +66,7 @@ export function outputView({
           figure,
           site,
           title,
-          // The picture of a captioned run shows another caption than the one at which it opens.
+          // The picture of a captioned run may show another caption than the one at which it opens.
           alt: format === 'image' && figure.link ? title : (loaded.caption ?? title),
           linkText,
           poster,

@@ -8,6 +8,7 @@ import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
 import { openCluster } from '../../src/testing/open-cluster.js';
 import { stepInRun } from './annotations.js';
 import { addressOf, type Choices, choicesFor, figureOf, sandboxAddress, withCaptions } from './choices.js';
+import { optionsForTitle, switchView } from './options.js';
 
 async function open(source: Source): Promise<Cluster> {
   const run = await openCluster(source);
@@ -56,6 +57,51 @@ test('edits and options stay when the run goes on', async () => {
   expect(textsOf(second).slice(0, 3)).toEqual(['Calm.', expect.stringContaining('is confirmed'), 'Boom.']);
   expect(textsOf(second).at(-1)).toContain('S2 restarts');
   expect(second).toMatchObject({ annotations: { title: 'Mine', unplaced: [] }, options: first.options });
+});
+
+const attributesOf = async (choices: Choices) => (await figureOf(at(hashOf(choices)), ''))?.attributes;
+
+test('a new post opens on its most telling moment, and an earlier one as it did', async () => {
+  const run = await sandbox();
+  const first = await post(run);
+  await expect(attributesOf(first)).resolves.toMatchObject({ start: '1', rest: '' });
+  await expect(attributesOf(await post(run, first))).resolves.toMatchObject({ start: '1', rest: '' });
+  const atStart = at(`${hashOf(first)}&rest=none`);
+  run.restart(2);
+  for (const one of [atStart, await post(run, atStart)])
+    await expect(attributesOf(one)).resolves.not.toHaveProperty('rest');
+});
+
+/** Types into the field Title, and reloads the page. */
+function typeTitle(choices: Choices, title: string): Choices {
+  const options = optionsForTitle(choices, title);
+  return at(hashOf({ ...choices, options, annotations: { ...choices.annotations, title } }));
+}
+
+test('typing a title adds its view, and opening one does not', async () => {
+  const run = await sandbox();
+  const opened = at(`${hashOf(await post(run))}&title=Mine`);
+  for (const one of [opened, await post(run, opened), typeTitle(opened, 'Mine')])
+    expect(one.options.show).toBe('ring logs caption');
+  const typed = typeTitle(opened, 'Mine!');
+  for (const one of [typed, await post(run, typed), await post(await sandbox(2), typed)])
+    await expect(attributesOf(one)).resolves.toMatchObject({ show: 'title ring logs caption' });
+  expect(typeTitle(typed, ' ').options.show).toBe('ring logs caption');
+  expect(typeTitle(typeTitle(typed, ''), 'A').options.show).toBe('title ring logs caption');
+});
+
+test('the view of the title stays off once the user has switched it off, also in the next post of the run', async () => {
+  const run = await sandbox();
+  const typed = typeTitle(await post(run), 'Mine');
+  const off = at(hashOf({ ...typed, ...switchView(typed, 'title', false) }));
+  for (const one of [off, typeTitle(off, ''), await post(run, off)])
+    await expect(attributesOf(typeTitle(one, 'New'))).resolves.toEqual({
+      show: 'ring logs caption',
+      start: '1',
+      rest: '',
+    });
+  expect(hashOf({ ...off, ...switchView(off, 'title', true) })).toBe(hashOf(typed));
+  expect(typeTitle(await post(run, off, 'two'), 'New').options.show).toContain('title');
 });
 
 test('a typed caption is listed as unplaced where the run differs, until the user decides', async () => {

@@ -58,6 +58,7 @@ const en = {
   tabs: { preview: 'Preview', picture: 'PNG, SVG', code: 'Code', film: 'GIF, video' },
   views: 'Views',
   view: {
+    title: 'Title',
     ring: 'Cluster',
     logs: 'Logs',
     diagram: 'Space-time',
@@ -173,6 +174,7 @@ const zh: Strings = {
   tabs: { preview: '预览', picture: 'PNG、SVG', code: '嵌入代码', film: 'GIF、视频' },
   views: '视图',
   view: {
+    title: '标题',
     ring: '集群',
     logs: '日志',
     diagram: '时空图',

@@ -35,7 +35,7 @@ export async function drawPicture(
   const isText = script !== undefined && isTextForm(script);
   // The page adds `rest` to every figure. The command draws a text without that line at its `start`.
   if (isText && own.rest === '' && !('rest' in optionsIn(script))) delete own.rest;
-  // A captioned run opens at its start, where nothing has happened yet.
+  // A captioned run may open at its start, where nothing has happened yet.
   if (figure.link) own.rest ??= '';
   if (script !== undefined) own.source = script.replace(/\r\n?/g, '\n').trimEnd();
   if (!isText) own.lang ??= pageLanguage;
