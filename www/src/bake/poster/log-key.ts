@@ -35,6 +35,11 @@ function sampleOf({ key, term }: PostKeyItem): { width: number; marks: Mark[] } 
   }
 }
 
+export interface KeyBlock extends Block {
+  /** It has room only while the logs are beside the ring. */
+  needsRing?: boolean;
+}
+
 /** As many items as fit into `width` and `height`. */
 export function drawKey(items: PostKeyItem[], width: number, height: number): Block {
   const key: Block = { ...EMPTY, width, marks: [] };
@@ -52,11 +57,11 @@ export function drawKey(items: PostKeyItem[], width: number, height: number): Bl
 }
 
 /** The SVG of a view, with its key below it. */
-export function svgWithKey({ key, ...view }: Block & { key?: Block }): string {
+export function svgWithKey({ key, ...view }: Block & { key?: KeyBlock }): string {
   const svg = svgOf(view);
   if (!key?.height) return svg;
   const [group = ''] = /<g .*<\/g>/s.exec(svgOf({ ...key, marks: moved(key.marks, 0, view.height + 2) })) ?? [];
   return svg
-    .replace('<svg ', `<svg data-key-lines="${key.height / LINE}" `)
+    .replace('<svg ', `<svg data-key="lines-${key.height / LINE}${key.needsRing ? ' beside' : ''}" `)
     .replace(/<\/svg>$/, (end) => `<g class="raft-key">${group}</g>${end}`);
 }

@@ -11,10 +11,11 @@ import { drawRequests, requestsOf } from './clients.js';
 import { drawDiagram } from './diagram.js';
 import { drawReason } from './drawings.js';
 import { drawIndexes } from './indexes.js';
-import { drawKey } from './log-key.js';
+import { drawKey, type KeyBlock } from './log-key.js';
 import { drawLogs, extraHeightOfLogs } from './logs.js';
 import { drawRing } from './ring.js';
 import { drawSequence, hasSequence } from './sequence.js';
+import { statusOf } from './status.js';
 import type { Scene } from './view.js';
 
 export { svgWithKey as svgOf } from './log-key.js';
@@ -25,6 +26,10 @@ export const WIDTH = 330;
 export const WIDTH_ALONE = 400;
 export const GAP = 10;
 
+const STATUS_HEIGHT = 18;
+/** No baked figure limits its ring to less. */
+const MAX_RING_BESIDE = 460;
+
 const DRAWN_VIEWS: ViewName[] = ['ring', 'logs', 'diagram', 'sequence', 'caption'];
 
 type Painter = (width: number) => Block;
@@ -32,7 +37,7 @@ type Painter = (width: number) => Block;
 export interface View extends Block {
   /** Its place in a poster, which has at most two: `ring` is the first and larger one. */
   name: 'ring' | 'logs';
-  key?: Block;
+  key?: KeyBlock;
 }
 
 function contentOf({ run }: Scene, figure: FigureOptions) {
@@ -107,14 +112,23 @@ export function viewsOf(scene: Scene, figure: FigureOptions): View[] {
   return views.filter(isDrawn);
 }
 
-/** The key of logs that are beside the ring, in the height that the ring has more. */
-function keyBelow(logs: Block, scene: Scene, figure: FigureOptions): Block {
+/** The key of the logs, in the height that size.ts reserves and they do not use. Beside the ring, they have its height. */
+function keyBelow(logs: Block, scene: Scene, figure: FigureOptions): KeyBlock {
   const { hasRing, hasLogs, hasDiagram } = contentOf(scene, figure);
-  if (!hasRing || !hasLogs || hasDiagram || figure.compare) return EMPTY;
+  if (!hasLogs || hasDiagram || figure.compare) return EMPTY;
   const servers = scene.run.frame().servers.filter((server) => !isSpare(server)).length;
-  const { key } = drawLogs({ ...scene, isPoster: true }, WIDTH, false, typeof figure.allow === 'string');
-  return drawKey(key, WIDTH, minimumSize(servers).height + (scene.room?.table ?? 0) - logs.height);
+  const { key } = drawLogs({ ...scene, isPoster: true }, logs.width, !hasRing, typeof figure.allow === 'string');
+  const taken = logs.height + (statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0);
+  const within = (height: number) => drawKey(key, logs.width - GAP, height - taken);
+  const stacked = within(heightOfRows(servers) + heightBelowLogs({ ...scene, inPost: false }));
+  const beside = within(
+    hasRing ? Math.min(MAX_RING_BESIDE, minimumSize(servers).height + (scene.room?.table ?? 0)) : 0,
+  );
+  return beside.height > stacked.height ? { ...beside, needsRing: true } : stacked;
 }
+
+/** The height of a baked figure's logs, with one line for each server. */
+export const heightOfRows = (servers: number): number => 30 + Math.min(26 * servers, 50 + 16 * servers);
 
 /** The room that the table of indexes and the clients' requests take, and the logs beyond one line for each server. */
 export function heightBelowLogs(scene: Scene): number {
