@@ -10,19 +10,20 @@ import { useSite, type VisitOptions } from './harness.js';
 
 const site = useSite();
 
+const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 const LED = 'show ring logs caption\nservers 3\nelect S1';
 const WRITES = Array.from({ length: 10 }, (_, i) => `write x = ${i}`).join('\n');
 const WRITTEN = `start 1\n${LED}\nwrite x = 1\nwait 200ms\n> Written.\nwait 60s\n> Later.`;
 const KEY = ['1term', 'known committed up to here', 'no-op: a new leader’s empty entry'];
 
-/** Shows the baked figure, or with `about:blank` its poster. */
-async function open(text: string, width: number, path = 'host-page.html', options: VisitOptions = {}): Promise<Page> {
+/** A page with the baked figure. Without its script, it keeps the poster. */
+async function open(text: string, width: number, script = SCRIPT, options: VisitOptions = {}): Promise<Page> {
   const { attributes, recording } = await record(text);
   const { html, styles } = await bakeStandalone(attributes, async () => recording, {});
-  const { page } = await site.visit(path, { viewport: { width, height: 800 }, ...options });
-  await page.evaluate((markup) => {
-    document.body.innerHTML = markup;
-  }, `<style>${styles} body { margin: 0; padding: 0; max-width: none }</style>${html}`);
+  const { page } = await site.visit('about:blank', { viewport: { width, height: 800 }, ...options });
+  const body = `<!doctype html><meta charset="utf-8">${script}<style>${styles} body { margin: 0 }</style>${html}`;
+  await page.route(`${site.url}post.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${site.url}post.html`);
   return page;
 }
 
@@ -38,7 +39,7 @@ test('with spare room, the key is below the logs, and the heading is plain text'
 });
 
 test('on a phone the rows keep their height, and the heading opens the key by touch and keyboard', async () => {
-  const page = await open(WRITTEN, 336, undefined, { hasTouch: true });
+  const page = await open(WRITTEN, 336, SCRIPT, { hasTouch: true });
   const key = shown(page, '.log-key');
   await heading(page).waitFor();
   await expect.poll(key).toEqual([]);
@@ -87,7 +88,7 @@ test.each([
   const key = (await shown(figure, '.log-key')()).join('');
   const omissions = await figure.locator('.log-omitted').count();
 
-  const poster = await open(text, width, 'about:blank');
+  const poster = await open(text, width, '');
   const texts = await shown(poster, '.raft-logs text')();
   expect(texts[0]).toBe('Logs');
   expect(texts.filter((one) => /^(x=\d|no-op)$/.test(one))).toEqual(commands);
