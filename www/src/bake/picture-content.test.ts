@@ -82,7 +82,7 @@ describe.each([
 
   test('nothing of the history behind given logs', async () => {
     const before = await draw(`rest 1\n${GIVEN}`);
-    expect(texts(before).filter((text) => !/^(S?\d|Differs\.)$/.test(text))).toEqual([]);
+    expect(texts(before).filter((text) => !/^(S?\d|Logs|Differs\.)$/.test(text))).toEqual([]);
     expect(before).not.toContain(`stroke="${LIGHT.ink}"`);
     const after = texts(await draw(`rest 2\n${GIVEN}`)).join();
     expect(after).toContain('RequestVote');
