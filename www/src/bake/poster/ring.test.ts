@@ -21,6 +21,13 @@ test('equal replicas show the same keys', async () => {
   expect(count(texts, 'y = 7 · x = 0')).toBe(3);
 });
 
+test('a poster keeps its client outside a full ring', async () => {
+  const { recording, attributes } = await record('servers 9\nelect S1\nwrite x = 1 as alice\n> End.');
+  const texts = all(parseHtml(firstViewOf(recording, attributes, [], 'en').poster), 'text');
+  const y = (name: string) => Number(texts.find((text) => textContent(text) === name)?.attribs.y);
+  expect(y('alice')).toBeLessThan(y('S9'));
+});
+
 test('a large state has eight keys and an ellipsis', async () => {
   const text = (await textsOf(`servers 3; elect S1; ${writes(9)}`)).join(' ');
   expect(text).toMatch(/All servers: key8 = 8{20}( · key\d = \d{20}){7} …/);

@@ -14,6 +14,8 @@ const REFRESH_MS = 100;
 const LINGER_MS = 4000;
 /** The distance from the subject, and from the edges of the figure. */
 const GAP = 4;
+/** The explanation of a cell stays clear of all logs, unless they are higher than this. */
+const MAX_LOGS = 200;
 
 /** A server, a message or a cell of the logs. */
 interface Subject {
@@ -135,9 +137,11 @@ export class Tooltip {
     const box = (mark.querySelector(':scope > :is(.halo, .target)') ?? mark).getBoundingClientRect();
     const { offsetWidth: width, offsetHeight: height } = element;
     const inside = (at: number, size: number, room: number) => Math.max(GAP, Math.min(at, room - size - GAP));
-    const above = (box.top - origin.top) / scale - height - GAP;
+    const table = mark.closest('table');
+    const { top, bottom } = table && table.offsetHeight <= MAX_LOGS ? table.getBoundingClientRect() : box;
+    const above = (top - origin.top) / scale - height - GAP;
     // The top of the figure may be scrolled out of view.
-    const y = above >= Math.max(GAP, -origin.top / scale) ? above : (box.bottom - origin.top) / scale + GAP;
+    const y = above >= Math.max(GAP, -origin.top / scale) ? above : (bottom - origin.top) / scale + GAP;
     const x = (box.left + box.width / 2 - origin.left) / scale - width / 2;
     element.style.translate = `${Math.round(inside(x, width, figure.clientWidth))}px ${Math.round(inside(y, height, figure.clientHeight))}px`;
   }
