@@ -233,6 +233,7 @@ test('typing a title shows it in every output, until the user switches that view
 
   await field.fill('A <b>crash</b>');
   await expect.poll(() => code(page)).toContain('show=title+ring+logs+caption');
+  await page.locator('raft-playground:not(.loading)').getByRole('button', { name: 'Start', exact: true }).waitFor();
   const frame = await copied(page, 'iframe');
   expect(heightIn(frame)).toBe(heightIn(plain) + 26);
   const post = await site.visit(blog.publish(frame));

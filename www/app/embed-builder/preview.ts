@@ -89,8 +89,13 @@ export class Preview {
       this.loaded = loaded;
       element?.classList.remove('loading');
       if (element) exposeAsRaft(element);
-      if (moment !== undefined) await element?.goTo(moment);
-      else if (figure?.attributes.autoplay !== undefined && !matchMedia('(prefers-reduced-motion: reduce)').matches)
+      // A figure that is sent to the moment at which it opens no longer offers Start.
+      if (moment !== undefined && moment !== loaded?.opening) await element?.goTo(moment);
+      else if (
+        moment === undefined &&
+        figure?.attributes.autoplay !== undefined &&
+        !matchMedia('(prefers-reduced-motion: reduce)').matches
+      )
         element?.play();
     } catch (cause) {
       error = cause;

@@ -11,6 +11,20 @@ import { type DrawOptions, drawPictures } from './picture-renderer.js';
 
 const story = (...[a, b, c]: string[]) => `servers 3\nelect S1\n> ${a}\nwrite x = 1\n> ${b}\ncrash S1\n> ${c}`;
 const STORY = story('Elected.', 'Written.', 'Crashed.');
+/** Its fifth caption has no room for a number. */
+const FAILOVER = `servers 3
+elect S1
+> S1 leads term 1.
+write x = 1
+> A client writes \`x = 1\`, and S1 copies it to S2 and S3.
+crash S1
+> S1 crashes.
+elect S2
+> S2 wins term 2 with the vote of S3.
+write x = 2
+> Two of three servers are a **majority**.
+restart S1
+> S1 restarts and catches up.`;
 
 async function draw(text: string, options: DrawOptions = {}) {
   const svg = parseHtml(drawPictures(await record(text), options).pictures[0]?.svg ?? '');
@@ -103,6 +117,15 @@ describe('the panels of a picture', () => {
     'e.g. S1',
     '一个节点宕机',
   ])('"%s" does not', (caption) => expect(hasLabel(caption)).toBe(false));
+
+  test.each([
+    ['ring logs caption', 676, 1182],
+    ['ring caption', 668, 852],
+  ])('of "%s" all have a number, in a picture of the size that 0.1.9 gives it', async (show, width, height) => {
+    const picture = await draw(`show ${show}\n${FAILOVER}`, { panels: true });
+    expect(picture).toMatchObject({ width, height });
+    expect(picture.numbers.map(({ text }) => text).join('')).toBe('123456');
+  });
 
   test.each(['logs', 'ring', 'ring logs'])('keep their size where a caption fills its lines: %s', async (show) => {
     // These two beginnings have the same width, and only the first is a label.

@@ -21,7 +21,10 @@ const MIN_DIAGRAM = 296;
  * captions.
  */
 export function layOutPanels(stills: Still[], numbers: number[], figure: FigureOptions, room: number): Block {
-  const draw = (width: number) => stills.map((still) => cropped(layOut({ ...still, captions: [] }, figure, width)));
+  // The logs' heading must not widen a panel.
+  const heading = stills[0]?.scenes[0]?.t.logs.title;
+  const draw = (width: number) =>
+    stills.map((still) => cropped(layOut({ ...still, captions: [] }, figure, width), heading));
   const wide = draw(room);
   const hasDiagram = viewsIn(figure.show).some((view) => view === 'diagram' || view === 'sequence');
   let best = grid(stills, numbers, wide, 1, room);

@@ -6,16 +6,17 @@ import { type Block, moved } from './blocks.js';
 
 type Point = [x: number, y: number];
 
-/** Without the empty room at its left and its right. */
-export function cropped(block: Block): Block {
-  const edges = block.marks.flatMap(pointsOf).map(([x]) => x);
+/** Without the empty room at its left and its right. The text `overhanging` may reach beyond the result. */
+export function cropped(block: Block, overhanging?: string): Block {
+  const marks = block.marks.filter((mark) => mark.kind !== 'text' || mark.text !== overhanging);
+  const edges = marks.flatMap(pointsOf).map(([x]) => x);
   if (edges.length === 0) return block;
   const left = Math.max(0, Math.floor(edges.reduce((a, b) => Math.min(a, b))));
   const right = Math.min(block.width, Math.ceil(edges.reduce((a, b) => Math.max(a, b))));
   return { ...block, width: right - left, marks: moved(block.marks, -left, 0) };
 }
 
-/** Whether each mark lies wholly on one side of a rectangle. */
+/** Whether each text, and each part of a path, lies wholly on one side of a rectangle. */
 export function isClear({ marks }: Block, [left, top, width, height]: Rectangle): boolean {
   const sides: ((point: Point) => boolean)[] = [
     ([x]) => x <= left,
@@ -23,7 +24,10 @@ export function isClear({ marks }: Block, [left, top, width, height]: Rectangle)
     ([, y]) => y <= top,
     ([, y]) => y >= top + height,
   ];
-  return marks.map(pointsOf).every((points) => sides.some((isBeyond) => points.every(isBeyond)));
+  const parts = marks.flatMap((mark): Mark[] =>
+    mark.kind === 'text' ? [mark] : mark.d.split(/(?=M)/).map((d) => ({ ...mark, d })),
+  );
+  return parts.map(pointsOf).every((points) => sides.some((isBeyond) => points.every(isBeyond)));
 }
 
 /** Points whose bounding box encloses a mark. Marks may only have been moved, and their text is centred on its y. */
