@@ -13,14 +13,13 @@ import { widthOf } from '../ui/figure/letters.js';
 import type { Language } from '../util/language.js';
 import { buttonRowWords, LOGS_LAST, layoutRules } from './button-layout.js';
 import { stillOf } from './poster/moment.js';
-import { ringRoom } from './poster/ring-room.js';
+import { MAX_RING, ringRoom } from './poster/ring-room.js';
 import { hasSequence, sequenceHeight } from './poster/sequence.js';
-import { heightBelowLogs } from './poster/views.js';
+import { heightBelowLogs, heightOfRows } from './poster/views.js';
 
 /** The attribute that holds the result of `sizeOf`. */
 export const SIZE = 'baked-size';
 
-const MAX_RING = 480;
 /** What a phone's screen leaves for the views, above the caption and one row of buttons. */
 const MAX_RING_WITH_BUTTONS = 460;
 /** A longer sequence diagram scrolls, so that the figure fits a phone's screen. */
@@ -56,7 +55,7 @@ export function sizeOf(
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
   const views = Object.entries({
     ring: Math.min(buttons.length > 0 ? MAX_RING_WITH_BUTTONS : MAX_RING, minimumSize(servers).height + table),
-    logs: 30 + Math.min(26 * servers, 50 + 16 * servers) + belowLogs + drawingIn('logs'),
+    logs: heightOfRows(servers) + belowLogs + drawingIn('logs'),
     diagram: Math.max(220, 80 + 28 * servers) + drawingIn('diagram'),
     sequence: hasSequence(figure) ? Math.min(MAX_SEQUENCE, Math.max(...scenes.map(sequenceHeight))) : 0,
   }).filter(([view]) => viewsIn(figure.show).some((shown) => shown === view));
