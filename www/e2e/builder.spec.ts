@@ -353,9 +353,9 @@ test('on a phone, a post with 70 captions has its preview first, and each captio
   for (const [name, text] of [
     ['Next', 'Text 2.'],
     ['Next', 'Text 3.'],
-    ['Previous', 'Text 2.'],
+    ['Previous caption', 'Text 2.'],
   ]) {
-    await figure.getByRole('button', { name: `${name} caption` }).click();
+    await figure.getByRole('button', { name, exact: true }).click();
     await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe(text);
   }
   const top = async (one: Locator) => (await one.boundingBox())?.y ?? Number.NaN;

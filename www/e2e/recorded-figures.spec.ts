@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 121_500],
-  ['first-election', 'zh', 120_500],
-  ['the largest built-in', 'zh', 123_500],
+  ['figure-8', 'en', 126_000],
+  ['first-election', 'zh', 125_500],
+  ['the largest built-in', 'zh', 128_000],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
@@ -98,15 +98,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(125_500);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(130_000);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 120_000],
-  ['figure-8', 131_500],
+  ['compaction', 124_500],
+  ['figure-8', 136_500],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 

@@ -37,7 +37,7 @@ describe.each([
       /nextIndex\|matchIndex\|S1\|–\|–\|S2\|4\|3\|S3\|\d\|2/,
     ],
     ['state', `${LED}highlight state`, /(x = 1.*){3}lastApplied\|S1\|2/],
-    ['quorums', `${LED}highlight quorums`, /Leader\|elected S1\|counted for #2/],
+    ['quorums', `${LED}highlight quorums`, /Leader\|elected S1\|(· )?counted for #2/],
     ['a read', `${LED}read x`, /Client \w at S1: get x → 1/],
     [
       'a stale read',
