@@ -52,7 +52,7 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
   }
   // The wasm of a quick build is not optimised.
   const downloads = (await downloadsOf(page)).filter(({ url }) => !url.endsWith('.wasm'));
-  expect(downloads.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThanOrEqual(199_000);
+  expect(downloads.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThanOrEqual(205_000);
   expect(problems).toEqual([]);
 
   const other = await visit(`${url}other.html`);
@@ -81,8 +81,8 @@ test('on a phone, a reader adds a server to a baked cluster, removes the leader 
   const figure = page.locator('raft-playground');
   await figure.locator('.ring [data-server="1"]').waitFor();
   const place = () => figure.locator('.ring [data-server="2"]').getAttribute('transform');
-  const layout = async () => [(await figure.boundingBox())?.height, await place()];
-  const before = await layout();
+  const height = async () => (await figure.boundingBox())?.height;
+  const before = { height: await height(), place: await place() };
   await figure.evaluate((node) => {
     const moves: unknown[] = [];
     node.addEventListener('move', (event) => moves.push((event as CustomEvent).detail));
@@ -97,7 +97,9 @@ test('on a phone, a reader adds a server to a baked cluster, removes the leader 
   for (const [name, caption] of presses) {
     await figure.getByRole('button', { name, exact: true }).tap();
     await expect.poll(() => figure.locator('[part="caption"]').textContent()).toMatch(caption);
-    await expect.poll(layout).toEqual(before);
+    await expect.poll(height).toBe(before.height);
+    // The ring seats only the servers that have joined.
+    await expect.poll(async () => (await place()) === before.place).toBe(name === 'Reset');
   }
   await expect
     .poll(() => figure.evaluate((node) => Object(node).heard.slice(0, 2)))

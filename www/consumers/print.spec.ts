@@ -118,10 +118,8 @@ test.each([
   const page = await open('baked/persian', { javaScriptEnabled });
   const gap = () =>
     page.locator(selector).evaluate((caption) => {
-      const range = new Range();
-      range.setStart(caption.lastChild as Text, 0);
-      range.setEnd(caption.lastChild as Text, 'S1'.length);
-      return caption.getBoundingClientRect().right - range.getBoundingClientRect().right;
+      const name = caption.querySelector('[data-look]');
+      return caption.getBoundingClientRect().right - (name?.getBoundingClientRect().right ?? 0);
     });
   await expect.poll(gap).toBeLessThan(2);
 });

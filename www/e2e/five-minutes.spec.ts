@@ -134,14 +134,12 @@ for (const language of LANGUAGES)
     expect(problems).toEqual([]);
   });
 
-test('Play is the strongest control only of the figure that has no moves', async () => {
+test('Next is the only filled button, with or without moves', async () => {
   const { page } = await site.visit(fiveMinutesPath('en'), PHONE);
-  const isFilled = async (id: string) =>
-    (await figureOf(page, id))
-      .locator('[data-do="play"]')
-      .evaluate((button) => getComputedStyle(button).backgroundColor !== 'rgba(0, 0, 0, 0)');
-  await expect.poll(() => isFilled('one-server')).toBe(false);
-  await expect.poll(() => isFilled('copies')).toBe(true);
+  for (const id of ['one-server', 'copies']) {
+    const figure = await figureOf(page, id);
+    await expect.poll(() => figure.locator('button.primary').allTextContents(), { message: id }).toEqual(['Next']);
+  }
 });
 
 test('the text and the captions have at most 900 words', () => {
