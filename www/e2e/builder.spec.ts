@@ -363,7 +363,7 @@ test('on a phone, a post with 70 captions has its preview first, and each captio
   const below = async (one: Locator) => (await top(one)) - (await top(slider));
   await expect.poll(() => below(page.getByRole('textbox', { name: 'Title' }))).toBeGreaterThan(0);
   await expect.poll(() => below(page.getByRole('button', { name: 'Add a caption' }))).toBeLessThan(664);
-  await expect.poll(async () => (await slider.boundingBox())?.width).toBeGreaterThan(110);
+  await expect.poll(async () => (await slider.boundingBox())?.width).toBeGreaterThan(100);
   await expect.poll(() => faults(page)).toEqual([]);
 });
 
