@@ -355,7 +355,7 @@ test('on a phone, a post with 70 captions has its preview first, and each captio
     ['Next', 'Text 3.'],
     ['Previous caption', 'Text 2.'],
   ]) {
-    await figure.getByRole('button', { name, exact: true }).click();
+    await figure.getByRole('button', { name: String(name), exact: true }).click();
     await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe(text);
   }
   const top = async (one: Locator) => (await one.boundingBox())?.y ?? Number.NaN;

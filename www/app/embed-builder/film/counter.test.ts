@@ -9,7 +9,7 @@ const story = (...numbers: number[]) => ({ stops: numbers.map((number) => ({ num
 test("a film counts in the figure's own numbers, from its first caption on", () => {
   const counts = [0, 30, 39, 40, 99].map((at) => countAt(story(3, 4, 5), at, en as never));
   expect(counts).toEqual(['', '3 of 5', '3 of 5', '4 of 5', '5 of 5']);
-  expect(countAt(story(1, 2), 10, zh as never)).toBe('1 / 2');
+  expect(countAt(story(1, 2), 10, zh as never)).toBe('1/2 步');
 });
 
 test('a film with one caption or none has no count', () => {
